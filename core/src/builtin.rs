@@ -135,6 +135,12 @@ table! {
     "reads-stale",
     "reads-index",
     "reads-lease",
+    "protocols-crash",
+    "protocols-minority",
+    "protocols-slow-disk",
+    "protocols-order",
+    "protocols-slow-clock",
+    "paxos-lock",
 }
 
 /// What stands behind `title:` in a scenario's text, without quotes.

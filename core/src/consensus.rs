@@ -12,7 +12,7 @@
 //! 2. [`Effect::SetTimer`] replaces a pending timer of the same name; the host draws the delay evenly from the range.
 //! 3. Messages may be lost, doubled, delayed and reordered. They are not forged.
 //! 4. A crash forgets the protocol value and every effect that was held back; [`Protocol::start`] with what was durable
-//!    is both the first start and the restart.
+//!    is both the first start and the restart. A first start only writes and sets timers.
 //!
 //! What the host may rely on, whatever the protocol:
 //!
@@ -20,14 +20,21 @@
 //!    applied. No entry of the log says so: not every protocol writes one.
 //! 2. A place in the log and the term of its entry name one proposal for ever. A protocol whose later leaders propose an old
 //!    value again keeps the term in which it was proposed first, so whatever is known of the proposal stays known.
-//! 3. [`Status`] and the words beside it mean the same of every protocol. [`ReplicaView`] is Figure 2 of the Raft paper, with
-//!    what a protocol has besides in fields of its own.
+//! 3. [`Status`] and the words beside it mean the same of every protocol. [`ReplicaView`] is what every replica shows, and
+//!    [`Details`] are its fields under their own names.
 //! 4. Traces are compared by their hashes: variants of reasons, kinds of messages and protocols are only appended.
 //!
-//! A protocol is a folder with its replica, `Params`, `Timer`, `Message`, `Why` and `ENTRY`, and two lines below.
+//! A protocol is a folder with its replica, `Params`, `Timer`, `Message`, `Why`, `ENTRY` and `PROFILE`, and two lines
+//! below. It may build on `log`, `ballot`, `common` (parameters), `group` (majorities), `journal` (checkpoints, applying) and
+//! `serve` (requests).
 
 pub mod quorum;
 pub mod raft;
+pub mod paxos;
+pub mod multi_paxos;
+pub mod zab;
+pub mod vr;
+pub mod primary_backup;
 
 mod shared;
 mod any;
@@ -39,17 +46,30 @@ mod request;
 mod sessions;
 mod table;
 mod view;
+mod profile;
+
+mod log;
+mod ballot;
+mod common;
+pub(crate) mod group;
+mod journal;
+mod serve;
 
 pub use any::MessageName;
+pub use ballot::Ballot;
+pub use common::Common;
 pub use effect::{Effect, Outbox};
 pub use entry::{Batch, Entries, Entry, Payload, Stamp};
+pub use journal::{Checkpoint, Edit, Journal, Suffix};
+pub use log::Log;
 pub use member::{Membership, REPLICAS_MAX, ReplicaSet};
+pub use profile::{BrokenRule, Datum, Numbering, Profile, ROSETTA};
 pub use promise::{Invariant, Violation};
 pub use request::{Change, Proposal, Reads, Refusal, Request, RequestId, Response};
 pub use sessions::{Admission, REPLIES, SESSIONS, SessionId, Sessions};
 pub use shared::{Abilities, Alarm, Letter, Milestone, Named, Purpose, Reason, Settings, Status, Stored};
-pub use table::{CONTROL_NODES, Consensus, ControlPolicy, Plan};
-pub use view::{Flow, LOG_SHOWN, PeerView, ReplicaView, Role, Votes};
+pub use table::{CONTROL_NODES, Consensus, ControlPolicy, MISTAKE, Plan, profile};
+pub use view::{Details, Flow, LOG_SHOWN, PeerView, ReplicaView, Role, Votes};
 
 use crate::ids::ReplicaId;
 use serde::{Deserialize, Serialize};
@@ -59,6 +79,11 @@ use std::hash::Hash;
 
 any::protocols! {
     Raft(raft),
+    Paxos(paxos),
+    MultiPaxos(multi_paxos),
+    Zab(zab),
+    Vr(vr),
+    PrimaryBackup(primary_backup),
 }
 
 /// A period with at most one leader, counted from 1; 0 is before the first election.
@@ -191,8 +216,18 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
+    /// The timer that ends a lease which is running. A leader that has one counts on being the only leader at this moment.
+    fn lease(&self) -> Option<Self::Timer> {
+        None
+    }
+
     /// This moment as plain data.
     fn view(&self) -> ReplicaView;
+
+    /// The same in the protocol's own words, where those of [`ReplicaView`] are not its own.
+    fn details(&self) -> Option<Details> {
+        None
+    }
 
     /// Makes `write` durable in `storage`; the host calls it when its disk has done so.
     fn write(storage: &mut Self::Storage, write: Self::Write);

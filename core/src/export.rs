@@ -3,6 +3,7 @@
 //! Each format is one file here and writes to any [`std::io::Write`]; where it is written is the caller's business.
 //! Formats that follow a run are sinks: they take the events as they come and keep no more than they need.
 
+mod control;
 pub mod funnels;
 pub mod gantt;
 pub mod metrics;
@@ -18,7 +19,7 @@ use crate::clock::Time;
 use crate::expect::{Claim, claims};
 use crate::predicate::Facts;
 use crate::scenario::Scenario;
-use crate::trace::Fingerprint;
+use crate::trace::{Fingerprint, Violation};
 use crate::view::{ClassView, ContainerView, Metrics, ServiceView, Tally, View, WorkerView};
 use serde::Serialize;
 use std::fmt;
@@ -51,6 +52,12 @@ pub struct Report<'a> {
     /// Their containers.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub containers: &'a [ContainerView],
+    /// The rule of the protocol that is broken on purpose.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mistake: Option<&'static str>,
+    /// The first promise that was broken.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub broken: Option<Violation>,
     /// The scenario's claims, and what became of them.
     pub claims: Vec<Claim>,
 }
@@ -71,6 +78,8 @@ impl<'a> Report<'a> {
             workers: &view.workers,
             services: &view.services,
             containers: &view.containers,
+            mistake: view.protocol.and_then(|protocol| protocol.mistake),
+            broken: view.broken,
             claims: claims(scenario, view, facts),
         }
     }

@@ -170,6 +170,7 @@ impl Ledger {
                 Outcome::Applied { attempt: 0 }
             }
             Command::Container(ref deed) => self.apply_deed(deed),
+            Command::Write { .. } => Outcome::Applied { attempt: 0 },
         }
     }
 

@@ -21,6 +21,14 @@ impl Rng {
         Self(Xoshiro256PlusPlus::seed_from_u64(seed ^ name.rotate_left(32)))
     }
 
+    /// The stream that belongs to a place and a moment, whatever was drawn before.
+    #[inline(never)]
+    #[must_use]
+    pub fn at(seed: u64, key: [u64; 2]) -> Self {
+        let seeded = |seed| Self(Xoshiro256PlusPlus::seed_from_u64(seed));
+        key.into_iter().fold(seeded(seed), |mut rng, part| seeded(rng.bits() ^ part))
+    }
+
     /// 64 random bits.
     #[inline]
     pub fn bits(&mut self) -> u64 {

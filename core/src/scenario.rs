@@ -6,6 +6,7 @@
 
 mod bounds;
 mod check;
+mod compare;
 mod de;
 mod faults;
 mod figure;
@@ -22,10 +23,12 @@ pub(crate) mod yaml;
 mod workload;
 
 pub use check::{CONTAINERS, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
+pub use compare::Compare;
 pub use faults::{FaultRates, Faults};
 pub use figure::FIGURES;
 pub use input::{
-    ALL, All, CLIENT, CONTROL, ChangeWay, GATEWAY, Impair, Input, LEADER, ReadWay, Rollout, Slow, Step, Way,
+    ALL, All, CLIENT, CONTROL, ChangeWay, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay, Rollout, Slow,
+    Step, Way,
 };
 pub(crate) use mend::{mended, unfenced};
 pub(crate) use read::Flaw;
@@ -145,6 +148,9 @@ pub struct Scenario {
     /// The control plane; without it one control node that never fails.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub control: Option<ControlPolicy>,
+    /// Other protocols under the same faults, and a probe that measures each.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub compare: Option<Compare>,
     /// What stands in the logs of control nodes at the start: the terms of their entries, which say nothing. Every node
     /// has heard of the latest of these terms.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]

@@ -16,6 +16,7 @@ mod kube;
 mod makespan;
 mod placement;
 mod prediction;
+mod protocols;
 mod queueing;
 mod quorum;
 mod raft;
@@ -101,6 +102,14 @@ const KINDS: &[(&str, Solver)] = &[
     ("raft/pairs", raft::pair),
     ("quorum/commit", quorum::commit),
     ("quorum/vote", quorum::vote),
+    ("paxos/vectors", protocols::paxos::vector),
+    ("multi_paxos/vectors", protocols::multi_paxos::vector),
+    ("zab/vectors", protocols::zab::vector),
+    ("zab/election", protocols::zab::election),
+    ("vr/vectors", protocols::vr::vector),
+    ("primary_backup/vectors", protocols::primary_backup::vector),
+    ("primary_backup/lease", protocols::primary_backup::lease),
+    ("consensus/scripts", protocols::script::solve),
 ];
 
 /// The kinds of exercise that can be solved.

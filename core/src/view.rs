@@ -6,10 +6,12 @@
 mod container;
 mod control;
 mod funnel;
+mod probe;
 
 pub use container::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
-pub use control::{ControlTally, ControlView, EntryKind, EntryView, TimerView};
+pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView};
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
+pub use probe::{Failover, ProbeFigures};
 
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, NodeId, RegionId, ReplicaId, Seq, TaskId, TenantId};
@@ -41,6 +43,8 @@ pub struct View {
     pub predict_policy: PolicyView,
     /// The classes of tasks, by their ids.
     pub classes: Vec<ClassView>,
+    /// The protocol of the control plane; `None` with the control plane `none`.
+    pub protocol: Option<ProtocolView>,
     /// The nodes of a replicated control plane, by their ids; none with the control plane `none`.
     pub control: Vec<ControlView>,
     /// What has become of the replicated control plane, in numbers.
@@ -379,6 +383,9 @@ pub struct Metrics {
     pub cost_used: f64,
     /// The course of things over time.
     pub series: Series,
+    /// What the probe found, in a scenario with `compare`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub probe: Option<ProbeFigures>,
 }
 
 /// Figures of completed tasks. Times in seconds. Percentiles by nearest rank: the smallest observed value such that at

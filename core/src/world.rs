@@ -101,6 +101,8 @@ enum Timer {
     Suspect { control: ReplicaId, node: NodeId },
     /// Containers have been bound to a lost worker for long enough.
     Evict { control: ReplicaId, node: NodeId },
+    /// The probe writes.
+    Probe,
 }
 
 /// Counts that only grow.
@@ -271,7 +273,7 @@ impl World {
         }
         world.found_services();
         if let Some(control) = &scenario.control {
-            world.found(*control.build(), scenario);
+            world.found(control, scenario);
         }
         world.start_sources();
         for step in &scenario.script {
@@ -457,6 +459,7 @@ impl World {
             Timer::Packet(slot) => self.on_packet(slot, sink),
             Timer::Attend(control) => self.on_attended(control, sink),
             Timer::Synced(control) => self.on_synced(control, sink),
+            Timer::Probe => self.on_probe(sink),
             Timer::Operator => self.on_operator(sink),
             Timer::Offer(control) => self.on_offer(control),
             Timer::Patience(kind, number) => self.on_patience((kind, number), sink),

@@ -7,6 +7,7 @@ pub mod policy;
 pub mod moment;
 pub mod figures;
 pub mod lessons;
+pub mod protocol;
 pub mod page;
 
 use crate::book::{Book, read};

@@ -3,6 +3,8 @@
 use std::fmt::Write as _;
 use switchyard::builtin::SCENARIOS;
 use switchyard::clock::Time;
+use switchyard::consensus::{Consensus, profile};
+use switchyard::policy::Family as _;
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
@@ -22,7 +24,8 @@ fn a_stream_of_chance_has_the_same_bits() {
 #[wasm_bindgen_test(unsupported = test)]
 fn every_built_in_scenario_leaves_the_same_trace() {
     let mut found = String::new();
-    for (key, text) in SCENARIOS {
+    let mistakes = Consensus::TABLE.iter().filter_map(|entry| profile(entry.key)).flat_map(|profile| profile.mistakes);
+    for (key, text) in SCENARIOS.iter().copied().chain(mistakes.map(|rule| (rule.key, rule.example))) {
         let scenario = Scenario::parse(text).expect("built-in scenarios read");
         let mut world = World::new(&scenario).expect("built-in scenarios are sound");
         let mut fingerprint = Fingerprint::default();

@@ -1,18 +1,28 @@
-//! The whole system under random faults: two thousand seeds here, any number by `cargo xtask soak --seeds N`.
+//! The whole system under random faults: two thousand seeds a protocol here, any number by `cargo xtask soak --seeds N`.
 #![cfg(not(target_arch = "wasm32"))]
 
 use switchyard::trace::Invariant;
 use switchyard::world::World;
-use switchyard_tests::soak::{Report, run, run_all, run_changed};
+use switchyard_tests::soak::Trial;
 
 const SEEDS: u64 = 2_000;
+const RAFT: Trial = Trial { protocol: "raft", mistake: None };
 
 #[test]
 fn every_seed_keeps_its_promises_and_finishes_its_tasks() {
-    let report = Report::of(&run_all(0..SEEDS, |_| {}));
-    let shown = &report.bad[..report.bad.len().min(20)];
-    assert!(shown.is_empty(), "{} of {SEEDS} seeds: {shown:#?}", report.bad.len());
-    assert!(report.never().is_empty(), "the runs were too easy: there never was {:?}", report.never());
+    for trial in Trial::all() {
+        let report = trial.run_all(0..SEEDS, || {});
+        let shown = &report.bad[..report.bad.len().min(20)];
+        assert!(shown.is_empty(), "{}: {} of {SEEDS} seeds: {shown:#?}", trial.protocol, report.bad.len());
+        assert!(report.never().is_empty(), "{}: the runs were too easy for {:?}", trial.protocol, report.never());
+    }
+}
+
+#[test]
+fn the_storms_find_every_mistake() {
+    for trial in Trial::all().flat_map(Trial::mistakes) {
+        assert!(trial.hunt(0..10_000).is_some(), "{trial:?}");
+    }
 }
 
 /// One entry in a message, and messages that overtake each other: most are refused, some are not. A leader that took
@@ -20,13 +30,15 @@ fn every_seed_keeps_its_promises_and_finishes_its_tasks() {
 #[test]
 fn messages_that_overtake_each_other_do_not_multiply() {
     for seed in [14_913, 16_315, 55_664] {
-        assert!(run(seed).is_good(), "seed {seed}");
+        assert!(RAFT.run(seed, |_| {}).is_good(), "seed {seed}");
     }
 }
 
 /// Attempt numbers keep what was given up from counting; a soak that noticed nothing without them would show nothing.
 #[test]
 fn without_fencing_a_promise_is_broken() {
-    let broken = (0..100).find_map(|seed| run_changed(seed, World::unfence).broken);
-    assert!(matches!(broken, Some(Invariant::Fencing | Invariant::ExactlyOnce)), "{broken:?}");
+    for trial in Trial::all() {
+        let broken = (0..200).find_map(|seed| trial.run(seed, World::unfence).broken);
+        assert!(matches!(broken, Some(Invariant::Fencing | Invariant::ExactlyOnce)), "{trial:?}: {broken:?}");
+    }
 }

@@ -11,7 +11,7 @@ export type Duration = number | string;
 export type ScenarioSource = string | Scenario;
 
 /** Kinds of exercises. */
-export type ExerciseKind = "cpu_sched/cases" | "cpu_sched/parallel_makespan" | "balance/smooth_weighted_round_robin" | "balance/lvs_weighted_round_robin" | "balance/least_connections" | "placement/job_shop" | "placement/bin_packing_1d" | "placement/vector_bin_packing_2d" | "placement/heterogeneous_min_cost" | "placement/generalized_assignment" | "placement/knapsack" | "placement/linear_programs" | "placement/heft" | "placement/dependency_start_order" | "balance/ketama" | "balance/modulo_hash" | "balance/ring_hash" | "balance/maglev" | "balance/jump_hash" | "balance/rendezvous" | "balance/priority_failover" | "balance/locality_weighted" | "balance/geo" | "kube/noderesources" | "kube/node_affinity" | "kube/taints" | "kube/interpod_affinity" | "kube/topology_spread" | "kube/preemption" | "kube/hpa" | "queueing/points" | "fairness/drf" | "fairness/mesos" | "fairness/yarn" | "fairness/max_min" | "fairness/jain" | "prediction/exponential_average" | "prediction/rfc6298" | "prediction/linear_regression" | "prediction/ucb1" | "prediction/percentiles" | "fairness/stride" | "raft/vectors" | "raft/pairs" | "quorum/commit" | "quorum/vote";
+export type ExerciseKind = "cpu_sched/cases" | "cpu_sched/parallel_makespan" | "balance/smooth_weighted_round_robin" | "balance/lvs_weighted_round_robin" | "balance/least_connections" | "placement/job_shop" | "placement/bin_packing_1d" | "placement/vector_bin_packing_2d" | "placement/heterogeneous_min_cost" | "placement/generalized_assignment" | "placement/knapsack" | "placement/linear_programs" | "placement/heft" | "placement/dependency_start_order" | "balance/ketama" | "balance/modulo_hash" | "balance/ring_hash" | "balance/maglev" | "balance/jump_hash" | "balance/rendezvous" | "balance/priority_failover" | "balance/locality_weighted" | "balance/geo" | "kube/noderesources" | "kube/node_affinity" | "kube/taints" | "kube/interpod_affinity" | "kube/topology_spread" | "kube/preemption" | "kube/hpa" | "queueing/points" | "fairness/drf" | "fairness/mesos" | "fairness/yarn" | "fairness/max_min" | "fairness/jain" | "prediction/exponential_average" | "prediction/rfc6298" | "prediction/linear_regression" | "prediction/ucb1" | "prediction/percentiles" | "fairness/stride" | "raft/vectors" | "raft/pairs" | "quorum/commit" | "quorum/vote" | "paxos/vectors" | "multi_paxos/vectors" | "zab/vectors" | "zab/election" | "vr/vectors" | "primary_backup/vectors" | "primary_backup/lease" | "consensus/scripts";
 
 /** Textbook exercises of one kind, as `switchyard solve` takes them. */
 export interface Exercise {
@@ -371,6 +371,12 @@ export type BalancePolicy =
     } | null;
   };
 
+/**
+ * A round and a replica, compared in this order and written `2.3` for round 2 of n3. The default is
+ * below all ballots.
+ */
+export type Ballot = string;
+
 /** When a task is bound to a node. */
 export type Binding =
   /** On arrival: a balancer chooses, and the task waits in that node's own queue. */
@@ -505,6 +511,23 @@ export interface ClassView {
   name: string;
 }
 
+/**
+ * Makes runs comparable between protocols. Delays and losses depend on the link and the millisecond
+ * alone, and a node's election timeout on how many of them ran out before, so a protocol that sends
+ * more messages meets the same network.
+ */
+export interface Compare {
+  /** How often a probe writes to the leader that the gateway knows; 0 for never. Default 10 ms. */
+  probe?: Duration;
+  /** A write that takes longer begins an outage. Default 100 ms: ten round trips of 10 ms. */
+  timeout?: Duration;
+  /**
+   * The protocols that run beside `control`, five at most. Where they have defaults, they get its
+   * size, timers and disks.
+   */
+  with?: ConsensusPolicy[];
+}
+
 /** How far a service has to be before another begins. */
 export type Condition =
   /** All its containers were started. */
@@ -517,7 +540,7 @@ export type Condition =
 /** A consensus policy: its key, or a map from its key to its parameters. */
 export type ConsensusPolicy =
   /** With the defaults of all parameters. */
-  | "none" | "raft"
+  | "none" | "raft" | "paxos" | "multi_paxos" | "zab" | "vr" | "primary_backup"
   /** One control node that never fails; what it decides is recorded at once. */
   | { none: Record<string, never> | null }
   /** Replicas elect a leader each term; what a majority has stored is recorded. */
@@ -545,6 +568,8 @@ export type ConsensusPolicy =
       leader_stickiness?: boolean;
       /** How long a lease lasts; shorter than the shortest election timeout. */
       lease?: Duration;
+      /** Breaks one rule on purpose, to show what it is needed for. */
+      mistake?: "none" | "vote_forgotten" | "any_log" | "commit_old_term" | "vote_twice" | "one_majority";
       /** How many control nodes; a majority of them has to work. */
       nodes?: number;
       /** Send entries without waiting for the answer to those before. */
@@ -568,6 +593,134 @@ export type ConsensusPolicy =
       trailing_entries?: number;
       /** How long a transfer may take before the leader goes on; 300 ms: an election timeout. */
       transfer_timeout?: Duration;
+    } | null;
+  }
+  /** Two phases choose one value: first who gets the lock, then each batch of the holder's commands. */
+  | {
+    paxos: {
+      /** The longest wait; a wide range makes split votes rare. */
+      election_timeout_max?: Duration;
+      /** The shortest wait for a leader; short ones depose healthy leaders. */
+      election_timeout_min?: Duration;
+      /** How often a leader makes itself heard; well below the election timeout. */
+      heartbeat?: Duration;
+      /** Breaks one rule on purpose, to show what it is needed for. */
+      mistake?: "none" | "promise_forgotten" | "own_value" | "accept_without_promise";
+      /** How many control nodes; a majority of them has to work. */
+      nodes?: number;
+      /** How reads are answered: through the log, or at once and perhaps stale. */
+      reads?: "log" | "local";
+      /** How many client sessions stay open; one more closes the one idle longest. */
+      sessions?: number;
+      /** Take a snapshot after so many entries; 0 for never. */
+      snapshot_entries?: number;
+      /** How long a disk takes to make a write durable; nothing is sent before. */
+      sync?: Duration;
+    } | null;
+  }
+  /**
+   * Any replica may lead once a majority has promised its ballot; each place of the log is chosen by
+   * itself.
+   */
+  | {
+    multi_paxos: {
+      /** The longest wait; a wide range makes split votes rare. */
+      election_timeout_max?: Duration;
+      /** The shortest wait for a leader; short ones depose healthy leaders. */
+      election_timeout_min?: Duration;
+      /** How often a leader makes itself heard; well below the election timeout. */
+      heartbeat?: Duration;
+      /** Breaks one rule on purpose, to show what it is needed for. */
+      mistake?: "none" | "no_adoption" | "commit_any_ballot" | "promise_per_instance";
+      /** How many control nodes; a majority of them has to work. */
+      nodes?: number;
+      /** How reads are answered: through the log, or at once and perhaps stale. */
+      reads?: "log" | "local";
+      /** How many client sessions stay open; one more closes the one idle longest. */
+      sessions?: number;
+      /** Take a snapshot after so many entries; 0 for never. */
+      snapshot_entries?: number;
+      /** How long a disk takes to make a write durable; nothing is sent before. */
+      sync?: Duration;
+      /** The most instances that are proposed ahead of the last one applied. */
+      window?: number;
+    } | null;
+  }
+  /**
+   * A new leader first gives a majority the best history, whole; its own changes follow in their
+   * order.
+   */
+  | {
+    zab: {
+      /** The longest wait; a wide range makes split votes rare. */
+      election_timeout_max?: Duration;
+      /** The shortest wait for a leader; short ones depose healthy leaders. */
+      election_timeout_min?: Duration;
+      /** How often a leader makes itself heard; well below the election timeout. */
+      heartbeat?: Duration;
+      /** Breaks one rule on purpose, to show what it is needed for. */
+      mistake?: "none" | "epoch_forgotten" | "zxid_only" | "ack_before_disk" | "two_epochs";
+      /** How many control nodes; a majority of them has to work. */
+      nodes?: number;
+      /** How reads are answered: through the log, or at once and perhaps stale. */
+      reads?: "log" | "local";
+      /** How many client sessions stay open; one more closes the one idle longest. */
+      sessions?: number;
+      /** How long a vote with a majority waits for a better one. */
+      settle?: Duration;
+      /** Take a snapshot after so many entries; 0 for never. */
+      snapshot_entries?: number;
+      /** How long a disk takes to make a write durable; nothing is sent before. */
+      sync?: Duration;
+    } | null;
+  }
+  /**
+   * Replicas take turns as primary and keep the log in memory; one that restarts recovers it from a
+   * majority.
+   */
+  | {
+    vr: {
+      /** Write the log to disk: slower, but it survives the crash of a majority. */
+      disk?: boolean;
+      /** The longest wait; a wide range makes split votes rare. */
+      election_timeout_max?: Duration;
+      /** The shortest wait for a leader; short ones depose healthy leaders. */
+      election_timeout_min?: Duration;
+      /** How often a leader makes itself heard; well below the election timeout. */
+      heartbeat?: Duration;
+      /** Breaks one rule on purpose, to show what it is needed for. */
+      mistake?: "none" | "longest_log" | "amnesia" | "diskless_view";
+      /** How many control nodes; a majority of them has to work. */
+      nodes?: number;
+      /** How reads are answered: through the log, or at once and perhaps stale. */
+      reads?: "log" | "local";
+      /** How many client sessions stay open; one more closes the one idle longest. */
+      sessions?: number;
+      /** Take a snapshot after so many entries; 0 for never. */
+      snapshot_entries?: number;
+      /** How long a disk takes to make a write durable; nothing is sent before. */
+      sync?: Duration;
+    } | null;
+  }
+  /** A view service gives one server a lease; what every backup has stored is recorded. */
+  | {
+    primary_backup: {
+      /** How many backups a view should have; the other servers are spares. */
+      backups?: number;
+      /** How wrong a clock may be, as a share; the primary ends its lease early by twice that. */
+      drift?: number;
+      /** How long the service waits for a silent primary; servers ping four times as often. */
+      lease?: Duration;
+      /** Breaks one rule on purpose, to show what it is needed for. */
+      mistake?: "none" | "slow_clock" | "view_unacked" | "answer_first";
+      /** How many control nodes; the last of them is the view service. */
+      nodes?: number;
+      /** How many client sessions stay open; one more closes the one idle longest. */
+      sessions?: number;
+      /** Take a snapshot after so many entries; 0 for never. */
+      snapshot_entries?: number;
+      /** How long a disk takes to make a write durable; nothing is sent before. */
+      sync?: Duration;
     } | null;
   };
 
@@ -786,6 +939,8 @@ export interface ControlView {
   clock_rate: number;
   /** How long it takes over each message and timer that it handles; 0 unless it is slow. */
   delay: Seconds;
+  /** The same in its protocol's own words, where those of `replica` are not. */
+  details: Details | null;
   /** Writes that it had called durable and that a crash took. */
   disk_forgot: number;
   /** True while its disk takes no writes. */
@@ -802,6 +957,8 @@ export interface ControlView {
   heartbeat: TimerView | null;
   /** Which. */
   id: ReplicaId;
+  /** The lease that it holds or has given. */
+  lease: TimerView | null;
   /** The last entries of its log, at most 64; the last is that of `replica.last_index`. */
   log: EntryView[];
   /** Its name. */
@@ -826,6 +983,13 @@ export interface ControlView {
   unsynced: number;
 }
 
+/** The value of a named field of a replica or a reason. */
+export type Datum =
+  /** The same in every language. */
+  | string
+  /** Replicas, to be shown by their names. */
+  | ReplicaSet;
+
 /** Something that a service depends on. */
 export interface DependencyView {
   /** How far it has to be. */
@@ -834,6 +998,18 @@ export interface DependencyView {
   met: boolean;
   /** Which service. */
   service: ServiceId;
+}
+
+/** A replica in the words of its own protocol. */
+export interface Details {
+  /** Entries that are decided and wait for an earlier one. */
+  chosen: Index[];
+  /** The fields that survive a crash. */
+  durable: [string, Datum][];
+  /** Its role or phase. */
+  part: string;
+  /** The others. */
+  volatile: [string, Datum][];
 }
 
 /** Failure detection by heartbeats: a node that is silent for `timeout` is believed to be down. */
@@ -928,7 +1104,7 @@ export type Effect =
   | "NoExecute";
 
 /** What an entry of a log says. */
-export type EntryKind = "noop" | "membership" | "submit" | "reject" | "assign" | "finish" | "return" | "requeue" | "join" | "node_down" | "node_up" | "remove_node" | "register" | "set_policy" | "create_container" | "place_container" | "report_container" | "displace_container" | "stop_container" | "scale_service" | "update_service" | "settle_service" | "drain_node" | "uncordon_node" | "node_drained" | "services_down" | "services_up" | "fail_job";
+export type EntryKind = "noop" | "membership" | "submit" | "reject" | "assign" | "finish" | "return" | "requeue" | "join" | "node_down" | "node_up" | "remove_node" | "register" | "set_policy" | "create_container" | "place_container" | "report_container" | "displace_container" | "stop_container" | "scale_service" | "update_service" | "settle_service" | "drain_node" | "uncordon_node" | "node_drained" | "services_down" | "services_up" | "fail_job" | "write";
 
 /** An entry of a log. */
 export interface EntryView {
@@ -936,6 +1112,8 @@ export interface EntryView {
   container: ContainerId | null;
   /** Its place. */
   index: Index;
+  /** The letter that a script wrote. */
+  letter: string | null;
   /** The worker it is about. */
   node: NodeId | null;
   /** The service it is about. */
@@ -1228,6 +1406,16 @@ export interface Expression {
   values?: string[];
 }
 
+/** The way from a fault of the leader to the next answer. */
+export interface Failover {
+  /** When a write that was sent after the fault was first answered. */
+  answered: Seconds | null;
+  /** When the leader crashed, froze or was cut off. */
+  fault: Seconds;
+  /** When another node first was a pre-candidate, a candidate, and the leader. */
+  phases: [Seconds | null, Seconds | null, Seconds | null];
+}
+
 /** When containers fail by themselves, and how. */
 export interface Fails {
   /** How long after each start. */
@@ -1274,8 +1462,8 @@ export interface FaultRates {
   /** A control node or worker and everybody that it talks to do not hear each other. */
   isolate?: number;
   /**
-   * A control node's disk lies: its next crash takes up to 16 writes that it had called durable. Raft
-   * relies on its disks, so promises may be broken.
+   * A control node's disk lies: its next crash takes up to 16 writes that it had called durable.
+   * Protocols rely on their disks, so promises may be broken.
    */
   lying_disk?: number;
   /** Others vote, and later those of the start again. */
@@ -1562,8 +1750,8 @@ export type Input =
   }
   /**
    * A control node's disk lies: the last so many writes that it calls durable are not, and a crash
-   * takes them. With 0 it tells the truth again. Raft relies on its disks: afterwards a promise may be
-   * broken.
+   * takes them. With 0 it tells the truth again. Protocols rely on their disks: afterwards a promise
+   * may be broken.
    */
   | {
     lying_disk: {
@@ -1623,10 +1811,7 @@ export type Input =
   | { down: All }
   /** Services are started again after that, those that others depend on first. */
   | { up: All }
-  /**
-   * A message between control nodes is lost on its way: the one sent as this event. The same, answered
-   * in this way whatever the control plane is set to.
-   */
+  /** A read that is answered in this way whatever the control plane is set to. */
   | {
     read_as: {
       /** Which node. */
@@ -1640,7 +1825,9 @@ export type Input =
   /** A message stops on its way. */
   | { hold: number }
   /** A message arrives now. */
-  | { deliver: number };
+  | { deliver: number }
+  /** A client sends this letter to the leader, once, to be put in the log. */
+  | { write: string };
 
 /** A promise. */
 export type Invariant =
@@ -1657,7 +1844,11 @@ export type Invariant =
   /** A task is recorded as done once. */
   | "exactly_once"
   /** Only the latest attempt of a task is recorded as done. */
-  | "fencing";
+  | "fencing"
+  /** A replica holds nothing of a period above the one that it has promised. */
+  | "period_order"
+  /** At most one replica serves under a lease at any moment. */
+  | "one_lease";
 
 /**
  * I/O in between: a task that has done `every` of its work leaves its processor for `length`, and so
@@ -1786,7 +1977,7 @@ export type MessageKind =
   | MessageName;
 
 /** A message between control nodes, as the literature of their protocol calls it. */
-export type MessageName = "append" | "append_reply" | "leader_beat" | "pre_vote" | "read_index" | "read_index_reply" | "request_vote" | "snapshot" | "snapshot_reply" | "timeout_now" | "vote";
+export type MessageName = "Accept" | "Accepted" | "Ack" | "AckEpoch" | "AckNewLeader" | "Alive" | "Chosen" | "Commit" | "CommitLeader" | "DoViewChange" | "FollowerInfo" | "GetState" | "Leading" | "Learn" | "Nack" | "NewEpoch" | "NewLeader" | "NewState" | "Nominate" | "Ping" | "Pong" | "Prepare" | "PrepareOk" | "Promise" | "Propose" | "Recovery" | "RecoveryResponse" | "Replicate" | "Replicated" | "Stale" | "StartView" | "StartViewChange" | "Sync" | "Synced" | "Values" | "View" | "Vote" | "append" | "append_reply" | "leader_beat" | "pre_vote" | "read_index" | "read_index_reply" | "request_vote" | "snapshot" | "snapshot_reply" | "timeout_now" | "vote";
 
 /** A message on its way. Its place is (now − sent) / (due − sent) of the way. */
 export interface MessageView {
@@ -1838,6 +2029,8 @@ export interface Metrics {
   missed: number;
   /** Mean over the completed tasks of how far their work was from what it was predicted to be, seconds. */
   prediction_error: number;
+  /** What the probe found, in a scenario with `compare`. */
+  probe?: ProbeFigures | null;
   /** The course of things over time. */
   series: Series;
   /** Completed tasks per second since the start. */
@@ -1845,6 +2038,35 @@ export interface Metrics {
   /** Mean over the nodes of their utilisation, weighted by their processors. */
   utilisation: number;
 }
+
+/** The reason of a decision. */
+export type MultiPaxosWhy =
+  /** {node} starts as an acceptor; its disk has the promise of ballot {ballot} */
+  | { ballot: Ballot; why: "started" }
+  /** {node} asks for promises in ballot {ballot}, for every instance from {first} on */
+  | { ballot: Ballot; first: Index; why: "prepared" }
+  /** {node} promises ballot {ballot} to {proposer}: it has promised none that is higher */
+  | { ballot: Ballot; proposer: ReplicaId; why: "promised" }
+  /** {node} refuses ballot {ballot}: it has promised {promised} */
+  | { ballot: Ballot; promised: Ballot; why: "refused" }
+  /** {node} gives up ballot {ballot}: an acceptor has promised {by} */
+  | { ballot: Ballot; by: Ballot; why: "outbid" }
+  /** {node} leads in ballot {ballot}, with the promises of {promises} */
+  | { ballot: Ballot; promises: ReplicaSet; why: "leads" }
+  /** {node} proposes again what may have been chosen before; open instances: {values} */
+  | { values: number; why: "adopted" }
+  /** {node} proposes no-ops where no promise reported a value; holes: {holes} */
+  | { holes: number; why: "filled_holes" }
+  /** {node} applies up to instance {instance}: a majority has accepted each */
+  | { instance: Index; why: "chosen" }
+  /** {node} cannot apply instance {instance} although it is chosen: {open} is still open */
+  | { instance: Index; open: Index; why: "chosen_ahead" }
+  /** {node} learns the chosen values up to instance {instance} from {from} */
+  | { from: ReplicaId; instance: Index; why: "learned" }
+  /** {node} installs a snapshot up to instance {instance} */
+  | { instance: Index; why: "restored" }
+  /** {node} replaces the instances up to {instance} by a snapshot */
+  | { instance: Index; why: "compacted" };
 
 /** What lies between the sites. */
 export interface Network {
@@ -1945,6 +2167,15 @@ export type NodeTaintsPolicy =
   /** They count. */
   | "ignore";
 
+/** How the periods of a protocol fit into a `Term`. */
+export type Numbering =
+  /** As they are. */
+  | "from_one"
+  /** Period 0 is term 1. */
+  | "from_zero"
+  /** Sixteen times the round, plus the replica. */
+  | "ballots";
+
 /** How a label is compared. */
 export type Operator =
   /** It is there and has one of the values. */
@@ -1987,6 +2218,8 @@ export type Origin =
 
 /** What came of a run. */
 export interface Outcome {
+  /** The first promise that was broken. */
+  broken?: Violation | null;
   /** The scenario's claims, and what became of them. */
   claims: Claim[];
   /** Figures of each class of tasks. */
@@ -2001,6 +2234,8 @@ export interface Outcome {
   met: boolean;
   /** Figures of the whole. */
   metrics: Metrics;
+  /** The rule of the protocol that is broken on purpose. */
+  mistake?: string | null;
   /** When the run ended, or was looked at. */
   now: Seconds;
   /** False when a limit was met before the run came to its end. */
@@ -2028,6 +2263,31 @@ export interface ParamEntry {
   /** What it takes, in words. */
   takes: string;
 }
+
+/** The reason of a decision. */
+export type PaxosWhy =
+  /** {node} starts as an acceptor; the last lock on its disk is {lock} */
+  | { lock: Ballot; why: "started" }
+  /** {node} proposes in decree {decree} that it gets the lock */
+  | { decree: Index; lock: Ballot; why: "wants_lock" }
+  /** {node} asks for promises in ballot {ballot} */
+  | { ballot: Ballot; why: "prepared" }
+  /** {node} promises ballot {ballot}: it has promised none that is higher in this decree */
+  | { ballot: Ballot; why: "promised" }
+  /** {node} refuses ballot {ballot}: it has promised {promised} */
+  | { ballot: Ballot; promised: Ballot; why: "refused" }
+  /** {node} proposes the value of ballot {ballot}: it may have been chosen already */
+  | { ballot: Ballot; why: "adopted" }
+  /** {node} knows that the value of ballot {ballot} is chosen: {acceptors} accepted it */
+  | { acceptors: ReplicaSet; ballot: Ballot; why: "chosen" }
+  /** {node} gets lock {lock}: a majority chose it */
+  | { lock: Ballot; why: "holds_lock" }
+  /** {node} knows that {holder} has lock {lock} */
+  | { holder: ReplicaId; lock: Ballot; why: "follows" }
+  /** {node} learns the chosen values up to {index} from {from} */
+  | { from: ReplicaId; index: Index; why: "learned" }
+  /** {node} replaces the values up to {index} by a snapshot */
+  | { index: Index; why: "compacted" };
 
 /** A peer as its leader sees it. */
 export interface PeerView {
@@ -2423,6 +2683,60 @@ export type PredictPolicy =
     } | null;
   };
 
+/** The reason of a decision. */
+export type PrimaryBackupWhy =
+  /** {node} starts with view {view} from its disk */
+  | { view: Term; why: "started" }
+  /** {node} makes {primary} the primary of view {view}: no other lease is running */
+  | { primary: ReplicaId; view: Term; why: "named_primary" }
+  /** {node} begins view {view} with the same primary; backups: {backups} */
+  | { backups: ReplicaSet; view: Term; why: "named_backups" }
+  /** {node} keeps view {view} although the lease is over: its backups may not have the state */
+  | { view: Term; why: "unacknowledged" }
+  /** {node} is the primary of view {view}, and serves once every backup has its state */
+  | { view: Term; why: "syncs" }
+  /** {node} serves in view {view}: it holds the lease, and every backup has its state */
+  | { view: Term; why: "serves" }
+  /** {node} stops serving: its lease is over */
+  | { view: Term; why: "lease_over" }
+  /** {node} learns of view {view}, whose primary is {primary} */
+  | { primary: ReplicaId; view: Term; why: "follows" }
+  /** {node} takes the primary's log, up to index {index}, in place of its own */
+  | { index: Index; why: "took_state" }
+  /** {node} refuses {primary}, the primary of view {view}: view {current} has begun */
+  | { current: Term; primary: ReplicaId; view: Term; why: "refused" }
+  /** {node} commits up to index {index} */
+  | { index: Index; why: "replicated" }
+  /** {node} replaces its log up to index {index} by a snapshot */
+  | { index: Index; why: "compacted" };
+
+/** Availability and cost since the probe's first answer. Times in seconds. */
+export interface ProbeFigures {
+  /** Writes that were answered. */
+  answered: number;
+  /** Disk writes of all control nodes for each committed command. */
+  disk_writes: number;
+  /** The last time that the leader was struck by a fault. */
+  failover: Failover | null;
+  /** The last outage, or the one that is going on. */
+  last_outage: number;
+  /** The longest outage: from the sending of a write that got no answer in time to the next answer. */
+  longest_outage: number;
+  /** Answered writes that a later leader does not have. */
+  lost: number;
+  /** Messages between control nodes for each committed command, heartbeats and elections included. */
+  messages: number;
+  /**
+   * The mean time to an answer that came in time, without the client's own way, in mean round trips
+   * between control nodes.
+   */
+  round_trips: number;
+  /** All outages together. */
+  total_outage: number;
+  /** True while an outage is going on. */
+  unavailable: boolean;
+}
+
 /** A container that keeps a node from being drained. */
 export interface ProtectedView {
   /** Which. */
@@ -2435,8 +2749,24 @@ export interface ProtectedView {
   ready: number;
 }
 
+/** The protocol of a replicated control plane. */
+export interface ProtocolView {
+  /** How scenarios spell it. */
+  key: string;
+  /** The rule that is broken on purpose. */
+  mistake: string | null;
+  /** How its periods fit into the terms of a view. */
+  numbering: Numbering;
+}
+
 /** The reason of a decision of any protocol. */
-export type ProtocolWhy = ConsensusWhy;
+export type ProtocolWhy =
+  | ConsensusWhy
+  | PaxosWhy
+  | MultiPaxosWhy
+  | ZabWhy
+  | VrWhy
+  | PrimaryBackupWhy;
 
 /** A queue policy: its key, or a map from its key to its parameters. */
 export type QueuePolicy =
@@ -2879,7 +3209,10 @@ export interface ReplicaView {
   leader: ReplicaId | null;
   /** Leaders only: whether it may answer reads by its lease. */
   lease: boolean;
-  /** Persistent: the terms of the last entries, 64 at most; the last is that of `last_index`. */
+  /**
+   * Persistent: the terms of the last entries, 64 at most; the last is that of `last_index`. A hole
+   * has term 0.
+   */
   log_terms: Term[];
   /** The members by the latest configuration in the log. */
   membership: Membership;
@@ -2992,6 +3325,8 @@ export type Rule =
 
 /** A whole experiment. The default is the empty one, of version 0, which no world takes. */
 export interface Scenario {
+  /** Other protocols under the same faults, and a probe that measures each. */
+  compare?: Compare | null;
   /** The control plane; without it one control node that never fails. */
   control?: ConsensusPolicy | null;
   /**
@@ -3437,8 +3772,8 @@ export type Step =
   }
   /**
    * A control node's disk lies: the last so many writes that it calls durable are not, and a crash
-   * takes them. With 0 it tells the truth again. Raft relies on its disks: afterwards a promise may be
-   * broken.
+   * takes them. With 0 it tells the truth again. Protocols rely on their disks: afterwards a promise
+   * may be broken.
    */
   | {
     at: Time;
@@ -3501,10 +3836,7 @@ export type Step =
   | { at: Time; down: All }
   /** Services are started again after that, those that others depend on first. */
   | { at: Time; up: All }
-  /**
-   * A message between control nodes is lost on its way: the one sent as this event. The same, answered
-   * in this way whatever the control plane is set to.
-   */
+  /** A read that is answered in this way whatever the control plane is set to. */
   | {
     at: Time;
     read_as: {
@@ -3519,7 +3851,9 @@ export type Step =
   /** A message stops on its way. */
   | { at: Time; hold: number }
   /** A message arrives now. */
-  | { at: Time; deliver: number };
+  | { at: Time; deliver: number }
+  /** A client sends this letter to the leader, once, to be put in the log. */
+  | { at: Time; write: string };
 
 /** Why a container is to end. */
 export type StopReason =
@@ -3956,6 +4290,8 @@ export interface View {
   predict_policy: PolicyView;
   /** Containers that keep nodes from being drained. */
   protected: ProtectedView[];
+  /** The protocol of the control plane; `null` with the control plane `none`. */
+  protocol: ProtocolView | null;
   /** The queue discipline in force, with its place in the table. */
   queue_policy: PolicyView;
   /** The services, by their ids. */
@@ -4006,6 +4342,31 @@ export interface Votes {
   /** Who refused. */
   refused: ReplicaSet;
 }
+
+/** The reason of a decision. */
+export type VrWhy =
+  /** {node} is the primary of view {view}, with the best log of {quorum} */
+  | { quorum: ReplicaSet; view: number; why: "leads" }
+  /** {node} is a backup of {primary} in view {view} */
+  | { primary: ReplicaId; view: number; why: "follows" }
+  /** {node} moves to view {view}, in which it is the turn of {primary} */
+  | { primary: ReplicaId; view: number; why: "changes_view" }
+  /** {node} moves to view {view}, in which it is its own turn */
+  | { view: number; why: "takes_turn" }
+  /** {node} gives {primary} its log up to operation {op}: a majority wants the new view */
+  | { op: Index; primary: ReplicaId; why: "sent_log" }
+  /** {node} commits up to operation {op}: a majority has prepared it */
+  | { op: Index; why: "executed" }
+  /** {node} asks for the operations after {op}: it has missed some */
+  | { op: Index; why: "missed_operations" }
+  /** {node} has missed the start of view {view} and asks for everything after operation {op} */
+  | { op: Index; view: number; why: "missed_view" }
+  /** {node} has lost its log and takes part in nothing until it has recovered */
+  | { view: number; why: "recovers" }
+  /** {node} has recovered: {quorum} answered, the latest primary among them */
+  | { quorum: ReplicaSet; why: "recovered" }
+  /** {node} replaces its log up to operation {op} by a checkpoint */
+  | { op: Index; why: "compacted" };
 
 /** One way between two sites: from one to the other, not back. */
 export interface Way {
@@ -4084,4 +4445,43 @@ export interface WorkerView {
   utilisation: number;
   /** Relative share of the tasks it should get. */
   weight: number;
+}
+
+/** The reason of a decision. */
+export type ZabWhy =
+  /** {node} looks for a leader and votes for itself, with zxid {zxid} */
+  | { epoch: Term; why: "looks"; zxid: Zxid }
+  /** {node} votes for {candidate}, with zxid {zxid}: it is ahead by epoch, zxid or number */
+  | { candidate: ReplicaId; why: "changed_vote"; zxid: Zxid }
+  /** {node} is the prospective leader and waits for a majority to join */
+  | { epoch: Term; why: "discovers" }
+  /** {node} joins {leader}; the last epoch that it promised is {epoch} */
+  | { epoch: Term; leader: ReplicaId; why: "joins" }
+  /** {node} proposes epoch {epoch}, one above all that its majority has promised */
+  | { epoch: Term; why: "proposed_epoch" }
+  /** {node} promises epoch {epoch} to {leader} and sends its history */
+  | { epoch: Term; leader: ReplicaId; why: "promised_epoch" }
+  /** {node} gives up epoch {epoch}: epoch {promised} has been promised */
+  | { epoch: Term; promised: Term; why: "epoch_over" }
+  /** {node} takes the history of {owner}, up to zxid {zxid}: the best of its majority */
+  | { owner: ReplicaId; why: "chose_history"; zxid: Zxid }
+  /** {node} takes the history of epoch {epoch}, up to zxid {zxid}, in place of its own */
+  | { epoch: Term; why: "took_history"; zxid: Zxid }
+  /** {node} leads epoch {epoch}: its history is on {quorum} */
+  | { epoch: Term; quorum: ReplicaSet; why: "leads" }
+  /** {node} commits up to zxid {zxid}: a majority has acknowledged it */
+  | { why: "delivered"; zxid: Zxid }
+  /** {node} has missed a proposal after zxid {zxid}: its connection broke */
+  | { why: "missed_proposal"; zxid: Zxid }
+  /** {node} stops leading: it has only {heard}, which is no majority */
+  | { heard: ReplicaSet; why: "lost_quorum" }
+  /** {node} replaces its history up to entry {index} by a snapshot */
+  | { index: Index; why: "compacted" };
+
+/** The name of a transaction. */
+export interface Zxid {
+  /** Its number in that epoch, from 1. */
+  counter: number;
+  /** The epoch in which it was proposed. */
+  epoch: Term;
 }

@@ -339,6 +339,13 @@ pub const ACTIONS: &[Action] = &[
     },
     Action { key: "add-worker", label: Text::AddWorker, keys: &["a"], group: Group::Page, rule: add_worker },
     Action { key: "race", label: Text::RaceAction, keys: &["v"], group: Group::Page, rule: race },
+    Action {
+        key: "protocols",
+        label: Text::ProtocolsAction,
+        keys: &[],
+        group: Group::Page,
+        rule: |_| Ok(Command::Lay(Sheet::Protocols)),
+    },
     Action { key: "race-truth", label: Text::RaceTruth, keys: &[], group: Group::Page, rule: race_truth },
     Action { key: "jobs", label: Text::JobsTitle, keys: &["y"], group: Group::Page, rule: jobs },
     Action { key: "present", label: Text::PresentAction, keys: &["z"], group: Group::Page, rule: present },

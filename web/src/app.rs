@@ -10,6 +10,7 @@
 //! `open-race`, `race-view` with `race-lanes`, `race-sweep`, `add-lane`, `close-race`, `race-verdict`, for each lane `lane-{n}`, `lane-{n}-remove`,
 //! `lane-{n}-binding`, `lane-{n}-queue-policy`, `lane-{n}-{figure}`, `parted-{n}`; `sweep-{low,high,points,seeds}`, `sweep-start`,
 //! `sweep-cancel`, `sweep-progress`, `sweep-{mean,p99}`, `crossings-{mean,p99}`, `sweep-problem`, `sweep-failed`;
+//! `protocols` with `protocol-{n}`, `status`, `failover`, `entries`; `protocols-sheet` with `choose-{key}`, `break-{mistake}`, `show-{mistake}`, `run-protocols`; `mistake`, `harm`;
 //! `undo`, `redo`, `twig-{number}`, `open-branches`, `branches-sheet` with `branch-{number}`, `name-{number}`, `show-{number}`, `compare-{number}`, `delete-{number}`, `compare-view` with `parting`, `column-{a,b}`, `figure-differs`; `open-stops`, `stops-sheet` with `stop-sentence`, `stop-add`, `stop-mistake`, `stop-{n}`, `jump-{back,forward}-{kind}`;
 //! `embed`, `embed-sheet` with `embed-{form,panel,stage,from,theme,language,height,autoplay,controls,picture}`, `embed-width-{n}`, `embed-run`, `embed-preview`,
 //! `embed-snippet`, `embed-copy`, `embed-copied`, `embed-{length,address,before,after}`, `save-{picture,run,html}`;
@@ -29,6 +30,7 @@ mod past;
 mod present;
 pub(crate) mod pulse;
 mod racing;
+mod protocols;
 
 pub use change::place_of;
 
@@ -54,6 +56,7 @@ use crate::panels::panels;
 use crate::peek::Peek;
 use crate::player::Player;
 use crate::present::present;
+use crate::protocols::{Chooser, notice, protocols};
 use crate::race::race;
 use crate::rules::Rules;
 use crate::saved::offer::offer;
@@ -122,9 +125,11 @@ pub struct App {
     painter: Painter,
     /// Paints the stage of the branch that is compared.
     painter_there: Painter,
+    /// Paint the rings of the protocols that are compared.
+    lane_painters: Vec<Painter>,
     pulse: Pulse,
     resizing: Option<Resizing>,
-    /// How many stages there are; 3 stands for the one that is presented.
+    /// How many stages there are; 3 stands for the one that is presented, 4 for protocols side by side.
     stages: u8,
     _listeners: Vec<EventListener>,
     /// The time of the last animation frame in microseconds; `None` while time stands still.
@@ -178,6 +183,7 @@ impl Component for App {
             emit: cx.link().callback(|command| Msg::Wish(Box::new(command))),
             painter: Painter::new(Side::Here),
             painter_there: Painter::new(Side::There),
+            lane_painters: Vec::new(),
             pulse: Pulse::new(cx.link().callback(Msg::Tick)),
             resizing: None,
             stages: 0,
@@ -290,6 +296,7 @@ impl Component for App {
             Sheet::Export => html! { <Export ..scene.clone() /> },
             Sheet::Embed => html! { <Dialog ..scene.clone() /> },
             Sheet::Palette => html! { <Palette ..scene.clone() /> },
+            Sheet::Protocols => html! { <Chooser ..scene.clone() /> },
             Sheet::Saved => html! { <Saved ..scene.clone() /> },
         };
         let (embed, task) =
@@ -298,6 +305,7 @@ impl Component for App {
             return html! {
                 <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
                     <Rules text={self.ui.selection().style()} />
+                    { notice(&scene) }
                     { present(&scene, room) }
                     { sheet }
                     { banner(&scene) }
@@ -306,13 +314,14 @@ impl Component for App {
             };
         }
         // Panels and inspector wait until they are asked for; what is selected is always told.
-        let closer = self.ui.closer();
+        let closer = self.ui.closer() && !self.shows_protocols();
         // A figure in another page keeps its sizes, whatever is picked in it.
         let dense = closer && (embed.is_none() || task.is_some());
         html! {
             <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
                 <Rules text={self.ui.selection().style()} />
+                { notice(&scene) }
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
                     if embed.is_some() { { embedding::heading(&scene) } }
@@ -322,6 +331,8 @@ impl Component for App {
                         { race(&scene, contest) }
                     } else if let Some(beside) = &self.frame.beside {
                         { compare(&scene, beside) }
+                    } else if self.shows_protocols() {
+                        { protocols(&scene) }
                     } else {
                         if embed.is_none() && task.is_none() { { lead(&scene) } }
                         if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
@@ -355,6 +366,7 @@ impl Component for App {
         let stages = match () {
             () if self.ui.present.is_some() => 3,
             () if self.ui.race.is_some() || self.ui.jobs.is_some() => 0,
+            () if self.shows_protocols() => 4,
             () => 1 + u8::from(self.frame.beside.is_some()),
         };
         if stages != self.stages {
@@ -364,7 +376,12 @@ impl Component for App {
             self.layout.0 = u32::MAX;
         }
         if let Some(document) = page::document() {
-            self.painter.collect(&document);
+            // The lanes of protocols stand in the yard, and have painters of their own.
+            if stages == 4 {
+                self.collect_lanes(&document)
+            } else {
+                self.painter.collect(&document)
+            }
             if stages == 2 {
                 self.painter_there.collect(&document);
             }
@@ -403,6 +420,10 @@ impl App {
             if let Some(world) = session.beside_world() {
                 self.painter_there.paint(&document, world, self.frame.reach, &self.tiles);
             }
+            drop(session);
+            if self.stages == 4 && !self.player.lags() {
+                self.paint_lanes(&document, false);
+            }
         }
         let due = ms - self.panels_ms >= self.resting_ms || !self.player.playing();
         if due {
@@ -439,7 +460,11 @@ impl App {
         let theme = self.ui.dress();
         let shown = [self.frame.playing, self.ui.closer(), self.ui.subject == Subject::System];
         let layout = (self.frame.run, view.workers.len(), view.classes.len(), pane, lang, theme, shown);
-        if layout != self.layout {
+        let (now, is_new) = (view.now, layout != self.layout);
+        if self.stages == 4 {
+            self.paint_lanes(&document, is_new);
+        }
+        if is_new {
             self.layout = layout;
             self.painter.measure(&document);
             self.painter_there.measure(&document);
@@ -449,7 +474,7 @@ impl App {
         if let Some(world) = session.beside_world() {
             self.painter_there.paint(&document, world, self.frame.reach, &self.tiles);
         }
-        self.painter.mark_now(&document, view.now);
+        self.painter.mark_now(&document, now);
     }
 
     /// Language and theme, where style sheets and screen readers look for them.

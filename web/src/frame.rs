@@ -19,13 +19,15 @@ use switchyard::session::{BranchId, BranchView, Contrast, Deed, Parting, Session
 use switchyard::trace::{Site, Trace};
 use switchyard::view::{ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView};
 
-/// Which of two stages a frame is for.
+/// Which stage a frame is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
     /// The branch that is shown.
     Here,
     /// The one that it is compared with.
     There,
+    /// One of the protocols that are compared.
+    Lane(u8),
 }
 
 impl Side {
@@ -35,6 +37,7 @@ impl Side {
         match self {
             Self::Here => name.to_owned(),
             Self::There => format!("{name}-there"),
+            Self::Lane(place) => format!("{name}-lane-{place}"),
         }
     }
 }
@@ -77,9 +80,32 @@ pub struct Moment {
     pub timeline: Timeline,
     /// The lanes of a race at a moment that all of them have reached, while there is a race.
     pub lanes: Option<Rc<[LaneMoment]>>,
+    /// The same moment under each protocol that the scenario compares.
+    pub protocols: Vec<Frame>,
     /// The cues of the run, while it is presented.
     pub cues: Option<Cues>,
     pub(crate) session: Rc<RefCell<Session>>,
+}
+
+impl Moment {
+    /// The same moment on another stage, which has no controls of its own.
+    pub(crate) fn beside(&self, side: Side, view: View, timeline: Timeline) -> Self {
+        Self {
+            side,
+            view,
+            timeline,
+            deeds: [None, None],
+            stops: Vec::new(),
+            beside: None,
+            contrast: Rc::clone(&self.contrast),
+            branches: Vec::new(),
+            lanes: None,
+            protocols: Vec::new(),
+            cues: None,
+            session: Rc::clone(&self.session),
+            ..*self
+        }
+    }
 }
 
 /// Another branch at the same moment.
@@ -213,6 +239,8 @@ impl Frame {
     /// True when nothing can follow: the run is over and all of it is behind.
     #[must_use]
     pub fn at_end(&self) -> bool {
-        self.view.over && self.lanes.iter().flat_map(|lanes| lanes.iter()).all(|lane| lane.view.over)
+        self.view.over
+            && self.protocols.iter().all(|lane| lane.view.over)
+            && self.lanes.iter().flat_map(|lanes| lanes.iter()).all(|lane| lane.view.over)
     }
 }

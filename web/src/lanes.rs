@@ -75,7 +75,7 @@ pub struct LaneMoment {
     pub view: View,
     /// Where the lane parts from the first one, as far as is known.
     pub parted: Option<Difference>,
-    session: Rc<RefCell<Session>>,
+    pub(crate) session: Rc<RefCell<Session>>,
 }
 
 impl LaneMoment {
@@ -92,12 +92,17 @@ impl Lanes {
     /// # Errors
     /// Why there is no such race.
     pub fn new(scenario: &Scenario, choices: &[Choice]) -> Result<Self, Refused> {
+        Self::of(scenario, &settings(choices))
+    }
+
+    /// The same for lanes that differ in anything.
+    pub(crate) fn of(scenario: &Scenario, settings: &[Setting]) -> Result<Self, Refused> {
         let lane = |lane: race::Lane| {
             let name = lane.setting.name;
             let session = Session::keeping(lane.scenario, EVENTS).map_err(|problem| Refused { lane: name, problem })?;
             Ok(Lane { session: Rc::new(RefCell::new(session)), next: Seq(0), divergence: Divergence::default() })
         };
-        let lanes = race::lanes(scenario, &settings(choices))?.into_iter().map(lane).collect::<Result<_, _>>()?;
+        let lanes = race::lanes(scenario, settings)?.into_iter().map(lane).collect::<Result<_, _>>()?;
         let mut lanes = Self { lanes, shown: Rc::new([]) };
         lanes.show();
         Ok(lanes)

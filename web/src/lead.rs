@@ -6,7 +6,9 @@ use crate::action::{self, Command, Situation, doing};
 use crate::library;
 use crate::text::{Lang, Text, scenario_summary};
 use crate::ui::Scene;
-use switchyard::consensus::Role;
+use crate::wording::breach;
+use crate::wording::vocabulary::{mistake, profile};
+use switchyard::consensus::{Invariant, Role};
 use switchyard::ids::Seq;
 use switchyard::scenario::Input;
 use switchyard::view::{ControlView, Health, WorkerView};
@@ -48,11 +50,25 @@ impl Lead {
 
     fn of_moment(scene: &Scene) -> Self {
         let view = &scene.frame.view;
+        if let Some(question) =
+            mistake(view, scene.ui.lang).filter(|_| view.broken.is_some() || view.classes.is_empty())
+        {
+            return Self::of_mistake(scene, question);
+        }
         match () {
             () if view.control.len() > 1 => Self::of_ring(scene),
             () if view.workers.len() > 1 && !view.classes.is_empty() => Self::of_workers(scene),
             () => Self { said: summary(scene), offer: race(scene) },
         }
+    }
+
+    /// A rule that is broken on purpose: the question, and then its answer.
+    #[inline(never)]
+    fn of_mistake(scene: &Scene, question: &str) -> Self {
+        let view = &scene.frame.view;
+        let Some(violation) = &view.broken else { return Self { said: question.to_owned(), offer: None } };
+        let said = breach(&scene.frame, scene.ui.lang, violation) + scene.say(Text::FullStop);
+        Self { said, offer: Some((scene.say(Text::SeeWhy).to_owned(), view.broken_at.map(Command::Visit))) }
     }
 
     /// Control nodes: their leader is there to be crashed, and what is down to be brought back.
@@ -63,6 +79,7 @@ impl Lead {
         let down: Vec<_> = members.iter().filter(|node| node.health == Health::Crashed).collect();
         let up = members.len() - down.len();
         let majority = members.len() / 2 + 1;
+        let is_leased = || profile(&frame.view).is_some_and(|profile| profile.promises.contains(&Invariant::OneLease));
         let back = |node: &ControlView| {
             let said = lang.fill(Text::LeadBack, &[&node.name]);
             Some((said, doing(frame, lang, Input::Restart(node.name.clone())).ok()))
@@ -81,7 +98,7 @@ impl Lead {
                 let text = if lost { Text::LeadNew } else { Text::LeadNewWhole };
                 Self { said: lang.fill(text, &[&leader.name]), offer: back(first) }
             }
-            (None, Some(first)) if up < majority => {
+            (None, Some(first)) if up < majority && !is_leased() => {
                 let counts = [up, members.len(), majority].map(|count| count.to_string());
                 let said = lang.fill(Text::LeadNone, &counts.each_ref().map(String::as_str));
                 Self { said, offer: back(first) }
@@ -125,17 +142,27 @@ fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
 
 /// What the scenario says of itself, in a sentence.
 pub fn summary(scene: &Scene) -> String {
-    let lang = scene.ui.lang;
+    if scene.ui.builtin == Some(0) {
+        return scene.say(Text::LeadPlayground).to_owned();
+    }
+    let (text, title) = (whole_summary(scene), scene.frame.session().scenario().title.clone());
+    match () {
+        () if !text.is_empty() => first_sentence(scene.ui.lang, &text).to_owned(),
+        () if !title.is_empty() => title,
+        () => scene.say(Text::LeadOwn).to_owned(),
+    }
+}
+
+/// What it says after that sentence.
+pub fn description(scene: &Scene) -> String {
+    let text = whole_summary(scene);
+    text[first_sentence(scene.ui.lang, &text).len()..].trim().to_owned()
+}
+
+fn whole_summary(scene: &Scene) -> String {
     let key = scene.ui.builtin.and_then(|place| library::builtins().nth(place)).map(|(key, _)| key);
-    if key == library::builtins().next().map(|(key, _)| key) {
-        return lang.say(Text::LeadPlayground).to_owned();
-    }
-    let own = scene.frame.session().scenario().summary.clone();
-    let text = key.and_then(|key| scenario_summary(lang, key)).map_or(own, str::to_owned);
-    match text.is_empty() {
-        true => lang.say(Text::LeadOwn).to_owned(),
-        false => first_sentence(lang, &text).to_owned(),
-    }
+    let own = || scene.frame.session().scenario().summary.clone();
+    key.and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(own, str::to_owned)
 }
 
 fn first_sentence(lang: Lang, text: &str) -> &str {

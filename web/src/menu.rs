@@ -10,7 +10,14 @@ use yew::{Callback, Html, html};
 
 /// The verbs of the menu in groups, by their keys in the table of actions, with the names that tests know.
 const GROUPS: [&[(&str, &str)]; 4] = [
-    &[("jobs", "jobs"), ("race", "open-race"), ("edit", "edit"), ("open", "browse"), ("saved", "saved")],
+    &[
+        ("jobs", "jobs"),
+        ("race", "open-race"),
+        ("protocols", "open-protocols"),
+        ("edit", "edit"),
+        ("open", "browse"),
+        ("saved", "saved"),
+    ],
     &[("present", "present"), ("share", "menu-share"), ("export", "export"), ("embed", "embed")],
     &[("undo", "undo"), ("redo", "redo"), ("palette", "open-palette"), ("help", "help")],
     &[("language", "language")],

@@ -187,7 +187,7 @@ fn entries(scene: &Scene, words: &str) -> Vec<Entry> {
     for tab in panels::all(scene) {
         go(
             Text::EntryPanel,
-            scene.say(tab.label()).to_owned(),
+            scene.words().say(tab.label()),
             tab.key(),
             Command::Show(tab),
             &format!("tab-{}", tab.key()),

@@ -51,7 +51,7 @@ pub fn panels(scene: &Scene) -> Html {
                 <div class="panel" role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", ui.tab.key())}>{ body(scene, ui.tab) }</div>
                 if let Some(tab) = beside {
                     { splitter::between(scene) }
-                    <section class="panel" id="panel-beside" data-testid="panel-beside" aria-label={scene.say(tab.label())}>{ body(scene, tab) }</section>
+                    <section class="panel" id="panel-beside" data-testid="panel-beside" aria-label={scene.words().say(tab.label())}>{ body(scene, tab) }</section>
                 }
             </div>
         </section>
@@ -94,7 +94,7 @@ fn pin(scene: &Scene) -> Html {
             <span class="pin">
                 <select aria-label={scene.say(Text::PinnedPanel)} data-testid="pinned" {onchange}>
                     { for others.map(|other| html! {
-                        <option key={other.key()} value={other.key()} selected={other == tab}>{ scene.say(other.label()) }</option>
+                        <option key={other.key()} value={other.key()} selected={other == tab}>{ scene.words().say(other.label()) }</option>
                     }) }
                 </select>
                 <button class="plain boxed" data-testid="unpin" title={scene.say(Text::Unpin)} aria-label={scene.say(Text::Unpin)}
@@ -198,7 +198,7 @@ fn tab_button(scene: &Scene, tab: Tab) -> Html {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("tab-{}", tab.key())}
             data-testid={format!("tab-{}", tab.key())} aria-selected={current.to_string()} aria-controls="panel"
             tabindex={if current { "0" } else { "-1" }} onclick={scene.on(Command::Show(tab))} {onkeydown}>
-            { scene.say(tab.label()) }
+            { scene.words().say(tab.label()) }
         </button>
     }
 }

@@ -15,7 +15,7 @@ use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use switchyard::causality::cause;
 use switchyard::ids::Seq;
-use switchyard::trace::{Event, EventKind, Site};
+use switchyard::trace::{Event, Site};
 use switchyard::view::{Health, TaskStatus};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, PointerEvent};
@@ -97,6 +97,9 @@ impl Component for Peek {
     fn view(&self, cx: &Context<Self>) -> Html {
         let Some(Spot { words, term, side, x, y }) = self.over.as_ref().filter(|_| self.shown) else { return html! {} };
         let mut scene = cx.props().clone();
+        if let Some(lane) = cx.props().frame.protocols.iter().find(|lane| lane.side == *side) {
+            scene.frame = lane.clone();
+        }
         if let (Side::There, Some(beside)) = (side, &cx.props().frame.beside) {
             scene.frame = beside.frame.clone();
         }
@@ -140,7 +143,8 @@ fn told(scene: &Scene, word: &str) -> Option<Card> {
     let plain =
         |title: Text, line: &str| Some(Card { title: scene.say(title).to_owned(), lines: vec![line.to_owned()] });
     if word == TERM {
-        return plain(Text::FigTerm, meaning(scene.ui.lang, Text::FigTerm)?);
+        let lines = vec![scene.words().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
+        return Some(Card { title: scene.words().say(Text::FigTerm), lines });
     }
     let (frame, subject) = (&scene.frame, subject_of(word)?);
     let session = frame.session();
@@ -153,8 +157,7 @@ fn told(scene: &Scene, word: &str) -> Option<Card> {
         let decided = recent().find(|event| is_about(event, subject) && why::decision(&event.kind).is_some());
         let brief = decided.and_then(|event| why::brief(scene, event.seq));
         let noted = || {
-            let noted =
-                recent().find(|event| is_about(event, subject) && matches!(event.kind, EventKind::Consensus { .. }));
+            let noted = recent().find(|event| is_about(event, subject) && event.kind.milestone().is_some());
             noted.map(|event| wording::sentence(frame, scene.ui.lang, event))
         };
         let mut lines = vec![state];
@@ -197,13 +200,16 @@ fn told(scene: &Scene, word: &str) -> Option<Card> {
             let learner = node.replica.membership.learners.contains(id);
             let role = match node.health {
                 Health::Crashed => scene.say(Text::Crashed),
-                _ => scene.say(role_text(node.replica.role, learner)),
+                _ => scene.words().role(node),
             };
-            let mut card =
-                card(node.name.clone(), scene.fill(Text::RoleInTerm, &[role, &node.replica.current_term.to_string()]))?;
+            let period = scene.words().label(node.replica.current_term);
+            let mut card = card(node.name.clone(), scene.words().fill(Text::RoleInTerm, &[role, &period]))?;
             let label = role_text(node.replica.role, learner);
-            card.lines
-                .extend(meaning(scene.ui.lang, label).filter(|_| node.health != Health::Crashed).map(str::to_owned));
+            card.lines.extend(
+                meaning(scene.ui.lang, label)
+                    .filter(|_| node.health != Health::Crashed && node.details.is_none())
+                    .map(str::to_owned),
+            );
             Some(card)
         }
         Subject::Container(id) => card(frame.container_name(id), String::new()),
@@ -272,5 +278,7 @@ fn over(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
         (shape.right(), shape.bottom())
     });
     let there = element.closest("#yard-there").is_ok_and(|yard| yard.is_some());
-    Msg::Over(Spot { words, term, side: if there { Side::There } else { Side::Here }, x, y })
+    let lane =
+        element.closest(".protocol").ok().flatten().and_then(|lane| lane.get_attribute("data-lane")?.parse().ok());
+    Msg::Over(Spot { words, term, side: lane.map_or(if there { Side::There } else { Side::Here }, Side::Lane), x, y })
 }

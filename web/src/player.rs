@@ -6,6 +6,7 @@
 mod cues;
 mod easing;
 mod past;
+mod protocols;
 
 use crate::frame::{Beside, Frame, Moment, Side};
 use crate::lanes::{Choice, Lanes};
@@ -14,6 +15,7 @@ use crate::speed::{Carry, Speed};
 use crate::ticks;
 use crate::timeline::Timeline;
 use easing::Easing;
+use protocols::Protocols;
 use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
@@ -46,6 +48,7 @@ pub struct Player {
     alarmed: bool,
     /// The lanes of a race, while there is one.
     lanes: Option<Lanes>,
+    protocols: Option<Protocols>,
     /// What stops the run, and what stopped it last.
     watch: Watch,
     hit: Option<(String, Seq)>,
@@ -83,6 +86,7 @@ impl Player {
             timeline,
             alarmed: false,
             lanes: None,
+            protocols: None,
             watch: Watch::default(),
             hit: None,
             beside: Timeline::new(u64::MAX),
@@ -130,13 +134,18 @@ impl Player {
     /// True while lanes are not yet at the moment of the run.
     #[must_use]
     pub fn lags(&self) -> bool {
-        self.lanes.as_ref().is_some_and(|lanes| !lanes.are_at(self.session.borrow().now()))
+        self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
+    }
+
+    fn all_lanes(&self) -> impl Iterator<Item = &Lanes> {
+        self.lanes.iter().chain(self.protocols.as_ref().map(|protocols| &protocols.lanes))
     }
 
     /// Lets the lanes come nearer to the moment of the run, as far as `enough` allows; true when they are there.
     pub fn catch_up(&mut self, mut enough: impl FnMut() -> bool) -> bool {
         let now = self.session.borrow().now();
-        self.lanes.as_mut().is_none_or(|lanes| lanes.are_at(now) || lanes.follow(now, &mut enough))
+        let mut all = self.lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
+        all.all(|lanes| lanes.are_at(now) || lanes.follow(now, &mut enough))
     }
 
     /// Lets `elapsed` real time pass. `enough` says when this frame's share of the computer is used up. When the run is
@@ -180,7 +189,7 @@ impl Player {
         }
         self.behind |= !self.catch_up(&mut enough);
         self.playing &= !self.is_over();
-        if broken && !self.alarmed {
+        if (broken || self.protocols.as_ref().is_some_and(Protocols::is_broken)) && !self.alarmed {
             self.playing = false;
             self.alarmed = true;
         }
@@ -195,7 +204,7 @@ impl Player {
 
     /// True when nothing is left to happen, in the lanes of a race neither.
     fn is_over(&self) -> bool {
-        self.session.borrow().is_over() && self.lanes.as_ref().is_none_or(Lanes::are_over)
+        self.session.borrow().is_over() && self.all_lanes().all(Lanes::are_over)
     }
 
     /// True while time passes.
@@ -253,6 +262,9 @@ impl Player {
     /// # Errors
     /// Why the run does not take it.
     pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
+        if self.protocols.is_some() {
+            self.check_in_lanes(&input)?;
+        }
         // What comes next is another thing from here on.
         self.goal = None;
         self.session.borrow_mut().act(input)
@@ -270,16 +282,30 @@ impl Player {
         &self.session
     }
 
+    /// The frame after all lanes have caught up, however long that takes.
+    #[must_use]
+    pub fn settled_frame(&mut self) -> Frame {
+        self.follow_protocols();
+        self.catch_up(|| false);
+        self.frame()
+    }
+
     /// The moment as all panels see it.
     #[must_use]
     pub fn frame(&mut self) -> Frame {
+        if self.protocols.is_some() || self.session.borrow().scenario().compare.is_some() {
+            self.follow_protocols();
+        }
         let session = self.session.borrow();
         self.timeline.follow(session.edition(), session.trace());
         if let Some(cues) = &mut self.cues {
             cues.follow(session.edition(), session.trace());
         }
         let view = session.view();
-        self.easing.follow(&view, &self.timeline);
+        match &self.protocols {
+            Some(protocols) => self.easing.follow_lanes(&protocols.lanes.shown()),
+            None => self.easing.follow(&view, &self.timeline),
+        }
         let there = session.beside().and_then(|branch| {
             let edition = session.edition_of(branch)?;
             self.beside.follow(edition, session.trace_of(branch)?);
@@ -306,41 +332,32 @@ impl Player {
             deeds: [session.undoable().cloned(), session.redoable().cloned()],
             stops: self.watch.predicates().map(|predicate| predicate.text().to_owned()).collect(),
             beside: None,
-            contrast: Rc::clone(&contrast),
+            contrast,
             branch: session.branch(),
             branches: session.branches(),
             timeline: self.timeline.clone(),
             view,
             lanes: self.lanes.as_ref().map(Lanes::shown),
+            protocols: Vec::new(),
             cues: self.cues.clone(),
             session: Rc::clone(&self.session),
         };
         let beside = there.map(|(branch, edition, view)| Beside {
-            frame: Frame(Rc::new(Moment {
-                side: Side::There,
-                edition,
-                deeds: [None, None],
-                stops: Vec::new(),
-                beside: None,
-                contrast,
-                branch,
-                branches: Vec::new(),
-                timeline: self.beside.clone(),
-                view,
-                lanes: None,
-                cues: None,
-                session: Rc::clone(&self.session),
-                ..moment
-            })),
+            frame: Frame(Rc::new(Moment { edition, branch, ..moment.beside(Side::There, view, self.beside.clone()) })),
             inputs: session.parting_inputs().cloned().unwrap_or_default(),
             parting: session.parting().cloned(),
         });
-        Frame(Rc::new(Moment { beside, ..moment }))
+        let protocols = self.protocols.as_ref().map_or_else(Vec::new, |protocols| protocols.frames(&moment));
+        Frame(Rc::new(Moment { beside, protocols, ..moment }))
     }
 }
 
-/// The speed a run begins with: long ones begin fast.
+/// The speed a run begins with: long ones begin fast, and those that are about a protocol's messages alone begin slowly.
 fn speed_for(scenario: &Scenario) -> Speed {
+    let is_study = scenario.compare.is_some() || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
+    if is_study && scenario.workload.is_empty() {
+        return Speed::taking(Duration::SECOND, 10_000_000);
+    }
     let tasks = scenario.workload.iter().flat_map(|source| &source.tasks);
     let last = tasks.map(|task| task.arrival).max().unwrap_or_default();
     Speed::fitting(last.max(scenario.until.unwrap_or_default()).since(Time::ZERO))

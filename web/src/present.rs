@@ -159,7 +159,7 @@ fn decided(scene: &Scene, event: &Event) -> Story {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
     let name = wording::site(frame, lang, event.site);
     match &event.kind {
-        EventKind::Consensus { .. } => Story {
+        EventKind::Consensus { .. } | EventKind::Protocol { .. } => Story {
             said: lang.fill(Text::StoryLeadsAlone, &[&name]),
             more: match voters_for(frame, lang, event) {
                 voters if voters.is_empty() => wording::counts(frame, lang),

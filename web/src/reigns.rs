@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
-use switchyard::consensus::{Milestone, Role};
+use switchyard::consensus::{Milestone, Role, Term};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{Event, EventKind, Site};
 
@@ -21,7 +21,9 @@ pub struct Reign {
     pub seq: Seq,
     /// From when.
     pub from: Time,
-    /// In which term.
+    /// In which period.
+    pub period: Term,
+    /// The number that gives the period its colour.
     pub term: u64,
     /// As what; `None` while the node is down.
     pub role: Option<Role>,
@@ -39,14 +41,19 @@ impl Reigns {
             return;
         }
         let known = self.0.iter().rev().find(|reign| reign.node == node);
-        let term = known.map_or(0, |reign| reign.term);
-        let (term, role) = match event.kind.milestone() {
-            Some(Milestone::Became(role, term)) => (term.0, Some(role)),
-            None if matches!(event.kind, EventKind::ReplicaCrashed { .. }) => (term, None),
+        let ordinal = |period: Term| match &event.kind {
+            EventKind::Protocol { note } => note.numbering().ordinal(period),
+            _ => period.0,
+        };
+        let ((period, term), role) = match event.kind.milestone() {
+            Some(Milestone::Became(role, period)) => ((period, ordinal(period)), Some(role)),
+            None if matches!(event.kind, EventKind::ReplicaCrashed { .. }) => {
+                (known.map(|reign| (reign.period, reign.term)).unwrap_or_default(), None)
+            }
             _ => return,
         };
-        if known.is_none_or(|reign| (reign.term, reign.role) != (term, role)) {
-            self.0.push(Reign { node, seq: event.seq, from: event.at, term, role });
+        if known.is_none_or(|reign| (reign.period, reign.role) != (period, role)) {
+            self.0.push(Reign { node, seq: event.seq, from: event.at, period, term, role });
         }
     }
 

@@ -11,6 +11,7 @@ mod sample;
 mod ring;
 mod card;
 mod stage;
+mod protocols;
 mod lanes;
 mod gantt;
 mod log;
@@ -26,6 +27,7 @@ pub use words::width_of;
 use crate::figures::stamp;
 use crate::frame::Frame;
 use crate::player::Player;
+use crate::protocols::report;
 use crate::text::{Lang, Text, scenario_title};
 use crate::wording;
 use ink::Ink;
@@ -125,7 +127,7 @@ impl Default for Wish {
 #[must_use]
 pub fn draw(player: &mut Player, at: Time, wish: &Wish) -> String {
     player.seek(at);
-    let frame = player.frame();
+    let frame = player.settled_frame();
     let width = f64::from(wish.width.clamp(*WIDTHS.start(), *WIDTHS.end()));
     let (lang, mut pen) = (wish.lang, Pen::new(wish.dress));
     let events = match wish.kind {
@@ -139,7 +141,8 @@ pub fn draw(player: &mut Player, at: Time, wish: &Wish) -> String {
     let sentence = sentence(&frame, lang);
     let told = told::told(player, &frame, wish, &events);
     player.seek(at);
-    let bottom = match wish.kind {
+    let mut bottom = match wish.kind {
+        Kind::Stage if !frame.protocols.is_empty() => protocols::protocols(&mut pen, &frame, lang, width),
         Kind::Stage => stage::stage(&mut pen, &frame, lang, width, true),
         Kind::Lanes => lanes::lanes(&mut pen, &frame, lang, width),
         Kind::Gantt => gantt::gantt(&mut pen, &frame, lang, width),
@@ -147,6 +150,10 @@ pub fn draw(player: &mut Player, at: Time, wish: &Wish) -> String {
         Kind::Charts => charts::charts(&mut pen, &frame, lang, width),
         Kind::Storyboard => story::story(&mut pen, player, lang, width, &events),
     };
+    for line in mistakes(&frame, lang).iter().flat_map(|said| wrapped(said, 13.0, width - 48.0, 3)) {
+        bottom += 20.0;
+        pen.text(24.0, bottom, Type::new(13.0, Ink::Bad), &line);
+    }
     let link = wish.link.as_deref().filter(|link| link.starts_with("https://") || link.starts_with("http://"));
     let below = match wish.caption {
         true => caption(&mut pen, lang, &title, &sentence, link, bottom + 12.0, width),
@@ -169,8 +176,21 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
     }
 }
 
+/// The rules that are broken on purpose. Every figure names them, with a caption or without.
+fn mistakes(frame: &Frame, lang: Lang) -> Vec<String> {
+    let lanes = if frame.protocols.is_empty() { std::slice::from_ref(frame) } else { &frame.protocols };
+    let said = |(lane, name): (&Frame, String)| {
+        Some(format!("{name} · {} {}", lang.say(Text::RuleBroken), wording::vocabulary::mistake(&lane.view, lang)?))
+    };
+    lanes.iter().zip(report::names(lanes, lang)).filter_map(said).collect()
+}
+
 /// The last thing worth telling, or how things are.
 fn sentence(frame: &Frame, lang: Lang) -> String {
+    if !frame.protocols.is_empty() {
+        let names = || lang.list(&report::names(&frame.protocols, lang));
+        return report::headline(&frame.protocols, lang).unwrap_or_else(names);
+    }
     let told = wording::narrate(frame, lang);
     // Where nobody sends tasks, how many there are says nothing.
     match crate::stage::middle_said(frame, lang) {

@@ -9,6 +9,7 @@ mod class;
 mod glossary;
 mod page;
 mod policy;
+mod protocol;
 mod scenario;
 mod trouble;
 pub mod pseudo;
@@ -17,6 +18,7 @@ pub use class::class_name;
 pub use glossary::meaning;
 pub use page::Text;
 pub use policy::{param_help, param_name, policy_name, policy_summary};
+pub use protocol::{phrase, reason_sentence};
 pub use scenario::{GROUPS, scenario_group, scenario_summary, scenario_title};
 
 /// A language of the page.
@@ -66,18 +68,17 @@ impl Lang {
     /// The words of `text` with `values` where its placeholders stand.
     #[must_use]
     pub fn fill(self, text: Text, values: &[&str]) -> String {
-        let mut out = String::new();
-        let mut rest = self.say(text);
-        while let Some(open) = rest.find('{') {
-            out.push_str(&rest[..open]);
-            let after = &rest[open + 1..];
-            let Some(close) = after.find('}') else { break };
-            let value = after[..close].parse::<usize>().ok().and_then(|place| values.get(place));
-            out.push_str(value.copied().unwrap_or_default());
-            rest = &after[close + 1..];
+        filled(self.say(text), values)
+    }
+
+    /// Names as people list them.
+    #[must_use]
+    pub fn list(self, names: &[String]) -> String {
+        match names {
+            [] => String::new(),
+            [one] => one.clone(),
+            [first @ .., last] => self.fill(Text::ListAnd, &[&first.join(self.say(Text::ListComma)), last]),
         }
-        out.push_str(rest);
-        out
     }
 
     /// What the core said of something that it refuses.
@@ -91,6 +92,22 @@ impl Lang {
     pub fn count(self, count: u64, one: Text, many: Text) -> String {
         self.fill(if count == 1 { one } else { many }, &[&count.to_string()])
     }
+}
+
+/// A template with `values` where its placeholders stand.
+pub(crate) fn filled(template: &str, values: &[&str]) -> String {
+    let mut out = String::new();
+    let mut rest = template;
+    while let Some(open) = rest.find('{') {
+        out.push_str(&rest[..open]);
+        let after = &rest[open + 1..];
+        let Some(close) = after.find('}') else { break };
+        let value = after[..close].parse::<usize>().ok().and_then(|place| values.get(place));
+        out.push_str(value.copied().unwrap_or_default());
+        rest = &after[close + 1..];
+    }
+    out.push_str(rest);
+    out
 }
 
 #[cfg(test)]

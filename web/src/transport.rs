@@ -106,7 +106,7 @@ fn timeline(scene: &Scene) -> Html {
                 { for frame.timeline.reigns().leaders().into_iter().take(LEADERS).rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(frame.known_until).min(reach);
                     let width = share(end) - share(from);
-                    html! { <i key={format!("{term}-{}", from.0)} class={term_class(term)} style={format!("left:{:.2}%;width:{:.2}%", share(from), width.max(0.0))}></i> }
+                    html! { <i class={term_class(term)} style={format!("left:{:.2}%;width:{:.2}%", share(from), width.max(0.0))}></i> }
                 }) }
             </div>
             { for merged(frame.timeline.notable(), reach.0 as f64 * MARK_PX / page::rail_px()).map(|group| {

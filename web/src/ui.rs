@@ -17,6 +17,7 @@ use crate::present::Present;
 use crate::saved::offer::Offer;
 use crate::stage::field::Tiles;
 use crate::text::{Lang, Text};
+use crate::wording::vocabulary::Vocabulary;
 use std::rc::Rc;
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard::predicate::{Happening, Mistake};
@@ -246,6 +247,8 @@ pub enum Sheet {
     Palette,
     /// Runs that the browser keeps.
     Saved,
+    /// The protocols and their mistakes.
+    Protocols,
 }
 
 /// The race, while the page shows one.
@@ -414,6 +417,12 @@ impl Scene {
     #[must_use]
     pub fn fill(&self, text: Text, values: &[&str]) -> String {
         self.ui.lang.fill(text, values)
+    }
+
+    /// The words of the protocol that runs.
+    #[must_use]
+    pub fn words(&self) -> Vocabulary {
+        Vocabulary::of(&self.frame.view, self.ui.lang)
     }
 
     /// A callback that wishes for `command`, whatever the event.

@@ -4,6 +4,7 @@ pub mod container;
 mod promise;
 pub mod raft;
 pub mod story;
+pub mod vocabulary;
 
 pub use promise::{breach, excuses, promise_text};
 
@@ -12,13 +13,14 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text, policy_name};
 use crate::timeline::Mark;
 use switchyard::balance::Balance;
-use switchyard::consensus::Purpose;
+use switchyard::consensus::Term;
 use switchyard::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard::place::Place;
 use switchyard::policy::Family;
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::trace::{DropReason, Event, EventKind, MessageKind, PolicyFamily, RejectReason, RequeueReason, Site};
+use vocabulary::Vocabulary;
 
 /// What happened, in one sentence without its full stop.
 #[must_use]
@@ -62,17 +64,17 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             fill(Text::EvRejected, &[&task(t), lang.say(reject_text(reason))])
         }
         EventKind::Fenced { node: n, attempt, current, what, .. } => {
-            fill(Text::EvFenced, &[lang.say(message_text(what)), &node(n), &attempt.to_string(), &current.to_string()])
+            fill(Text::EvFenced, &[message_name(lang, what), &node(n), &attempt.to_string(), &current.to_string()])
         }
         EventKind::MessageSent { to, what, task: about, .. } => {
-            let (what, from, to) = (lang.say(message_text(what)), site(frame, lang, event.site), site(frame, lang, to));
+            let (what, from, to) = (message_name(lang, what), site(frame, lang, event.site), site(frame, lang, to));
             match about {
                 Some(about) => fill(Text::EvSentFor, &[what, &from, &to, &task(about)]),
                 None => fill(Text::EvSent, &[what, &from, &to]),
             }
         }
         EventKind::MessageDelivered { what, .. } => {
-            fill(Text::EvDelivered, &[lang.say(message_text(what)), &site(frame, lang, event.site)])
+            fill(Text::EvDelivered, &[message_name(lang, what), &site(frame, lang, event.site)])
         }
         EventKind::MessageDropped { what, reason, .. } => {
             let reason = match reason {
@@ -83,7 +85,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
                 DropReason::Full => Text::DropFull,
                 DropReason::Duplicate => Text::DropDuplicate,
             };
-            fill(Text::EvDropped, &[lang.say(message_text(what)), lang.say(reason)])
+            fill(Text::EvDropped, &[message_name(lang, what), lang.say(reason)])
         }
         EventKind::PolicyChanged { family, index } => fill(Text::EvPolicy, &[policy_at(lang, family, index)]),
         EventKind::NetworkCut { ways: 1 } => lang.say(Text::EvNetworkCutOne).to_owned(),
@@ -92,10 +94,9 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
         EventKind::LinkImpaired { to } => {
             fill(Text::EvImpaired, &[&site(frame, lang, event.site), &site(frame, lang, to)])
         }
-        EventKind::OrderRefused { task: t, node: n, term, current, what, .. } => fill(
-            Text::EvOrderRefused,
-            &[&node(n), lang.say(message_text(what)), &task(t), &term.to_string(), &current.to_string()],
-        ),
+        EventKind::OrderRefused { task: t, node: n, term, current, what, .. } => {
+            order_refused(frame, lang, n, what, &task(t), [term, current])
+        }
         ref other => match (container::sentence(frame, lang, other), event.site) {
             (Some(told), _) => told,
             (None, Site::Control(id)) => replica_sentence(frame, lang, id, other),
@@ -104,16 +105,24 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     }
 }
 
+/// A worker refuses an order of the first period, because it knows of the second.
+fn order_refused(frame: &Frame, lang: Lang, node: NodeId, what: MessageKind, about: &str, periods: [u32; 2]) -> String {
+    let words = Vocabulary::of(&frame.view, lang);
+    let [old, new] = periods.map(|period| words.label(Term(period.into())));
+    words.fill(Text::EvOrderRefused, &[&frame.node_name(node), message_name(lang, what), about, &old, &new])
+}
+
 /// The part of [`sentence`] about one control node, or the network between them.
 fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) -> String {
-    let name = frame.replica_name(id);
+    let (name, words) = (frame.replica_name(id), Vocabulary::of(&frame.view, lang));
     match *kind {
+        EventKind::Protocol { ref note } => vocabulary::reason(frame, lang, id, note),
         EventKind::Consensus { ref note } => raft::sentence(frame, lang, id, note),
-        EventKind::TookOffice { term, open: 0 } => lang.fill(Text::EvTookOffice, &[&name, &term.to_string()]),
+        EventKind::TookOffice { term, open: 0 } => words.fill(Text::EvTookOffice, &[&name, &words.label(Term(term))]),
         EventKind::TookOffice { term, open } => {
-            lang.fill(Text::EvTookOfficeOpen, &[&name, &term.to_string(), &open.to_string()])
+            words.fill(Text::EvTookOfficeOpen, &[&name, &words.label(Term(term)), &open.to_string()])
         }
-        EventKind::LeftOffice { term } => lang.fill(Text::EvLeftOffice, &[&name, &term.to_string()]),
+        EventKind::LeftOffice { term } => words.fill(Text::EvLeftOffice, &[&name, &words.label(Term(term))]),
         EventKind::ReplicaCrashed { lost: 0 } => lang.fill(Text::EvReplicaCrashed, &[&name]),
         EventKind::ReplicaCrashed { lost } => lang.fill(Text::EvReplicaCrashedLost, &[&name, &lost.to_string()]),
         EventKind::ReplicaRestarted => lang.fill(Text::EvReplicaRestarted, &[&name]),
@@ -285,8 +294,8 @@ pub fn policy_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
 
 /// What a message is called.
 #[must_use]
-pub fn message_text(what: MessageKind) -> Text {
-    match what {
+pub fn message_name(lang: Lang, what: MessageKind) -> &'static str {
+    lang.say(match what {
         MessageKind::Submit => Text::MsgSubmit,
         MessageKind::Reply => Text::MsgReply,
         MessageKind::Order => Text::MsgOrder,
@@ -309,18 +318,8 @@ pub fn message_text(what: MessageKind) -> Text {
         MessageKind::ReadIndex => Text::MsgReadIndex,
         MessageKind::ReadIndexReply => Text::MsgReadIndexReply,
         MessageKind::Expired => Text::MsgExpired,
-        MessageKind::Protocol(name) => match name.purpose() {
-            Purpose::Ask => Text::MsgRequestVote,
-            Purpose::Vote => Text::MsgVote,
-            Purpose::Replicate => Text::MsgAppend,
-            Purpose::Acknowledge => Text::MsgAppendReply,
-            Purpose::Beat => Text::MsgHeartbeat,
-            Purpose::State => Text::MsgSnapshot,
-            Purpose::StateReply => Text::MsgSnapshotReply,
-            Purpose::Read => Text::MsgReadIndex,
-            Purpose::ReadReply => Text::MsgReadIndexReply,
-        },
-    }
+        MessageKind::Protocol(name) => return name.name(),
+    })
 }
 
 fn requeue_text(reason: RequeueReason) -> Text {

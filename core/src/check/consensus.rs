@@ -72,6 +72,10 @@ impl LogChecker {
         }
         if leads && !led {
             self.elect(id, status.term).map_err(|()| broken(Invariant::ElectionSafety, Index::ZERO))?;
+            let leaders = self.replicas.iter().filter(|seen| seen.status.role == Role::Leader);
+            if replica.lease().is_some() && leaders.count() > 1 {
+                return Err(broken(Invariant::OneLease, Index::ZERO));
+            }
             if !self.is_complete(replica, &status) {
                 let last = self.committed_first.plus(self.committed.len()).previous();
                 return Err(broken(Invariant::LeaderCompleteness, last));
@@ -92,6 +96,13 @@ impl LogChecker {
         if let Some(seen) = self.replicas.get_mut(usize::from(id.0)) {
             *seen = Seen::default();
         }
+    }
+
+    /// A crash took writes that were not durable. A replica that needs no other's consent had counted them as committed, but
+    /// nothing after `applied` was answered.
+    pub fn withdraw(&mut self, applied: Index) {
+        let known = self.replicas.iter().map(|seen| seen.status.commit).fold(applied, Index::max);
+        self.committed.truncate(known.next().since(self.committed_first) as usize);
     }
 
     fn elect(&mut self, id: ReplicaId, term: Term) -> Result<(), ()> {

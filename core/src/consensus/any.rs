@@ -77,13 +77,26 @@ pub trait Member: Protocol {
 }
 
 /// A replica, and the outbox that its handlers fill, whose room is used again.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct Hosted<P: Protocol> {
     pub(super) replica: P,
     out: Outbox<P>,
 }
 
+impl<P: Protocol> Clone for Hosted<P> {
+    fn clone(&self) -> Self {
+        apart(|| Self { replica: self.replica.clone(), out: Outbox::like(&self.out) })
+    }
+}
+
+/// Does `work` out of line: a page that shows one protocol does not fetch the others.
+#[inline(never)]
+pub(super) fn apart<T>(work: impl FnOnce() -> T) -> T {
+    work()
+}
+
 impl<P: Member> Hosted<P> {
+    #[inline(never)]
     pub(super) fn start(start: impl FnOnce(&mut Outbox<P>) -> P, out: &mut Outbox<P::Any>) -> Self {
         let mut own = Outbox::like(out);
         let replica = start(&mut own);
@@ -92,7 +105,7 @@ impl<P: Member> Hosted<P> {
         hosted
     }
 
-    /// Calls a handler. Out of line: a page that shows one protocol does not fetch the others.
+    /// Calls a handler. Out of line, like [`apart`].
     #[inline(never)]
     pub(super) fn call(&mut self, out: &mut Outbox<P::Any>, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
         self.out.be_like(out);
@@ -117,7 +130,7 @@ impl<P: Member> Hosted<P> {
 }
 
 /// Makes the sum types. Each name is that of the replica's type in its module, which also has `Params`, `Timer`, `Why`,
-/// `Message` and `ENTRY`.
+/// `Message`, `ENTRY` and `PROFILE`.
 macro_rules! protocols {
     ($($Name:ident($module:ident)),+ $(,)?) => {
         /// A replica of any protocol.
@@ -185,6 +198,22 @@ macro_rules! protocols {
 
         /// The protocols as people choose them.
         const ENTRIES: &[crate::policy::Entry<Plan>] = &[table::NONE, $($module::ENTRY),+];
+
+        /// The protocols for readers.
+        const PROFILES: &[Profile] = &[$($module::PROFILE),+];
+
+        /// By the places of [`ENTRIES`], and apart from the prose, which a run does not need.
+        const NUMBERINGS: &[Numbering] = &[Numbering::FromOne, $($module::PROFILE.numbering),+];
+
+        impl AnyNote {
+            /// How its protocol numbers periods.
+            #[must_use]
+            pub fn numbering(&self) -> Numbering {
+                match self {
+                    $(Self::$Name(_) => const { $module::PROFILE.numbering }),+
+                }
+            }
+        }
 
         $(impl<C: Value, S: Value> any::Member for $module::$Name<C, S> {
             type Any = AnyReplica<C, S>;
@@ -257,6 +286,16 @@ macro_rules! protocols {
                     $(Self::$Name(why) => why.leads_on()),+
                 }
             }
+            fn key(&self) -> &'static str {
+                match self {
+                    $(Self::$Name(why) => why.key()),+
+                }
+            }
+            fn fields(&self) -> Vec<(&'static str, Datum)> {
+                match self {
+                    $(Self::$Name(why) => why.fields()),+
+                }
+            }
             fn is_news(&self) -> bool {
                 match self {
                     $(Self::$Name(why) => why.is_news()),+
@@ -265,7 +304,6 @@ macro_rules! protocols {
         }
 
         // Replicas of one plane run one protocol, so what comes of another is nothing that happens.
-        #[allow(unreachable_patterns)]
         impl<C: Value, S: Value> Protocol for AnyReplica<C, S> {
             type Command = C;
             type Snapshot = S;
@@ -344,9 +382,21 @@ macro_rules! protocols {
                 }
             }
 
+            fn lease(&self) -> Option<AnyTimer> {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.lease().map(AnyTimer::$Name)),+
+                }
+            }
+
+            fn details(&self) -> Option<Details> {
+                match self {
+                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.details())),+
+                }
+            }
+
             fn view(&self) -> ReplicaView {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.view()),+
+                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.view())),+
                 }
             }
 
@@ -357,7 +407,7 @@ macro_rules! protocols {
                             *storage = AnyStorage::$Name(Default::default());
                         }
                         if let AnyStorage::$Name(storage) = storage {
-                            <$module::$Name<C, S> as Protocol>::write(storage, write);
+                            any::apart(|| <$module::$Name<C, S> as Protocol>::write(storage, write));
                         }
                     }),+
                 }

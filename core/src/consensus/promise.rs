@@ -23,11 +23,25 @@ pub enum Invariant {
     ExactlyOnce,
     /// Only the latest attempt of a task is recorded as done.
     Fencing,
+    /// A replica holds nothing of a period above the one that it has promised.
+    PeriodOrder,
+    /// At most one replica serves under a lease at any moment.
+    OneLease,
 }
 
 impl Invariant {
+    /// Those that every protocol makes.
+    pub const COMMON: [Self; 6] = [
+        Self::ElectionSafety,
+        Self::LeaderAppendOnly,
+        Self::LeaderCompleteness,
+        Self::StateMachineSafety,
+        Self::ExactlyOnce,
+        Self::Fencing,
+    ];
+
     /// All of them.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 9] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
         Self::LogMatching,
@@ -35,6 +49,8 @@ impl Invariant {
         Self::StateMachineSafety,
         Self::ExactlyOnce,
         Self::Fencing,
+        Self::PeriodOrder,
+        Self::OneLease,
     ];
 }
 

@@ -25,7 +25,6 @@
 
 mod params;
 mod message;
-mod log;
 mod storage;
 mod election;
 mod replication;
@@ -39,14 +38,15 @@ mod why;
 mod view;
 mod setting;
 mod table;
+mod profile;
 
 #[cfg(test)]
 mod tests;
 
-pub use crate::consensus::Reads;
-pub use log::Log;
+pub use crate::consensus::{Log, Reads};
 pub use message::{Appended, Campaign, Message, Timer};
 pub use params::{Params, Rules};
+pub use profile::{Mistake, PROFILE};
 pub use setting::{Setting, SettingRole};
 pub use storage::{Snapshot, Storage, Write};
 pub use table::ENTRY;

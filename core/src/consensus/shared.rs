@@ -2,7 +2,7 @@
 //!
 //! A protocol keeps its own names for everything. What stands here says what each of them comes to.
 
-use super::{Index, Role, Term, Value};
+use super::{Datum, Index, Role, Term, Value};
 use crate::clock::Duration;
 use crate::ids::ReplicaId;
 use serde::Serialize;
@@ -48,6 +48,10 @@ pub struct Abilities {
     pub logs: bool,
     /// Its leader holds a lease, under which it answers reads alone.
     pub leases: bool,
+    /// It runs over connections: its host keeps the messages of a link in order, and sends lost ones again.
+    pub ordered_links: bool,
+    /// Its log is in memory only, and is lost when a majority is down at once.
+    pub volatile_log: bool,
 }
 
 /// What can be set of a protocol.
@@ -115,6 +119,8 @@ pub enum Alarm {
     Election,
     /// The replica will make itself heard.
     Heartbeat,
+    /// A lease ends. The timer stands for a look at the clock, so it is on time even where the replica is frozen or slow.
+    Expiry,
     /// Anything else.
     Other,
 }
@@ -151,6 +157,16 @@ pub trait Reason: Copy + Eq + Hash + Debug + Serialize + 'static {
     /// True when it explains what follows it in the same handler; others stand beside it.
     fn leads_on(&self) -> bool {
         self.milestone() != Milestone::Other
+    }
+
+    /// Its name in [`super::Profile::reasons`]; empty where it has no sentence there.
+    fn key(&self) -> &'static str {
+        ""
+    }
+
+    /// What that sentence is filled with.
+    fn fields(&self) -> Vec<(&'static str, Datum)> {
+        Vec::new()
     }
 
     /// False when the messages around it tell as much.

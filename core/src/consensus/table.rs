@@ -1,8 +1,8 @@
 //! The table of control planes: none, or replicas that run a protocol.
 
-use super::{AnyParams, ENTRIES, Settings};
+use super::{AnyParams, ENTRIES, NUMBERINGS, Numbering, PROFILES, Profile, Settings};
 use crate::clock::Duration;
-use crate::policy::{Entry, Family, Measure, Param, ParamKind, Policy};
+use crate::policy::{Entry, Family, Measure, Param, ParamKind, Policy, Value};
 
 /// The most control nodes that a scenario starts with.
 pub const CONTROL_NODES: i64 = 9;
@@ -35,6 +35,56 @@ impl Family for Consensus {
     type Object = Plan;
     const NAME: &'static str = "consensus";
     const TABLE: &'static [Entry<Plan>] = ENTRIES;
+}
+
+/// The key of the parameter that breaks a rule.
+pub const MISTAKE: &str = "mistake";
+
+/// What the protocol with this key tells readers. Out of line: a page fetches the prose when it shows some.
+#[inline(never)]
+#[must_use]
+pub fn profile(key: &str) -> Option<&'static Profile> {
+    PROFILES.get(ENTRIES.iter().skip(1).position(|entry| entry.key == key)?)
+}
+
+impl ControlPolicy {
+    /// How it numbers periods.
+    #[must_use]
+    pub fn numbering(&self) -> Numbering {
+        NUMBERINGS[self.index()]
+    }
+
+    /// The key of the rule that is broken on purpose.
+    #[must_use]
+    pub fn mistake(&self) -> Option<&'static str> {
+        match self.entry().params.iter().zip(&self.values().0).find(|(param, _)| param.key == MISTAKE)? {
+            (Param { kind: ParamKind::Choice { options, .. }, .. }, Value::Choice(place @ 1..)) => {
+                Some(options[*place])
+            }
+            _ => None,
+        }
+    }
+
+    /// The same protocol with the size, timers and disks of `other`, wherever it has defaults.
+    #[must_use]
+    pub fn set_like(mut self, other: &Self) -> Self {
+        let values = other.entry().params.iter().map(|param| param.key).zip(other.values().0.iter().cloned());
+        let is_shared = |key| ["nodes", "heartbeat", "snapshot_entries", "sync", "sessions"].contains(&key);
+        let mut shared: Vec<_> =
+            values.filter(|(key, _)| is_shared(key) || self.key() == other.key() && *key != MISTAKE).collect();
+        if let Some([min, max]) = other.build().params().map(|params| params.patience().map(Value::Duration)) {
+            let elects = self.entry().params.iter().any(|param| param.key == "election_timeout_min");
+            shared
+                .extend([(if elects { "election_timeout_min" } else { "lease" }, min), ("election_timeout_max", max)]);
+        }
+        for (key, value) in shared {
+            let mut own = self.entry().params.iter().zip(&self.values().0);
+            if own.any(|(param, own)| param.key == key && *own == param.kind.default() && param.kind.allows(&value)) {
+                self = self.with(key, value);
+            }
+        }
+        self
+    }
 }
 
 /// The control plane of one node.

@@ -1,6 +1,7 @@
 //! A replica at one moment, as plain data in the words of the papers.
 
-use super::{Index, Membership, ReplicaSet, Term};
+use super::group::Group;
+use super::{Datum, Index, Membership, Protocol, ReplicaSet, Status, Term};
 use crate::ids::ReplicaId;
 use serde::{Deserialize, Serialize};
 
@@ -89,7 +90,7 @@ pub struct ReplicaView {
     pub first_index: Index,
     /// Persistent: the last entry in the log.
     pub last_index: Index,
-    /// Persistent: the terms of the last entries, [`LOG_SHOWN`] at most; the last is that of `last_index`.
+    /// Persistent: the terms of the last entries, [`LOG_SHOWN`] at most; the last is that of `last_index`. A hole has term 0.
     pub log_terms: Vec<Term>,
     /// Persistent: the last entry in the snapshot and its term.
     pub snapshot: Option<(Index, Term)>,
@@ -111,4 +112,52 @@ pub struct ReplicaView {
     pub reads_pending: u32,
     /// Bytes of a snapshot that is arriving.
     pub snapshot_received: Option<u64>,
+}
+
+impl ReplicaView {
+    /// What the [`Protocol`] of a replica with fixed members tells. `support` is what a campaign has gained.
+    pub(super) fn of(replica: &impl Protocol, group: Group, support: ReplicaSet) -> Self {
+        let Status { role, term, leader, commit, base, last } = replica.status();
+        let shown = last.0.saturating_sub(LOG_SHOWN as u64).max(base.0) + 1..=last.0;
+        let term_at = |index| replica.term_at(index).unwrap_or_default();
+        Self {
+            id: group.id,
+            role,
+            current_term: term,
+            voted_for: None,
+            leader,
+            votes: if matches!(role, Role::PreCandidate | Role::Candidate) {
+                group.votes(support)
+            } else {
+                Votes::default()
+            },
+            first_index: base.next(),
+            last_index: last,
+            log_terms: shown.map(Index).map(term_at).collect(),
+            snapshot: (base > Index::ZERO).then(|| (base, term_at(base))),
+            commit_index: commit,
+            last_applied: commit,
+            membership: Membership::of(group.all),
+            membership_index: Index::ZERO,
+            peers: Vec::new(),
+            transfer: None,
+            lease: false,
+            reads_pending: 0,
+            snapshot_received: None,
+        }
+    }
+}
+
+/// A replica in the words of its own protocol.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct Details {
+    /// Its role or phase.
+    pub part: &'static str,
+    /// The fields that survive a crash.
+    pub durable: Vec<(&'static str, Datum)>,
+    /// The others.
+    pub volatile: Vec<(&'static str, Datum)>,
+    /// Entries that are decided and wait for an earlier one.
+    pub chosen: Vec<Index>,
 }

@@ -31,7 +31,9 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
     }
+    super::control::mistake(out, scenario)?;
     writeln!(out, "the same tasks in {} lanes, {}\n", table.lanes.len(), seeds(scenario.seed, table.seeds))?;
+    let has_tasks = scenario.compare.is_none() || !scenario.workload.is_empty();
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
     let width = COLUMN[usize::from(table.seeds > 1)];
     let heads = heads(out, &names, width)?;
@@ -39,8 +41,8 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     for head in &heads {
         write!(out, "{head:>width$}  ")?;
     }
-    for (place, figure) in FIGURES.iter().enumerate() {
-        if is_worth_a_line(table, place) {
+    for (place, figure) in figures(&table.lanes[0]) {
+        if is_worth_a_line(table, place) && (has_tasks || figure.needs_probe()) {
             write!(out, "\n{:<NAMES$}", figure.name)?;
             for lane in &table.lanes {
                 let mark = if lane.best[place] { '*' } else { ' ' };
@@ -49,6 +51,9 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
         }
     }
     writeln!(out, "\n\n* best{}", if table.seeds > 1 { "; ± half of the 95 % interval of the mean" } else { "" })?;
+    if !has_tasks {
+        return Ok(());
+    }
     let others = || table.lanes.iter().zip(&heads).skip(1);
     writeln!(out, "\nturnaround of each task less that of the same task with {}", heads[0])?;
     for (lane, head) in others() {
@@ -81,6 +86,11 @@ pub(super) fn heads(out: &mut String, names: &[&str], width: usize) -> Result<Ve
     }
     writeln!(out)?;
     Ok(letters)
+}
+
+/// The figures with their places: those of the probe only where there is one.
+fn figures(lane: &Row) -> impl Iterator<Item = (usize, &'static Figure)> {
+    FIGURES.iter().enumerate().filter(|(place, figure)| !figure.needs_probe() || lane.figures[*place].is_some())
 }
 
 /// False for what never happened in any lane, where its absence is no surprise.
@@ -146,8 +156,8 @@ fn parts(parted: &FirstDifference, first: &str) -> String {
 }
 
 /// The figures that are estimated, and then the paired differences, for the columns of CSV.
-fn columns() -> Vec<String> {
-    let names = FIGURES.iter().map(|figure| figure.key);
+fn columns(table: &Table) -> Vec<String> {
+    let names = figures(&table.lanes[0]).map(|(_, figure)| figure.key);
     let spread = |key: &str| [key.to_owned(), format!("{key}_low"), format!("{key}_high")];
     let rest = ["sooner", "alike", "later", "first_difference", "fingerprint"].map(str::to_owned);
     let head = ["lane".to_owned(), "seeds".to_owned()];
@@ -160,9 +170,11 @@ fn columns() -> Vec<String> {
 /// What `out` says.
 pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
     let mut csv = csv::Writer::from_writer(out);
-    csv.write_record(columns()).map_err(io_error)?;
+    csv.write_record(columns(table)).map_err(io_error)?;
     for lane in &table.lanes {
-        let estimates = lane.figures.iter().copied().chain([lane.paired.map(|paired| paired.difference)]);
+        let estimates = figures(&table.lanes[0])
+            .map(|(place, _)| lane.figures[place])
+            .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![lane.setting.name.clone(), table.seeds.to_string()];
         row.extend(estimates.flat_map(spread));
         let counts = lane.paired.map(|paired| [paired.faster, paired.alike, paired.slower]);
@@ -214,7 +226,7 @@ fn lane(lane: &Row) -> Value {
     json!({
         "name": lane.setting.name,
         "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).collect::<Map<_, _>>(),
-        "figures": FIGURES.iter().enumerate().map(figure).collect::<Map<_, _>>(),
+        "figures": figures(lane).map(figure).collect::<Map<_, _>>(),
         "against_first": paired,
         "first_difference": parted,
         "fingerprint": format!("{:016x}", lane.fingerprint),

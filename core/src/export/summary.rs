@@ -23,6 +23,7 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.
     let _ = head(&mut out, scenario, view);
+    let _ = super::control::control(&mut out, scenario, view);
     let _ = services(&mut out, view);
     let alone = !view.services.is_empty() && view.classes.is_empty();
     if !alone {

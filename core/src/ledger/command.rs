@@ -1,7 +1,7 @@
 //! What is said to the ledger, what comes of it, and what it knows of one task or node.
 
 use super::Deed;
-use crate::clock::Duration;
+use crate::clock::{Duration, Time};
 use crate::consensus::SessionId;
 use crate::ids::{NodeId, TaskId};
 use crate::trace::{PolicyFamily, RequeueReason};
@@ -96,6 +96,13 @@ pub enum Command {
     },
     /// Changes something about containers.
     Container(Deed),
+    /// Changes nothing: a write whose way through the log is what matters.
+    Write {
+        /// When its client sent it.
+        sent: Time,
+        /// Its name in a script; `None` for the probe's.
+        letter: Option<char>,
+    },
 }
 
 /// What a command led to.

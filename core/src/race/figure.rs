@@ -46,6 +46,12 @@ pub enum Better {
 }
 
 impl Figure {
+    /// True for those that only a scenario with `compare` has. They are the last of the table.
+    #[must_use]
+    pub fn needs_probe(&self) -> bool {
+        self.key.starts_with("probe_")
+    }
+
     /// Its value in a run with these figures; `None` when the run has none, as when no task was done.
     #[must_use]
     pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
@@ -122,6 +128,12 @@ pub const FIGURES: &[Figure] = &[
     figure("rejected", "rejected", Unit::Count, Better::Less, |_, tally| Some(tally.rejected as f64)),
     figure("cost", "cost", Unit::Money, Better::Less, |m, _| Some(m.cost)),
     figure("cost_used", "cost, used part", Unit::Money, Better::Neither, |m, _| Some(m.cost_used)),
+    figure("probe_longest_outage", "longest outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.longest_outage)),
+    figure("probe_total_outage", "all outages", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.total_outage)),
+    figure("probe_messages", "messages/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.messages)),
+    figure("probe_disk_writes", "writes/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.disk_writes)),
+    figure("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.round_trips)),
+    figure("probe_lost", "answered and lost", Unit::Count, Better::Less, |m, _| Some(m.probe?.lost as f64)),
 ];
 
 #[cfg(test)]

@@ -3,6 +3,7 @@
 //! `queue=fcfs,sjf` is an axis: a path and the values it takes. Several axes give every combination. Paths that begin with
 //! a policy (`queue`, `balance`, `place`, `predict`, `binding`, `detect`, `queue_limit`) need no `policies.` before them.
 
+use crate::consensus::ControlPolicy;
 use crate::scenario::{Input, Policies, Problem, Scenario, Step};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -254,6 +255,18 @@ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
         }
     };
     told.iter().enumerate().map(setting).collect()
+}
+
+/// The settings of the lanes that a scenario names under `compare`, each called by its protocol and its broken rule.
+#[must_use]
+pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
+    let setting = |control: &ControlPolicy| Setting {
+        name: control
+            .mistake()
+            .map_or_else(|| control.key().to_owned(), |mistake| format!("{} with mistake {mistake}", control.key())),
+        sets: vec![("control".to_owned(), serde_json::to_string(control).unwrap_or_default())],
+    };
+    scenario.compared().iter().map(setting).collect()
 }
 
 /// The name of a lane that changes nothing.

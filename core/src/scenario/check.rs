@@ -3,6 +3,7 @@
 //! The reader of a text and the maker of a world ask the same question here, so a scenario built in code is held
 //! to the same rules as one from a file. Only the first problem is told: people mend one at a time.
 
+mod compare;
 mod parts;
 mod placement;
 mod script;
@@ -98,6 +99,7 @@ impl Scenario {
         let names = self.check_nodes()?;
         let controls = self.check_control(&names)?;
         self.check_logs(&controls)?;
+        compare::check(self)?;
         let regions = Regions::of(self);
         self.check_network(&regions)?;
         self.check_policies()?;

@@ -67,7 +67,7 @@ pub struct FaultRates {
     /// Others vote, and later those of the start again.
     #[serde(skip_serializing_if = "is_zero")]
     pub membership: f64,
-    /// A control node's disk lies: its next crash takes up to 16 writes that it had called durable. Raft relies on its
+    /// A control node's disk lies: its next crash takes up to 16 writes that it had called durable. Protocols rely on their
     /// disks, so promises may be broken.
     #[serde(skip_serializing_if = "is_zero")]
     pub lying_disk: f64,

@@ -48,6 +48,9 @@ const SUMMARY: &[&str] = &["tasks", "due", "late", "max_lateness", "mean_tardine
 /// Figures over many tasks, each followed by one of [`STAT`].
 const STATS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
 const STAT: &[&str] = &["mean", "p50", "p90", "p95", "p99", "max"];
+/// Figures of the probe: after `probe.`.
+const PROBE: &[&str] =
+    &["answered", "longest_outage", "total_outage", "messages", "disk_writes", "round_trips", "lost"];
 /// Figures of one node: after `workers.NAME.`.
 const WORKER: &[&str] = &["utilisation", "finished"];
 /// Figures of one service: after `services.NAME.`.
@@ -74,6 +77,7 @@ impl Scenario {
                 one_of("class", class, self.classes())?;
                 summary(rest)
             }
+            ["probe", figure] if self.compare.is_some() => one_of("figure", figure, PROBE.to_vec()),
             ["workers", worker, figure] => {
                 let names = self.node_names();
                 one_of("node", worker, names.iter().map(String::as_str).collect())?;

@@ -3,6 +3,7 @@
 use super::{Fails, Image, NodeSpec, Submit};
 use crate::balance::BalancePolicy;
 use crate::clock::{Duration, Time};
+use crate::consensus::Abilities;
 use crate::place::PlacePolicy;
 use crate::predict::PredictPolicy;
 use crate::queue::QueuePolicy;
@@ -10,6 +11,12 @@ use serde::{Deserialize, Serialize};
 
 /// What inputs call the control node that leads when they happen, whichever it is.
 pub const LEADER: &str = "leader";
+
+/// What inputs call the next control node after the leader that is up, unless a worker has this name.
+pub const FOLLOWER: &str = "follower";
+
+/// What a partition calls the control nodes that it does not name, unless a worker has this name.
+pub const OTHERS: &str = "others";
 
 /// What inputs call the place where tasks enter.
 pub const GATEWAY: &str = "gateway";
@@ -94,7 +101,7 @@ pub enum Input {
         sync: Duration,
     },
     /// A control node's disk lies: the last so many writes that it calls durable are not, and a crash takes them. With 0
-    /// it tells the truth again. Raft relies on its disks: afterwards a promise may be broken.
+    /// it tells the truth again. Protocols rely on their disks: afterwards a promise may be broken.
     LyingDisk {
         /// Which node.
         node: String,
@@ -142,8 +149,7 @@ pub enum Input {
     Down(All),
     /// Services are started again after that, those that others depend on first.
     Up(All),
-    /// A message between control nodes is lost on its way: the one sent as this event.
-    /// The same, answered in this way whatever the control plane is set to.
+    /// A read that is answered in this way whatever the control plane is set to.
     ReadAs {
         /// Which node.
         node: String,
@@ -156,6 +162,26 @@ pub enum Input {
     Hold(u64),
     /// A message arrives now.
     Deliver(u64),
+    /// A client sends this letter to the leader, once, to be put in the log.
+    Write(char),
+}
+
+impl Input {
+    /// Whether a protocol with these abilities can do it.
+    ///
+    /// # Errors
+    /// What the protocol lacks.
+    pub fn is_supported(&self, abilities: Abilities) -> Result<(), &'static str> {
+        match self {
+            Self::SetReplicas { .. } | Self::AddLearner(_) | Self::Promote(_) | Self::RemoveMember(_)
+                if !abilities.membership =>
+            {
+                Err("unsupported: the members of this protocol are fixed")
+            }
+            Self::Transfer(_) if !abilities.transfer => Err("unsupported: this protocol has no transfer of leadership"),
+            _ => Ok(()),
+        }
+    }
 }
 
 /// One way between two sites: from one to the other, not back.

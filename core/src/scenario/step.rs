@@ -57,6 +57,7 @@ struct Fields {
     drop: Option<u64>,
     hold: Option<u64>,
     deliver: Option<u64>,
+    write: Option<char>,
 }
 
 #[derive(serde::Deserialize, serde::Serialize)]
@@ -149,6 +150,7 @@ impl<'de> Deserialize<'de> for Step {
             fields.drop.map(Input::Drop),
             fields.hold.map(Input::Hold),
             fields.deliver.map(Input::Deliver),
+            fields.write.map(Input::Write),
         ]
         .into_iter()
         .flatten();
@@ -220,6 +222,7 @@ impl Serialize for Step {
             Input::Drop(message) => map.serialize_entry("drop", message)?,
             Input::Hold(message) => map.serialize_entry("hold", message)?,
             Input::Deliver(message) => map.serialize_entry("deliver", message)?,
+            Input::Write(letter) => map.serialize_entry("write", letter)?,
         }
         map.end()
     }

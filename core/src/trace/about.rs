@@ -8,7 +8,6 @@ impl From<AnyNote> for EventKind {
     fn from(note: AnyNote) -> Self {
         match note {
             AnyNote::Raft(why) => Self::Consensus { note: Box::new(why) },
-            #[allow(unreachable_patterns)]
             other => Self::Protocol { note: Box::new(other) },
         }
     }

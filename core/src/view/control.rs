@@ -2,9 +2,21 @@
 
 use super::Health;
 use crate::clock::{Duration, Time};
-use crate::consensus::{Index, ReplicaView, Term};
+use crate::consensus::{Details, Index, Numbering, ReplicaView, Term};
 use crate::ids::{ContainerId, NodeId, RegionId, ReplicaId, ServiceId, TaskId};
 use serde::Serialize;
+
+/// The protocol of a replicated control plane.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+pub struct ProtocolView {
+    /// How scenarios spell it.
+    pub key: &'static str,
+    /// How its periods fit into the terms of a view.
+    pub numbering: Numbering,
+    /// The rule that is broken on purpose.
+    pub mistake: Option<&'static str>,
+}
 
 /// A node of a replicated control plane.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -22,6 +34,10 @@ pub struct ControlView {
     pub health: Health,
     /// Its replica of the protocol. While it is down, what will be there when it restarts.
     pub replica: ReplicaView,
+    /// The same in its protocol's own words, where those of `replica` are not.
+    pub details: Option<Details>,
+    /// The lease that it holds or has given.
+    pub lease: Option<TimerView>,
     /// True while its dispatcher decides: it leads, and its ledger is complete.
     pub serving: bool,
     /// True while it believes to lead and a later leader has been elected.
@@ -100,6 +116,8 @@ pub struct EntryView {
     pub container: Option<ContainerId>,
     /// The service it is about.
     pub service: Option<ServiceId>,
+    /// The letter that a script wrote.
+    pub letter: Option<char>,
 }
 
 /// What an entry of a log says.
@@ -136,4 +154,5 @@ pub enum EntryKind {
     ServicesDown,
     ServicesUp,
     FailJob,
+    Write,
 }

@@ -6,8 +6,10 @@
 //! | `keys` | the keys that tasks are about |
 //! | `dependencies` | tasks that wait for others |
 //! | `gateway` | the clients' side of a replicated control plane: sessions, patience, repeated requests |
+//! | `probe` | the client that measures a control plane |
 
 pub(super) mod source;
 pub(super) mod keys;
 pub(super) mod dependencies;
 pub(super) mod gateway;
+pub(super) mod probe;

@@ -13,8 +13,8 @@ use switchyard::ids::Seq;
 use switchyard::link::{self, Link};
 use switchyard::policy::{Family, ParamKind, Policy, Value};
 use switchyard::scenario::{
-    All, Arrivals, Binding, Bounds, ChangeWay, Detect, Distribution, FaultRates, Faults, Impair, Input, Io, Keys,
-    Network, NodeSpec, Place, Policies, ReadWay, Scenario, Slow, Source, Step, Submit, TaskSpec, Way,
+    All, Arrivals, Binding, Bounds, ChangeWay, Compare, Detect, Distribution, FaultRates, Faults, Impair, Input, Io,
+    Keys, Network, NodeSpec, Place, Policies, ReadWay, Scenario, Slow, Source, Step, Submit, TaskSpec, Way,
 };
 use switchyard::session::{Mark, Offshoot, Session, Tree};
 
@@ -249,28 +249,36 @@ fn scenario() -> impl Strategy<Value = Scenario> {
         network,
         (vec(step(), 0..3), faults, vec(containers::service(), 0..3)),
     );
-    (head, body, btree_map(text(), bounds, 0..3), vec(text(), 0..3)).prop_map(|(head, body, expect, notes)| {
-        let (title, summary, seed, until) = head;
-        let ((control, logs, nodes), workload, policies, network, (script, faults, services)) = body;
-        Scenario {
-            version: 1,
-            title,
-            summary,
-            seed,
-            until,
-            control,
-            logs,
-            nodes,
-            workload,
-            policies,
-            network,
-            script,
-            faults,
-            expect,
-            notes,
-            services,
-        }
-    })
+    let compare = of((vec(policy(), 0..3), duration(), duration()).prop_map(|(with, probe, timeout)| Compare {
+        with,
+        probe,
+        timeout,
+    }));
+    (head, body, btree_map(text(), bounds, 0..3), vec(text(), 0..3), compare).prop_map(
+        |(head, body, expect, notes, compare)| {
+            let (title, summary, seed, until) = head;
+            let ((control, logs, nodes), workload, policies, network, (script, faults, services)) = body;
+            Scenario {
+                version: 1,
+                title,
+                summary,
+                seed,
+                until,
+                control,
+                compare,
+                logs,
+                nodes,
+                workload,
+                policies,
+                network,
+                script,
+                faults,
+                expect,
+                notes,
+                services,
+            }
+        },
+    )
 }
 
 proptest! {

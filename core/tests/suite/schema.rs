@@ -42,6 +42,8 @@ fn check(root: &Value, schema: &Value, value: &Value, path: &str) -> Result<(), 
                 }
                 true
             }
+            "minLength" => value.as_str().is_none_or(|text| Some(text.chars().count() as u64) >= what.as_u64()),
+            "maxLength" => value.as_str().is_none_or(|text| Some(text.chars().count() as u64) <= what.as_u64()),
             "properties" => {
                 for (key, schema) in what.as_object().expect("a map") {
                     if let Some(inner) = value.get(key) {

@@ -52,6 +52,7 @@ pub fn markdown(policy: &Policy, above: &Above<'_>, lang: Lang, runs: &Runs, les
         page.facts(lessons),
         page.figure()?,
         page.comparison()?,
+        super::protocol::sections(policy.key, lang)?,
         page.params(),
         page.choosing()?,
         page.neighbours(),

@@ -1,42 +1,61 @@
 //! Any number of seeds under random faults, with a bar: `cargo xtask soak --seeds 100000`.
 
 use indicatif::{ProgressBar, ProgressStyle};
+use std::ops::Range;
 use std::process::ExitCode;
-use switchyard_tests::soak::{Report, SOMETIMES, run_all, scenario};
+use switchyard_tests::soak::Trial;
+
+const USAGE: &str = "soak FIRST COUNT [PROTOCOL]        runs these seeds
+soak mistakes FIRST COUNT [NAME]   the first seed that shows each mistake
+soak show SEED [PROTOCOL]          its scenario under load, for `switchyard run -`
+soak storm SEED [PROTOCOL]         its storm
+soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake";
 
 fn main() -> ExitCode {
-    if let Some(seed) = std::env::args().nth(2).filter(|_| std::env::args().nth(1).as_deref() == Some("show")) {
-        // The scenario of one seed, for `switchyard run -`.
-        print!("{}", seed.parse().map(scenario).unwrap_or_default());
-        return ExitCode::SUCCESS;
-    }
-    let mut numbers = std::env::args().skip(1).map(|argument| argument.parse::<u64>());
-    let (Some(Ok(first)), Some(Ok(count))) = (numbers.next(), numbers.next()) else {
-        eprintln!("soak FIRST COUNT: the first seed, and how many; soak show SEED: its scenario");
-        return ExitCode::from(2);
+    let arguments: Vec<_> = std::env::args().skip(1).collect();
+    let numbers: Vec<u64> = arguments.iter().filter_map(|argument| argument.parse().ok()).collect();
+    let command = arguments.first().filter(|first| first.parse::<u64>().is_err()).map_or("", String::as_str);
+    let name = arguments.iter().skip(1).find(|argument| argument.parse::<u64>().is_err());
+    let mut trials: Vec<_> = match command {
+        "mistakes" | "shrink" => Trial::all().flat_map(Trial::mistakes).collect(),
+        _ => Trial::all().collect(),
     };
-    let bar = ProgressBar::new(count);
-    let style = ProgressStyle::with_template("{bar:40} {pos} of {len} seeds, {eta} left{msg}");
-    bar.set_style(style.expect("the template is sound"));
-    let outcomes = run_all(first..first.saturating_add(count), |outcome| {
-        if !outcome.is_good() {
-            bar.set_message(format!(", seed {} failed", outcome.seed));
+    trials.retain(|it| name.is_none_or(|name| it.protocol == name || it.mistake.is_some_and(|(key, _)| key == name)));
+    match (command, &numbers[..], trials.first()) {
+        ("" | "mistakes", &[first, count], Some(_)) => {
+            let run = if command.is_empty() { soak } else { hunt };
+            let failed = trials.iter().filter(|trial| !run(**trial, first..first.saturating_add(count))).count();
+            return ExitCode::from(u8::from(failed > 0));
         }
-        bar.inc(1);
-    });
+        ("show", &[seed], Some(trial)) => print!("{}", trial.scenarios(seed)[0].to_yaml()),
+        ("storm", &[seed], Some(trial)) => print!("{}", trial.scenarios(seed)[1].to_yaml()),
+        ("shrink", &[seed], Some(trial)) => print!("{}", trial.shrink(seed).to_yaml()),
+        _ => {
+            eprintln!("{USAGE}");
+            return ExitCode::from(2);
+        }
+    }
+    ExitCode::SUCCESS
+}
+
+fn soak(trial: Trial, seeds: Range<u64>) -> bool {
+    let count = seeds.end - seeds.start;
+    let style = ProgressStyle::with_template("{msg} {bar:40} {pos} of {len} seeds, {eta} left");
+    let bar = ProgressBar::new(count).with_style(style.expect("the template is sound")).with_message(trial.protocol);
+    let report = trial.run_all(seeds, || bar.inc(1));
     bar.finish_and_clear();
-    let report = Report::of(&outcomes);
-    for (what, count) in SOMETIMES.iter().zip(report.happened) {
-        println!("{count:>9} runs had {what}");
+    for (what, count) in &report.happened {
+        println!("{count:>9} seeds had {what}");
     }
     report.bad.iter().for_each(|bad| println!("{bad}"));
-    println!(
-        "{} of {} seeds kept every promise and finished every task",
-        report.seeds - report.bad.len() as u64,
-        report.seeds
-    );
-    match report.bad.is_empty() && (report.never().is_empty() || count < 2_000) {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
-    }
+    let good = count - report.bad.len() as u64;
+    println!("{}: {good} of {count} seeds kept every promise and finished every task", trial.protocol);
+    report.bad.is_empty() && (report.never().is_empty() || count < 2_000)
+}
+
+fn hunt(trial: Trial, seeds: Range<u64>) -> bool {
+    let found = trial.hunt(seeds);
+    let told = found.map_or_else(|| "not found".to_owned(), |(seed, broken)| format!("seed {seed} breaks {broken:?}"));
+    println!("{} {}: {told}", trial.protocol, trial.mistake.map_or("", |(key, _)| key));
+    found.is_some()
 }

@@ -64,6 +64,12 @@ enum Task {
         /// The first of them
         #[arg(long, default_value_t = 0)]
         first: u64,
+        /// Only this protocol
+        #[arg(long)]
+        protocol: Option<String>,
+        /// Break each rule in turn, and name the first seed that shows the harm
+        #[arg(long)]
+        mistakes: bool,
     },
     /// Run every check and test: natively, in wasm in a browser, and on the built site
     Test {
@@ -105,11 +111,12 @@ fn obey(task: Task) -> Result<ExitCode> {
         }
         Task::Module { debug } => site::build_module(root, if debug { Profile::Quick } else { Profile::Release })?,
         Task::Bench { only } => bench(root, only)?,
-        Task::Soak { seeds, first } => {
+        Task::Soak { seeds, first, protocol, mistakes } => {
             let program =
                 ["run", "--release", "-q", "-p", "switchyard-tests", "--features", "soak", "--bin", "soak", "--"];
             let mut command = Command::new("cargo");
-            run(command.args(program).args([first.to_string(), seeds.to_string()]).current_dir(root))?;
+            command.args(program).args(mistakes.then_some("mistakes"));
+            run(command.args([first.to_string(), seeds.to_string()]).args(protocol).current_dir(root))?;
         }
         Task::Test { native_only } => {
             let hosts = if native_only { Hosts::Native } else { Hosts::All };

@@ -9,7 +9,7 @@ use crate::ui::{Layout, Pane, RaceTab, Sheet, Subject, Tab, Theme};
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::predicate::Happening;
-use switchyard::scenario::{Binding, Input};
+use switchyard::scenario::{Binding, Input, Scenario};
 use switchyard::session::BranchId;
 use web_sys::Element;
 
@@ -18,6 +18,8 @@ use web_sys::Element;
 pub enum Command {
     /// Starts or stops time.
     Play(bool),
+    /// Begins this scenario: playing, or paused at a moment.
+    Begin(Box<Scenario>, Option<Time>),
     /// One event on.
     Step,
     /// One event back.

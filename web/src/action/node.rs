@@ -6,7 +6,7 @@ use crate::text::{Lang, Text};
 use crate::ui::Subject;
 use switchyard::clock::Duration;
 use switchyard::consensus::ReplicaSet;
-use switchyard::scenario::{ALL, ChangeWay, GATEWAY, Impair, Input, NodeSpec, Slow};
+use switchyard::scenario::{ALL, ChangeWay, GATEWAY, Impair, Input, LEADER, NodeSpec, Slow};
 use switchyard::view::{ControlView, Health, WorkerView};
 
 /// The input for the selected worker, when the run would take it.
@@ -73,7 +73,8 @@ pub(super) fn halves(s: &Situation) -> Result<Command, String> {
 
 pub(super) fn crash_leader(s: &Situation) -> Result<Command, String> {
     let leader = s.frame.leader().ok_or_else(|| s.lang.say(Text::RingNobody).to_owned())?;
-    allowed(s, Input::Crash(leader.name.clone()))
+    // Each lane has a leader of its own.
+    allowed(s, Input::Crash(if s.frame.protocols.is_empty() { &leader.name } else { LEADER }.to_owned()))
 }
 
 pub(super) fn selected_replica<'a>(s: &Situation<'a>) -> Result<&'a ControlView, String> {

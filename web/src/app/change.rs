@@ -150,6 +150,15 @@ impl App {
                     self.begin(Ok(scaled), "");
                 }
             }
+            Command::Begin(scenario, at) => {
+                self.ui_mut().sheet = Sheet::None;
+                if self.begin(Ok(*scenario), "")
+                    && let Some(at) = at
+                {
+                    self.player.seek(at);
+                    self.player.set_playing(false);
+                }
+            }
             Command::Apply(text) => {
                 if self.begin(library::parse(&text), "") {
                     self.touch();

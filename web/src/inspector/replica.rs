@@ -2,10 +2,10 @@
 
 use super::{fact, heading, verbs, why};
 use crate::figures::length;
-use crate::stage::role_text;
 use crate::text::Text;
 use crate::ui::Scene;
-use switchyard::consensus::{ReplicaSet, Role};
+use crate::wording::vocabulary::datum;
+use switchyard::consensus::{Datum, Details, ReplicaSet, Role, Settings as _};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{EventKind, Site};
 use switchyard::view::{ControlView, Health};
@@ -27,17 +27,19 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         Health::Slow => Some(Text::Slow),
         Health::Up => None,
     };
-    let learner = node.replica.membership.learners.contains(id);
-    let role = if node.stale { Text::StaleLeader } else { role_text(node.replica.role, learner) };
+    let words = scene.words();
+    let params = scene.frame.session().scenario().control.as_ref().and_then(|control| control.build().params());
+    let abilities = params.map(|params| params.abilities()).unwrap_or_default();
     let about = match health {
         Some(health) => scene.say(health).to_owned(),
-        None => scene.fill(Text::RoleInTerm, &[scene.say(role), &node.replica.current_term.to_string()]),
+        None => words.fill(Text::RoleInTerm, &[words.role(node), &words.label(node.replica.current_term)]),
     };
     let toggles: &[&'static str] = match node.health {
         Health::Crashed => &["restart"],
         Health::Paused => &["crash", "resume"],
         _ if node.replica.role == Role::Leader => &["crash", "freeze", "isolate", "snapshot"],
-        _ => &["crash", "freeze", "isolate", "time-out", "transfer", "snapshot"],
+        _ if abilities.transfer => &["crash", "freeze", "isolate", "time-out", "transfer", "snapshot"],
+        _ => &["crash", "freeze", "isolate", "time-out", "snapshot"],
     };
     let disk = if node.disk_full { "free-disk" } else { "fill-disk" };
     let lie = if node.disk_lies > 0 { "honest-disk" } else { "lie-disk" };
@@ -48,15 +50,19 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
             { heading(&node.name, &about) }
             { verbs(scene, toggles) }
             if node.health != Health::Crashed { { verbs(scene, &[speed, "impair", disk, lie, clock]) } }
-            { members(scene, node) }
+            if abilities.membership { { members(scene, node) } }
             if node.health == Health::Up || node.health == Health::Slow {
                 <section>
                     <h3>{ scene.say(Text::Reads) }</h3>
-                    { verbs(scene, &["read-stale", "read-index", "read-lease"]) }
+                    { verbs(scene, &["read-stale", "read-index", "read-lease"][..2 + usize::from(abilities.leases)]) }
                 </section>
             }
-            { on_disk(scene, node) }
-            if node.health != Health::Crashed { { in_memory(scene, node) } }
+            if let Some(details) = &node.details {
+                { own_fields(scene, node, details) }
+            } else {
+                { on_disk(scene, node) }
+                if node.health != Health::Crashed { { in_memory(scene, node) } }
+            }
             <section>
                 <h3>{ scene.say(Text::Why) }</h3>
                 { for decisions(scene, id).into_iter().map(|seq| why::card(scene, seq)) }
@@ -90,6 +96,23 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
             <p class="soft">{ text }</p>
             { verbs(scene, verbs_of_it) }
         </section>
+    }
+}
+
+/// The state of a replica under the names that its protocol gives.
+fn own_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html {
+    let field = |(name, value): &(&'static str, Datum)| fact(name, datum(&scene.frame, scene.ui.lang, value));
+    let timers = [(Text::ElectionIn, &node.election), (Text::Lease, &node.lease)].into_iter();
+    let timers = timers.filter_map(|(name, timer)| {
+        Some(fact(scene.say(name), length(timer.as_ref()?.due.since(scene.frame.view.now))))
+    });
+    html! {
+        <>
+            <section><h3>{ scene.say(Text::OnDisk) }</h3><dl class="facts">{ for details.durable.iter().map(field) }</dl></section>
+            if node.health != Health::Crashed {
+                <section><h3>{ scene.say(Text::InMemory) }</h3><dl class="facts">{ for details.volatile.iter().map(field).chain(timers) }</dl></section>
+            }
+        </>
     }
 }
 
@@ -166,6 +189,7 @@ fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
             && matches!(
                 event.kind,
                 EventKind::Consensus { .. }
+                    | EventKind::Protocol { .. }
                     | EventKind::TookOffice { .. }
                     | EventKind::OrderRefused { .. }
                     | EventKind::ReadAnswered { .. }

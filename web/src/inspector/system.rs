@@ -9,7 +9,8 @@ use crate::library;
 use crate::term::term;
 use crate::text::{Text, scenario_summary, scenario_title};
 use crate::ui::Scene;
-use crate::wording::{breach, excuses, message_text, promise_text, site};
+use crate::wording::vocabulary::profile;
+use crate::wording::{breach, excuses, message_name, promise_text, site};
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
 use switchyard::scenario::Input;
@@ -117,8 +118,17 @@ const MESSAGES: usize = 16;
 const MESSAGES_OF_A_WAY: usize = 3;
 
 /// What can be done to a replicated control plane as a whole.
-const CONTROL_VERBS: &[&str] =
-    &["crash-leader", "halves", "heal", "split-vote", "align-timers", "spread-timers", "add-control", "add-worker"];
+const CONTROL_VERBS: &[&str] = &[
+    "crash-leader",
+    "halves",
+    "heal",
+    "split-vote",
+    "align-timers",
+    "spread-timers",
+    "add-control",
+    "add-worker",
+    "protocols",
+];
 
 /// What is checked after every step of a replicated control plane, and whether it holds.
 fn promises(scene: &Scene) -> Html {
@@ -129,12 +139,14 @@ fn promises(scene: &Scene) -> Html {
     let broken = view.broken.map(|violation| violation.invariant);
     let lang = scene.ui.lang;
     let said = view.broken.map(|violation| breach(&scene.frame, lang, &violation));
+    let own = profile(view).map_or(&[][..], |profile| profile.promises);
+    let is_made = |promise: &Invariant| Invariant::COMMON.contains(promise) || own.contains(promise);
     let excuses = if broken.is_some() { excuses(&scene.frame, lang) } else { Vec::new() };
     html! {
         <section>
             <h3>{ scene.say(Text::Promises) }</h3>
             <ul class="promises" data-testid="promises">
-                { for Invariant::ALL.map(|invariant| {
+                { for Invariant::ALL.into_iter().filter(is_made).map(|invariant| {
                     let (class, sign, state) = match broken == Some(invariant) {
                         true => ("broken", "✕", Text::PromiseBroken),
                         false => ("holds", "✓", Text::PromiseHolds),
@@ -188,7 +200,7 @@ fn messages(scene: &Scene) -> Html {
                 { for shown.into_iter().map(|message| {
                     let task = message.task.map_or_else(String::new, |(task, _)| format!(" {}", scene.frame.task_name(task)));
                     let held = if message.due == Time::NEVER { scene.say(Text::IsHeld) } else { "" };
-                    let (what, from, to) = (scene.say(message_text(message.what)), name(message.from), name(message.to));
+                    let (what, from, to) = (message_name(lang, message.what), name(message.from), name(message.to));
                     let about = format!("{what}{task} {from} → {to}{held}");
                     html! {
                         <li key={message.id.0}>

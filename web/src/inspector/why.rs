@@ -48,6 +48,10 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
         (EventKind::Consensus { note }, None) => {
             (Ruling { name: "", source: raft::source(note), measure: None }, String::new(), Vec::new())
         }
+        (EventKind::Protocol { .. }, None) => {
+            let source = session.scenario().control.as_ref().map_or("", |control| control.entry().source);
+            (Ruling { name: "", source, measure: None }, String::new(), Vec::new())
+        }
         (EventKind::SubmitRepeated { .. }, None) => {
             let source = "Ongaro, dissertation, section 6.3";
             (Ruling { name: "", source, measure: None }, String::new(), Vec::new())

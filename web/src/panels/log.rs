@@ -10,7 +10,8 @@ use crate::action::Command;
 use crate::stage::term_class;
 use crate::text::Text;
 use crate::ui::{Scene, Subject, about, about_entry, subject_of, when};
-use switchyard::consensus::ReplicaView;
+use crate::wording::vocabulary::Vocabulary;
+use switchyard::consensus::{Index, Term};
 use switchyard::view::{ControlView, Health};
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
@@ -39,7 +40,7 @@ pub fn log(scene: &Scene) -> Html {
                 </tr></thead>
                 <tbody onclick={look(scene)}>{ for nodes.iter().map(|node| row(scene, node, leader, start, end)) }</tbody>
             </table></div>
-            <p class="soft">{ scene.say(Text::LogLegend) }</p>
+            <p class="soft">{ scene.words().say(if nodes[0].details.is_some() { Text::LogLegendPlain } else { Text::LogLegend }) }</p>
         </div>
     }
 }
@@ -55,11 +56,12 @@ fn look(scene: &Scene) -> Callback<MouseEvent> {
 fn row(scene: &Scene, node: &ControlView, leader: Option<&ControlView>, start: u64, end: u64) -> Html {
     let replica = &node.replica;
     let believed = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
+    let words = scene.words();
     let lead = leader.is_some_and(|leader| leader.id == node.id);
     html! {
         <tr key={node.id.0} class={classes!((node.health == Health::Crashed).then_some("off"))}>
             <th scope="row">
-                <span class={classes!("who", term_class(replica.current_term.0))} data-about={about(Subject::Replica(node.id))}>
+                <span class={classes!("who", term_class(words.ordinal(replica.current_term)))} data-about={about(Subject::Replica(node.id))}>
                     <i class={lead.then_some("lead")}></i>
                     <button class="link" onclick={scene.on(Command::Look(Subject::Replica(node.id)))}>{ &node.name }</button>
                     // Its log ends before the first column.
@@ -69,23 +71,24 @@ fn row(scene: &Scene, node: &ControlView, leader: Option<&ControlView>, start: u
             { for (start..=end).map(|index| {
                 let matched = believed.is_some_and(|peer| peer.match_index.0 == index);
                 let next = believed.is_some_and(|peer| peer.next_index.0 == index);
-                cell(node, index, matched, next)
+                cell(node, words, index, matched, next)
             }) }
         </tr>
     }
 }
 
-fn cell(node: &ControlView, index: u64, matched: bool, next: bool) -> Html {
+fn cell(node: &ControlView, words: Vocabulary, index: u64, matched: bool, next: bool) -> Html {
     let replica = &node.replica;
     // What the entry is about can be looked at; keys reach the same in the list of events.
     let says = node.log.iter().find(|entry| entry.index.0 == index);
-    let words = says.map(|entry| format!("{} entry-{index}", about_entry(entry)));
+    let about = says.map(|entry| format!("{} entry-{index}", about_entry(entry)));
     let matched = matched.then_some("match");
-    match entry(replica, index) {
-        Shown::Entry { term } => {
-            let open = (index > replica.commit_index.0).then_some("open");
+    match entry(node, words, index) {
+        Shown::Hole => html! { <td class="cell gap hole">{ "○" }</td> },
+        Shown::Entry { term, text, open } => {
+            let open = open.then_some("open");
             let applied = (index <= replica.last_applied.0).then_some("applied");
-            html! { <td class={classes!("cell", term_class(term), open, applied, matched)} data-about={words}>{ term }</td> }
+            html! { <td class={classes!("cell", term_class(term), open, applied, matched)} data-about={about}>{ text }</td> }
         }
         Shown::Snapshot { term } => {
             html! { <td class={classes!("cell", "snap", term_class(term), matched)}></td> }
@@ -99,20 +102,38 @@ fn cell(node: &ControlView, index: u64, matched: bool, next: bool) -> Html {
 /// What stands at a place of a log.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Shown {
-    Entry { term: u64 },
-    Snapshot { term: u64 },
+    /// With its letter, or else its period. It is open until it is known to be decided.
+    Entry {
+        term: u64,
+        text: String,
+        open: bool,
+    },
+    /// Empty, before an entry.
+    Hole,
+    Snapshot {
+        term: u64,
+    },
     Nothing,
 }
 
-pub(crate) fn entry(replica: &ReplicaView, index: u64) -> Shown {
+pub(crate) fn entry(node: &ControlView, words: Vocabulary, index: u64) -> Shown {
+    let replica = &node.replica;
     let shown = replica.log_terms.len() as u64;
     let last = replica.last_index.0;
     if index <= last && index + shown > last {
         let place = index + shown - last - 1;
-        return replica.log_terms.get(place as usize).map_or(Shown::Nothing, |term| Shown::Entry { term: term.0 });
+        let term = replica.log_terms[place as usize];
+        if term == Term(0) {
+            return Shown::Hole;
+        }
+        let letter = node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
+        let is_chosen = node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
+        let (text, open) =
+            (letter.map_or_else(|| words.label(term), String::from), index > replica.commit_index.0 && !is_chosen);
+        return Shown::Entry { term: words.ordinal(term), text, open };
     }
     match replica.snapshot {
-        Some((until, term)) if index <= until.0 => Shown::Snapshot { term: term.0 },
+        Some((until, term)) if index <= until.0 => Shown::Snapshot { term: words.ordinal(term) },
         _ => Shown::Nothing,
     }
 }

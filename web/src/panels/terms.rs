@@ -25,7 +25,7 @@ pub fn terms(scene: &Scene) -> Html {
             <div class="lane-now" style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
                 <span class="gantt-now" data-from="0" data-to={reach.0.to_string()}></span>
             </div>
-            <p class="soft">{ scene.say(Text::TermsLegend) }</p>
+            <p class="soft">{ scene.words().say(Text::TermsLegend) }</p>
         </div>
     }
 }
@@ -52,18 +52,20 @@ fn stretch(scene: &Scene, node: &ControlView, reign: Reign, end: Option<Time>, r
         Some(role @ (Role::Candidate | Role::PreCandidate)) => ("candidate", role_text(role, false)),
         Some(Role::Follower) => ("follower", Text::Follower),
     };
+    let words = scene.words();
+    let period = words.label(reign.period);
     let title = format!(
         "{} · {} · {}",
         node.name,
-        scene.fill(Text::RoleInTerm, &[scene.say(name), &reign.term.to_string()]),
+        words.fill(Text::RoleInTerm, &[scene.say(name), &period]),
         stamp(reign.from)
     );
-    let said = if class == "leader" { reign.term.to_string() } else { String::new() };
+    let said = if class == "leader" { period.clone() } else { String::new() };
     // Leaders and candidates are worth a stop of the tab key; the rest is one click away all the same.
     let tabindex = if class == "leader" { "0" } else { "-1" };
     html! {
         <button key={reign.seq.0} class={classes!("reign", class, term_class(reign.term))} {style} data-about={format!("event-{}", reign.seq.0)}
-            aria-label={title} {tabindex} data-term={reign.term.to_string()} data-role={class}
+            aria-label={title} {tabindex} data-term={period} data-role={class}
             onclick={scene.on(Command::Visit(reign.seq))}>{ said }</button>
     }
 }

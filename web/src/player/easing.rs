@@ -1,7 +1,9 @@
 //! Time slows down while control nodes elect a leader: an election of 180 ms is over before it can be seen.
 
+use crate::lanes::LaneMoment;
 use crate::speed::Speed;
 use crate::timeline::{Mark, Timeline};
+use switchyard::clock::Duration;
 use switchyard::consensus::Role;
 use switchyard::view::{Health, View};
 
@@ -9,6 +11,9 @@ use switchyard::view::{Health, View};
 /// their way, which takes them a fraction of it.
 const WAITING_US: u64 = 2_000_000;
 const VOTING_US: u64 = 12_000_000;
+
+/// For how long the campaigns of lanes are slowed down.
+const CAMPAIGN: Duration = Duration::from_millis(240);
 
 /// What slows time down.
 #[derive(Clone, Copy, Debug, Default)]
@@ -33,6 +38,18 @@ impl Easing {
     /// A speed was chosen by hand.
     pub fn overrule(&mut self) {
         self.overruled = self.slow.is_some();
+    }
+
+    /// Looks at protocols side by side: slow from the first campaign after a fault until all answer, if that is soon.
+    #[inline(never)]
+    pub fn follow_lanes(&mut self, lanes: &[LaneMoment]) {
+        let since_campaign = |lane: &LaneMoment| {
+            let failover = lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;
+            Some(lane.view.now.since(failover.phases.into_iter().flatten().next()?))
+        };
+        let elects = lanes.iter().filter_map(since_campaign).any(|taken| taken < CAMPAIGN);
+        self.slow = elects.then(|| Speed::taking(CAMPAIGN, VOTING_US));
+        self.overruled &= elects;
     }
 
     /// Looks at a moment.

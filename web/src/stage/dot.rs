@@ -3,6 +3,7 @@
 use super::geometry::Point;
 use super::look::Look;
 use crate::figures;
+use crate::wording::vocabulary::ordinal;
 use switchyard::consensus::Purpose;
 use switchyard::trace::{MessageKind, Site};
 use switchyard::view::{MessageView, View};
@@ -127,7 +128,7 @@ pub(crate) fn shape_of(what: MessageKind) -> &'static str {
 pub(crate) fn hue_of(message: &MessageView, view: &View) -> Hue {
     let term = match (message.from, message.to) {
         (Site::Control(from), Site::Control(_)) => {
-            view.control.get(from.index()).map(|node| node.replica.current_term.0)
+            view.control.get(from.index()).map(|node| ordinal(view, node.replica.current_term))
         }
         _ => None,
     };

@@ -59,7 +59,7 @@ impl Look {
             },
         };
         let tint = match (message.from, message.to, message.task) {
-            (Site::Control(from), Site::Control(_), _) => match world.current_term(from) {
+            (Site::Control(from), Site::Control(_), _) => match world.period_ordinal(from) {
                 0 => CLASSES,
                 term => CLASSES + 1 + ((term - 1) % (TERMS as u64 - 1)) as usize,
             },

@@ -155,12 +155,17 @@ impl Painter {
         self.dots.iter_mut().for_each(Dot::lift);
     }
 
-    /// Writes what differs from what stands there.
-    pub fn paint(&mut self, document: &Document, world: &World, reach: Time, tiles: &Tiles) {
-        let now = world.now();
+    /// Writes what differs from what stands on the stage.
+    pub fn paint_stage(&mut self, document: &Document, world: &World, tiles: &Tiles) {
         self.paint_progress(world);
         self.paint_timers(world);
         self.paint_messages(document, world, tiles);
+    }
+
+    /// The same, and the clock and the playhead.
+    pub fn paint(&mut self, document: &Document, world: &World, reach: Time, tiles: &Tiles) {
+        let now = world.now();
+        self.paint_stage(document, world, tiles);
         let share = now.0 as f64 / reach.0.max(1) as f64;
         slide(document.get_element_by_id("playhead"), share);
         if let Some(clock) = document.get_element_by_id("clock") {

@@ -14,6 +14,7 @@ use crate::frame::{Frame, Side};
 use crate::peek::TERM;
 use crate::text::{Lang, Text};
 use crate::ui::{Scene, Subject, about};
+use crate::wording::vocabulary::Vocabulary;
 use std::f64::consts::TAU;
 use switchyard::consensus::{ReplicaSet, Role};
 use switchyard::ids::ReplicaId;
@@ -65,7 +66,12 @@ pub struct Seat {
     pub(crate) role: Role,
     pub(crate) learner: bool,
     pub(crate) outside: bool,
+    /// Its period: as it gives a colour, and as it is written.
     pub(crate) term: u64,
+    pub(crate) period: String,
+    /// What its role is called.
+    pub(crate) part: &'static str,
+    pub(crate) leased: bool,
     pub(crate) stale: bool,
     pub(crate) timed: bool,
     pub(crate) health: Health,
@@ -73,7 +79,7 @@ pub struct Seat {
 }
 
 impl Seat {
-    pub(crate) fn of(node: &ControlView, all: &[ControlView]) -> Self {
+    pub(crate) fn of(node: &ControlView, all: &[ControlView], words: Vocabulary) -> Self {
         let replica = &node.replica;
         let place = |id: ReplicaId| all.iter().position(|other| other.id == id);
         let campaign = matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
@@ -88,20 +94,18 @@ impl Seat {
             role: replica.role,
             learner: replica.membership.learners.contains(node.id),
             outside: !replica.membership.everybody().contains(node.id),
-            term: replica.current_term.0,
+            term: words.ordinal(replica.current_term),
+            period: words.label(replica.current_term),
+            part: words.role(node),
+            leased: node.lease.is_some(),
             stale: node.stale,
-            timed: node.election.is_some() && replica.role != Role::Leader,
+            timed: node.election.is_some() && replica.role != Role::Leader || node.lease.is_some(),
             health: node.health,
             ballots: ballots(votes.granted, "granted")
                 .chain(ballots(votes.refused, "refused"))
                 .chain(ballots(votes.pending, "pending"))
                 .collect(),
         }
-    }
-
-    /// What its role is called.
-    pub(crate) fn role_said(&self) -> Text {
-        if self.stale { Text::StaleLeader } else { role_text(self.role, self.learner) }
     }
 
     /// Its health as a class, and in words unless it is well.
@@ -132,6 +136,7 @@ impl Seat {
 pub fn ring(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     let count = nodes.len();
+    let words = scene.words();
     let leader = scene.frame.leader().map(|leader| Subject::Replica(leader.id));
     let stop = rove::stop(&scene.ui, nodes.iter().map(|node| Subject::Replica(node.id)), leader);
     html! {
@@ -140,7 +145,7 @@ pub fn ring(scene: &Scene) -> Html {
             { mesh(&scene.frame.view) }
             <div class="middle">{ middle(scene) }</div>
             { for nodes.iter().enumerate().map(|(place, node)| html! {
-                <Glyph key={node.id.0} seat={Seat::of(node, nodes)} {place} {count} lang={scene.ui.lang}
+                <Glyph key={node.id.0} seat={Seat::of(node, nodes, words)} {place} {count} {words}
                     differs={scene.frame.contrast.control.contains(&node.id)} side={scene.frame.side}
                     chosen={scene.ui.subject == Subject::Replica(node.id)} stop={stop == Some(Subject::Replica(node.id))} emit={scene.emit.clone()} />
             }) }
@@ -227,13 +232,15 @@ pub(crate) fn middle_said(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
         return None;
     }
     let alive = || nodes.iter().filter(|node| node.health != Health::Crashed);
-    let term = alive().map(|node| node.replica.current_term.0).max().unwrap_or(0);
+    let words = Vocabulary::of(&frame.view, lang);
+    let term = alive().map(|node| node.replica.current_term).max().unwrap_or_default();
     let leader = frame.leader().filter(|leader| !leader.stale);
     let candidate =
         alive().filter(|node| node.replica.role == Role::Candidate).max_by_key(|node| node.replica.current_term);
     let committed = nodes.iter().map(|node| node.replica.commit_index.0).max().unwrap_or(0);
     let said = match (leader, candidate) {
         (Some(leader), _) => lang.fill(Text::RingLeads, &[&leader.name]),
+        (None, Some(candidate)) if candidate.details.is_some() => lang.fill(Text::RingAsks, &[&candidate.name]),
         (None, Some(candidate)) => {
             let votes = &candidate.replica.votes;
             let granted = votes.granted.len();
@@ -243,7 +250,7 @@ pub(crate) fn middle_said(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
         (None, None) => lang.say(Text::RingNobody).to_owned(),
     };
     Some([
-        lang.fill(Text::TermNumber, &[&term.to_string()]),
+        words.fill(Text::TermNumber, &[&words.label(term)]),
         said,
         lang.count(committed, Text::RingCommittedOne, Text::RingCommitted),
     ])
@@ -259,7 +266,7 @@ struct Props {
     seat: Seat,
     place: usize,
     count: usize,
-    lang: Lang,
+    words: Vocabulary,
     chosen: bool,
     stop: bool,
     /// True when it is not the same in the branch that is compared.
@@ -271,22 +278,22 @@ struct Props {
 /// One node of the ring.
 #[component]
 fn Glyph(props: &Props) -> Html {
-    let Props { seat, place, count, lang, chosen, stop, differs, side: stage, emit } = props;
+    let Props { seat, place, count, words, chosen, stop, differs, side: stage, emit } = props;
     let [x, y] = seat_at(*place, *count);
     let id = seat.id;
     let subject = Subject::Replica(id);
     let hold = rove::hold(emit, subject);
-    let role = lang.say(seat.role_said());
+    let (lang, role) = (words.lang, seat.part);
     let (health, condition) = seat.condition();
     let state = condition.map_or(role, |text| lang.say(text));
     let rest = if condition.is_some() { role } else { lang.say(Text::Up) };
-    let rest = lang.fill(Text::ReplicaLabel, &[&seat.term.to_string(), rest]);
+    let rest = words.fill(Text::ReplicaLabel, &[&seat.period, rest]);
     let side = side_of([x, y]);
     html! {
-        <button class={classes!("seat", side, seat.shape(), health, term_class(seat.term), chosen.then_some("chosen"), differs.then_some("differs"))}
+        <button class={classes!("seat", side, seat.shape(), health, term_class(seat.term), seat.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
             style={format!("left:{}%;top:{}%", figures::decimal(x, 2), figures::decimal(y, 2))}
             data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", seat.name)} data-role={seat.shape()}
-            data-health={health} data-term={seat.term.to_string()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
+            data-health={health} data-term={seat.period.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
             tabindex={rove::tabindex(*stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={look(emit, subject)}>
             <svg viewBox="0 0 80 80" aria-hidden="true">
                 <circle class="rim" cx="40" cy="40" r="36" />
@@ -296,7 +303,7 @@ fn Glyph(props: &Props) -> Html {
                 }
                 { body(seat) }
                 { for seat.ballots.iter().map(|ballot| dot(ballot, *place, *count)) }
-                <text x="40" y="41">{ seat.term }</text>
+                <text x="40" y="41">{ &seat.period }</text>
                 if seat.role == Role::Leader && seat.health != Health::Crashed {
                     <path class="crown" d={CROWN} />
                 }
@@ -326,7 +333,7 @@ pub fn legend(scene: &Scene) -> Html {
         <>
             { sample(crown, Text::Leader) }
             { sample(votes, Text::Candidate) }
-            { sample(arc, Text::ElectionIn) }
+            { sample(arc, if scene.frame.view.control.iter().any(|node| node.lease.is_some()) { Text::Lease } else { Text::ElectionIn }) }
         </>
     }
 }

@@ -8,6 +8,7 @@ use super::words::fitted;
 use crate::frame::Frame;
 use crate::panels::log::{Shown, entry};
 use crate::text::{Lang, Text};
+use crate::wording::vocabulary::Vocabulary;
 use switchyard::view::{ControlView, Health};
 
 const MARGIN: f64 = 20.0;
@@ -27,7 +28,7 @@ pub fn log(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let last = nodes.iter().map(|node| node.replica.last_index.0).max().unwrap_or(0);
     // One more than the last: where the leader writes next.
     let start = (last + 2).saturating_sub(columns).max(1);
-    let leader = frame.leader();
+    let (leader, words) = (frame.leader(), Vocabulary::of(&frame.view, lang));
     let mut legend = Legend::new();
     pen.text(MARGIN, TOP - 12.0, Type::new(11.0, Ink::Soft), lang.say(Text::Node));
     for place in 0..columns {
@@ -36,12 +37,12 @@ pub fn log(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
     }
     for (row, node) in nodes.iter().enumerate() {
         let y = TOP + row as f64 * ROW;
-        name(pen, node, leader, y);
+        name(pen, words, node, leader, y);
         let believed = leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
         for place in 0..columns {
             let index = start + place;
             let at = [MARGIN + NAMES + place as f64 * COLUMN + 2.0, y + 2.0, COLUMN - 4.0, ROW - 4.0];
-            let drawn = cell(pen, lang, node, index, at, &mut legend);
+            let drawn = cell(pen, words, node, index, at, &mut legend);
             if believed.is_some_and(|peer| peer.match_index.0 == index) {
                 let [x, y] = [at[0] + at[2] - 2.0, at[1] + 2.0];
                 pen.circle(x, y, 4.6, Look::fill(Ink::Panel));
@@ -58,8 +59,8 @@ pub fn log(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
     bottom + 14.0 + sample::legend(pen, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Ink::Panel)
 }
 
-fn name(pen: &mut Pen, node: &ControlView, leader: Option<&ControlView>, y: f64) {
-    let ink = Ink::term(node.replica.current_term.0);
+fn name(pen: &mut Pen, words: Vocabulary, node: &ControlView, leader: Option<&ControlView>, y: f64) {
+    let ink = Ink::term(words.ordinal(node.replica.current_term));
     let middle = y + ROW / 2.0;
     let faded = node.health == Health::Crashed;
     let look = Look::fill(ink).pale(if faded { 0.45 } else { 1.0 });
@@ -74,11 +75,12 @@ fn name(pen: &mut Pen, node: &ControlView, leader: Option<&ControlView>, y: f64)
 }
 
 /// A cell of the table; false when nothing stands there.
-fn cell(pen: &mut Pen, lang: Lang, node: &ControlView, index: u64, at: [f64; 4], legend: &mut Legend) -> bool {
-    let replica = &node.replica;
+fn cell(pen: &mut Pen, words: Vocabulary, node: &ControlView, index: u64, at: [f64; 4], legend: &mut Legend) -> bool {
+    let (replica, lang) = (&node.replica, words.lang);
     let [x, y, width, height] = at;
     let faded = if node.health == Health::Crashed { 0.45 } else { 1.0 };
-    match entry(replica, index) {
+    match entry(node, words, index) {
+        Shown::Hole => pen.circle(x + width / 2.0, y + height / 2.0, 4.0, Look::line(Ink::Soft, 1.2)),
         Shown::Nothing => return false,
         Shown::Snapshot { term } => {
             let ink = Ink::term(term);
@@ -86,8 +88,8 @@ fn cell(pen: &mut Pen, lang: Lang, node: &ControlView, index: u64, at: [f64; 4],
             pen.hatch([x + 2.0, y + 2.0, width - 4.0, height - 4.0], 6.0, Look::line(ink, 1.6).pale(faded));
             mean(legend, lang, Sample::Down, Text::FigureSnapshot);
         }
-        Shown::Entry { term } => {
-            let (ink, open) = (Ink::term(term), index > replica.commit_index.0);
+        Shown::Entry { term, text, open } => {
+            let ink = Ink::term(term);
             let look = match open {
                 true => Look::fill(ink).thin(0.22).edge(ink, 1.2).dash("4 3"),
                 false => Look::fill(ink),
@@ -95,7 +97,7 @@ fn cell(pen: &mut Pen, lang: Lang, node: &ControlView, index: u64, at: [f64; 4],
             pen.rect(at, 6.0, look.pale(faded));
             let on = if open { Ink::Text } else { Ink::OnTerm };
             let kind = Type::new(12.5, on).bold().middle();
-            pen.text(x + width / 2.0, y + height / 2.0 + 4.4, kind, &term.to_string());
+            pen.text(x + width / 2.0, y + height / 2.0 + 4.4, kind, &text);
             if index <= replica.last_applied.0 {
                 let line = [x + 6.0, y + height - 4.0, x + width - 6.0, y + height - 4.0];
                 pen.line(line, Look::line(on, 2.0).pale(0.6));

@@ -10,6 +10,7 @@ use crate::stage::geometry::Rect;
 use crate::stage::middle_said;
 use crate::stage::ring::{CROWN, Seat, ballot_at, seat_at, side_of};
 use crate::text::{Lang, Text};
+use crate::wording::vocabulary::Vocabulary;
 use std::f64::consts::TAU;
 use switchyard::consensus::Role;
 use switchyard::trace::Site;
@@ -103,7 +104,7 @@ pub fn glyphs(pen: &mut Pen, frame: &Frame, lang: Lang, area: Rect, legend: &mut
     let nodes = &frame.view.control;
     let count = nodes.len();
     for (place, (node, (_, at))) in nodes.iter().zip(places(nodes, area)).enumerate() {
-        let seat = Seat::of(node, nodes);
+        let seat = Seat::of(node, nodes, Vocabulary::of(&frame.view, lang));
         pen.moved(at.x, at.y, at.width / 80.0, |pen| glyph(pen, frame, node, &seat, place, count));
         name(pen, lang, &seat, side_of(seat_at(place, count)), at);
         let term = seat.term;
@@ -114,7 +115,7 @@ pub fn glyphs(pen: &mut Pen, frame: &Frame, lang: Lang, area: Rect, legend: &mut
             Role::Follower => {}
         }
         if seat.timed && seat.health != Health::Crashed {
-            mean(legend, lang, Sample::Timer(term), Text::ElectionIn);
+            mean(legend, lang, Sample::Timer(term), if seat.leased { Text::Lease } else { Text::ElectionIn });
         }
     }
 }
@@ -126,14 +127,14 @@ fn glyph(pen: &mut Pen, frame: &Frame, node: &ControlView, seat: &Seat, place: u
     let (leads, crashed) =
         (seat.role == Role::Leader && seat.health != Health::Crashed, seat.health == Health::Crashed);
     pen.circle(40.0, 40.0, 40.0, Look::fill(Ink::Stage));
-    let rim = Look::line(if leads { ink } else { Ink::Line }, 4.0);
+    let rim = Look::line(if leads && !seat.leased { ink } else { Ink::Line }, 4.0);
     let rim = match shape {
         "leader stale" => rim.dash("4 6"),
         "learner" => rim.dash("2 5"),
         _ => rim,
     };
     pen.circle(40.0, 40.0, 36.0, rim);
-    if let Some(timer) = node.election.as_ref().filter(|_| seat.timed && !crashed) {
+    if let Some(timer) = node.election.as_ref().or(node.lease.as_ref()).filter(|_| seat.timed && !crashed) {
         let left = timer.due.since(frame.view.now).0 as f64 / timer.due.since(timer.set).0.max(1) as f64;
         arc(pen, left.clamp(0.0, 1.0), ink);
     }
@@ -164,7 +165,7 @@ fn glyph(pen: &mut Pen, frame: &Frame, node: &ControlView, seat: &Seat, place: u
     }
     let size = if shape.starts_with("candidate") { 15.0 } else { 19.0 };
     let on = if crashed { Ink::Soft } else { on };
-    pen.text(40.0, 40.0 + size * 0.36, Type::new(size, on).bold().middle(), &seat.term.to_string());
+    pen.text(40.0, 40.0 + size * 0.36, Type::new(size, on).bold().middle(), &seat.period);
     if leads {
         pen.moved(0.0, -13.0, 1.0, |pen| {
             pen.path(CROWN, Look::line(Ink::Stage, 3.0));
@@ -192,7 +193,7 @@ fn arc(pen: &mut Pen, left: f64, ink: Ink) {
 /// A node's name outside the ring, with what it is or what ails it.
 fn name(pen: &mut Pen, lang: Lang, seat: &Seat, side: &str, at: Rect) {
     let (_, condition) = seat.condition();
-    let said = lang.say(condition.unwrap_or(seat.role_said()));
+    let said = condition.map_or(seat.part, |text| lang.say(text));
     let small = match seat.health {
         Health::Crashed => Type::new(11.0, Ink::Bad).bold(),
         _ => Type::new(11.0, Ink::Soft),

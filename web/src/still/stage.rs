@@ -300,7 +300,7 @@ fn central(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan, legend: &mut L
 }
 
 /// A message where it is now, and which way it goes.
-fn travel(pen: &mut Pen, view: &View, plan: &Plan, message: &MessageView) {
+pub fn travel(pen: &mut Pen, view: &View, plan: &Plan, message: &MessageView) {
     let Some(track) = plan.track(message.from, message.to) else { return };
     let share = view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
     let at = track.at(share);

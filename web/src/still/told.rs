@@ -5,9 +5,10 @@ use crate::figures::stamp;
 use crate::frame::Frame;
 use crate::panels::gantt::shown;
 use crate::player::Player;
-use crate::stage::{Face, Room, role_text};
+use crate::stage::{Face, Room};
 use crate::text::{Lang, Text};
 use crate::wording;
+use crate::wording::vocabulary::Vocabulary;
 use switchyard::ids::Seq;
 use switchyard::trace::EventKind;
 use switchyard::view::Health;
@@ -19,7 +20,9 @@ const MOST: usize = 24;
 pub fn told(player: &mut Player, frame: &Frame, wish: &Wish, events: &[Seq]) -> String {
     let lang = wish.lang;
     let mut said = vec![super::sentence(frame, lang)];
+    said.extend(super::mistakes(frame, lang));
     match wish.kind {
+        Kind::Stage if !frame.protocols.is_empty() => said.extend(super::protocols::told(&frame.protocols, lang)),
         Kind::Stage => {
             said.extend(control(frame, lang));
             said.extend(workers(frame, lang));
@@ -50,12 +53,9 @@ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes = frame.view.control.iter();
     nodes
         .map(|node| {
-            let role = match node.stale {
-                true => Text::StaleLeader,
-                false => role_text(node.replica.role, node.replica.membership.learners.contains(node.id)),
-            };
-            let state = if node.health == Health::Crashed { Text::Crashed } else { role };
-            let rest = lang.fill(Text::ReplicaLabel, &[&node.replica.current_term.0.to_string(), lang.say(state)]);
+            let words = Vocabulary::of(&frame.view, lang);
+            let state = if node.health == Health::Crashed { lang.say(Text::Crashed) } else { words.role(node) };
+            let rest = words.fill(Text::ReplicaLabel, &[&words.label(node.replica.current_term), state]);
             format!("{}{rest}", node.name)
         })
         .collect()

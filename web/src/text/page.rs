@@ -80,10 +80,12 @@ mod files;
 mod embed;
 #[macro_use]
 mod present;
+#[macro_use]
+mod protocols;
 
 /// The last of the chain: it has them all.
 macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane containers events race jobs files embed present gathered] }
+frame! { [stage time inspector panels plane containers events race jobs files embed present protocols gathered] }

@@ -649,12 +649,49 @@ const LINES: &[Line] = &[
         "时钟过慢时的租约读",
         "租约有效期间，领导者可以独自回答读请求，因为其他节点在租约结束前不会投票。这里它的时钟只有正常速度的十分之一：它以为租约仍然有效，而新的领导者早已选出，回答的是过去的状态。",
     ),
+    (
+        "protocols-crash",
+        Text::GroupProtocols,
+        "三种协议，同一次宕机",
+        "Raft、Multi-Paxos 和 Zab 在同样的网络上服务同一个客户端，随后领导者宕机。三者几乎同时察觉。Raft 和 Multi-Paxos 询问一轮就能恢复；Zab 还要先选举、商定纪元、复制历史。",
+    ),
+    (
+        "protocols-minority",
+        Text::GroupProtocols,
+        "三种协议，领导者落入少数派",
+        "领导者和一个跟随者被隔开，什么也提交不了。在另一侧，Zab 选出历史最新的节点，Raft 选出最先发起的节点。Viewstamped Replication 按顺序轮流，恰好轮到被隔开的跟随者，白等了一次超时。",
+    ),
+    (
+        "protocols-slow-disk",
+        Text::GroupProtocols,
+        "三种协议，慢磁盘",
+        "落盘一次和网络往返一次同样久。Viewstamped Replication 的日志在内存里，不受影响。Raft 要先后等领导者和跟随者落盘，单决议 Paxos 的两个阶段各要这样等一遍。",
+    ),
+    (
+        "protocols-order",
+        Text::GroupProtocols,
+        "有 B 却没有 A",
+        "B 以 A 为前提，却有一种协议只提交了 B。第一任领导者提议 A 和 B，其他节点都没收到；第二任提交 C，第三任提交 D。Raft 和 Zab 得到 C D。Multi-Paxos 逐个实例恢复，得到 C B D（Zab 论文图 1）。",
+    ),
+    (
+        "protocols-slow-clock",
+        Text::GroupProtocols,
+        "时钟偏慢的主节点",
+        "主节点被隔开，而它的时钟慢了五分之一。两边都是两台服务器加一个视图服务。留了余量的租约在备份接任之前就已结束；不留余量的租约仍在继续，于是一度出现两个主节点。",
+    ),
+    (
+        "paxos-lock",
+        Text::GroupProtocols,
+        "谁得到锁",
+        "单决议 Paxos 只选定一个值，这里是锁的持有者。n1 提议自己，还没得知结果，n5 就用更大的提案号插了进来。n5 收到的承诺里带着 n1 的值，它只能改提这个值，锁仍归 n1。",
+    ),
 ];
 
 /// The groups of the chooser, in their order.
-pub const GROUPS: [Text; 11] = [
+pub const GROUPS: [Text; 12] = [
     Text::GroupStart,
     Text::GroupConsensus,
+    Text::GroupProtocols,
     Text::GroupContainers,
     Text::Textbook,
     Text::GroupOrder,

@@ -5,7 +5,7 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::ids::{ContainerId, NodeId, ServiceId};
 use switchyard::scenario::ServiceKind;
-use switchyard::trace::{Displaced, EventKind, Exit, StopReason, Verdict};
+use switchyard::trace::{Displaced, EventKind, Exit, MessageKind, StopReason, Verdict};
 use switchyard::view::ContainerStatus;
 use yew::{Html, html};
 
@@ -70,8 +70,7 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
             fill(Text::EvContainerDisplaced, &[&name(c), &node(n), lang.say(reason)])
         }
         EventKind::ContainerOrderRefused { container: c, node: n, term, current, .. } => {
-            let order = lang.say(Text::MsgOrder);
-            fill(Text::EvOrderRefused, &[&node(n), order, &name(c), &term.to_string(), &current.to_string()])
+            super::order_refused(frame, lang, n, MessageKind::Order, &name(c), [term, current])
         }
         EventKind::ServiceScaled { service: s, replicas } => {
             fill(Text::EvServiceScaled, &[&service(s), &replicas.to_string()])

@@ -1,5 +1,6 @@
 //! Promises in words: what each is called, and what the step did that broke one.
 
+use super::vocabulary::Vocabulary;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::trace::{Invariant, Violation};
@@ -16,6 +17,8 @@ pub fn promise_text(invariant: Invariant) -> Text {
         Invariant::StateMachineSafety => Text::PromiseStateMachine,
         Invariant::ExactlyOnce => Text::PromiseOnce,
         Invariant::Fencing => Text::PromiseFencing,
+        Invariant::PeriodOrder => Text::PromisePeriods,
+        Invariant::OneLease => Text::PromiseLease,
     }
 }
 
@@ -30,9 +33,12 @@ pub fn breach(frame: &Frame, lang: Lang, violation: &Violation) -> String {
         Invariant::StateMachineSafety => Text::BreachStateMachine,
         Invariant::ExactlyOnce => Text::BreachOnce,
         Invariant::Fencing => Text::BreachFencing,
+        Invariant::PeriodOrder => Text::BreachPeriods,
+        Invariant::OneLease => Text::BreachLease,
     };
     let name = frame.replica_name(violation.replica);
-    lang.fill(text, &[&name, &violation.term.to_string(), &violation.index.to_string()])
+    let words = Vocabulary::of(&frame.view, lang);
+    words.fill(text, &[&name, &words.label(violation.term), &violation.index.to_string()])
 }
 
 /// What the protocol relies on and did not get: the disks that forgot what they had called durable.

@@ -1,11 +1,12 @@
 //! An election told as it happens: whose timer ran out, who voted for whom, who leads.
 
-use super::{counts, narrate, sentence};
+use super::{counts, headline, narrate, sentence};
 use crate::figures::length;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Duration;
 use switchyard::consensus::raft::Why;
+use switchyard::consensus::{Milestone, Role};
 use switchyard::ids::ReplicaId;
 use switchyard::trace::{Event, EventKind, Site};
 
@@ -59,9 +60,20 @@ pub fn story(frame: &Frame, lang: Lang) -> Option<Story> {
         EventKind::ReplicaCrashed { .. } => Story {
             said: lang.fill(Text::StoryCrashed, &[&name]),
             more: lang
-                .say(if frame.leader().is_some() { Text::StoryCrashedFollower } else { Text::StoryCrashedLeader })
+                .say(match frame.leader() {
+                    None => Text::StoryCrashedLeader,
+                    // A lease does not rest on a majority.
+                    Some(leader) if leader.lease.is_some() => Text::StoryCrashedOther,
+                    Some(_) => Text::StoryCrashedFollower,
+                })
                 .to_owned(),
         },
+        EventKind::Protocol { .. } => {
+            let mut since = past().take_while(|later| later.seq > event.seq && frame.leader().is_none());
+            let last = since.find(|later| later.kind.milestone().is_some());
+            let more = last.map_or_else(|| counts(frame, lang), |last| headline(frame, lang, last));
+            Story { said: headline(frame, lang, event), more }
+        }
         EventKind::Consensus { ref note } => match **note {
             Why::BecameLeader { granted, voters, .. } => {
                 let voters_for = voters_for(frame, lang, event);
@@ -109,10 +121,7 @@ fn turn(event: &Event) -> Option<ReplicaId> {
     let Site::Control(at) = event.site else { return None };
     let turns = match &event.kind {
         EventKind::ReplicaCrashed { .. } => true,
-        EventKind::Consensus { note } => {
-            matches!(**note, Why::BecameLeader { .. } | Why::BecameCandidate { .. } | Why::BecamePreCandidate { .. })
-        }
-        _ => false,
+        other => matches!(other.milestone(), Some(Milestone::Became(role, _)) if role != Role::Follower),
     };
     turns.then_some(at)
 }
@@ -158,12 +167,7 @@ fn silence<'a>(past: impl Iterator<Item = &'a Event>, at: ReplicaId) -> Option<D
 
 /// Names as people list them.
 fn list(frame: &Frame, lang: Lang, ids: &[ReplicaId]) -> String {
-    let names: Vec<_> = ids.iter().map(|id| frame.replica_name(*id)).collect();
-    match &names[..] {
-        [] => String::new(),
-        [one] => one.clone(),
-        [first @ .., last] => lang.fill(Text::ListAnd, &[&first.join(lang.say(Text::ListComma)), last]),
-    }
+    lang.list(&ids.iter().map(|id| frame.replica_name(*id)).collect::<Vec<_>>())
 }
 
 #[cfg(test)]

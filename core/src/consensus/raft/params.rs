@@ -55,7 +55,7 @@ pub struct Params {
     /// How long a transfer of leadership may take before the leader goes on leading: about an election timeout. Default
     /// 300 ms.
     pub transfer_timeout: Duration,
-    /// Which rules hold. For the tests that show what each rule is good for.
+    /// Which rules hold. The parameter `mistake` breaks one.
     #[doc(hidden)]
     #[serde(skip)]
     pub rules: Rules,

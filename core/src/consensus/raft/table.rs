@@ -1,9 +1,10 @@
 //! Raft among the control planes: what can be set, and what goes together.
 
-use super::{Params, Reads};
+use super::{Mistake, Params, Reads, Rules};
 use crate::clock::Duration;
-use crate::consensus::table::{SESSIONS, SYNC, count, flag, nodes, time};
-use crate::consensus::{Abilities, AnyParams, Plan, Settings};
+use crate::consensus::common::{HEARTBEAT, Keyed, NODES, SNAPSHOT_ENTRIES, TIMEOUT_MAX, TIMEOUT_MIN};
+use crate::consensus::table::{SESSIONS, SYNC, count, flag, time};
+use crate::consensus::{Abilities, AnyParams, Common, Plan, Settings};
 use crate::policy::{Entry, Measure, Param, ParamKind, Values};
 
 /// The most heartbeats that a lease may last.
@@ -25,10 +26,10 @@ pub const ENTRY: Entry<Plan> = Entry {
 
 /// In the order in which [`plan`] reads them.
 const PARAMS: &[Param] = &[
-    nodes("How many control nodes; a majority of them has to work.", 3),
-    time("election_timeout_min", "The shortest wait for a leader; short ones depose healthy leaders.", 150),
-    time("election_timeout_max", "The longest wait; a wide range makes split votes rare.", 300),
-    time("heartbeat", "How often a leader makes itself heard; well below the election timeout.", 50),
+    NODES,
+    TIMEOUT_MIN,
+    TIMEOUT_MAX,
+    HEARTBEAT,
     flag("pre_vote", "Ask whether an election could be won before starting one: who returns deposes nobody.", true),
     flag("check_quorum", "A leader that hears from no majority steps down.", true),
     flag("leader_stickiness", "Refuse votes while a leader is heard; leases need it.", true),
@@ -37,7 +38,7 @@ const PARAMS: &[Param] = &[
     count("append_entries_max", "The most entries in one message.", 1, 256),
     count("in_flight_entries_max", "The most entries on the way to one follower.", 1, 4_096),
     flag("eager_commit", "Tell followers of a commit at once: fresher followers, more messages.", false),
-    count("snapshot_entries", "Take a snapshot after so many entries; 0 for never.", 0, 1_000),
+    SNAPSHOT_ENTRIES,
     count("trailing_entries", "Entries kept behind a snapshot, for followers a little behind.", 0, 0),
     count("snapshot_chunk_bytes", "The most bytes of a snapshot in one message.", 1, 65_536),
     Param {
@@ -54,6 +55,7 @@ const PARAMS: &[Param] = &[
     ),
     SYNC,
     SESSIONS,
+    Mistake::PARAM,
 ];
 
 fn plan(values: &Values) -> Plan {
@@ -82,7 +84,7 @@ fn plan(values: &Values) -> Plan {
         lease: values.duration(16),
         catch_up_entries: number(17),
         transfer_timeout,
-        ..Params::default()
+        rules: Rules::but(Mistake::of(Keyed(PARAMS, values))),
     };
     let sessions = u32::try_from(number(20)).unwrap_or(u32::MAX);
     Plan::Replicas { nodes: number(0) as u8, sync: values.duration(19), sessions, params: AnyParams::Raft(params) }
@@ -90,16 +92,8 @@ fn plan(values: &Values) -> Plan {
 
 impl Settings for Params {
     fn check(&self) -> Result<(), (&'static str, String)> {
-        let [min, max] = [self.election_timeout_min, self.election_timeout_max];
-        if max < min {
-            return Err(("election_timeout_max", format!("{max} is below election_timeout_min, {min}")));
-        }
-        if self.heartbeat >= min {
-            return Err((
-                "heartbeat",
-                format!("expected less than election_timeout_min, {min}: or every leader is deposed"),
-            ));
-        }
+        Common { timeout: self.patience(), heartbeat: self.heartbeat, ..Common::default() }.check()?;
+        let min = self.election_timeout_min;
         // Each heartbeat begins a lease of its own.
         if self.reads == Reads::Lease && self.lease.0 / self.heartbeat.0.max(1) > LEASES {
             return Err(("lease", format!("expected at most {LEASES} heartbeats, of {} each", self.heartbeat)));
@@ -118,7 +112,13 @@ impl Settings for Params {
     }
 
     fn abilities(&self) -> Abilities {
-        Abilities { membership: true, transfer: true, logs: true, leases: self.reads == Reads::Lease }
+        Abilities {
+            membership: true,
+            transfer: true,
+            logs: true,
+            leases: self.reads == Reads::Lease,
+            ..Abilities::default()
+        }
     }
 }
 

@@ -8,7 +8,8 @@ use crate::consensus::{CONTROL_NODES, Settings as _};
 use crate::hint::hint;
 use crate::order::sort_by_key;
 use crate::scenario::{
-    ALL, CLIENT, CONTROL, GATEWAY, Impair, Input, LEADER, NodeSpec, ReadWay, Scenario, Slow, Step, Submit,
+    ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, NodeSpec, OTHERS, ReadWay, Scenario, Slow, Step,
+    Submit,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -83,6 +84,7 @@ pub(super) fn check(
             Input::FillDisk(name) => cast.check_control("fill_disk", name),
             Input::FreeDisk(name) => cast.check_control("free_disk", name),
             Input::Snapshot(name) => cast.check_control("snapshot", name),
+            Input::Write(_) => cast.check_control("write", "n1"),
             Input::Read(name) => cast.check_control("read", name),
             Input::ReadAs { node, way } => {
                 let lease = |()| check_lease(scenario, *way);
@@ -132,6 +134,11 @@ struct Cast {
 }
 
 impl Cast {
+    /// Whether `name` stands for this role among the control nodes.
+    fn is_role(&self, name: &str, role: &str) -> bool {
+        name == role && !self.controls.is_empty() && !self.lives.contains_key(name)
+    }
+
     /// Whether `name` is a node at that time.
     fn check(&self, path: &str, name: &str, at: Time) -> Checked {
         let message = match self.lives.get(name) {
@@ -177,7 +184,7 @@ impl Cast {
     /// Whether `name` is a control node, or the word for the one that leads.
     fn check_control(&self, path: &str, name: &str) -> Checked {
         let known: Vec<_> = self.controls.iter().map(String::as_str).collect();
-        match (known.is_empty(), known.contains(&name) || name == LEADER) {
+        match (known.is_empty(), known.contains(&name) || name == LEADER || self.is_role(name, FOLLOWER)) {
             (_, true) => Ok(()),
             (true, _) => Err(Problem::new(
                 path,
@@ -193,7 +200,10 @@ impl Cast {
 
     /// Whether `name` is a control node, or a worker at that time.
     fn check_any(&self, path: &str, name: &str, at: Time) -> Checked {
-        match self.controls.iter().any(|known| known == name) || name == LEADER && !self.controls.is_empty() {
+        match self.controls.iter().any(|known| known == name)
+            || name == LEADER && !self.controls.is_empty()
+            || self.is_role(name, FOLLOWER)
+        {
             true => Ok(()),
             false => self.check(path, name, at),
         }
@@ -236,7 +246,9 @@ impl Cast {
         for (place, group) in groups.iter().enumerate() {
             for (member, name) in group.iter().enumerate() {
                 let fault = |problem: Problem| problem.within(member).within(place).within("partition");
-                self.check_site("", name, at).map_err(fault)?;
+                if !self.is_role(name, OTHERS) {
+                    self.check_site("", name, at).map_err(fault)?;
+                }
                 if !seen.insert(name) {
                     return Err(fault(Problem::new("", format!("{name} stands in two groups"))));
                 }

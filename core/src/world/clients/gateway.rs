@@ -239,6 +239,11 @@ impl World {
         let gateway = &mut plane.gateway;
         gateway.hear(from, self.now);
         match *body {
+            Body::Recorded { command: Command::Write { sent, letter: None } } => {
+                if let Some(probe) = &mut plane.probe {
+                    probe.on_answer(sent, self.now);
+                }
+            }
             Body::Recorded { command } => {
                 let number = number_of(&command);
                 if let Some(ask) = number.and_then(|number| gateway.answered(number)) {

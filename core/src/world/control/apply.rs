@@ -78,6 +78,9 @@ impl World {
         if is_news {
             let mut outcome = outcome;
             if let Some(plane) = &mut self.plane {
+                if let Some(probe) = &mut plane.probe {
+                    probe.costs.commands += 1;
+                }
                 // Where a disk lied, a task may be recorded anew whose first record is lost: it is told once.
                 if matches!(command, Command::Submit { .. }) && plane.books.knows(command) {
                     outcome = Outcome::Ignored;
@@ -95,6 +98,9 @@ impl World {
             cause = self.note(control, command, outcome, grounds, sink).or(cause);
         }
         if serving {
+            if let Command::Write { .. } = command {
+                self.note_answer((index, term));
+            }
             self.follow(control, command, outcome, grounds, cause, sink);
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
                 self.take_back(control, task, node, cause, sink);

@@ -10,8 +10,9 @@
 use crate::check::LogChecker;
 use crate::clock::Duration;
 use crate::consensus::{
-    AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyTimer, AnyWrite, Boot, Entry, Index, Membership, Outbox, Payload,
-    Plan, Protocol, Reason as _, ReplicaSet, Request, Role, Term,
+    Alarm, AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyTimer, AnyWrite, Boot, ControlPolicy, Entry, Index,
+    Membership, Named as _, Outbox, Payload, Plan, Protocol, Reason as _, ReplicaSet, Request, Role, Settings as _,
+    Term,
 };
 use crate::ids::{RegionId, ReplicaId, Seq};
 use crate::ledger::{Command, Ledger};
@@ -19,6 +20,8 @@ use crate::pending::Rank;
 use crate::rng::Rng;
 use crate::scenario::{ChangeWay, Scenario};
 use crate::trace::{AnySink, EventKind, Site, Violation};
+use crate::view::ProtocolView;
+use crate::world::clients::probe::Probe;
 use crate::world::control::node::{ControlNode, Held, Reason, SetTimer};
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
@@ -35,6 +38,9 @@ pub(in crate::world) type Write = AnyWrite<Command, Arc<Ledger>>;
 #[derive(Clone)]
 pub(in crate::world) struct Plane {
     pub params: AnyParams,
+    pub protocol: ProtocolView,
+    /// There in a scenario with `compare`.
+    pub probe: Option<Box<Probe>>,
     /// How long a disk takes.
     pub sync: Duration,
     pub seed: u64,
@@ -62,8 +68,8 @@ pub(in crate::world) struct Plane {
 
 impl World {
     /// Makes the control nodes of a replicated control plane. The workers are there already.
-    pub(in crate::world) fn found(&mut self, plan: Plan, scenario: &Scenario) {
-        let Plan::Replicas { nodes, sync, sessions, params } = plan else { return };
+    pub(in crate::world) fn found(&mut self, control: &ControlPolicy, scenario: &Scenario) {
+        let Plan::Replicas { nodes, sync, sessions, params } = *control.build() else { return };
         let (seed, regions) = (scenario.seed, &scenario.network.control);
         let voters = ReplicaSet::first(nodes as usize);
         let gateway = crate::world::clients::gateway::Gateway::new(self.setup.classes.len());
@@ -72,6 +78,8 @@ impl World {
         let initial = Arc::new(initial);
         let plane = Plane {
             params,
+            protocol: ProtocolView { key: control.key(), numbering: control.numbering(), mistake: control.mistake() },
+            probe: scenario.compare.as_ref().map(|compare| Box::new(Probe::new(compare))),
             sync,
             seed,
             membership: Membership { voters, ..Membership::default() },
@@ -80,13 +88,15 @@ impl World {
             observed: Index::ZERO,
             reasons: BTreeMap::new(),
             checker: LogChecker::default(),
-            packets: crate::world::network::datagram::Packets::new(seed),
+            packets: crate::world::network::datagram::Packets::new(seed, params.abilities().ordered_links),
             gateway,
             goal: None,
             reads: Vec::new(),
             posts: vec![crate::world::workers::reports::Post::default(); self.workers.len()],
         };
         self.plane = Some(Box::new(plane));
+        self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
+        self.schedule_probe();
         self.unwatch_all(ReplicaId(0));
         self.controls.clear();
         for place in 0..nodes {
@@ -172,6 +182,9 @@ impl World {
     fn look_at(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let process = self.controls[control.index()].replica.as_ref().and_then(|replica| replica.process.as_ref());
         let Some((plane, process)) = self.plane.as_mut().zip(process) else { return };
+        if let Some(probe) = &mut plane.probe {
+            probe.on_role(control, process.status().role, self.now);
+        }
         if let Err(violation) = plane.checker.look(control, process) {
             self.report(violation, cause, sink);
         }
@@ -210,6 +223,9 @@ impl World {
         let writes = rest.iter().any(|effect| matches!(effect, Effect::Persist(_)));
         if rest.is_empty() {
             return;
+        }
+        if let Some(probe) = self.plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
+            probe.costs.disk_writes += u64::from(writes);
         }
         if replica.held.is_empty() && !(writes && (!sync.is_zero() || replica.disk.full)) {
             return self.carry_out(control, rest, cause, sink);
@@ -278,7 +294,10 @@ impl World {
     fn set_timer(&mut self, control: ReplicaId, timer: AnyTimer, min: Duration, max: Duration) {
         self.cancel_timer(control, timer);
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
-        let drawn = min.0 + replica.rng.below(max.0.saturating_sub(min.0) + 1);
+        // Protocols set their timers anew at different rates, so only a timeout that ran out moves a common draw on.
+        let common = self.network.common_seed.filter(|_| timer.alarm() == Alarm::Election);
+        let mut common = common.map(|seed| Rng::at(seed, [u64::MAX - u64::from(control.0), replica.timeouts]));
+        let drawn = min.0 + common.as_mut().unwrap_or(&mut replica.rng).below(max.0.saturating_sub(min.0) + 1);
         let after = Self::on_clock(Duration(drawn), replica.clock_rate);
         let place = replica.timers.iter().position(Option::is_none).unwrap_or_else(|| {
             replica.timers.push(None);

@@ -8,7 +8,7 @@
 //! is sent again later, like any that is lost.
 
 use crate::clock::Duration;
-use crate::consensus::Protocol as _;
+use crate::consensus::{Alarm, Named as _, Protocol as _};
 use crate::ids::{ReplicaId, Seq};
 use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, EventKind, Site};
@@ -153,6 +153,9 @@ impl World {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let ready = replica.is_ready();
         let Some(Some(set)) = replica.timers.get_mut(place as usize) else { return };
+        if set.timer.alarm() == Alarm::Expiry {
+            return self.fire(control, place, sink);
+        }
         if !replica.delay.is_zero() {
             replica.inbox.push_back(Mail::Timer { place, id: set.id });
             return self.attend(control);
@@ -167,6 +170,7 @@ impl World {
     fn fire(&mut self, control: ReplicaId, place: u16, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let Some(set) = replica.timers.get_mut(place as usize).and_then(Option::take) else { return };
+        replica.timeouts += u64::from(set.timer.alarm() == Alarm::Election && set.due > set.set);
         self.with_process(control, None, sink, |process, out| process.on_timer(set.timer, out));
     }
 

@@ -100,6 +100,7 @@ impl World {
         replica.office = term;
         node.serving = true;
         self.counts.offices += 1;
+        self.audit_answers();
         let node = &self.controls[control.index()];
         let open = node.ledger.open().count() as u32;
         let kind = EventKind::TookOffice { term: term.0, open };
@@ -204,6 +205,7 @@ impl World {
             Command::Submit { .. }
             | Command::SetPolicy { .. }
             | Command::RemoveNode { .. }
+            | Command::Write { .. }
             | Command::Register { .. } => (Site::Gateway, Body::Recorded { command: *command }),
             Command::Finish { task, node, attempt } => {
                 // A report that was refused leaves its task to whoever has it now.

@@ -52,6 +52,8 @@ pub(in crate::world) struct Replica {
     /// How fast its clock runs, in thousandths.
     pub clock_rate: u32,
     pub rng: Rng,
+    /// How many of its election timeouts ran out.
+    pub timeouts: u64,
     /// The term in which it serves, or did last.
     pub office: Term,
     /// What its dispatcher and its clients want recorded, and the log has not taken yet, in order.
@@ -120,6 +122,7 @@ impl ControlNode {
             timers: Vec::new(),
             clock_rate: 1_000,
             rng,
+            timeouts: 0,
             office: Term(0),
             drafts: BTreeMap::new(),
             next_draft: 1,

@@ -124,7 +124,7 @@ impl World {
             Command::Register { session } => {
                 self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
             }
-            Command::Join { .. } | Command::RemoveNode { .. } => cause,
+            Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
         }
     }
 
@@ -147,7 +147,7 @@ impl World {
             Command::Container(_) => {}
             Command::Submit { task, .. } => self.dispatch_submitted(control, task, cause, sink),
             Command::Reject { task } => self.reject_dependents(control, task, cause, sink),
-            Command::Register { .. } => {}
+            Command::Register { .. } | Command::Write { .. } => {}
             Command::Assign { task, node } => self.give(control, task, attempt, node, cause, sink),
             Command::Finish { task, node, .. } => {
                 let response = self.response(task);

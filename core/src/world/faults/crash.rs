@@ -4,7 +4,7 @@ use crate::clock::Duration;
 use crate::consensus::{Protocol as _, Request, RequestId};
 use crate::ids::ReplicaId;
 use crate::pending::TimerId;
-use crate::scenario::{Input, LEADER, Slow, Way};
+use crate::scenario::{FOLLOWER, Input, LEADER, OTHERS, Slow, Way};
 use crate::trace::{AnySink, EventKind, Site};
 use crate::world::World;
 use crate::world::control::node::Replica;
@@ -40,7 +40,13 @@ impl World {
                     _ => Ok(()),
                 })
             }
-            Input::Partition(groups) => Some(groups.iter().flatten().try_for_each(|name| self.site(name).map(drop))),
+            Input::Partition(groups) => Some(
+                groups
+                    .iter()
+                    .flatten()
+                    .filter(|name| !self.is_role(name, OTHERS))
+                    .try_for_each(|name| self.site(name).map(drop)),
+            ),
             Input::Cut(Way { from, to }) => Some(self.site(from).and_then(|_| self.site(to)).map(drop)),
             Input::Heal(_) => Some(match self.network.cuts().is_empty() && self.network.impaired.is_empty() {
                 true => Err("nothing is cut".to_owned()),
@@ -106,7 +112,12 @@ impl World {
     /// Sites of different groups do not hear each other.
     fn partition(&mut self, groups: &[Vec<String>], sink: &mut AnySink<'_>) -> bool {
         let sites = groups.iter().map(|group| group.iter().filter_map(|name| self.site(name).ok()).collect());
-        let sites: Vec<Vec<Site>> = sites.collect();
+        let mut sites: Vec<Vec<Site>> = sites.collect();
+        if let Some(place) = groups.iter().position(|group| group.iter().any(|name| self.is_role(name, OTHERS))) {
+            let named = sites.concat();
+            let controls = (0..self.controls.len() as u8).map(ReplicaId).map(Site::Control);
+            sites[place].extend(controls.filter(|site| !named.contains(site)));
+        }
         let mut ways = 0;
         for (place, group) in sites.iter().enumerate() {
             for other in sites.iter().enumerate().filter(|(other, _)| *other != place).flat_map(|(_, group)| group) {
@@ -127,6 +138,9 @@ impl World {
         let forgotten = replica.disk.crash();
         if let Some(plane) = &mut self.plane {
             plane.checker.crashed(control);
+            if lost > 0 {
+                plane.checker.withdraw(plane.observed);
+            }
         }
         replica.held.clear();
         replica.inbox.clear();
@@ -155,10 +169,20 @@ impl World {
         }
     }
 
+    /// Whether `name` stands for this role among the control nodes.
+    fn is_role(&self, name: &str, role: &str) -> bool {
+        name == role && self.plane.is_some() && self.node(name).is_err()
+    }
+
     /// The control node with this name.
     pub(in crate::world) fn control(&self, name: &str) -> Option<ReplicaId> {
         if name == LEADER {
             return self.leader();
+        }
+        if self.is_role(name, FOLLOWER) {
+            let (leader, count) = (self.leader()?.0, self.controls.len() as u8);
+            let mut next = (1..count).map(|step| ReplicaId((leader + step) % count));
+            return next.find(|id| self.is_reachable(Site::Control(*id)));
         }
         let named = |replica: &Replica| &*replica.name == name;
         let place = self.controls.iter().position(|node| node.replica.as_deref().is_some_and(named));

@@ -54,7 +54,9 @@ impl World {
                 well(node).and(Err("nobody holds a lease: the control plane has to be set to reads: lease".to_owned())),
             ),
             Input::ReadAs { node, .. } => Some(well(node)),
-            Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_) => Some(replicated()),
+            Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_) | Input::Write(_) => {
+                Some(replicated())
+            }
             Input::Drop(message) | Input::Hold(message) | Input::Deliver(message) => {
                 Some(match self.is_on_its_way(Seq(*message)) {
                     true => Ok(()),
@@ -121,6 +123,10 @@ impl World {
                 };
                 world.read_at(node, |id| Request::ReadAs(id, reads), sink);
             }),
+            Input::Write(letter) => {
+                self.write_once(Some(*letter), sink);
+                true
+            }
             Input::SplitVote(_) => self.set_elections(|world, _| world.now),
             Input::AlignTimers(_) => {
                 let latest = self.elections().into_iter().map(|(_, due)| due).max();

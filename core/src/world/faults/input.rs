@@ -1,6 +1,7 @@
 //! Inputs: what a person or a script does to the world, and what it makes of that.
 
 use crate::clock::Duration;
+use crate::consensus::Settings as _;
 use crate::ids::{ClassId, NodeId, ReplicaId, Resources, Seq, Speed};
 use crate::ledger::Command;
 use crate::scenario::{Input, NodeSpec, Slow, Submit};
@@ -23,7 +24,12 @@ impl World {
         if self.check_input(input).is_err() {
             return; // what was allowed when it was scripted may no longer make sense
         }
+        let strikes = matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
+        let leader = self.leader().filter(|_| strikes);
         if self.on_outage(input, sink) || self.on_nudge(input, sink) {
+            if let Some(leader) = leader {
+                self.note_fault(leader);
+            }
             return;
         }
         if self.on_services(input, sink) || self.on_members(input, sink) {
@@ -59,6 +65,9 @@ impl World {
     }
 
     pub(in crate::world) fn check_input(&self, input: &Input) -> Result<(), String> {
+        if let Some(plane) = &self.plane {
+            input.is_supported(plane.params.abilities())?;
+        }
         let verdict = self.check_outage(input).or_else(|| self.check_nudge(input));
         let verdict = verdict.or_else(|| self.check_services(input)).or_else(|| self.check_members(input));
         if let Some(verdict) = verdict {

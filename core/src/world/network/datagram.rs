@@ -3,6 +3,9 @@
 //! They cross the same network as all others, with its latency and loss, but nobody sends a lost one again and nothing
 //! keeps them in order beyond their latency: the protocol sees to both itself. Their chance is a stream of its own, so
 //! that what control nodes tell each other moves no other draw. When too many are on one way, a new one is lost at once.
+//!
+//! A protocol that asks for ordered links gets connections instead: nothing overtakes or comes twice, and what chance loses
+//! arrives [`RESEND`] later. A cut or a crash still loses messages, as a connection that breaks does.
 
 use crate::clock::{Duration, Time};
 use crate::consensus::REPLICAS_MAX;
@@ -15,6 +18,9 @@ use crate::world::control::host::Message;
 use crate::world::control::inbox::Mail;
 use crate::world::network::link::{InFlight, WAY};
 use crate::world::{Timer, World};
+
+/// How much later a lost message arrives on an ordered link.
+const RESEND: Duration = Duration::from_millis(40);
 
 /// A message on its way from one control node to another.
 #[derive(Clone)]
@@ -39,15 +45,18 @@ pub(in crate::world) struct Packets {
     free: Vec<u32>,
     /// How many are on each way, by sender and receiver.
     crowds: Vec<u16>,
+    /// When the last message on each way arrives; empty unless links are ordered.
+    arrivals: Vec<Time>,
 }
 
 impl Packets {
-    pub fn new(seed: u64) -> Self {
+    pub fn new(seed: u64, ordered: bool) -> Self {
         Self {
             rng: Rng::stream(seed, "control network"),
             slots: Vec::new(),
             free: Vec::new(),
             crowds: vec![0; REPLICAS_MAX * REPLICAS_MAX],
+            arrivals: vec![Time::ZERO; if ordered { REPLICAS_MAX * REPLICAS_MAX } else { 0 }],
         }
     }
 
@@ -98,8 +107,15 @@ impl World {
         let Some(plane) = &mut self.plane else { return };
         let region = |id: ReplicaId| self.controls.get(id.index())?.replica.as_ref().map(|replica| replica.region);
         let (Some(near), Some(far)) = (region(from), region(to)) else { return };
+        if let Some(rng) = self.network.common_chance(Site::Control(from), Site::Control(to), self.now) {
+            plane.packets.rng = rng;
+        }
         let Some(transit) = self.network.transit(&mut plane.packets.rng) else { return };
         let mut due = self.now + transit + self.setup.distance(near, far);
+        if let Some(probe) = &mut plane.probe {
+            probe.costs.messages += 1;
+            probe.costs.transit += due.since(self.now);
+        }
         let mut lost = self.network.loses(&mut plane.packets.rng).then_some(DropReason::Lost);
         let mut twin = None;
         let rng = &mut plane.packets.rng;
@@ -109,6 +125,13 @@ impl World {
             due = on_time + Duration(rng.below(impaired.delay.0 + 1));
             let again = on_time + Duration(rng.below(impaired.delay.0 + 1));
             twin = (rng.unit() < impaired.duplicate).then_some(again);
+        }
+        if let Some(last) = plane.packets.arrivals.get_mut(from.index() * REPLICAS_MAX + to.index()) {
+            if !self.network.is_dead(Site::Control(from), Site::Control(to)) && lost.take().is_some() {
+                due = due + RESEND;
+            }
+            (due, twin) = (due.max(*last), None);
+            *last = due;
         }
         let cut = self.network.is_cut(Site::Control(from), Site::Control(to)).then_some(DropReason::Cut);
         let what = MessageKind::between_replicas(message.name());

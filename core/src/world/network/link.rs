@@ -77,6 +77,8 @@ pub(in crate::world) struct Network {
     latency: Option<Sampler>,
     loss: f64,
     rng: Rng,
+    /// With it, what happens to a message depends on its link and millisecond alone: common random numbers for protocols.
+    pub common_seed: Option<u64>,
     /// What impaired ways draw from, so that no other draw is another because of them.
     pub bad_luck: Rng,
     /// By slot; free slots are `None`.
@@ -99,6 +101,7 @@ impl Network {
             latency: if has_effect { Some(Sampler::new(&latency)?) } else { None },
             loss: network.loss,
             rng: Rng::stream(seed, "network"),
+            common_seed: None,
             bad_luck: Rng::stream(seed, "impaired"),
             in_flight: Vec::new(),
             free: Vec::new(),
@@ -178,8 +181,18 @@ impl Network {
         &mut self.links[place]
     }
 
-    /// How long a message takes, drawn from the network's own chance.
-    pub fn draw_transit(&mut self) -> Duration {
+    /// The chance of a message that leaves now, where runs are compared.
+    #[inline]
+    pub fn common_chance(&self, from: Site, to: Site, now: Time) -> Option<Rng> {
+        self.common_seed.map(|seed| Rng::at(seed, [ends(from, to), now.0 / 1_000]))
+    }
+
+    /// How long a message takes: the first draw for it from the network's own chance.
+    pub fn draw_transit(&mut self, from: Site, to: Site, now: Time) -> Duration {
+        if let Some(mut rng) = self.common_chance(from, to, now) {
+            self.bad_luck = Rng::stream(rng.bits(), "impaired");
+            self.rng = rng;
+        }
         self.latency.as_ref().map_or(Duration::ZERO, |latency| latency.sample(&mut self.rng))
     }
 

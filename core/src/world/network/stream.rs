@@ -49,7 +49,7 @@ impl World {
         let replicated = self.plane.is_some();
         let reliable = body != Body::Heartbeat;
         let network = &mut self.network;
-        let mut transit = network.draw_transit() + distance;
+        let mut transit = network.draw_transit(from, to, self.now) + distance;
         let mut losses = 0;
         while losses < LOSSES_MAX && network.lose() {
             losses += 1;

@@ -51,6 +51,8 @@ impl World {
                 () => Health::Up,
             },
             replica: process.view(),
+            details: process.details(),
+            lease: lease(replica),
             serving: node.serving,
             stale: leads && self.leader() != Some(id),
             election: timer(replica, Alarm::Election),
@@ -96,6 +98,11 @@ pub(in crate::world) fn timer(replica: &Replica, wanted: Alarm) -> Option<TimerV
     Some(TimerView { set: set.set, due: set.due })
 }
 
+pub(in crate::world) fn lease(replica: &Replica) -> Option<TimerView> {
+    let timer = replica.process.as_ref()?.lease()?;
+    replica.timers.iter().flatten().find(|set| set.timer == timer).map(|set| TimerView { set: set.set, due: set.due })
+}
+
 /// The last entries of a log.
 fn entries(process: &Process) -> Vec<EntryView> {
     let status = process.status();
@@ -105,8 +112,16 @@ fn entries(process: &Process) -> Vec<EntryView> {
 }
 
 fn entry(index: Index, entry: &crate::consensus::Entry<Command>) -> EntryView {
-    let plain =
-        |what| EntryView { index, term: entry.term, what, task: None, node: None, container: None, service: None };
+    let plain = |what| EntryView {
+        index,
+        term: entry.term,
+        what,
+        task: None,
+        node: None,
+        container: None,
+        service: None,
+        letter: None,
+    };
     let about = |what, task| EntryView { task: Some(task), ..plain(what) };
     match entry.payload {
         Payload::Noop => plain(EntryKind::Noop),
@@ -122,6 +137,7 @@ fn entry(index: Index, entry: &crate::consensus::Entry<Command>) -> EntryView {
             Command::NodeDown { node, .. } => EntryView { node: Some(node), ..plain(EntryKind::NodeDown) },
             Command::NodeUp { node } => EntryView { node: Some(node), ..plain(EntryKind::NodeUp) },
             Command::RemoveNode { node } => EntryView { node: Some(node), ..plain(EntryKind::RemoveNode) },
+            Command::Write { letter, .. } => EntryView { letter, ..plain(EntryKind::Write) },
             Command::Register { .. } => plain(EntryKind::Register),
             Command::SetPolicy { .. } => plain(EntryKind::SetPolicy),
             Command::Container(ref deed) => EntryView {

@@ -1,14 +1,14 @@
 //! What moves all the time: asked for with every frame of an animation, where building a whole view would cost more than
 //! the drawing.
 
-use crate::consensus::{Alarm, Protocol as _};
+use crate::consensus::{Alarm, Protocol as _, Term};
 use crate::ids::{NodeId, ReplicaId, TaskId};
 use crate::order::sort_by_key;
 use crate::view::{MessageView, SHOWN, TimerView};
 use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::network::link::InFlight;
-use crate::world::view::control::timer;
+use crate::world::view::control::{lease, timer};
 
 impl World {
     /// Every message on its way. In no particular order, but one that is on its way keeps its place behind those before it.
@@ -26,10 +26,11 @@ impl World {
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
     }
 
-    /// The timer that makes a control node campaign, while it is set.
+    /// The timer that makes a control node campaign, while it is set; or else the lease that it holds or has given.
     #[must_use]
     pub fn election_timer(&self, id: ReplicaId) -> Option<TimerView> {
-        timer(self.controls.get(id.index())?.replica.as_deref()?, Alarm::Election)
+        let replica = self.controls.get(id.index())?.replica.as_deref()?;
+        timer(replica, Alarm::Election).or_else(|| lease(replica))
     }
 
     /// The term of a control node, up or down; 0 where there is none.
@@ -38,6 +39,12 @@ impl World {
         let replica = self.controls.get(id.index()).and_then(|node| node.replica.as_deref());
         let on_disk = replica.map_or(0, |replica| Process::stored(&replica.disk.storage).term.0);
         on_disk.max(self.controls.get(id.index()).map_or(0, |_| self.term_of(id).0))
+    }
+
+    /// Which period a control node is in, counted from 1. The ballots of one round count as one.
+    #[must_use]
+    pub fn period_ordinal(&self, id: ReplicaId) -> u64 {
+        self.plane.as_ref().map_or(0, |plane| plane.protocol.numbering.ordinal(Term(self.current_term(id))))
     }
 
     /// The oldest messages on their way, as many as a view shows.

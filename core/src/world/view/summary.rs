@@ -34,6 +34,7 @@ impl World {
             broken: self.broken,
             broken_at: self.broken_at,
             gateway_leader: self.plane.as_ref().map(|plane| plane.gateway.leader),
+            protocol: self.plane.as_ref().map(|plane| plane.protocol),
             control_tally: self.control_tally(),
             cuts: self.network.cuts().to_vec(),
             central: self.central_view(),
@@ -100,6 +101,7 @@ impl World {
             missed: self.counts.missed + self.overdue(),
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
+            probe: self.plane.as_ref().and_then(|plane| plane.probe.as_ref()).map(|probe| probe.figures(self.now)),
             series: self.series(),
             all,
         }

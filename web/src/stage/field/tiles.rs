@@ -53,7 +53,7 @@ impl Tiles {
             centres[id.index()] = Some(centre);
         }
         let laid = Laid { centres, room, scroll };
-        let known = &self.laid[side as usize];
+        let known = &self.laid[usize::from(side == Side::There)];
         if *known.borrow() != laid {
             *known.borrow_mut() = laid;
             self.moved.emit(());
@@ -63,7 +63,7 @@ impl Tiles {
     /// Where a worker's tile is when the map is in sight in this box: at its edge when the tile is not in sight.
     #[must_use]
     pub fn centre(&self, side: Side, id: NodeId, frame: Rect) -> Option<Point> {
-        let laid = self.laid[side as usize].borrow();
+        let laid = self.laid[usize::from(side == Side::There)].borrow();
         let [x, y] = laid.centres.get(id.index()).copied()??;
         let within = |centre: f32, scrolled: i32, room: f64| (f64::from(centre) - f64::from(scrolled)).clamp(0.0, room);
         Some(Point {

@@ -7,6 +7,7 @@ sections! { $ frame:
     OwnScenario: "Your own scenario", "自定义场景";
     Textbook: "Textbook", "教科书示例";
     GroupStart: "Start here", "从这里开始";
+    GroupProtocols: "Paxos, Zab and others", "Paxos、Zab 等协议";
     GroupConsensus: "Consensus", "共识";
     GroupOrder: "Order of tasks", "调度次序";
     GroupDeadlines: "Deadlines and weights", "截止时间与权重";

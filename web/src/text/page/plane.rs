@@ -178,7 +178,7 @@ sections! { $ plane:
     BreachStateMachine: "{0} has committed at index {2} something else than another node", "{0} 在索引 {2} 处提交的内容与另一个节点不同";
     BreachOnce: "a task is recorded as done a second time", "一个任务被第二次记录为完成";
     BreachFencing: "a task is recorded as done by an attempt that is not the current one", "一个任务由已过期的尝试记录为完成";
-    BreachByDisk: "The disk of {0} had lost {1} writes that it had reported as durable. Raft assumes that this does not happen.", "此前 {0} 的磁盘丢失了 {1} 次它报告过已落盘的写入。Raft 假定不会发生这种情况。";
+    BreachByDisk: "The disk of {0} had lost {1} writes that it had reported as durable. The protocol assumes that this does not happen.", "此前 {0} 的磁盘丢失了 {1} 次它报告过已落盘的写入。协议假定不会发生这种情况。";
     BreachSee: "See the event", "查看该事件";
     DiskLies: "disk", "磁盘";
     DiskOwes: "{0} writes reported as durable are not", "{0} 次写入报告为已落盘，其实没有";

@@ -327,4 +327,9 @@ lines! {
     ", until {until}", "，到 {0} 为止";
     "more than 65535 tenants", "租户超过 65535 个";
     "the code's inputs do not solve the exercise, and the run that it names is another one", "完成码中的操作没有完成练习，而且它所指的是另一次运行";
+    "expected a replicated control plane in every lane", "每一栏都需要多副本的控制平面";
+    "unsupported: the members of this protocol are fixed", "不支持：这个协议的成员是固定的";
+    "unsupported: this protocol has no transfer of leadership", "不支持：这个协议不能移交领导权";
+    "unsupported: this protocol starts with empty logs", "不支持：这个协议只能从空日志启动";
+    "{} with mistake {mistake}", "{0}（故意犯错：{1}）";
 }

@@ -1,6 +1,7 @@
 //! Finds the messages in the source of the core, and of the page where it reads what others wrote, that have no Chinese.
 
 use super::{PLACES, file, parts, run};
+use crate::text::protocol::PHRASES;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -119,14 +120,18 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 fn every_message_of_the_core_speaks_chinese() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/src");
     let known: BTreeSet<_> =
-        [PLACES, run::LINES, file::LINES].into_iter().flatten().map(|(english, _)| shape(english)).collect();
+        [PLACES, run::LINES, file::LINES, PHRASES].into_iter().flatten().map(|(english, _)| shape(english)).collect();
     let mut all = Vec::new();
     files(&core, &mut all);
     all.extend(["embed.rs", "saved/file.rs"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(name)));
     let (mut missing, mut seen) = (BTreeSet::new(), 0);
     for path in all {
         let name = path.strip_prefix(&core).unwrap_or(&path).to_string_lossy().replace('\\', "/");
-        if name.ends_with("tests.rs") || ELSEWHERE.iter().any(|other| name.starts_with(other)) {
+        // Profiles have a table and a test of their own.
+        if name.ends_with("tests.rs")
+            || name.ends_with("/profile.rs")
+            || ELSEWHERE.iter().any(|other| name.starts_with(other))
+        {
             continue;
         }
         for text in texts(&fs::read_to_string(&path).expect("source in UTF-8")) {

@@ -1,0 +1,219 @@
+//! What a protocol tells readers about itself: its words, its reasons, its promises and its classic mistakes.
+
+use super::{Ballot, Index, Invariant, ReplicaSet, Term};
+use crate::ids::ReplicaId;
+use serde::Serialize;
+
+/// The questions that [`Profile::rosetta`] answers, in its order.
+pub const ROSETTA: [&str; 14] = [
+    "Period",
+    "Who leads",
+    "The others",
+    "Place in the log",
+    "Asks to lead",
+    "Who may lead",
+    "What a leader left open",
+    "Replicates",
+    "Committed",
+    "Messages a command",
+    "Round trips a command",
+    "Disk writes a command and replica",
+    "Messages for a new leader",
+    "Disk writes for a new leader",
+];
+
+/// A protocol for readers, in English.
+#[derive(Debug)]
+pub struct Profile {
+    /// How its periods are written.
+    pub numbering: Numbering,
+    /// Its answers to [`ROSETTA`]. The first is its word for a period.
+    pub rosetta: [&'static str; ROSETTA.len()],
+    /// What a change of leader is busy with while there is a pre-candidate, a candidate, and a leader that has not answered.
+    pub failover: [&'static str; 3],
+    /// What is checked of it besides [`Invariant::COMMON`].
+    pub promises: &'static [Invariant],
+    /// The rules that its parameter `mistake` can break.
+    pub mistakes: &'static [BrokenRule],
+    /// A sentence for each [`super::Reason::key`], with `{node}` and the reason's fields to be filled in.
+    pub reasons: &'static [(&'static str, &'static str)],
+}
+
+/// How the periods of a protocol fit into a [`Term`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum Numbering {
+    /// As they are.
+    #[default]
+    FromOne,
+    /// Period 0 is term 1.
+    FromZero,
+    /// Sixteen times the round, plus the replica.
+    Ballots,
+}
+
+impl Numbering {
+    /// The period as its protocol writes it.
+    #[must_use]
+    pub fn label(self, term: Term) -> String {
+        match self {
+            Self::FromOne => term.to_string(),
+            Self::FromZero => term.0.saturating_sub(1).to_string(),
+            Self::Ballots => Ballot(term).to_string(),
+        }
+    }
+
+    /// Which period it is, counted from 1. The ballots of one round count as one.
+    #[must_use]
+    pub fn ordinal(self, term: Term) -> u64 {
+        if self == Self::Ballots { Ballot(term).round() } else { term.0 }
+    }
+}
+
+/// A classic mistake.
+#[derive(Debug, PartialEq, Eq)]
+pub struct BrokenRule {
+    /// The value of the parameter `mistake`.
+    pub key: &'static str,
+    /// What it changes, as a question.
+    pub question: &'static str,
+    /// The promises of which one is the first to break.
+    pub breaks: &'static [Invariant],
+    /// A scenario that breaks one of them with the mistake, and none without it.
+    pub example: &'static str,
+}
+
+/// The value of a named field of a replica or a reason.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(untagged)]
+pub enum Datum {
+    /// The same in every language.
+    Text(String),
+    /// Replicas, to be shown by their names.
+    Replicas(ReplicaSet),
+}
+
+macro_rules! written {
+    ($($Type:ty),+) => {
+        $(impl From<$Type> for Datum {
+            fn from(value: $Type) -> Self {
+                Self::Text(value.to_string())
+            }
+        })+
+    };
+}
+
+written!(u64, bool, Term, Index, Ballot);
+
+impl From<ReplicaSet> for Datum {
+    fn from(replicas: ReplicaSet) -> Self {
+        Self::Replicas(replicas)
+    }
+}
+
+impl From<ReplicaId> for Datum {
+    fn from(replica: ReplicaId) -> Self {
+        Self::Replicas(ReplicaSet::EMPTY.with(replica))
+    }
+}
+
+/// Makes a protocol's `Why` and `REASONS`: for each reason its fields, its milestone and its sentence.
+macro_rules! reasons {
+    ($schema:literal: $($Name:ident { $($field:ident: $Type:ty),* } => $milestone:expr, $sentence:literal;)+) => {
+        /// The reason of a decision.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize)]
+        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = $schema))]
+        #[serde(tag = "why", rename_all = "snake_case")]
+        #[allow(missing_docs)]
+        pub enum Why {
+            $(#[doc = $sentence] $Name { $($field: $Type),* }),+
+        }
+
+        const REASONS: &[(&str, &str)] = &[$((stringify!($Name), $sentence)),+];
+
+        impl $crate::consensus::Reason for Why {
+            #[allow(unused_variables)]
+            fn milestone(&self) -> $crate::consensus::Milestone {
+                match *self {
+                    $(Self::$Name { $($field),* } => $milestone),+
+                }
+            }
+
+            fn leads_on(&self) -> bool {
+                true
+            }
+
+            fn key(&self) -> &'static str {
+                match self {
+                    $(Self::$Name { .. } => stringify!($Name)),+
+                }
+            }
+
+            fn fields(&self) -> Vec<(&'static str, $crate::consensus::Datum)> {
+                match *self {
+                    $(Self::$Name { $($field),* } => vec![$((stringify!($field), $field.into())),*]),+
+                }
+            }
+        }
+    };
+}
+
+/// Makes a protocol's `Mistake`, the parameter that chooses one, and `MISTAKES`. Examples are in `mistakes/KEY.yaml`.
+macro_rules! mistakes {
+    ($($Name:ident $key:literal [$($breaks:ident),+] $question:literal;)+) => {
+        /// A rule that is broken on purpose.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Mistake {
+            $(#[doc = $question] $Name),+
+        }
+
+        impl Mistake {
+            pub(super) const PARAM: $crate::policy::Param = $crate::policy::Param {
+                key: $crate::consensus::MISTAKE,
+                help: "Breaks one rule on purpose, to show what it is needed for.",
+                kind: $crate::policy::ParamKind::Choice { options: &["none", $($key),+], default: 0 },
+            };
+
+            pub(super) fn of(values: $crate::consensus::common::Keyed<'_>) -> Option<Self> {
+                [None, $(Some(Self::$Name)),+][values.get(Self::PARAM.key, $crate::policy::Values::choice)]
+            }
+        }
+
+        const MISTAKES: &[$crate::consensus::BrokenRule] = &[$($crate::consensus::BrokenRule {
+            key: $key,
+            question: $question,
+            example: include_str!(concat!("mistakes/", $key, ".yaml")),
+            breaks: &[$($crate::consensus::Invariant::$breaks),+],
+        }),+];
+    };
+}
+
+/// Implements [`super::Letter`] for a protocol's `Message`: for each kind its pattern, name and purpose, and whether it
+/// grants what was asked for.
+macro_rules! kinds {
+    ($($pattern:pat => $Name:ident, $Purpose:ident, $grants:expr;)+) => {
+        impl<C: $crate::consensus::Value, S: $crate::consensus::Value> $crate::consensus::Letter for Message<C, S> {
+            const KINDS: &'static [(&'static str, $crate::consensus::Purpose)] =
+                &[$((stringify!($Name), $crate::consensus::Purpose::$Purpose)),+];
+
+            fn kind(&self) -> u8 {
+                enum Kind {
+                    $($Name),+
+                }
+                match self {
+                    $($pattern => Kind::$Name as u8),+
+                }
+            }
+
+            fn grants(&self) -> Option<bool> {
+                match self {
+                    $($pattern => $grants),+
+                }
+            }
+        }
+    };
+}
+
+pub(super) use {kinds, mistakes, reasons};

@@ -1,0 +1,32 @@
+//! The control plane in a summary: a rule that is broken on purpose, a broken promise, and what the probe found.
+
+use super::summary::seconds;
+use crate::scenario::Scenario;
+use crate::view::{ProbeFigures, View};
+use std::fmt::{Result, Write as _};
+
+pub(super) fn mistake(out: &mut String, scenario: &Scenario) -> Result {
+    let broken = scenario.control.as_ref().and_then(|control| Some((control.key(), control.mistake()?)));
+    broken.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "a rule of {protocol} is broken on purpose: {mistake}"))
+}
+
+pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View) -> Result {
+    let length = out.len();
+    mistake(out, scenario)?;
+    if let Some(violation) = view.broken {
+        let event = view.broken_at.map_or_else(String::new, |seq| format!(", event {seq}"));
+        writeln!(out, "promise broken: {:?} at n{}{event}", violation.invariant, violation.replica.0 + 1)?;
+    }
+    if let Some(probe @ ProbeFigures { answered, lost, messages, disk_writes, round_trips, .. }) = view.metrics.probe {
+        let [longest, total] = [probe.longest_outage, probe.total_outage].map(seconds);
+        writeln!(out, "{answered} writes answered, {lost} of them lost; outages {total}, the longest {longest}")?;
+        writeln!(
+            out,
+            "a command takes {messages:.1} messages, {disk_writes:.1} disk writes, {round_trips:.1} round trips"
+        )?;
+    }
+    if out.len() > length {
+        out.push('\n');
+    }
+    Ok(())
+}

@@ -1,0 +1,44 @@
+//! Checks of the protocols that a scenario compares, and of what it asks of its own.
+
+use super::{Checked, Problem, parts};
+use crate::consensus::Settings as _;
+use crate::scenario::{Compare, Scenario};
+
+/// The most protocols beside the scenario's own.
+const OTHERS: usize = 5;
+
+pub(super) fn check(scenario: &Scenario) -> Checked {
+    let params = scenario.control.as_ref().and_then(|control| control.build().params());
+    if let Some(abilities) = params.map(|params| params.abilities()) {
+        if !scenario.logs.is_empty() && !abilities.logs {
+            return Err(Problem::new("logs", "unsupported: this protocol starts with empty logs"));
+        }
+        for (place, step) in scenario.script.iter().enumerate() {
+            step.input.is_supported(abilities).map_err(|why| Problem::new("", why).within(place).within("script"))?;
+        }
+    }
+    scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, params.is_some()))
+}
+
+#[inline(never)]
+fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> Checked {
+    if !is_replicated || compare.with.iter().any(|other| other.build().params().is_none()) {
+        return Err(Problem::new("compare", "expected a replicated control plane in every lane"));
+    }
+    if compare.with.len() > OTHERS {
+        let len = compare.with.len();
+        return Err(Problem::new("compare.with", format!("{len} entries: expected at most {OTHERS}")));
+    }
+    if !compare.probe.is_zero() {
+        parts::range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
+    }
+    parts::range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
+    for (place, other) in scenario.compared().iter().skip(1).enumerate() {
+        let fault = |(param, why)| Problem::new(param, why).within(other.key()).within(place).within("compare.with");
+        other.build().check().map_err(fault)?;
+        // A lane may lack a node that the script names, or an ability that it needs.
+        let lane = Scenario { control: Some(other.clone()), compare: Some(Compare::default()), ..scenario.clone() };
+        lane.check()?;
+    }
+    Ok(())
+}

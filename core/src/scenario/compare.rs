@@ -1,0 +1,60 @@
+//! Protocols side by side: the lanes that a scenario names, and the client that judges them.
+
+use super::{Input, Step};
+use crate::clock::{Duration, Time};
+use crate::consensus::{ControlPolicy, Settings as _};
+use serde::{Deserialize, Serialize};
+
+/// Makes runs comparable between protocols. Delays and losses depend on the link and the millisecond alone, and a node's
+/// election timeout on how many of them ran out before, so a protocol that sends more messages meets the same network.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields, default)]
+pub struct Compare {
+    /// The protocols that run beside `control`, five at most. Where they have defaults, they get its size, timers and disks.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub with: Vec<ControlPolicy>,
+    /// How often a probe writes to the leader that the gateway knows; 0 for never. Default 10 ms.
+    pub probe: Duration,
+    /// A write that takes longer begins an outage. Default 100 ms: ten round trips of 10 ms.
+    pub timeout: Duration,
+}
+
+impl Default for Compare {
+    fn default() -> Self {
+        Self { with: Vec::new(), probe: Duration::from_millis(10), timeout: Duration::from_millis(100) }
+    }
+}
+
+impl super::Scenario {
+    /// The control planes that it compares, its own first; none if it names no others.
+    #[must_use]
+    pub fn compared(&self) -> Vec<ControlPolicy> {
+        let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
+        let Some(own) = self.control.as_ref().filter(|_| !others.is_empty()) else { return Vec::new() };
+        std::iter::once(own.clone()).chain(others.iter().map(|other| other.clone().set_like(own))).collect()
+    }
+
+    /// The same load and faults under other protocols: one alone, or several side by side, in which n1 leads first. Its
+    /// summary and claims are left out, and so is what one of the protocols does not support.
+    #[must_use]
+    pub fn under(&self, protocols: &[ControlPolicy]) -> Self {
+        let Some((first, others)) = protocols.split_first() else { return self.clone() };
+        let control = match self.control.as_ref().filter(|own| own.key() != first.key()) {
+            Some(own) => first.clone().set_like(own),
+            None => first.clone(),
+        };
+        let compare = self.compare.clone().or((!others.is_empty()).then(Compare::default));
+        let compare = compare.map(|compare| Compare { with: others.to_vec(), ..compare });
+        let mut scenario = Self { control: Some(control), compare, summary: String::new(), ..self.clone() };
+        scenario.expect.clear();
+        for abilities in protocols.iter().filter_map(|it| it.build().params()).map(|params| params.abilities()) {
+            scenario.script.retain(|step| step.input.is_supported(abilities).is_ok());
+            scenario.logs.retain(|_, _| abilities.logs);
+        }
+        if !others.is_empty() && !scenario.script.iter().any(|step| matches!(step.input, Input::Timeout(_))) {
+            scenario.script.insert(0, Step { at: Time::ZERO, input: Input::Timeout("n1".to_owned()) });
+        }
+        scenario
+    }
+}

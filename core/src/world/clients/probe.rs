@@ -1,0 +1,200 @@
+//! The probe: a client that writes at a steady pace and never retries, so that its answers measure the control plane.
+
+use crate::clock::{Duration, Time};
+use crate::consensus::{Index, Protocol as _, Role, Stamp, Term};
+use crate::ids::ReplicaId;
+use crate::ledger::Command;
+use crate::pending::Rank;
+use crate::scenario::Compare;
+use crate::trace::{AnySink, Site};
+use crate::view::{Failover, ProbeFigures};
+use crate::world::network::message::Body;
+use crate::world::{Timer, World};
+use std::collections::VecDeque;
+
+/// So many of the last answered writes are looked for in the log of a new leader.
+const AUDITED: usize = 1_024;
+
+/// What the control plane has spent.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::world) struct Costs {
+    pub commands: u64,
+    pub disk_writes: u64,
+    pub messages: u64,
+    /// The time that those messages take, in all.
+    pub transit: Duration,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(in crate::world) struct Probe {
+    every: Duration,
+    timeout: Duration,
+    pub costs: Costs,
+    answered: u64,
+    /// When the write after the last answered one is sent.
+    awaited: Time,
+    /// How many answers came in time, and what they took in all.
+    timely: (u64, Duration),
+    outages: Outages,
+    /// Answered writes by their places in the log, ascending.
+    promised: VecDeque<(Index, Term)>,
+    lost: u64,
+    /// With the leader that was struck.
+    failover: Option<(ReplicaId, Failover)>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Outages {
+    last: (Time, Time),
+    longest: Duration,
+    total: Duration,
+}
+
+impl Outages {
+    /// Outages that overlap are one.
+    fn with(self, from: Time, to: Time) -> Self {
+        let begin = if from <= self.last.1 { self.last.0 } else { from };
+        let total = self.total + to.since(from.max(self.last.1));
+        Self { last: (begin, to), longest: self.longest.max(to.since(begin)), total }
+    }
+}
+
+impl Probe {
+    pub fn new(compare: &Compare) -> Self {
+        Self { every: compare.probe, timeout: compare.timeout, ..Self::default() }
+    }
+
+    /// The write that was sent at `sent` is answered.
+    pub fn on_answer(&mut self, sent: Time, now: Time) {
+        self.answered += 1;
+        if self.answered == 1 {
+            self.costs = Costs::default();
+        } else if sent < self.awaited {
+            return;
+        } else if sent > self.awaited || now.since(sent) > self.timeout {
+            self.outages = self.outages.with(self.awaited, now);
+        } else {
+            self.timely = (self.timely.0 + 1, self.timely.1 + now.since(sent));
+        }
+        self.awaited = sent + self.every;
+        if let Some((_, failover)) = self.failover.as_mut().filter(|(_, failover)| sent >= failover.fault) {
+            failover.answered.get_or_insert(now);
+        }
+    }
+
+    /// A control node has this role after one of its steps.
+    pub fn on_role(&mut self, control: ReplicaId, role: Role, now: Time) {
+        let phase = [Role::PreCandidate, Role::Candidate, Role::Leader].iter().position(|known| *known == role);
+        if let Some(((struck, failover), phase)) = self.failover.as_mut().zip(phase)
+            && (*struck != control || role == Role::Leader && failover.phases != [None; 3])
+            && failover.answered.is_none()
+            && failover.phases[phase..].iter().all(Option::is_none)
+        {
+            failover.phases[phase] = Some(now);
+        }
+    }
+
+    #[inline(never)]
+    pub fn figures(&self, now: Time) -> ProbeFigures {
+        let unavailable = self.answered > 0 && now > self.awaited + self.timeout;
+        let outages = if unavailable { self.outages.with(self.awaited, now) } else { self.outages };
+        let per = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
+        let Costs { commands, disk_writes, messages, transit } = self.costs;
+        let (answer, round_trip) = (per(self.timely.1.0, self.timely.0), 2.0 * per(transit.0, messages));
+        ProbeFigures {
+            answered: self.answered,
+            longest_outage: outages.longest.as_secs_f64(),
+            total_outage: outages.total.as_secs_f64(),
+            last_outage: outages.last.1.since(outages.last.0).as_secs_f64(),
+            unavailable,
+            messages: per(messages, commands),
+            disk_writes: per(disk_writes, commands),
+            round_trips: if round_trip > 0.0 { (answer / round_trip - 1.0).max(0.0) } else { 0.0 },
+            lost: self.lost,
+            failover: self.failover.map(|(_, failover)| failover).filter(|_| self.answered > 0),
+        }
+    }
+}
+
+impl World {
+    #[inline]
+    pub(in crate::world) fn probe(&mut self) -> Option<&mut Probe> {
+        self.plane.as_mut()?.probe.as_deref_mut()
+    }
+
+    pub(in crate::world) fn schedule_probe(&mut self) {
+        if let Some(every) = self.probe().map(|probe| probe.every).filter(|every| !every.is_zero()) {
+            self.pending.push(self.now + every, Rank::Timer, Timer::Probe);
+        }
+    }
+
+    #[inline(never)]
+    pub(in crate::world) fn on_probe(&mut self, sink: &mut AnySink<'_>) {
+        self.schedule_probe();
+        self.write_once(None, sink);
+    }
+
+    /// Sends a write to the leader that the gateway knows.
+    pub(in crate::world) fn write_once(&mut self, letter: Option<char>, sink: &mut AnySink<'_>) {
+        let Some(leader) = self.plane.as_ref().map(|plane| plane.gateway.leader) else { return };
+        let body = Body::Ask { command: Command::Write { sent: self.now, letter }, stamp: Stamp::default() };
+        self.send(Site::Gateway, Site::Control(leader), body, None, sink);
+    }
+
+    /// A fault has struck, while `leader` led.
+    pub(in crate::world) fn note_fault(&mut self, leader: ReplicaId) {
+        let (fault, site) = (self.now, Site::Control(leader));
+        let is_cut = self.network.cuts().iter().any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
+        let is_down = !self.controls[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_well());
+        if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
+            probe.failover = Some((leader, Failover { fault, ..Failover::default() }));
+        }
+    }
+
+    /// A serving node answers the write at this place.
+    #[inline(never)]
+    pub(in crate::world) fn note_answer(&mut self, place: (Index, Term)) {
+        let Some(probe) = self.probe() else { return };
+        if probe.promised.len() == AUDITED {
+            probe.promised.pop_front();
+        }
+        probe.promised.push_back(place);
+        self.audit_answers();
+    }
+
+    /// Counts the answered writes of earlier periods that the latest leader lacks.
+    #[inline(never)]
+    pub(in crate::world) fn audit_answers(&mut self) {
+        let leader = self.leader().and_then(|leader| self.controls[leader.index()].replica.as_ref()?.process.as_ref());
+        let Some((leader, probe)) = leader.zip(self.plane.as_mut().and_then(|plane| plane.probe.as_mut())) else {
+            return;
+        };
+        let status = leader.status();
+        let lacks = |(index, term): (Index, Term)| {
+            term < status.term && index > status.base && leader.term_at(index) != Some(term)
+        };
+        while probe.promised.pop_back_if(|place| lacks(*place)).is_some() {
+            probe.lost += 1;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn an_outage_lasts_from_the_first_unanswered_write_to_the_next_answer() {
+        let at = |ms: u64| Time(ms * 1_000);
+        let mut probe = Probe::new(&Compare::default());
+        // Writes 220 to 490 get no answer; 520 and 530 get theirs late, which prolongs that outage.
+        for (sent, answered) in [(200, 220), (210, 230), (500, 520), (510, 530), (520, 640), (530, 700)] {
+            probe.on_answer(at(sent + 1_000), at(answered + 1_000));
+        }
+        assert_eq!((probe.outages.longest.0, probe.outages.total.0), (480_000, 480_000));
+        let going_on = probe.figures(at(2_220));
+        assert!(going_on.unavailable && going_on.longest_outage == 1.0);
+    }
+}

@@ -1,0 +1,225 @@
+//! Every protocol in a world: what all have to do, what their mistakes break, and how they differ side by side.
+
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::consensus::{Consensus, ControlPolicy, Reason as _, profile};
+use switchyard::policy::Family as _;
+use switchyard::race::{lanes, of_protocols};
+use switchyard::scenario::Scenario;
+use switchyard::trace::{Candidate, Event, EventKind, Invariant, Sink};
+use switchyard::view::{ProbeFigures, View};
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn keys() -> impl Iterator<Item = &'static str> {
+    Consensus::TABLE[1..].iter().map(|entry| entry.key)
+}
+
+fn text(control: &str, rest: &str, script: &str) -> String {
+    format!(
+        "version: 1\nuntil: 3s\nnodes: []\nnetwork: {{latency: {{fixed: 5ms}}}}\ncontrol: {control}\n{rest}\nscript: [{{at: 0s, timeout: n1}}, {script}]"
+    )
+}
+
+#[derive(Default)]
+struct Events(Vec<EventKind>);
+
+impl Sink for Events {
+    fn emit(&mut self, event: Event, _: &[Candidate]) {
+        self.0.push(event.kind);
+    }
+}
+
+fn run(scenario: &Scenario) -> (View, Vec<EventKind>) {
+    let (mut world, mut events) = (World::new(scenario).unwrap(), Events::default());
+    world.run(Time::NEVER, &mut events);
+    (world.view(), events.0)
+}
+
+fn probed(control: &str, script: &str) -> (View, Vec<EventKind>) {
+    run(&Scenario::parse(&text(control, "compare: {}", script)).unwrap())
+}
+
+fn figures(control: &str, script: &str) -> ProbeFigures {
+    probed(control, script).0.metrics.probe.unwrap()
+}
+
+fn ends_of_lanes(key: &str) -> Vec<View> {
+    let scenario = builtin::scenario(key).unwrap();
+    lanes(&scenario, &of_protocols(&scenario)).unwrap().iter().map(|lane| run(&lane.scenario).0).collect()
+}
+
+#[test]
+fn the_example_of_each_mistake_breaks_a_promise_and_none_without_it() {
+    for key in keys() {
+        for rule in profile(key).unwrap().mistakes {
+            let scenario = Scenario::parse(rule.example).unwrap();
+            let view = run(&scenario).0;
+            assert_eq!(view.protocol.map(|it| (it.key, it.mistake)), Some((key, Some(rule.key))));
+            assert!(
+                view.broken.is_some_and(|it| rule.breaks.contains(&it.invariant)),
+                "{}: {:?}",
+                rule.key,
+                view.broken
+            );
+            let sound = scenario.with(&[(&format!("control.{key}.mistake"), "none")]).unwrap();
+            assert_eq!(run(&sound).0.broken, None, "{}", rule.key);
+        }
+    }
+}
+
+#[test]
+fn the_scheduler_finishes_every_task_once_under_each_protocol() {
+    let own = builtin::scenario("leader-crash").unwrap();
+    let own = own.with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")]).unwrap();
+    for key in keys() {
+        let view = run(&own.under(&[ControlPolicy::new(key).unwrap()])).0;
+        assert_eq!((view.tally.arrived, view.tally.completed, view.broken), (94, 94, None), "{key}");
+    }
+}
+
+#[test]
+fn a_command_costs_what_the_rosetta_table_says() {
+    // Messages, disk writes and round trips among five nodes, of which primary-backup uses two.
+    let table = [
+        ("raft", 8, 5, 1),
+        ("paxos", 20, 10, 2),
+        ("multi_paxos", 8, 5, 1),
+        ("zab", 12, 5, 1),
+        ("vr", 8, 0, 1),
+        ("primary_backup", 2, 2, 1),
+    ];
+    for (key, messages, writes, trips) in table {
+        let quiet = if key == "primary_backup" {
+            "lease: 8s"
+        } else {
+            "heartbeat: 5s, election_timeout_min: 20s, election_timeout_max: 40s"
+        };
+        let text =
+            text(&format!("{{{key}: {{nodes: 5, snapshot_entries: 0, {quiet}}}}}"), "compare: {probe: 40ms}", "");
+        let found = run(&Scenario::parse(&text.replace("until: 3s", "until: 40s")).unwrap()).0.metrics.probe.unwrap();
+        let costs = [found.messages, found.disk_writes, found.round_trips].map(|cost| cost.round() as i32);
+        assert_eq!(costs, [messages, writes, trips], "{key}: {found:?}");
+    }
+}
+
+#[test]
+fn only_multi_paxos_commits_b_without_a() {
+    let committed = |view: &View| {
+        let node = &view.control[2];
+        let entries = node.log.iter().filter(|entry| entry.index <= node.replica.commit_index);
+        entries.filter_map(|entry| entry.letter).collect::<String>()
+    };
+    assert_eq!(ends_of_lanes("protocols-order").iter().map(committed).collect::<Vec<_>>(), ["CBD", "CD", "CD"]);
+}
+
+#[test]
+fn lanes_notice_a_crash_together_and_zab_recovers_last() {
+    let all: Vec<_> = ends_of_lanes("protocols-crash").iter().map(|view| view.metrics.probe.unwrap()).collect();
+    let noticed = |lane: usize| all[lane].failover.unwrap().phases.into_iter().flatten().next().unwrap().0;
+    assert!(noticed(0).abs_diff(noticed(1)) < 10_000 && noticed(0).abs_diff(noticed(2)) < 10_000, "{all:?}");
+    assert!(all[2].longest_outage > all[0].longest_outage.max(all[1].longest_outage) + 0.04, "{all:?}");
+}
+
+#[test]
+fn only_the_lease_without_an_allowance_overlaps() {
+    let broken: Vec<_> = ends_of_lanes("protocols-slow-clock").iter().map(|it| Some(it.broken?.invariant)).collect();
+    assert_eq!(broken, [None, Some(Invariant::OneLease)]);
+}
+
+/// Liskov and Cowling, section 4.2: a view change without progress is followed by the next.
+#[test]
+fn vr_skips_a_primary_that_is_cut_off() {
+    let view = &ends_of_lanes("protocols-minority")[2];
+    assert!(view.control[2].serving && view.control[2].replica.current_term.0 == 3);
+}
+
+/// Liskov and Cowling, section 4.3.
+#[test]
+fn vr_survives_the_crash_of_a_majority_only_with_a_disk() {
+    let script = "{at: 1s, crash: n1}, {at: 1s, crash: n2}, {at: 1100ms, restart: n1}, {at: 1100ms, restart: n2}";
+    assert!(figures("vr", script).unavailable);
+    let with_disk = figures("{vr: {disk: true}}", script);
+    assert!(!with_disk.unavailable && with_disk.lost == 0);
+}
+
+/// Paxos Made Simple, section 3: a leader runs at most α instances ahead.
+#[test]
+fn multi_paxos_keeps_to_its_window() {
+    let view = probed("{multi_paxos: {window: 4}}", "{at: 2900ms, cut: {from: n2, to: n1}}, {at: 2900ms, crash: n3}").0;
+    assert_eq!(view.control[1].replica.last_index.0 - view.control[0].replica.commit_index.0, 4);
+}
+
+/// Junqueira, Reed and Serafini, step f.1.1.
+#[test]
+fn a_zab_follower_that_restarts_joins_the_epoch_that_runs() {
+    let (view, events) = probed("zab", "{at: 1s, crash: n2}, {at: 2s, restart: n2}");
+    let after = events.iter().skip_while(|event| **event != EventKind::ReplicaRestarted);
+    let reasons =
+        after.filter_map(|event| if let EventKind::Protocol { note } = event { Some(note.key()) } else { None });
+    assert_eq!(reasons.filter(|key| *key != "Delivered").collect::<Vec<_>>(), ["Looks", "Joins", "TookHistory"]);
+    assert_eq!(view.control_tally.offices, 1);
+}
+
+#[test]
+fn a_node_that_missed_a_compaction_catches_up() {
+    for key in keys() {
+        let view =
+            probed(&format!("{{{key}: {{snapshot_entries: 10}}}}"), "{at: 1s, crash: n2}, {at: 2s, restart: n2}").0;
+        let [leader, late] = [0, 1].map(|node| &view.control[node].replica);
+        assert!(leader.first_index.0 > 200 && late.commit_index.0 + 10 > leader.commit_index.0, "{key}: {late:?}");
+    }
+}
+
+#[test]
+fn a_leader_that_is_cut_off_answers_only_stale_reads() {
+    for key in keys() {
+        let answers = |at: &str, way: &str| {
+            let script =
+                format!("{{at: 1s, partition: [[n1], [others]]}}, {{at: {at}, read_as: {{node: n1, way: {way}}}}}");
+            let events = probed(key, &script).1.into_iter();
+            let fresh = |event| {
+                if let EventKind::ReadAnswered { index, recorded } = event { Some(index >= recorded) } else { None }
+            };
+            events.filter_map(fresh).collect::<Vec<_>>()
+        };
+        assert_eq!(answers("800ms", "read_index"), [true], "{key}");
+        assert_eq!(answers("2s", "read_index"), [false; 0], "{key}");
+        assert_eq!(answers("2s", "stale"), [false], "{key}");
+    }
+}
+
+#[test]
+fn writes_that_are_answered_before_they_are_replicated_count_as_lost() {
+    let cut = "{at: 1s, partition: [[leader], [others]]}";
+    assert_eq!(figures("primary_backup", cut).lost, 0);
+    // One for every 10 ms that is left of a lease of 136 ms, which is renewed every 37 ms.
+    assert!((9..=14).contains(&figures("{primary_backup: {mistake: answer_first}}", cut).lost));
+}
+
+/// A node that is its own majority decides before its disk is done. The decision has reached no other site by then.
+#[test]
+fn a_lone_commit_that_never_reached_the_disk_breaks_nothing() {
+    for control in [
+        "{raft: {nodes: 1, sync: 8ms}}",
+        "{multi_paxos: {nodes: 1, sync: 8ms}}",
+        "{primary_backup: {nodes: 2, sync: 8ms}}",
+    ] {
+        let (view, events) = probed(control, "{at: 1007ms, crash: n1}, {at: 1100ms, restart: n1}");
+        assert!(events.iter().any(|event| matches!(event, EventKind::ReplicaCrashed { lost: 1.. })), "{control}");
+        assert_eq!((view.broken, view.metrics.probe.unwrap().lost), (None, 0), "{control}");
+    }
+}
+
+#[test]
+fn what_a_lane_cannot_do_is_refused_with_its_place() {
+    for (control, rest, script, message) in [
+        ("zab", "", "{at: 1s, transfer: n2}", "unsupported"),
+        ("raft", "compare: {with: [vr]}", "{at: 1s, remove_member: n2}", "unsupported"),
+        ("raft", "compare: {with: [{vr: {nodes: 2}}]}", "{at: 1s, crash: n3}", "n3"),
+    ] {
+        let error = Scenario::parse(&text(control, rest, script)).unwrap_err();
+        assert!(error.message.contains(message) && error.line == 7, "{error}");
+    }
+}

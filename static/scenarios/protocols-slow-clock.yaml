@@ -1,0 +1,18 @@
+version: 1
+title: A primary with a slow clock
+summary: The primary is cut off, and its clock runs a fifth too slowly. Each lane has two servers and a view service. A lease that allows for the clock ends before the backup takes over. One that allows for nothing is still running, and for a moment there are two primaries.
+seed: 1
+until: 2s
+control: {primary_backup: {lease: 400ms, drift: 0.2}}
+compare: {with: [{primary_backup: {lease: 400ms, mistake: slow_clock}}]}
+nodes: []
+network:
+  latency: {fixed: 5ms}
+script:
+  - {at: 0s, drift: {node: n1, rate: 0.8}}
+  - {at: 700ms, partition: [[leader], [others]]}
+  - {at: 1500ms, heal: all}
+expect:
+  probe.messages: {max: 3}
+  probe.lost: {max: 0}
+  control.broken: {max: 0}

@@ -1,0 +1,15 @@
+version: 1
+title: Three protocols on slow disks
+summary: A write to disk takes as long as a round trip. Viewstamped Replication keeps its log in memory and does not notice. Raft waits for a disk at the leader and at a follower, and single-decree Paxos does so in each of its two phases.
+seed: 3
+until: 4s
+control: {vr: {nodes: 3, sync: 10ms}}
+compare: {with: [raft, paxos], probe: 100ms, timeout: 200ms}
+nodes: []
+network:
+  latency: {fixed: 5ms}
+script:
+  - {at: 0s, timeout: n1}
+expect:
+  probe.disk_writes: {max: 0}
+  probe.round_trips: {min: 0.99, max: 1.01}

@@ -1,0 +1,9 @@
+version: 1
+title: Messages wait for the disk
+seed: 1
+until: 400ms
+control: {primary_backup: {sync: 8ms}}
+nodes: []
+network: {latency: {fixed: 5ms}}
+script:
+  - {at: 300ms, write: A}

@@ -1,0 +1,12 @@
+version: 1
+title: The leader crashes and another takes over
+seed: 1
+until: 800ms
+control: zab
+nodes: []
+network: {latency: {fixed: 5ms}}
+script:
+  - {at: 0s, timeout: n1}
+  - {at: 200ms, write: A}
+  - {at: 250ms, crash: n1}
+  - {at: 750ms, write: B}

@@ -1,0 +1,29 @@
+//! The painters of protocols side by side.
+
+use super::App;
+use crate::stage::paint::Painter;
+use web_sys::Document;
+
+impl App {
+    /// True when protocols side by side stand in the place of the stage.
+    pub(super) fn shows_protocols(&self) -> bool {
+        !self.frame.protocols.is_empty() && self.frame.beside.is_none() && self.ui.embed.is_none_or(|embed| embed.stage)
+    }
+
+    #[inline(never)]
+    pub(super) fn collect_lanes(&mut self, document: &Document) {
+        let new = self.frame.protocols.iter().skip(self.lane_painters.len());
+        self.lane_painters.extend(new.map(|lane| Painter::new(lane.side)));
+        self.lane_painters.iter_mut().for_each(|painter| painter.collect(document));
+    }
+
+    #[inline(never)]
+    pub(super) fn paint_lanes(&mut self, document: &Document, measure: bool) {
+        for (painter, lane) in self.lane_painters.iter_mut().zip(&self.frame.protocols) {
+            if measure {
+                painter.measure(document);
+            }
+            painter.paint_stage(document, lane.session().world(), &self.tiles);
+        }
+    }
+}

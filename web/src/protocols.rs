@@ -1,0 +1,114 @@
+//! Protocols side by side: a ring for each, and below them their words and their costs in one table.
+//!
+//! It stands in the place of the stage while the scenario has `compare.with`. `report` says what is shown, for the page and for
+//! still figures; `chooser` picks protocols and mistakes; `notice` tells of a broken rule.
+
+mod chooser;
+mod lane;
+mod notice;
+pub(crate) mod report;
+
+pub use chooser::Chooser;
+pub use notice::notice;
+
+use crate::action::{Command, doing};
+use crate::frame::Frame;
+use crate::lead;
+use crate::text::Text;
+use crate::ui::{Scene, Sheet, Subject};
+use report::{Cell, Row};
+use switchyard::ids::Seq;
+use switchyard::scenario::{Input, LEADER};
+use switchyard::view::{ControlView, Health};
+use yew::{Callback, Html, classes, html};
+
+/// The view.
+#[inline(never)]
+pub fn protocols(scene: &Scene) -> Html {
+    let (lanes, lang) = (&scene.frame.protocols, scene.ui.lang);
+    let said = report::headline(lanes, lang).unwrap_or_else(|| lead::summary(scene));
+    let (label, command) = offer(scene);
+    let disabled = command.is_none();
+    let onclick = command.map_or_else(Callback::noop, |command| scene.on(command));
+    let node = selected(scene);
+    let log_of =
+        node.map_or_else(|| scene.say(Text::LeadersLog).to_owned(), |node| scene.fill(Text::LogOf, &[&node.name]));
+    let log =
+        |lane: &Frame| lane::log(lane, lang, node.map_or_else(|| report::foremost(lane), |node| lane.replica(node.id)));
+    let logs = html! { <tr><th scope="row">{ log_of }</th>{ for lanes.iter().map(log) }</tr> };
+    let costs = report::costs(lanes, lang);
+    html! {
+        <section class="protocols" id="stage" data-testid="protocols" aria-label={scene.say(Text::Protocols)} tabindex="0"
+            style={format!("--lanes:{}", lanes.len())}>
+            <header>
+                <p data-testid="lead">{ said }</p>
+                <button class="lead-do" data-testid="lead-do" aria-disabled={disabled.to_string()} {onclick}>{ label }</button>
+            </header>
+            <div class="protocol-lanes" id="yard">
+                { for lanes.iter().enumerate().map(|(place, lane)| lane::card(scene, place, lane)) }
+            </div>
+            { table(scene, Text::SameThing, &report::rosetta(lanes, lang), logs) }
+            if !costs.is_empty() { { table(scene, Text::WhatItCosts, &costs, html! {}) } }
+            <details>
+                <summary>{ scene.say(Text::MoreRows) }</summary>
+                { table(scene, Text::MoreRows, &report::more(lanes, lang), html! {}) }
+            </details>
+            <aside>
+                <p>{ lead::description(scene) }</p>
+                if scene.ui.embed.is_none() {
+                    <button class="plain boxed" data-testid="other-protocols" onclick={scene.on(Command::Lay(Sheet::Protocols))}>
+                        { scene.say(Text::ProtocolsOther) }</button>
+                }
+            </aside>
+            <footer>{ report::conditions(&scene.frame, lang) }</footer>
+        </section>
+    }
+}
+
+fn selected(scene: &Scene) -> Option<&ControlView> {
+    if let Subject::Replica(id) = scene.ui.subject { scene.frame.replica(id) } else { None }
+}
+
+/// The one button: for the selected node, for a node that is down, or for the leader of each lane.
+fn offer(scene: &Scene) -> (String, Option<Command>) {
+    let frame = &scene.frame;
+    let act = |text, name: &str, input: fn(String) -> Input| {
+        (scene.fill(text, &[name]), doing(frame, scene.ui.lang, input(name.to_owned())).ok())
+    };
+    let is_down = |node: &&ControlView| node.health == Health::Crashed;
+    match selected(scene).or(frame.view.control.iter().find(is_down)) {
+        _ if frame.at_end() => {
+            (scene.say(Text::ToStart).to_owned(), Some(Command::Seek(switchyard::clock::Time::ZERO)))
+        }
+        _ if !frame.playing && (frame.view.next == Seq(0) || frame.view.now.0 == 0) => {
+            (scene.say(Text::LeadRun).to_owned(), Some(Command::Play(true)))
+        }
+        Some(node) if is_down(&node) => act(Text::LeadBack, &node.name, Input::Restart),
+        Some(node) => act(Text::LeadCrashWorker, &node.name, Input::Crash),
+        None => {
+            let (label, command) = act(Text::LeadCrash, LEADER, Input::Crash);
+            (label, command.filter(|_| frame.protocols.iter().all(|lane| lane.leader().is_some())))
+        }
+    }
+}
+
+fn table(scene: &Scene, title: Text, rows: &[Row], last: Html) -> Html {
+    let cell = |cell: &Cell| {
+        html! {
+            <td class={classes!(cell.is_current.then_some("current"), cell.is_bad.then_some("bad"))}>
+                <span>{ &cell.text }</span>{ " " }
+                <small>{ if cell.is_current { scene.say(Text::JustNow) } else { &cell.aside } }</small>
+            </td>
+        }
+    };
+    let names = report::names(&scene.frame.protocols, scene.ui.lang);
+    html! {
+        <table>
+            <thead><tr><th scope="col">{ scene.say(title) }</th>{ for names.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+            <tbody>
+                { for rows.iter().map(|row| html! { <tr><th scope="row">{ row.label }</th>{ for row.cells.iter().map(cell) }</tr> }) }
+                { last }
+            </tbody>
+        </table>
+    }
+}
