@@ -1,5 +1,5 @@
 //! Entries committed per second on 3 and 5 replicas in one thread, 16-byte entries, pipelined in batches of 1, 16 and
-//! 256, and elections per second: ours, OmniPaxos, TiKV's Raft. Ratios hold on other machines, times do not.
+//! 256, and elections per second: our six protocols, OmniPaxos, TiKV's Raft. Ratios hold on other machines, times do not.
 //!
 //! `cargo bench -p switchyard-peers`
 
@@ -11,6 +11,7 @@ use criterion::{BatchSize, BenchmarkGroup, BenchmarkId, Criterion, Throughput, c
 use std::hint::black_box;
 use std::mem::forget;
 use std::time::Duration;
+use switchyard::consensus::{multi_paxos, paxos, primary_backup, raft, vr, zab};
 use switchyard_peers::{Cluster, Omni, Ours, Tikv, commit};
 
 type Group<'a> = BenchmarkGroup<'a, CpuTime>;
@@ -92,7 +93,12 @@ fn all(c: &mut Criterion<CpuTime>) {
     let mut group = c.benchmark_group("commit");
     group.throughput(Throughput::Elements(ENTRIES));
     for (replicas, batch) in [(3, 1), (5, 1), (3, 16), (5, 16), (3, 256), (5, 256)] {
-        committing::<Ours>(&mut group, "ours", replicas, batch);
+        committing::<Ours<primary_backup::PrimaryBackup<_, _>>>(&mut group, "primary_backup", replicas, batch);
+        committing::<Ours<vr::Vr<_, _>>>(&mut group, "vr", replicas, batch);
+        committing::<Ours<zab::Zab<_, _>>>(&mut group, "zab", replicas, batch);
+        committing::<Ours<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas, batch);
+        committing::<Ours<multi_paxos::MultiPaxos<_, _>>>(&mut group, "multi_paxos", replicas, batch);
+        committing::<Ours<raft::Raft<_, _>>>(&mut group, "raft", replicas, batch);
         committing::<Omni>(&mut group, "omnipaxos", replicas, batch);
         committing::<Tikv>(&mut group, "tikv", replicas, batch);
     }
@@ -100,7 +106,12 @@ fn all(c: &mut Criterion<CpuTime>) {
     let mut group = c.benchmark_group("elect");
     group.throughput(Throughput::Elements(ELECTIONS));
     for replicas in [3, 5] {
-        electing::<Ours>(&mut group, "ours", replicas);
+        electing::<Ours<primary_backup::PrimaryBackup<_, _>>>(&mut group, "primary_backup", replicas);
+        electing::<Ours<vr::Vr<_, _>>>(&mut group, "vr", replicas);
+        electing::<Ours<zab::Zab<_, _>>>(&mut group, "zab", replicas);
+        electing::<Ours<paxos::Paxos<_, _>>>(&mut group, "paxos", replicas);
+        electing::<Ours<multi_paxos::MultiPaxos<_, _>>>(&mut group, "multi_paxos", replicas);
+        electing::<Ours<raft::Raft<_, _>>>(&mut group, "raft", replicas);
         electing::<Omni>(&mut group, "omnipaxos", replicas);
         electing::<Tikv>(&mut group, "tikv", replicas);
     }

@@ -5,10 +5,12 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod driven;
 mod omni;
 mod ours;
 mod tikv;
 
+pub use driven::Driven;
 pub use omni::Omni;
 pub use ours::Ours;
 pub use tikv::Tikv;

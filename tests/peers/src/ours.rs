@@ -1,52 +1,62 @@
-//! Our Raft.
+//! Our protocols.
 
-use crate::{Cluster, Command, command};
-use switchyard::consensus::raft::{Params, Raft, Storage};
+use crate::{Cluster, Driven, command};
 use switchyard::consensus::{
     Boot, Effect, Membership, Outbox, Proposal, Protocol, ReplicaSet, Request, RequestId, Role, Stamp,
 };
 use switchyard::ids::ReplicaId;
 
-type Replica = Raft<Command, ()>;
-
-/// A cluster of our Raft.
-pub struct Ours {
-    replicas: Vec<Replica>,
+/// A cluster of one of our protocols.
+pub struct Ours<P: Protocol> {
+    replicas: Vec<P>,
     /// What handlers want done in this hop.
-    now: Effects,
+    now: Effects<P>,
     /// What they want done in the next.
-    next: Effects,
+    next: Effects<P>,
     leader: usize,
 }
 
 /// What handlers want done, one after another.
-struct Effects {
-    all: Outbox<Replica>,
+struct Effects<P: Protocol> {
+    all: Outbox<P>,
     /// Whose they are: how many there are up to the last of a replica's.
     whose: Vec<(usize, ReplicaId)>,
 }
 
-impl Effects {
+impl<P: Protocol> Effects<P> {
     fn new() -> Self {
         // The others keep no disk either, are told when time has passed, and are not asked for what is committed.
         Self { all: Outbox::of_messages(), whose: Vec::new() }
     }
 
-    fn of(&mut self, replica: usize, handler: impl FnOnce(&mut Outbox<Replica>)) {
+    fn of(&mut self, replica: usize, handler: impl FnOnce(&mut Outbox<P>)) {
         handler(&mut self.all);
         self.whose.push((self.all.effects().len(), ReplicaId(replica as u8)));
     }
 }
 
-impl Cluster for Ours {
+impl<P: Driven> Ours<P> {
+    pub(crate) fn size(&self) -> usize {
+        self.replicas.len()
+    }
+
+    /// Runs a handler of one replica, and delivers everything that follows from it.
+    pub(crate) fn settle(&mut self, replica: usize, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
+        self.next.of(replica, |out| handler(&mut self.replicas[replica], out));
+        while self.hop() {}
+    }
+}
+
+impl<P: Driven> Cluster for Ours<P> {
     fn new(replicas: usize, _: u64) -> Self {
-        let params = Params { snapshot_entries: 0, pre_vote: false, leader_stickiness: false, ..Params::default() };
-        let membership = Membership::of(ReplicaSet::first(replicas));
+        let nodes = replicas + P::SERVICES;
+        let membership = Membership::of(ReplicaSet::first(nodes));
         let start = |id| {
-            let boot = Boot { id: ReplicaId(id), params, membership, storage: Storage::default() };
-            Raft::start(boot, &mut Outbox::of_messages())
+            let boot =
+                Boot { id: ReplicaId(id), params: P::params(replicas), membership, storage: P::Storage::default() };
+            P::start(boot, &mut Outbox::of_messages())
         };
-        let replicas = (0..replicas as u8).map(start).collect();
+        let replicas = (0..nodes as u8).map(start).collect();
         let mut cluster = Self { replicas, now: Effects::new(), next: Effects::new(), leader: 0 };
         cluster.elect(0);
         cluster
@@ -80,13 +90,12 @@ impl Cluster for Ours {
     }
 
     fn committed(&self) -> u64 {
-        self.replicas[self.leader].commit_index().0
+        self.replicas[self.leader].status().commit.0
     }
 
     fn elect(&mut self, replica: usize) {
         self.leader = replica;
-        self.next.of(replica, |out| self.replicas[replica].on_request(Request::Campaign, out));
-        while self.hop() {}
-        assert!(self.replicas[replica].role() == Role::Leader, "nobody else campaigns");
+        P::elect(self, replica);
+        assert!(self.replicas[replica].status().role == Role::Leader, "nobody else campaigns");
     }
 }

@@ -1,0 +1,101 @@
+//! How each of our protocols gets a leader without a clock.
+
+use crate::{Command, Ours};
+use switchyard::consensus::{Common, Protocol, Request, multi_paxos, paxos, primary_backup, raft, vr, zab};
+
+/// A protocol that [`Ours`] can drive.
+pub trait Driven: Protocol<Command = Command, Snapshot = (), Storage: Default> + Sized {
+    /// Nodes that it needs besides those with a log.
+    const SERVICES: usize = 0;
+
+    /// Its parameters, without snapshots.
+    fn params(replicas: usize) -> Self::Params;
+
+    /// Makes the next replica in turn the leader.
+    fn elect(cluster: &mut Ours<Self>, replica: usize) {
+        cluster.settle(replica, |node, out| node.on_request(Request::Campaign, out));
+    }
+}
+
+fn common() -> Common {
+    Common { snapshot_entries: 0, ..Common::default() }
+}
+
+impl Driven for raft::Raft<Command, ()> {
+    fn params(_: usize) -> raft::Params {
+        raft::Params { snapshot_entries: 0, pre_vote: false, leader_stickiness: false, ..Default::default() }
+    }
+}
+
+impl Driven for paxos::Paxos<Command, ()> {
+    fn params(_: usize) -> paxos::Params {
+        paxos::Params { common: common(), ..Default::default() }
+    }
+}
+
+impl Driven for multi_paxos::MultiPaxos<Command, ()> {
+    fn params(_: usize) -> multi_paxos::Params {
+        multi_paxos::Params { common: common(), ..Default::default() }
+    }
+}
+
+impl Driven for zab::Zab<Command, ()> {
+    fn params(_: usize) -> zab::Params {
+        zab::Params { common: common(), ..Default::default() }
+    }
+}
+
+impl Driven for vr::Vr<Command, ()> {
+    fn params(_: usize) -> vr::Params {
+        vr::Params { common: common(), ..Default::default() }
+    }
+}
+
+impl Driven for primary_backup::PrimaryBackup<Command, ()> {
+    const SERVICES: usize = 1;
+
+    fn params(replicas: usize) -> primary_backup::Params {
+        primary_backup::Params { backups: replicas as u8 - 1, snapshot_entries: 0, ..Default::default() }
+    }
+
+    /// The lease ends while only `replica` is heard. It takes over alone, and the next view has the others as backups.
+    fn elect(cluster: &mut Ours<Self>, replica: usize) {
+        use primary_backup::Timer::{Lease, Ping, Silent, Tick};
+        let service = cluster.size() - 1;
+        let others = || (0..service).filter(|other| *other != replica);
+        let mut fire = |node, timer| cluster.settle(node, |node, out| node.on_timer(timer, out));
+        others().for_each(|other| fire(service, Silent(switchyard::ids::ReplicaId(other as u8))));
+        fire(service, Lease);
+        for _ in 0..2 {
+            for (node, timer) in [(service, Tick), (replica, Ping), (replica, Ping)] {
+                fire(node, timer);
+            }
+            others().for_each(|other| fire(other, Ping));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Cluster as _, commit};
+
+    fn commits_under_each_leader<P: Driven>() {
+        let mut cluster = Ours::<P>::new(3, 16);
+        for (leader, batch) in [(1, 1), (2, 16), (0, 256)] {
+            cluster.elect(leader);
+            commit(&mut cluster, 1_000, batch);
+        }
+        assert!(cluster.committed() >= 3_000);
+    }
+
+    #[test]
+    fn every_protocol_can_be_driven() {
+        commits_under_each_leader::<raft::Raft<_, _>>();
+        commits_under_each_leader::<paxos::Paxos<_, _>>();
+        commits_under_each_leader::<multi_paxos::MultiPaxos<_, _>>();
+        commits_under_each_leader::<zab::Zab<_, _>>();
+        commits_under_each_leader::<vr::Vr<_, _>>();
+        commits_under_each_leader::<primary_backup::PrimaryBackup<_, _>>();
+    }
+}
