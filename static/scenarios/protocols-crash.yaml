@@ -1,6 +1,6 @@
 version: 1
 title: Three protocols, one crash
-summary: Raft, Multi-Paxos and Zab serve the same client over the same network, and their leader crashes. All three notice the silence at about the same time. Raft and Multi-Paxos then need one round of asking; Zab elects, agrees on an epoch and copies a history first.
+summary: Raft, Multi-Paxos and Zab serve the same client over the same network, and their leader crashes. In Raft and Multi-Paxos the first node to notice asks once and leads. Zab waits until a majority has noticed, then elects, agrees on an epoch and copies a history.
 seed: 3
 until: 4s
 control: {raft: {nodes: 5, pre_vote: false}}

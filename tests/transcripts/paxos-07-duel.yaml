@@ -7,4 +7,4 @@ nodes: []
 network: {latency: {fixed: 5ms}}
 script:
   - {at: 0s, timeout: n1}
-  - {at: 17ms, timeout: n3}
+  - {at: 13ms, timeout: n3}

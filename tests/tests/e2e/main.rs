@@ -38,6 +38,7 @@ mod keyboard;
 mod palette;
 mod reach;
 mod race;
+mod protocols;
 mod access;
 mod looks;
 mod stretched;

@@ -107,6 +107,10 @@ impl App {
             Command::Visit(seq) => {
                 self.visit(seq);
                 self.ui_mut().why = Some(seq);
+                // A narrow page shows one pane, and the causes of a breach are in the inspector.
+                if self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
+                    self.ui_mut().pane = Pane::Details;
+                }
             }
             Command::Walk(seq) => self.visit(seq),
             Command::Pace(speed) => self.player.set_speed(speed),

@@ -62,7 +62,7 @@ fn row(scene: &Scene, node: &ControlView, leader: Option<&ControlView>, start: u
         <tr key={node.id.0} class={classes!((node.health == Health::Crashed).then_some("off"))}>
             <th scope="row">
                 <span class={classes!("who", term_class(words.ordinal(replica.current_term)))} data-about={about(Subject::Replica(node.id))}>
-                    <i class={lead.then_some("lead")}></i>
+                    <i class={lead.then_some("leads")}></i>
                     <button class="link" onclick={scene.on(Command::Look(Subject::Replica(node.id)))}>{ &node.name }</button>
                     // Its log ends before the first column.
                     if replica.last_index.0 < start { <small>{ "‹ " }{ replica.last_index.0 }</small> }

@@ -2,7 +2,7 @@
 
 use super::report::{self, Stretch};
 use crate::action::Command;
-use crate::figures::{decimal, length};
+use crate::figures::decimal;
 use crate::frame::Frame;
 use crate::stage::ring::ring;
 use crate::stage::term_class;
@@ -58,7 +58,7 @@ fn failover(scene: &Scene, lane: &Frame) -> Html {
         html! { <i class={format!("phase-{}", stretch.phase)} {style}></i> }
     };
     let said = |stretch: &Stretch| {
-        html! { <li><i class={format!("phase-{}", stretch.phase)}></i>{ stretch.name }{ " " }{ length(stretch.length) }</li> }
+        html! { <li><i class={format!("phase-{}", stretch.phase)}></i>{ stretch.name }{ " " }{ report::seconds(stretch.length.as_secs_f64()) }</li> }
     };
     html! {
         <div class="failover" data-testid="failover">
@@ -80,5 +80,5 @@ pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html 
             </li>
         }
     };
-    html! { <td><ol class="entries" data-testid="entries">{ for report::last_entries(node).iter().map(entry) }</ol></td> }
+    html! { <td><ol class="log-end" data-testid="entries">{ for report::last_entries(node).iter().map(entry) }</ol></td> }
 }

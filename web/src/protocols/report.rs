@@ -1,6 +1,6 @@
 //! What is said about protocols side by side, as plain text.
 
-use crate::figures::{decimal, length, seconds};
+use crate::figures::{decimal, length};
 use crate::frame::Frame;
 use crate::lanes::letter;
 use crate::text::{Lang, Text, param_name, phrase, policy_name};
@@ -48,6 +48,12 @@ pub struct Stretch {
     /// 0 for the silence, then the phases of [`Failover`].
     pub phase: usize,
     pub length: Duration,
+}
+
+/// A time in whole milliseconds, or in seconds, that stays on one line.
+pub fn seconds(value: f64) -> String {
+    let said = if value < 1.0 { format!("{} ms", decimal(value * 1_000.0, 0)) } else { crate::figures::seconds(value) };
+    said.replace(' ', "\u{a0}")
 }
 
 fn plain(text: impl Into<String>) -> Cell {
@@ -109,7 +115,7 @@ pub fn status(lane: &Frame, lang: Lang) -> Cell {
     match (lane.view.broken, waiting(lane)) {
         (Some(broken), _) => bad(Text::LaneBroken, lang.say(promise_text(broken.invariant))),
         _ if probe.unavailable => bad(Text::LaneSilent, &outage),
-        (_, Some(waited)) => bad(Text::LaneSilent, &length(waited)),
+        (_, Some(waited)) => bad(Text::LaneSilent, &seconds(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
         _ if probe.answered == 0 => plain(lang.say(Text::LaneStarts)),
         _ if probe.failover.is_some() => plain(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage]))),

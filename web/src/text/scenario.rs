@@ -653,7 +653,7 @@ const LINES: &[Line] = &[
         "protocols-crash",
         Text::GroupProtocols,
         "三种协议，同一次宕机",
-        "Raft、Multi-Paxos 和 Zab 在同样的网络上服务同一个客户端，随后领导者宕机。三者几乎同时察觉。Raft 和 Multi-Paxos 询问一轮就能恢复；Zab 还要先选举、商定纪元、复制历史。",
+        "Raft、Multi-Paxos 和 Zab 在同样的网络上服务同一个客户端，随后领导者宕机。在 Raft 和 Multi-Paxos 中，最先察觉的节点询问一轮就能接任。Zab 要等多数节点都察觉，再选举、商定纪元、复制历史。",
     ),
     (
         "protocols-minority",

@@ -175,7 +175,7 @@ sections! { $ plane:
     BreachAppendOnly: "{0} leads term {1} and no longer has its entry {2}", "{0} 是任期 {1} 的领导者，自己的条目 {2} 却不见了";
     BreachMatching: "entry {2} in the log of {0} differs from that of the same term in another log", "{0} 日志中的条目 {2} 与另一日志中同一任期的条目不同";
     BreachCompleteness: "{0} is elected in term {1} without entry {2}, which was committed before", "{0} 在任期 {1} 当选，却缺少此前已提交的条目 {2}";
-    BreachStateMachine: "{0} has committed at index {2} something else than another node", "{0} 在索引 {2} 处提交的内容与另一个节点不同";
+    BreachStateMachine: "{0} and another node have committed different entries at index {2}", "{0} 在索引 {2} 处提交的内容与另一个节点不同";
     BreachOnce: "a task is recorded as done a second time", "一个任务被第二次记录为完成";
     BreachFencing: "a task is recorded as done by an attempt that is not the current one", "一个任务由已过期的尝试记录为完成";
     BreachByDisk: "The disk of {0} had lost {1} writes that it had reported as durable. The protocol assumes that this does not happen.", "此前 {0} 的磁盘丢失了 {1} 次它报告过已落盘的写入。协议假定不会发生这种情况。";
