@@ -3,8 +3,8 @@
 use super::{Entries, Index, Protocol, Response, Term};
 use crate::clock::Duration;
 use crate::ids::ReplicaId;
+use std::fmt;
 use std::vec::Drain;
-use std::{fmt, iter};
 
 /// Something the host has to do for a replica.
 #[derive(Clone)]
@@ -160,7 +160,7 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Sends a message that is made in its place in the outbox: cheaper than one that is moved there.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn send_with(&mut self, to: ReplicaId, message: impl FnOnce() -> P::Message) {
         self.put(|| Effect::Send { to, message: message() });
     }
@@ -225,8 +225,11 @@ impl<P: Protocol> Outbox<P> {
 
     /// Makes room, and then the effect, where it stays. The other way round it would be made elsewhere, lest it be lost when
     /// there is no room, and copied.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn put(&mut self, effect: impl FnOnce() -> Effect<P>) {
-        self.effects.extend(iter::once_with(effect));
+        while self.effects.len() == self.effects.capacity() {
+            self.effects.reserve(1);
+        }
+        self.effects.push(effect());
     }
 }

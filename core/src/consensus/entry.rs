@@ -113,6 +113,11 @@ impl<C> Entries<C> {
         }
     }
 
+    #[inline]
+    pub(super) fn as_single(&self) -> Option<&Entry<C>> {
+        if let Run::One(entry) = &self.0 { Some(entry) } else { None }
+    }
+
     /// The entry, where it is a single one.
     ///
     /// # Errors

@@ -235,7 +235,26 @@ impl<C> Log<C> {
 impl<C: Clone> Log<C> {
     /// Appends entries after `previous`, cutting whatever stood there; true when the memberships in the log are others now.
     /// `previous` is in the log or its base.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn append(&mut self, previous: Index, entries: Entries<C>) -> bool {
+        // Most calls add one command of the last term. Inlined, it moves from its message to its place without a copy between.
+        if previous == self.last_index
+            && let Some(Entry { term, payload: Payload::Command { .. } }) = entries.as_single()
+            && self.terms.last().is_some_and(|(_, last)| last == term)
+            && let Some((_, Run::Own(run))) = self.runs.back_mut()
+            && run.len() < GATHERED
+        {
+            if let Ok(entry) = entries.into_single() {
+                run.push(entry);
+            }
+            self.last_index = previous.next();
+            return false;
+        }
+        self.append_any(previous, entries)
+    }
+
+    #[inline]
+    fn append_any(&mut self, previous: Index, entries: Entries<C>) -> bool {
         let mut members = previous < self.last_index && self.truncate(previous);
         let first = self.last_index.next();
         match entries.into_single() {
