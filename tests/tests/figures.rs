@@ -62,6 +62,14 @@ fn figures_are_as_they_were_judged() {
     assert!(other.is_empty(), "look at both, then BLESS=1:\n{}", other.join("\n"));
 }
 
+#[test]
+fn the_figure_of_a_comparison_has_every_lane_and_names_a_broken_rule() {
+    let wish = Wish { caption: false, ..Wish::default() };
+    let order = figure("protocols-order", 900, &wish);
+    assert_eq!([">C B D<", ">C D<", ">Ballot 3.3<", ">Epoch 3<"].map(|text| order.matches(text).count()), [1, 2, 1, 1]);
+    assert!(figure("protocols-slow-clock", 100, &wish).contains(">Primary-backup B · A rule is broken on purpose."));
+}
+
 /// What a figure may consist of.
 const ELEMENTS: [&str; 11] = ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
 

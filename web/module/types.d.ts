@@ -2714,6 +2714,8 @@ export type PrimaryBackupWhy =
 export interface ProbeFigures {
   /** Writes that were answered. */
   answered: number;
+  /** True once a promise is broken. */
+  broken: boolean;
   /** Disk writes of all control nodes for each committed command. */
   disk_writes: number;
   /** The last time that the leader was struck by a fault. */

@@ -116,6 +116,17 @@ pub enum Msg {
     Order(f64, Order),
 }
 
+/// What there is to paint.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stages {
+    None,
+    One,
+    /// Of two branches.
+    Two,
+    /// A ring for each protocol.
+    Protocols,
+}
+
 /// The page.
 pub struct App {
     player: Player,
@@ -129,8 +140,8 @@ pub struct App {
     lane_painters: Vec<Painter>,
     pulse: Pulse,
     resizing: Option<Resizing>,
-    /// How many stages there are; 3 stands for the one that is presented, 4 for protocols side by side.
-    stages: u8,
+    /// What was drawn last, and whether it was presented.
+    stages: (Stages, bool),
     _listeners: Vec<EventListener>,
     /// The time of the last animation frame in microseconds; `None` while time stands still.
     last_us: Option<u64>,
@@ -186,7 +197,7 @@ impl Component for App {
             lane_painters: Vec::new(),
             pulse: Pulse::new(cx.link().callback(Msg::Tick)),
             resizing: None,
-            stages: 0,
+            stages: (Stages::None, false),
             _listeners: listeners(cx, embedded),
             last_us: None,
             panels_ms: 0.0,
@@ -333,6 +344,7 @@ impl Component for App {
                         { compare(&scene, beside) }
                     } else if self.shows_protocols() {
                         { protocols(&scene) }
+                        if embed.is_some_and(|embed| embed.panel.is_some()) { { panels(&scene) } }
                     } else {
                         if embed.is_none() && task.is_none() { { lead(&scene) } }
                         if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
@@ -363,26 +375,29 @@ impl Component for App {
             self.beat();
         }
         // The stage goes when a race comes, and is another one when it is back, or when another stands beside it.
+        let presents = self.ui.present.is_some();
         let stages = match () {
-            () if self.ui.present.is_some() => 3,
-            () if self.ui.race.is_some() || self.ui.jobs.is_some() => 0,
-            () if self.shows_protocols() => 4,
-            () => 1 + u8::from(self.frame.beside.is_some()),
+            () if presents && self.frame.protocols.is_empty() => Stages::One,
+            () if presents => Stages::Protocols,
+            () if self.ui.race.is_some() || self.ui.jobs.is_some() => Stages::None,
+            () if self.shows_protocols() => Stages::Protocols,
+            () if self.frame.beside.is_some() => Stages::Two,
+            () => Stages::One,
         };
-        if stages != self.stages {
-            self.stages = stages;
+        if (stages, presents) != self.stages {
+            self.stages = (stages, presents);
             let resized = || cx.link().callback(|()| Msg::Resized);
-            self.resizing = (stages > 0).then(|| Resizing::watch("yard", resized())).flatten();
+            self.resizing = (stages != Stages::None).then(|| Resizing::watch("yard", resized())).flatten();
             self.layout.0 = u32::MAX;
         }
         if let Some(document) = page::document() {
             // The lanes of protocols stand in the yard, and have painters of their own.
-            if stages == 4 {
+            if stages == Stages::Protocols {
                 self.collect_lanes(&document)
             } else {
                 self.painter.collect(&document)
             }
-            if stages == 2 {
+            if stages == Stages::Two {
                 self.painter_there.collect(&document);
             }
         }
@@ -421,7 +436,7 @@ impl App {
                 self.painter_there.paint(&document, world, self.frame.reach, &self.tiles);
             }
             drop(session);
-            if self.stages == 4 && !self.player.lags() {
+            if self.stages.0 == Stages::Protocols && !self.player.lags() {
                 self.paint_lanes(&document, false);
             }
         }
@@ -461,7 +476,7 @@ impl App {
         let shown = [self.frame.playing, self.ui.closer(), self.ui.subject == Subject::System];
         let layout = (self.frame.run, view.workers.len(), view.classes.len(), pane, lang, theme, shown);
         let (now, is_new) = (view.now, layout != self.layout);
-        if self.stages == 4 {
+        if self.stages.0 == Stages::Protocols {
             self.paint_lanes(&document, is_new);
         }
         if is_new {

@@ -14,6 +14,7 @@ use crate::keyboard::shown;
 use crate::lead::summary;
 use crate::page;
 use crate::panels::gantt::{Gantt, PRESENTED};
+use crate::protocols::{report, rings};
 use crate::rules::Rules;
 use crate::stage::{FEW, term_class, yard};
 use crate::text::{Lang, Text};
@@ -83,7 +84,7 @@ pub fn present(scene: &Scene, present: Present) -> Html {
             <main class="parts">
                 <div class="said" aria-live="polite"><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
-                    { yard(scene) }
+                    if scene.frame.protocols.is_empty() { { yard(scene) } } else { { rings(scene) } }
                     if view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW {
                         // Who runs when is what such a run is about.
                         <div class="chart-wide" style={format!("zoom:{}", decimal(page::width() / PRESENTED, 3))}><Gantt ..scene.clone() /></div>
@@ -99,6 +100,10 @@ pub fn present(scene: &Scene, present: Present) -> Html {
 /// The question that is open, or what was decided last.
 fn words(scene: &Scene) -> Story {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
+    if !frame.protocols.is_empty() {
+        let said = report::headline(&frame.protocols, lang).unwrap_or_else(|| title(scene));
+        return Story { said, more: String::new() };
+    }
     let trace = frame.trace();
     let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now));
     // What happens on the way to the answer stands below the question.

@@ -14,13 +14,17 @@ pub use notice::notice;
 use crate::action::{Command, doing};
 use crate::frame::Frame;
 use crate::lead;
+use crate::rules::Rules;
 use crate::text::Text;
 use crate::ui::{Scene, Sheet, Subject};
 use report::{Cell, Row};
-use switchyard::ids::Seq;
+use switchyard::clock::Time;
 use switchyard::scenario::{Input, LEADER};
 use switchyard::view::{ControlView, Health};
 use yew::{Callback, Html, classes, html};
+
+/// Fetched with the code that needs it, not by a first view.
+const SHEET: &str = include_str!("../../static/protocols.css");
 
 /// The view.
 #[inline(never)]
@@ -44,9 +48,7 @@ pub fn protocols(scene: &Scene) -> Html {
                 <p data-testid="lead">{ said }</p>
                 <button class="lead-do" data-testid="lead-do" aria-disabled={disabled.to_string()} {onclick}>{ label }</button>
             </header>
-            <div class="protocol-lanes" id="yard">
-                { for lanes.iter().enumerate().map(|(place, lane)| lane::card(scene, place, lane)) }
-            </div>
+            { rings(scene) }
             { table(scene, Text::SameThing, &report::rosetta(lanes, lang), logs) }
             if !costs.is_empty() { { table(scene, Text::WhatItCosts, &costs, html! {}) } }
             <details>
@@ -65,6 +67,13 @@ pub fn protocols(scene: &Scene) -> Html {
     }
 }
 
+/// The lanes without the table.
+#[inline(never)]
+pub fn rings(scene: &Scene) -> Html {
+    let lanes = scene.frame.protocols.iter().enumerate();
+    html! { <div class="protocol-lanes" id="yard"><Rules text={SHEET} />{ for lanes.map(|(place, lane)| lane::card(scene, place, lane)) }</div> }
+}
+
 fn selected(scene: &Scene) -> Option<&ControlView> {
     if let Subject::Replica(id) = scene.ui.subject { scene.frame.replica(id) } else { None }
 }
@@ -77,10 +86,8 @@ fn offer(scene: &Scene) -> (String, Option<Command>) {
     };
     let is_down = |node: &&ControlView| node.health == Health::Crashed;
     match selected(scene).or(frame.view.control.iter().find(is_down)) {
-        _ if frame.at_end() => {
-            (scene.say(Text::ToStart).to_owned(), Some(Command::Seek(switchyard::clock::Time::ZERO)))
-        }
-        _ if !frame.playing && (frame.view.next == Seq(0) || frame.view.now.0 == 0) => {
+        _ if frame.at_end() => (scene.say(Text::ToStart).to_owned(), Some(Command::Seek(Time::ZERO))),
+        _ if !frame.playing && frame.view.now == Time::ZERO => {
             (scene.say(Text::LeadRun).to_owned(), Some(Command::Play(true)))
         }
         Some(node) if is_down(&node) => act(Text::LeadBack, &node.name, Input::Restart),

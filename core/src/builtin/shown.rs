@@ -65,7 +65,14 @@ pub fn beside<F: Family>(place: usize) -> impl Iterator<Item = &'static Entry<F:
 /// them, or does not run.
 #[must_use]
 pub fn outcome(scenario: &Scenario, sets: &[(&str, &str)]) -> Option<Vec<Claim>> {
-    let scenario = if sets.is_empty() { scenario.clone() } else { scenario.with(sets).ok()? };
+    let scenario = match (sets, &scenario.control) {
+        ([], _) => scenario.clone(),
+        // Another protocol gets the same size, timers and disks.
+        ([(Consensus::PATH, key)], Some(own)) => {
+            Scenario { control: Some(Policy::new(key)?.set_like(own)), ..scenario.clone() }
+        }
+        _ => scenario.with(sets).ok()?,
+    };
     let mut world = World::new(&scenario).ok()?;
     world.run(Time::NEVER, &mut ());
     Some(claims(&scenario, &world.view(), &world))

@@ -317,14 +317,14 @@ macro_rules! protocols {
             fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
                 let Boot { id, params, membership, storage } = boot;
                 match params {
-                    $(AnyParams::$Name(params) => {
+                    $(AnyParams::$Name(params) => any::apart(|| {
                         let storage = match storage {
                             AnyStorage::$Name(storage) => storage,
                             _ => Default::default(),
                         };
                         let boot = Boot { id, params, membership, storage };
                         Self::$Name(any::Hosted::start(|out| $module::$Name::start(boot, out), out))
-                    }),+
+                    })),+
                 }
             }
 
@@ -378,7 +378,7 @@ macro_rules! protocols {
 
             fn broken(&self) -> Option<Invariant> {
                 match self {
-                    $(Self::$Name(hosted) => hosted.replica.broken()),+
+                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.broken())),+
                 }
             }
 
@@ -404,7 +404,7 @@ macro_rules! protocols {
                 match write {
                     $(AnyWrite::$Name(write) => {
                         if !matches!(storage, AnyStorage::$Name(_)) {
-                            *storage = AnyStorage::$Name(Default::default());
+                            any::apart(|| *storage = AnyStorage::$Name(Default::default()));
                         }
                         if let AnyStorage::$Name(storage) = storage {
                             any::apart(|| <$module::$Name<C, S> as Protocol>::write(storage, write));

@@ -134,6 +134,7 @@ pub const FIGURES: &[Figure] = &[
     figure("probe_disk_writes", "writes/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.disk_writes)),
     figure("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.round_trips)),
     figure("probe_lost", "answered and lost", Unit::Count, Better::Less, |m, _| Some(m.probe?.lost as f64)),
+    figure("probe_broken", "promises broken", Unit::Count, Better::Less, |m, _| Some(m.probe?.broken.into())),
 ];
 
 #[cfg(test)]

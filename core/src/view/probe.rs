@@ -25,6 +25,8 @@ pub struct ProbeFigures {
     pub round_trips: f64,
     /// Answered writes that a later leader does not have.
     pub lost: u64,
+    /// True once a promise is broken.
+    pub broken: bool,
     /// The last time that the leader was struck by a fault.
     pub failover: Option<Failover>,
 }

@@ -124,7 +124,9 @@ fn lanes_notice_a_crash_together_and_zab_recovers_last() {
 
 #[test]
 fn only_the_lease_without_an_allowance_overlaps() {
-    let broken: Vec<_> = ends_of_lanes("protocols-slow-clock").iter().map(|it| Some(it.broken?.invariant)).collect();
+    let lanes = ends_of_lanes("protocols-slow-clock");
+    assert!(!lanes[0].metrics.probe.unwrap().broken && lanes[1].metrics.probe.unwrap().broken);
+    let broken: Vec<_> = lanes.iter().map(|it| Some(it.broken?.invariant)).collect();
     assert_eq!(broken, [None, Some(Invariant::OneLease)]);
 }
 

@@ -113,7 +113,7 @@ impl Page<'_> {
         // A placement by rules that filter and score is told by its funnel.
         let views = match self.policy.views() {
             _ if session.funnels().next().is_some() => "stage funnel",
-            "stage lanes" if self.scenario.control.is_none() => "stage",
+            "stage lanes" if self.scenario.control.is_none() || !self.scenario.compared().is_empty() => "stage",
             views => views,
         };
         let title = scenario_title(self.lang, self.key).unwrap_or(&self.scenario.title);

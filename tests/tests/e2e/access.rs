@@ -63,6 +63,14 @@ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> 
             page.click(tab).await?;
             look(page, &axe, tab).await?;
         }
+        page.choose("scenario", "protocols-slow-clock").await?;
+        page.find("protocol-1").await?;
+        page.play(false).await?;
+        for step in ["other-protocols", "rules-raft", "show-vote_twice", "harm"] {
+            page.find(step).await?;
+            look(page, &axe, &format!("before {step}")).await?;
+            page.click(step).await?;
+        }
         Ok(())
     })
     .await

@@ -53,6 +53,11 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         let overflow = "const view = document.querySelector('.protocols'); return view.scrollWidth - view.clientWidth";
         ensure!(page.ask::<i32>(overflow, Vec::new()).await? == 0);
         page.size(1440, 900).await?;
+        page.type_text("z").await?;
+        page.says("said", &["All answer again"]).await?;
+        ensure!(count(page, ".ring").await? == 3, "all lanes are presented");
+        page.type_text("z").await?;
+        page.find("protocols").await?;
 
         page.ask::<()>("document.querySelector('[data-testid=protocol-2] h2 button').click()", Vec::new()).await?;
         page.says("tab-terms", &["Epochs"]).await?;
@@ -100,6 +105,22 @@ async fn a_ring_without_workers_fills_the_stage_and_its_log_has_small_marks() ->
         ensure!(width(".log .who i").await? == 9);
         page.click("closer").await?;
         page.until("a large ring", async || Ok((width(".ring").await? > 420).then_some(()))).await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn an_embedded_comparison_has_all_its_lanes() -> Result<()> {
+    visit("an_embedded_comparison", async |page| {
+        page.open("").await?;
+        let address = page.client.current_url().await?.join("../embed/?scenario=protocols-order&at=900ms")?;
+        page.client.goto(address.as_str()).await?;
+        let letters =
+            "return [...document.querySelectorAll('.log-end')].map(log => log.textContent.replace(/[^A-Z]/g, ''))";
+        page.until("three logs", async || {
+            Ok((page.ask::<Vec<String>>(letters, Vec::new()).await? == ["CBD", "CD", "CD"]).then_some(()))
+        })
+        .await
     })
     .await
 }

@@ -2,6 +2,7 @@
 
 use crate::action::Command;
 use crate::lanes::MOST;
+use crate::rules::Rules;
 use crate::sheet::Leaf;
 use crate::text::{Lang, Text, phrase, policy_name, policy_summary};
 use crate::ui::Scene;
@@ -60,6 +61,7 @@ impl Component for Chooser {
         let count = self.chosen.len();
         html! {
             <Leaf scene={scene.clone()} title={Text::Protocols} name="protocols-sheet">
+                <Rules text={super::SHEET} />
                 <p>{ scene.say(Text::ProtocolsHint) }</p>
                 <ul class="protocol-list">{ for Consensus::TABLE.iter().filter_map(|entry| self.line(cx, entry)) }</ul>
                 <footer>

@@ -110,7 +110,7 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
 /// Whether a lane answers.
 pub fn status(lane: &Frame, lang: Lang) -> Cell {
     let probe = probe(lane);
-    let bad = |text, value: &str| Cell { is_bad: true, ..plain(format!("✕ {}", lang.fill(text, &[value]))) };
+    let bad = |text, value: &str| Cell { is_bad: true, ..plain(format!("× {}", lang.fill(text, &[value]))) };
     let outage = seconds(probe.last_outage);
     match (lane.view.broken, waiting(lane)) {
         (Some(broken), _) => bad(Text::LaneBroken, lang.say(promise_text(broken.invariant))),

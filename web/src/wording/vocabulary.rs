@@ -114,7 +114,11 @@ pub fn reason(frame: &Frame, lang: Lang, at: ReplicaId, note: &AnyNote) -> Strin
 /// The rule that a run breaks on purpose, as a question.
 #[must_use]
 pub fn mistake(view: &View, lang: Lang) -> Option<&'static str> {
-    let key = view.protocol?.mistake?;
+    question(view, lang, view.protocol?.mistake?)
+}
+
+#[inline(never)]
+fn question(view: &View, lang: Lang, key: &str) -> Option<&'static str> {
     Some(phrase(lang, profile(view)?.mistakes.iter().find(|rule| rule.key == key)?.question))
 }
 

@@ -65,6 +65,7 @@ impl Probe {
     }
 
     /// The write that was sent at `sent` is answered.
+    #[inline(never)]
     pub fn on_answer(&mut self, sent: Time, now: Time) {
         self.answered += 1;
         if self.answered == 1 {
@@ -83,6 +84,7 @@ impl Probe {
     }
 
     /// A control node has this role after one of its steps.
+    #[inline(never)]
     pub fn on_role(&mut self, control: ReplicaId, role: Role, now: Time) {
         let phase = [Role::PreCandidate, Role::Candidate, Role::Leader].iter().position(|known| *known == role);
         if let Some(((struck, failover), phase)) = self.failover.as_mut().zip(phase)
@@ -95,7 +97,7 @@ impl Probe {
     }
 
     #[inline(never)]
-    pub fn figures(&self, now: Time) -> ProbeFigures {
+    pub fn figures(&self, now: Time, broken: bool) -> ProbeFigures {
         let unavailable = self.answered > 0 && now > self.awaited + self.timeout;
         let outages = if unavailable { self.outages.with(self.awaited, now) } else { self.outages };
         let per = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
@@ -111,6 +113,7 @@ impl Probe {
             disk_writes: per(disk_writes, commands),
             round_trips: if round_trip > 0.0 { (answer / round_trip - 1.0).max(0.0) } else { 0.0 },
             lost: self.lost,
+            broken,
             failover: self.failover.map(|(_, failover)| failover).filter(|_| self.answered > 0),
         }
     }
@@ -194,7 +197,7 @@ mod tests {
             probe.on_answer(at(sent + 1_000), at(answered + 1_000));
         }
         assert_eq!((probe.outages.longest.0, probe.outages.total.0), (480_000, 480_000));
-        let going_on = probe.figures(at(2_220));
+        let going_on = probe.figures(at(2_220), false);
         assert!(going_on.unavailable && going_on.longest_outage == 1.0);
     }
 }

@@ -101,7 +101,11 @@ impl World {
             missed: self.counts.missed + self.overdue(),
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
-            probe: self.plane.as_ref().and_then(|plane| plane.probe.as_ref()).map(|probe| probe.figures(self.now)),
+            probe: self
+                .plane
+                .as_ref()
+                .and_then(|plane| plane.probe.as_ref())
+                .map(|probe| probe.figures(self.now, self.broken.is_some())),
             series: self.series(),
             all,
         }
