@@ -81,6 +81,10 @@ fn selected(scene: &Scene) -> Option<&ControlView> {
 /// The one button: for the selected node, for a node that is down, or for the leader of each lane.
 fn offer(scene: &Scene) -> (String, Option<Command>) {
     let frame = &scene.frame;
+    let mut lanes = frame.protocols.iter().zip(report::names(&frame.protocols, scene.ui.lang));
+    if let Some((lane, name)) = lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none()) {
+        return (scene.say(Text::LookCloser).to_owned(), Some(lane::alone(lane, &name)));
+    }
     let act = |text, name: &str, input: fn(String) -> Input| {
         (scene.fill(text, &[name]), doing(frame, scene.ui.lang, input(name.to_owned())).ok())
     };

@@ -141,7 +141,7 @@ macro_rules! protocols {
         }
 
         /// A message of any protocol.
-        #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+        #[derive(Debug, PartialEq, Eq, Hash)]
         #[allow(missing_docs)]
         pub enum AnyMessage<C: Value, S: Value> {
             $($Name($module::Message<C, S>)),+
@@ -155,7 +155,7 @@ macro_rules! protocols {
         }
 
         /// What survives a crash, in any protocol.
-        #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+        #[derive(Debug, Default, PartialEq, Eq, Hash)]
         #[allow(missing_docs)]
         pub enum AnyStorage<C: Value, S: Value> {
             /// Nothing was written yet.
@@ -179,12 +179,39 @@ macro_rules! protocols {
         }
 
         /// The reason of a decision of any protocol.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ProtocolWhy"))]
         #[serde(untagged)]
         #[allow(missing_docs)]
         pub enum AnyNote {
             $($Name($module::Why)),+
+        }
+
+        // As derived, but with each protocol's part out of line.
+        impl std::hash::Hash for AnyNote {
+            fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+                std::mem::discriminant(self).hash(state);
+                match self {
+                    $(Self::$Name(why) => any::apart(|| why.hash(state))),+
+                }
+            }
+        }
+
+        impl<C: Value, S: Value> Clone for AnyMessage<C, S> {
+            fn clone(&self) -> Self {
+                match self {
+                    $(Self::$Name(message) => any::apart(|| Self::$Name(message.clone()))),+
+                }
+            }
+        }
+
+        impl<C: Value, S: Value> Clone for AnyStorage<C, S> {
+            fn clone(&self) -> Self {
+                match self {
+                    Self::Blank => Self::Blank,
+                    $(Self::$Name(storage) => any::apart(|| Self::$Name(storage.clone()))),+
+                }
+            }
         }
 
         /// The protocols' places in the list.

@@ -123,6 +123,16 @@ fn lanes_notice_a_crash_together_and_zab_recovers_last() {
 }
 
 #[test]
+fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
+    for view in ends_of_lanes("protocols-minority") {
+        let failover = view.metrics.probe.unwrap().failover.unwrap();
+        assert!(failover.phases[0].is_some() && failover.phases.is_sorted(), "{failover:?}");
+        // A no-op, the announcement, the wait for the next write, and its two round trips.
+        assert!(failover.answered.unwrap().since(failover.phases[2].unwrap()).0 < 55_000, "{failover:?}");
+    }
+}
+
+#[test]
 fn only_the_lease_without_an_allowance_overlaps() {
     let lanes = ends_of_lanes("protocols-slow-clock");
     assert!(!lanes[0].metrics.probe.unwrap().broken && lanes[1].metrics.probe.unwrap().broken);

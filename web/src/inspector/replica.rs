@@ -54,7 +54,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
             if node.health == Health::Up || node.health == Health::Slow {
                 <section>
                     <h3>{ scene.say(Text::Reads) }</h3>
-                    { verbs(scene, &["read-stale", "read-index", "read-lease"][..2 + usize::from(abilities.leases)]) }
+                    { verbs(scene, &["read-stale", "read-index", "read-lease"]) }
                 </section>
             }
             if let Some(details) = &node.details {

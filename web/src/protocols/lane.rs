@@ -19,7 +19,7 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame) -> Html {
     let status = report::status(lane, lang);
     let open = {
         let (lane, name) = (lane.clone(), name.clone());
-        scene.emit.reform(move |_| Command::Begin(Box::new(alone(&lane, &name)), Some(lane.view.now)))
+        scene.emit.reform(move |_| alone(&lane, &name))
     };
     html! {
         <article class={classes!("protocol", status.is_bad.then_some("bad"))} data-testid={format!("protocol-{place}")}
@@ -43,11 +43,13 @@ pub(super) fn card(scene: &Scene, place: usize, lane: &Frame) -> Html {
     }
 }
 
-/// The lane as a scenario by itself. The probe stays, so it is the same run.
-fn alone(lane: &Frame, name: &str) -> Scenario {
+/// Opens the lane by itself, at its moment. The probe stays, so it is the same run.
+pub(super) fn alone(lane: &Frame, name: &str) -> Command {
     let scenario = lane.session().to_scenario();
     let compare = scenario.compare.clone().map(|compare| Compare { with: Vec::new(), ..compare });
-    Scenario { title: name.to_owned(), summary: String::new(), compare, expect: Default::default(), ..scenario }
+    let scenario =
+        Scenario { title: name.to_owned(), summary: String::new(), compare, expect: Default::default(), ..scenario };
+    Command::Begin(Box::new(scenario), Some(lane.view.now))
 }
 
 /// From the leader's fault to the next answer, on a scale that all lanes share.

@@ -1,7 +1,7 @@
 //! The probe: a client that writes at a steady pace and never retries, so that its answers measure the control plane.
 
 use crate::clock::{Duration, Time};
-use crate::consensus::{Index, Protocol as _, Role, Stamp, Term};
+use crate::consensus::{Index, Protocol as _, Role, Stamp, Status, Term};
 use crate::ids::ReplicaId;
 use crate::ledger::Command;
 use crate::pending::Rank;
@@ -39,8 +39,8 @@ pub(in crate::world) struct Probe {
     /// Answered writes by their places in the log, ascending.
     promised: VecDeque<(Index, Term)>,
     lost: u64,
-    /// With the leader that was struck.
-    failover: Option<(ReplicaId, Failover)>,
+    /// With the leader that was struck, and its period.
+    failover: Option<((ReplicaId, Term), Failover)>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -85,10 +85,10 @@ impl Probe {
 
     /// A control node has this role after one of its steps.
     #[inline(never)]
-    pub fn on_role(&mut self, control: ReplicaId, role: Role, now: Time) {
+    pub fn on_role(&mut self, control: ReplicaId, Status { role, term, .. }: Status, now: Time) {
         let phase = [Role::PreCandidate, Role::Candidate, Role::Leader].iter().position(|known| *known == role);
-        if let Some(((struck, failover), phase)) = self.failover.as_mut().zip(phase)
-            && (*struck != control || role == Role::Leader && failover.phases != [None; 3])
+        if let Some((((struck, led), failover), phase)) = self.failover.as_mut().zip(phase)
+            && (*struck != control || role == Role::Leader && term > *led)
             && failover.answered.is_none()
             && failover.phases[phase..].iter().all(Option::is_none)
         {
@@ -146,11 +146,11 @@ impl World {
 
     /// A fault has struck, while `leader` led.
     pub(in crate::world) fn note_fault(&mut self, leader: ReplicaId) {
-        let (fault, site) = (self.now, Site::Control(leader));
+        let (fault, site, led) = (self.now, Site::Control(leader), Term(self.current_term(leader)));
         let is_cut = self.network.cuts().iter().any(|(from, to)| *from == site && matches!(to, Site::Control(_)));
         let is_down = !self.controls[leader.index()].replica.as_ref().is_some_and(|replica| replica.is_well());
         if let Some(probe) = self.probe().filter(|_| is_cut || is_down) {
-            probe.failover = Some((leader, Failover { fault, ..Failover::default() }));
+            probe.failover = Some(((leader, led), Failover { fault, ..Failover::default() }));
         }
     }
 

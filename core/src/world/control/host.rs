@@ -183,7 +183,7 @@ impl World {
         let process = self.controls[control.index()].replica.as_ref().and_then(|replica| replica.process.as_ref());
         let Some((plane, process)) = self.plane.as_mut().zip(process) else { return };
         if let Some(probe) = &mut plane.probe {
-            probe.on_role(control, process.status().role, self.now);
+            probe.on_role(control, process.status(), self.now);
         }
         if let Err(violation) = plane.checker.look(control, process) {
             self.report(violation, cause, sink);
