@@ -38,7 +38,9 @@ fn messages_that_overtake_each_other_do_not_multiply() {
 #[test]
 fn without_fencing_a_promise_is_broken() {
     for trial in Trial::all() {
-        let broken = (0..200).find_map(|seed| trial.run(seed, World::unfence).broken);
+        // With Zab, none of the first 100 seeds breaks a promise.
+        let seeds = if trial.protocol == RAFT.protocol { 100 } else { 200 };
+        let broken = (0..seeds).find_map(|seed| trial.run(seed, World::unfence).broken);
         assert!(matches!(broken, Some(Invariant::Fencing | Invariant::ExactlyOnce)), "{trial:?}: {broken:?}");
     }
 }

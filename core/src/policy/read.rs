@@ -200,9 +200,18 @@ mod tests {
     #[test]
     fn what_stands_in_the_place_of_a_policy_is_answered_by_what_was_meant() {
         for (written, meant) in [
-            ("control: {policy: raft}", "(did you mean {raft: {nodes: 3}}?)"),
-            ("control: {nodes: 5}", "(did you mean {raft: {nodes: 3}}?)"),
-            ("control: {heartbeat: 90ms}", "(did you mean {raft: {heartbeat: 50ms}}?)"),
+            (
+                "control: {policy: raft}",
+                "\"policy\": expected one of none, raft, paxos, multi_paxos, zab, vr, primary_backup (did you mean {raft: {nodes: 3}}?)",
+            ),
+            (
+                "control: {nodes: 5}",
+                "\"nodes\": expected one of none, raft, paxos, multi_paxos, zab, vr, primary_backup (did you mean {raft: {nodes: 3}}?)",
+            ),
+            (
+                "control: {heartbeat: 90ms}",
+                "none, raft, paxos, multi_paxos, zab, vr, primary_backup (did you mean {raft: {heartbeat: 50ms}}?)",
+            ),
             ("policies: {queue: {quantum: 1s}}", "(did you mean {round_robin: {quantum: "),
         ] {
             let refused = Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{written}\n")).unwrap_err().to_string();
