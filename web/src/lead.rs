@@ -25,14 +25,14 @@ struct Lead {
 /// The sentence and its button.
 pub fn lead(scene: &Scene) -> Html {
     let Lead { said, offer } = Lead::of(scene);
-    let button = offer.map(|(label, command)| {
-        let disabled = command.is_none();
-        let onclick = command.map_or_else(Callback::noop, |command| scene.on(command));
-        html! {
-            <button class="lead-do" data-testid="lead-do" aria-disabled={disabled.to_string()} {onclick}>{ label }</button>
-        }
-    });
-    html! { <div class="lead"><p data-testid="lead">{ said }</p>{ button }</div> }
+    html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }</div> }
+}
+
+/// The button beside the sentence. Without a command it is disabled.
+pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Html {
+    let disabled = command.is_none();
+    let onclick = command.map_or_else(Callback::noop, |command| scene.on(command));
+    html! { <button class="lead-do" data-testid="lead-do" aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
 impl Lead {
@@ -159,7 +159,8 @@ pub fn description(scene: &Scene) -> String {
     text[first_sentence(scene.ui.lang, &text).len()..].trim().to_owned()
 }
 
-fn whole_summary(scene: &Scene) -> String {
+/// The scenario's summary. That of a built-in scenario is in the reader's language.
+pub fn whole_summary(scene: &Scene) -> String {
     let key = scene.ui.builtin.and_then(|place| library::builtins().nth(place)).map(|(key, _)| key);
     let own = || scene.frame.session().scenario().summary.clone();
     key.and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(own, str::to_owned)

@@ -21,7 +21,7 @@ use report::{Cell, Row};
 use switchyard::clock::Time;
 use switchyard::scenario::{Input, LEADER};
 use switchyard::view::{ControlView, Health};
-use yew::{Callback, Html, classes, html};
+use yew::{Html, classes, html};
 
 /// Fetched with the code that needs it, not by a first view.
 const SHEET: &str = include_str!("../../static/protocols.css");
@@ -31,9 +31,6 @@ const SHEET: &str = include_str!("../../static/protocols.css");
 pub fn protocols(scene: &Scene) -> Html {
     let (lanes, lang) = (&scene.frame.protocols, scene.ui.lang);
     let said = report::headline(lanes, lang).unwrap_or_else(|| lead::summary(scene));
-    let (label, command) = offer(scene);
-    let disabled = command.is_none();
-    let onclick = command.map_or_else(Callback::noop, |command| scene.on(command));
     let node = selected(scene);
     let log_of =
         node.map_or_else(|| scene.say(Text::LeadersLog).to_owned(), |node| scene.fill(Text::LogOf, &[&node.name]));
@@ -46,7 +43,7 @@ pub fn protocols(scene: &Scene) -> Html {
             style={format!("--lanes:{}", lanes.len())}>
             <header>
                 <p data-testid="lead">{ said }</p>
-                <button class="lead-do" data-testid="lead-do" aria-disabled={disabled.to_string()} {onclick}>{ label }</button>
+                { lead::button(scene, offer(scene)) }
             </header>
             { rings(scene) }
             { table(scene, Text::SameThing, &report::rosetta(lanes, lang), logs) }
@@ -70,8 +67,10 @@ pub fn protocols(scene: &Scene) -> Html {
 /// The lanes without the table.
 #[inline(never)]
 pub fn rings(scene: &Scene) -> Html {
-    let lanes = scene.frame.protocols.iter().enumerate();
-    html! { <div class="protocol-lanes" id="yard"><Rules text={SHEET} />{ for lanes.map(|(place, lane)| lane::card(scene, place, lane)) }</div> }
+    let names = report::names(&scene.frame.protocols, scene.ui.lang);
+    let lanes = scene.frame.protocols.iter().zip(names).enumerate();
+    let cards = lanes.map(|(place, (lane, name))| lane::card(scene, place, lane, name));
+    html! { <div class="protocol-lanes" id="yard"><Rules text={SHEET} />{ for cards }</div> }
 }
 
 fn selected(scene: &Scene) -> Option<&ControlView> {
@@ -108,7 +107,7 @@ fn table(scene: &Scene, title: Text, rows: &[Row], last: Html) -> Html {
         html! {
             <td class={classes!(cell.is_current.then_some("current"), cell.is_bad.then_some("bad"))}>
                 <span>{ &cell.text }</span>{ " " }
-                <small>{ if cell.is_current { scene.say(Text::JustNow) } else { &cell.aside } }</small>
+                <small>{ &cell.aside }</small>
             </td>
         }
     };

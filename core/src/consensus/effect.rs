@@ -223,10 +223,10 @@ impl<P: Protocol> Outbox<P> {
         }
     }
 
-    /// Makes room, and then the effect, where it stays. The other way round it would be made elsewhere, lest it be lost when
-    /// there is no room, and copied.
+    /// Makes room first, so that the effect is built in its place and not copied there.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn put(&mut self, effect: impl FnOnce() -> Effect<P>) {
+        // After a loop the compiler knows that there is room, and drops the check in `push`.
         while self.effects.len() == self.effects.capacity() {
             self.effects.reserve(1);
         }

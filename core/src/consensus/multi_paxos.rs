@@ -169,7 +169,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
 }
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    /// Puts a replica in the middle of things, for exercises: it has this role in the ballot that it promised.
+    /// Sets the state that an exercise starts from: this role, in the promised ballot.
     pub(crate) fn assume(&mut self, role: Role, out: &mut Outbox<Self>) {
         (self.role, self.promises, self.sent) = (role, self.group.only_self(), self.state.last());
         self.execute(out);

@@ -155,7 +155,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
 
     fn broken(&self) -> Option<Invariant> {
         let Acceptor { promised, accepted } = &self.decrees.get(&self.open())?.acceptor;
-        // That mistake is this very state; what is reported is the harm that it does.
+        // This mistake causes that state on purpose. The run goes on, to show the two chosen values that can follow.
         let on_purpose = self.params.mistake == Some(Mistake::AcceptWithoutPromise);
         (accepted.as_ref()?.0 > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
     }

@@ -38,8 +38,8 @@ use service::Service;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Durable {
     pub(crate) view: View,
-    /// At a server the latest view whose state it has, as primary once every backup has it. At the service the latest view
-    /// of which the primary has said so.
+    /// At a backup: the latest view whose state it has. At the primary: the latest view whose state every backup has.
+    /// At the view service: the latest view that the primary has acknowledged.
     pub(crate) complete: Term,
     /// How often a server was started. It keeps the pings of two lives apart.
     pub(crate) starts: u64,
@@ -164,7 +164,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         self.log.log().get(index)
     }
 
-    /// A primary that restarts stays in its view, and gives the places of writes that never left it to others.
+    /// A primary that restarts stays in its view. It can reuse the index of a write that it never sent.
     fn has_one_past(&self) -> bool {
         false
     }
@@ -227,7 +227,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
 }
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
-    /// Puts a server in the middle of things, for exercises: its last ping has earned it a lease.
+    /// Sets the state that an exercise starts from: the server holds a lease from its last ping.
     pub(crate) fn assume_lease(&mut self) {
         self.lease.granted = self.lease.sent;
         self.serving = self.is_primary();

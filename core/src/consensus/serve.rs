@@ -8,8 +8,8 @@ use super::{
 };
 use std::collections::VecDeque;
 
-/// The most reads that wait at a leader.
-const READS_MAX: usize = 4_096;
+/// The most reads that wait at one replica.
+pub(super) const READS_MAX: usize = 4_096;
 
 /// What waits for a leader's commit index.
 #[derive(Clone, Debug, Default)]

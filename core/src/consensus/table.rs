@@ -1,6 +1,6 @@
 //! The table of control planes: none, or replicas that run a protocol.
 
-use super::{AnyParams, ENTRIES, NUMBERINGS, Numbering, PROFILES, Profile, Settings};
+use super::{Abilities, AnyParams, ENTRIES, NUMBERINGS, Numbering, PROFILES, Profile, Settings};
 use crate::clock::Duration;
 use crate::policy::{Entry, Family, Measure, Param, ParamKind, Policy, Value};
 
@@ -52,6 +52,12 @@ impl ControlPolicy {
     #[must_use]
     pub fn numbering(&self) -> Numbering {
         NUMBERINGS[self.index()]
+    }
+
+    /// What its protocol supports; `None` with one control node.
+    #[must_use]
+    pub fn abilities(&self) -> Option<Abilities> {
+        self.build().params().map(|params| params.abilities())
     }
 
     /// The key of the rule that is broken on purpose.

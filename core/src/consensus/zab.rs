@@ -223,7 +223,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
 }
 
 impl<C: Value, S: Value> Zab<C, S> {
-    /// Puts a replica in the middle of things, for exercises.
+    /// Sets the state that an exercise starts from.
     pub(crate) fn assume(&mut self, leader: Option<ReplicaId>, phase: Phase, commit: Index, followers: ReplicaSet) {
         (self.leader, self.phase) = (leader, phase);
         self.history.execute(commit, &mut Outbox::<Self>::of_messages());

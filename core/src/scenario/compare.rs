@@ -2,7 +2,7 @@
 
 use super::{Input, Step};
 use crate::clock::{Duration, Time};
-use crate::consensus::{ControlPolicy, Settings as _};
+use crate::consensus::ControlPolicy;
 use serde::{Deserialize, Serialize};
 
 /// Makes runs comparable between protocols. Delays and losses depend on the link and the millisecond alone, and a node's
@@ -48,7 +48,7 @@ impl super::Scenario {
         let compare = compare.map(|compare| Compare { with: others.to_vec(), ..compare });
         let mut scenario = Self { control: Some(control), compare, summary: String::new(), ..self.clone() };
         scenario.expect.clear();
-        for abilities in protocols.iter().filter_map(|it| it.build().params()).map(|params| params.abilities()) {
+        for abilities in protocols.iter().filter_map(ControlPolicy::abilities) {
             scenario.script.retain(|step| step.input.is_supported(abilities).is_ok());
             scenario.logs.retain(|_, _| abilities.logs);
         }

@@ -2,7 +2,7 @@
 //! faults.
 
 use super::{TASKS, Trial};
-use switchyard::consensus::Settings as _;
+use switchyard::consensus::ControlPolicy;
 use switchyard::rng::Rng;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::swarm;
@@ -65,8 +65,8 @@ faults: {{random: {rates}, until: 20s}}
 
 /// A log in memory outlives the crashes of a minority only. With such a log the other nodes freeze where they would crash.
 fn within_bounds(mut scenario: Scenario) -> Scenario {
-    let params = scenario.control.as_ref().and_then(|control| control.build().params());
-    let Some(abilities) = params.map(|params| params.abilities()).filter(|it| it.volatile_log) else { return scenario };
+    let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
+    let Some(abilities) = abilities.filter(|it| it.volatile_log) else { return scenario };
     let controls = scenario.names().control;
     let spared = &controls[(controls.len() - 1) / 2..];
     scenario.script = swarm::steps(&scenario, &controls, &scenario.node_names());

@@ -4,7 +4,7 @@
 
 use super::Trial;
 use switchyard::clock::{Duration, Time};
-use switchyard::consensus::Settings as _;
+use switchyard::consensus::ControlPolicy;
 use switchyard::rng::Rng;
 use switchyard::scenario::{All, ChangeWay, Impair, Input, Scenario, Step};
 
@@ -66,8 +66,8 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
         storm.wait(pace);
         storm.one_of(&kinds)(&mut storm);
     }
-    let params = scenario.control.as_ref().and_then(|control| control.build().params()).expect("it is replicated");
-    storm.script.retain(|step| step.input.is_supported(params.abilities()).is_ok());
+    let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities).expect("it is replicated");
+    storm.script.retain(|step| step.input.is_supported(abilities).is_ok());
     Scenario { until: Some(storm.now + Duration::from_millis(400)), script: storm.script, ..scenario }
 }
 

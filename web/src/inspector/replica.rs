@@ -5,7 +5,7 @@ use crate::figures::length;
 use crate::text::Text;
 use crate::ui::Scene;
 use crate::wording::vocabulary::datum;
-use switchyard::consensus::{Datum, Details, ReplicaSet, Role, Settings as _};
+use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{EventKind, Site};
 use switchyard::view::{ControlView, Health};
@@ -28,8 +28,8 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         Health::Up => None,
     };
     let words = scene.words();
-    let params = scene.frame.session().scenario().control.as_ref().and_then(|control| control.build().params());
-    let abilities = params.map(|params| params.abilities()).unwrap_or_default();
+    let abilities =
+        scene.frame.session().scenario().control.as_ref().and_then(ControlPolicy::abilities).unwrap_or_default();
     let about = match health {
         Some(health) => scene.say(health).to_owned(),
         None => words.fill(Text::RoleInTerm, &[words.role(node), &words.label(node.replica.current_term)]),

@@ -5,9 +5,10 @@ use super::scale::Scale;
 use super::submit::SubmitForm;
 use super::{heading, verbs};
 use crate::action::Command;
+use crate::lead::whole_summary;
 use crate::library;
 use crate::term::term;
-use crate::text::{Text, scenario_summary, scenario_title};
+use crate::text::{Text, scenario_title};
 use crate::ui::Scene;
 use crate::wording::vocabulary::profile;
 use crate::wording::{breach, excuses, message_name, promise_text, site};
@@ -22,12 +23,8 @@ use yew::{Html, html};
 pub(super) fn system(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     let key = scene.ui.builtin.and_then(|place| library::builtins().nth(place)).map_or("", |(key, _)| key);
-    let (title, summary) = {
-        let session = scene.frame.session();
-        let scenario = session.scenario();
-        let title = scenario_title(lang, key).map_or_else(|| scenario.title.clone(), str::to_owned);
-        (title, scenario_summary(lang, key).map_or_else(|| scenario.summary.clone(), str::to_owned))
-    };
+    let title = scenario_title(lang, key).map_or_else(|| scene.frame.session().scenario().title.clone(), str::to_owned);
+    let summary = whole_summary(scene);
     let title = if title.is_empty() { scene.say(Text::System).to_owned() } else { title };
     let summary = if summary.is_empty() { scene.say(Text::SystemHint).to_owned() } else { summary };
     let view = &scene.frame.view;

@@ -5,7 +5,7 @@ use crate::frame::{Frame, Moment, Side};
 use crate::lanes::{LaneMoment, Lanes};
 use crate::timeline::Timeline;
 use std::rc::Rc;
-use switchyard::consensus::Settings as _;
+use switchyard::consensus::ControlPolicy;
 use switchyard::race::of_protocols;
 use switchyard::scenario::{Input, Step};
 use switchyard::session::Rejected;
@@ -42,8 +42,8 @@ impl Player {
     #[inline(never)]
     pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
         let compared = self.session.borrow().scenario().compared();
-        let mut all = compared.iter().filter_map(|control| control.build().params());
-        all.try_for_each(|params| input.is_supported(params.abilities())).map_err(|why| Rejected(why.to_owned()))
+        let mut all = compared.iter().filter_map(ControlPolicy::abilities);
+        all.try_for_each(|abilities| input.is_supported(abilities)).map_err(|why| Rejected(why.to_owned()))
     }
 }
 

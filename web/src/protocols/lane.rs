@@ -13,9 +13,8 @@ use switchyard::scenario::{Compare, Scenario};
 use switchyard::view::{ControlView, EntryView};
 use yew::{Html, classes, html};
 
-pub(super) fn card(scene: &Scene, place: usize, lane: &Frame) -> Html {
+pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> Html {
     let lang = scene.ui.lang;
-    let name = report::names(&scene.frame.protocols, lang).swap_remove(place);
     let status = report::status(lane, lang);
     let open = {
         let (lane, name) = (lane.clone(), name.clone());

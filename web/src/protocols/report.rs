@@ -183,7 +183,8 @@ fn word(lane: &Frame, lang: Lang, row: usize) -> &'static str {
 
 /// The rows of the Rosetta table that follow the run.
 pub fn rosetta(lanes: &[Frame], lang: Lang) -> Vec<Row> {
-    let cell = |lane: &Frame, row| {
+    let currents: Vec<_> = lanes.iter().map(current).collect();
+    let cell = |lane: &Frame, row, is_current| {
         let (word, nodes) = (word(lane, lang, row), lane.view.control.iter().map(|node| &node.replica));
         let text = match row {
             PERIOD => {
@@ -196,10 +197,12 @@ pub fn rosetta(lanes: &[Frame], lang: Lang) -> Vec<Row> {
             COMMITTED => format!("{word} {}", nodes.map(|node| node.commit_index.0).max().unwrap_or(0)),
             _ => word.to_owned(),
         };
-        Cell { is_current: current(lane) == Some(row), ..plain(text) }
+        let aside = if is_current { lang.say(Text::JustNow) } else { "" };
+        Cell { is_current, aside: aside.to_owned(), ..plain(text) }
     };
-    LIVE.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: lanes.iter().map(|lane| cell(lane, row)).collect() })
-        .into()
+    let cells =
+        |row| lanes.iter().zip(&currents).map(|(lane, current)| cell(lane, row, *current == Some(row))).collect();
+    LIVE.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).into()
 }
 
 /// What the probe has measured, beside what the protocols' rules say; nothing without a probe.

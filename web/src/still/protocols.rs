@@ -39,7 +39,7 @@ pub fn protocols(pen: &mut Pen, run: &Frame, lang: Lang, width: f64) -> f64 {
                 Cell { is_current: true, .. } => Type::new(12.0, Ink::Accent).bold(),
                 _ => Type::new(12.0, Ink::Text),
             };
-            height = height.max(block(pen, [left(place), y], column, kind, &text(cell, lang)));
+            height = height.max(block(pen, [left(place), y], column, kind, &text(cell)));
         }
         y += height + 8.0;
     }
@@ -50,7 +50,7 @@ pub fn protocols(pen: &mut Pen, run: &Frame, lang: Lang, width: f64) -> f64 {
 pub fn told(lanes: &[Frame], lang: Lang) -> Vec<String> {
     let names = report::names(lanes, lang);
     let sentence = |row: Row| {
-        let cells = names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", text(cell, lang)));
+        let cells = names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", text(cell)));
         format!("{}: {}", row.label, cells.collect::<Vec<_>>().join("; "))
     };
     rows(lanes, lang).map(sentence).collect()
@@ -67,8 +67,8 @@ fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
     report::rosetta(lanes, lang).into_iter().chain(log).chain(report::costs(lanes, lang))
 }
 
-fn text(cell: &Cell, lang: Lang) -> String {
-    match if cell.is_current { lang.say(Text::JustNow) } else { &cell.aside } {
+fn text(cell: &Cell) -> String {
+    match cell.aside.as_str() {
         "" => cell.text.clone(),
         aside => format!("{} · {aside}", cell.text),
     }

@@ -10,12 +10,10 @@
 //! `election_timeout_min` is over on any follower's clock.
 
 use super::{Message, Raft, RaftOutbox, ReadRule, Reads, Timer, Why};
+use crate::consensus::serve::READS_MAX;
 use crate::consensus::{Index, Refusal, RequestId, Response, Role, Value, quorum};
 use crate::ids::ReplicaId;
 use std::collections::VecDeque;
-
-/// The most reads that wait at one leader, and at one follower.
-const READS_MAX: usize = 4096;
 
 /// A read that waits for its round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

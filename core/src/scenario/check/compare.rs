@@ -1,15 +1,15 @@
 //! Checks of the protocols that a scenario compares, and of what it asks of its own.
 
 use super::{Checked, Problem, parts};
-use crate::consensus::Settings as _;
+use crate::consensus::ControlPolicy;
 use crate::scenario::{Compare, Scenario};
 
-/// The most protocols beside the scenario's own.
+/// The most protocols beside the scenario's own. A race has at most six lanes.
 const OTHERS: usize = 5;
 
 pub(super) fn check(scenario: &Scenario) -> Checked {
-    let params = scenario.control.as_ref().and_then(|control| control.build().params());
-    if let Some(abilities) = params.map(|params| params.abilities()) {
+    let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
+    if let Some(abilities) = abilities {
         if !scenario.logs.is_empty() && !abilities.logs {
             return Err(Problem::new("logs", "unsupported: this protocol starts with empty logs"));
         }
@@ -17,12 +17,12 @@ pub(super) fn check(scenario: &Scenario) -> Checked {
             step.input.is_supported(abilities).map_err(|why| Problem::new("", why).within(place).within("script"))?;
         }
     }
-    scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, params.is_some()))
+    scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, abilities.is_some()))
 }
 
 #[inline(never)]
 fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> Checked {
-    if !is_replicated || compare.with.iter().any(|other| other.build().params().is_none()) {
+    if !is_replicated || compare.with.iter().any(|other| other.abilities().is_none()) {
         return Err(Problem::new("compare", "expected a replicated control plane in every lane"));
     }
     if compare.with.len() > OTHERS {

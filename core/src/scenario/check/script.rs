@@ -4,7 +4,7 @@ use super::parts::{Regions, Room, check_traits, range};
 use super::services::{check_rollout, check_scale, service_named};
 use super::{Checked, NODES, Problem, TASKS};
 use crate::clock::{LONGEST, Time};
-use crate::consensus::{CONTROL_NODES, Settings as _};
+use crate::consensus::{CONTROL_NODES, ControlPolicy};
 use crate::hint::hint;
 use crate::order::sort_by_key;
 use crate::scenario::{
@@ -285,8 +285,8 @@ impl Cast {
 
 /// A leader holds a lease only where reads are set to rely on it.
 fn check_lease(scenario: &Scenario, way: ReadWay) -> Checked {
-    let Some(params) = scenario.control.as_ref().and_then(|control| control.build().params()) else { return Ok(()) };
-    match way == ReadWay::Lease && !params.abilities().leases {
+    let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else { return Ok(()) };
+    match way == ReadWay::Lease && !abilities.leases {
         true => Err(Problem::new("way", "nobody holds a lease: the control plane has to be set to reads: lease")),
         false => Ok(()),
     }

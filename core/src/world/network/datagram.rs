@@ -73,7 +73,7 @@ impl Packets {
     }
 
     fn crowd(&mut self, from: ReplicaId, to: ReplicaId) -> &mut u16 {
-        &mut self.crowds[from.index() * REPLICAS_MAX + to.index()]
+        &mut self.crowds[way(from, to)]
     }
 
     /// Puts a packet on its way, with a timer for when it is due.
@@ -93,6 +93,11 @@ impl Packets {
         self.free.push(slot);
         Some(packet)
     }
+}
+
+/// The place of one direction of a link in the tables of [`Packets`].
+fn way(from: ReplicaId, to: ReplicaId) -> usize {
+    from.index() * REPLICAS_MAX + to.index()
 }
 
 impl World {
@@ -126,7 +131,7 @@ impl World {
             let again = on_time + Duration(rng.below(impaired.delay.0 + 1));
             twin = (rng.unit() < impaired.duplicate).then_some(again);
         }
-        if let Some(last) = plane.packets.arrivals.get_mut(from.index() * REPLICAS_MAX + to.index()) {
+        if let Some(last) = plane.packets.arrivals.get_mut(way(from, to)) {
             if !self.network.is_dead(Site::Control(from), Site::Control(to)) && lost.take().is_some() {
                 due = due + RESEND;
             }
