@@ -4,6 +4,7 @@
 //! ([`crate::predicate`]), and the bounds that its value must lie between: a sentence is 1 when it is true, else 0.
 //! Which names there are is said in `scenario/figure.rs`; that each stands for a number is tested here.
 
+use crate::failure::Failure;
 use crate::predicate::{Facts, Subject};
 use crate::scenario::{Bounds, Scenario};
 use crate::view::View;
@@ -69,6 +70,25 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
         "services" => named(rest, view.services.iter().map(|service| (service.name.as_str(), service))),
         "classes" => named(rest, view.classes.iter().map(|class| (class.name.as_str(), &class.metrics))),
         "workers" => named(rest, view.workers.iter().map(|worker| (worker.name.as_str(), worker))),
+        "clients" | "detector" | "healing" | "availability" => walk(&view.metrics.resilience, name),
+        "alarms" => {
+            named(rest, view.metrics.resilience.as_ref()?.alarms.iter().map(|alarm| (alarm.name.as_str(), alarm)))
+        }
+        "layers" => named(
+            rest,
+            view.metrics.clients()?.layers.iter().map(|layer| (view.classes[layer.class.index()].name.as_str(), layer)),
+        ),
+        "failures" => {
+            let (reason, _) = Failure::ALL.into_iter().find(|known| known.1 == rest)?;
+            Some(
+                view.metrics
+                    .clients()?
+                    .failures
+                    .iter()
+                    .find(|count| count.reason == reason)
+                    .map_or(0.0, |count| count.requests as f64),
+            )
+        }
         _ => walk(&view.metrics, name),
     }
 }

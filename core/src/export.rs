@@ -3,12 +3,14 @@
 //! Each format is one file here and writes to any [`std::io::Write`]; where it is written is the caller's business.
 //! Formats that follow a run are sinks: they take the events as they come and keep no more than they need.
 
+pub mod alert_rules;
 mod control;
 pub mod funnels;
 pub mod gantt;
 pub mod metrics;
 pub mod ndjson;
 pub mod race;
+mod resilience;
 mod services;
 pub mod shiviz;
 pub mod summary;

@@ -34,6 +34,10 @@ id!(
     TaskId, u32, "T"
 );
 id!(
+    /// A request of a client, numbered in the order in which they began.
+    RequestId, u32, "R"
+);
+id!(
     /// A worker node, numbered in the order in which nodes joined.
     NodeId, u16, "w"
 );

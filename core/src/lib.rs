@@ -29,9 +29,12 @@
 //! | [`policy`] | what tables of policies have in common: entries, parameters, a chosen policy |
 //! | [`consensus`] | replicas that agree on one log, without clock, network, chance or disk |
 //! | [`optimize`] | what is best over plain integers, and what rules of thumb reach: packing, assignment, shop schedules |
+//! | [`failure`] | why a request failed |
+//! | [`retry`], [`guard`], [`admit`] | families against overload: when a client tries again, what holds it back, what a server refuses |
+//! | [`detect`], [`heal`], [`standby`] | families against failures: detectors, remedies, spares |
 //! | [`trace`] | the vocabulary of events with their reasons, sinks, the fingerprint |
 //! | [`kube`] | the kube-scheduler's rules, and the horizontal autoscaler's |
-//! | [`queue`], [`balance`], [`place`], [`predict`] | four families: a trait, a table, and a leaf file for each policy |
+//! | [`queue`], [`balance`], [`place`], [`predict`] | families of scheduling: a trait, a table, and a leaf file for each policy |
 //! | [`predicate`] | sentences about one moment that are true or false, for breakpoints and claims |
 //! | [`scenario`] | everything that decides a run, read from YAML with errors that have a place |
 //! | [`import`], [`builtin`] | scenarios from other files, those that come with the program |
@@ -63,6 +66,13 @@ mod order;
 pub mod policy;
 pub mod consensus;
 pub mod optimize;
+pub mod failure;
+pub mod retry;
+pub mod guard;
+pub mod admit;
+pub mod detect;
+pub mod heal;
+pub mod standby;
 pub mod trace;
 pub mod kube;
 pub mod queue;

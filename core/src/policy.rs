@@ -6,8 +6,10 @@
 
 mod param;
 mod read;
+mod stack;
 
 pub use param::{LIST_MAX, Param, ParamKind, Value, Values};
+pub use stack::{STACK_MAX, Stack};
 
 use crate::hint::hint;
 use serde::ser::SerializeMap;
@@ -78,6 +80,8 @@ pub enum Measure {
     Distance,
     /// Which of its own policies decided, counted from 1.
     Arm,
+    /// How long a task has waited, microseconds; with its sign turned where the longest goes first.
+    Wait,
 }
 
 /// A policy of family `F` with its parameters, as a scenario or a person chose it.
@@ -214,4 +218,10 @@ impl Serialize for ParamsOut<'_> {
         }
         map.end()
     }
+}
+
+/// A policy as a scenario writes it.
+#[cfg(test)]
+pub(crate) fn built<F: Family>(text: &str) -> Box<F::Object> {
+    crate::scenario::from_text::<Policy<F>>(text).unwrap().build()
 }

@@ -29,6 +29,7 @@ mod kinetic;
 mod by_key;
 mod priority;
 mod processor_sharing;
+mod lifo;
 mod round_robin;
 mod sjf;
 mod srtf;
@@ -304,5 +305,6 @@ impl Family for Queue {
         stride::ENTRY,
         cfs::ENTRY,
         processor_sharing::ENTRY,
+        lifo::ENTRY,
     ];
 }

@@ -13,7 +13,9 @@ mod figure;
 mod mend;
 mod input;
 mod names;
+mod policies;
 mod read;
+mod resilience;
 #[cfg(feature = "schema")]
 mod schema;
 mod service;
@@ -22,17 +24,20 @@ mod write;
 pub(crate) mod yaml;
 mod workload;
 
+pub(crate) use check::Setting;
 pub use check::{CONTAINERS, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
 pub use compare::Compare;
 pub use faults::{FaultRates, Faults};
-pub use figure::FIGURES;
+pub use figure::{FIGURES, RESILIENCE_FIGURES};
 pub use input::{
     ALL, All, CLIENT, CONTROL, ChangeWay, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay, Rollout, Slow,
     Step, Way,
 };
 pub(crate) use mend::{mended, unfenced};
+pub use policies::Policies;
 pub(crate) use read::Flaw;
 pub use read::{ScenarioError, TEXT_LIMIT, from_text};
+pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, Spell};
 #[cfg(feature = "schema")]
 pub use schema::schema;
 pub use service::{
@@ -43,13 +48,10 @@ pub use service::{
 };
 pub use workload::{Arrivals, Distribution, Keys};
 
-use crate::balance::BalancePolicy;
 use crate::clock::{Duration, Time};
 use crate::consensus::ControlPolicy;
 use crate::graph::Graph;
-use crate::place::PlacePolicy;
-use crate::predict::PredictPolicy;
-use crate::queue::QueuePolicy;
+use crate::retry::RetryPolicy;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -175,6 +177,18 @@ pub struct Scenario {
     /// Faults at random.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub faults: Option<Faults>,
+    /// Which attempts of clients are answered with an error.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub errors: Option<Errors>,
+    /// The workers as units of one service, with spares and repair crews.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub redundancy: Option<Redundancy>,
+    /// Rules over metrics.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub alarms: Vec<AlarmRule>,
+    /// The lanes of its race, each as `switchyard race --lane` takes it: `as-is`, `queue=lifo`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub lanes: Vec<String>,
     /// Claims that a run of this scenario must meet when it ends: the name of a figure, or a sentence about the run such
     /// as `two leaders`, and the bounds of its value.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -268,6 +282,27 @@ pub struct Source {
     /// When it ends.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub end: Option<Time>,
+    /// How many clients share its requests, each with guards of its own; default 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clients: Option<u32>,
+    /// In place of arrivals, a closed loop: each client thinks for so long, asks, and waits for the outcome.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub think: Option<Distribution>,
+    /// The class that each of its tasks calls when its work is done. A class that is only called needs no arrivals.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub calls: Option<String>,
+    /// The workers that run its tasks; default all.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub nodes: Vec<String>,
+    /// In place of `policies.client.timeout`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub timeout: Option<Duration>,
+    /// In place of `policies.retry`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retry: Option<RetryPolicy>,
+    /// The share of its requests that crash every worker that runs them.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub poison: f64,
 }
 }
 
@@ -345,31 +380,6 @@ pub struct TaskSpec {
     #[serde(default, skip_serializing_if = "is_zero")]
     pub output: f64,
 }
-}
-
-/// Who decides what.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(deny_unknown_fields, default)]
-pub struct Policies {
-    /// Whether a node is chosen on arrival or when it has room.
-    pub binding: Binding,
-    /// The order of waiting tasks.
-    pub queue: QueuePolicy,
-    /// The choice of a node.
-    pub balance: BalancePolicy,
-    /// The choice of tasks and nodes by the room that nodes have; needs late binding.
-    #[serde(skip_serializing_if = "is_left_to_the_balancer")]
-    pub place: PlacePolicy,
-    /// What the order and the choice take a task's work for.
-    #[serde(skip_serializing_if = "is_exact")]
-    pub predict: PredictPolicy,
-    /// How failures are noticed; without it nobody watches.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub detect: Option<Detect>,
-    /// The most tasks a queue holds; a task that finds it full is rejected.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub queue_limit: Option<u32>,
 }
 
 /// When a task is bound to a node.
@@ -524,28 +534,6 @@ impl Source {
     pub fn written(class: String, tasks: Vec<TaskSpec>) -> Self {
         Self { class, tasks, ..Self::default() }
     }
-}
-
-impl Default for Policies {
-    fn default() -> Self {
-        Self {
-            binding: Binding::Early,
-            queue: QueuePolicy::new("fcfs").expect("the table has fcfs"),
-            balance: BalancePolicy::new("round_robin").expect("the table has round_robin"),
-            place: PlacePolicy::new("balancer").expect("the table has balancer"),
-            predict: PredictPolicy::new("exact").expect("the table has exact"),
-            detect: None,
-            queue_limit: None,
-        }
-    }
-}
-
-fn is_left_to_the_balancer(policy: &PlacePolicy) -> bool {
-    policy.index() == 0
-}
-
-fn is_exact(policy: &PredictPolicy) -> bool {
-    policy.key() == "exact"
 }
 
 fn one() -> f64 {

@@ -20,6 +20,7 @@ mod protocols;
 mod queueing;
 mod quorum;
 mod raft;
+mod resilience;
 mod setting;
 
 use answer::Answer;
@@ -110,6 +111,31 @@ const KINDS: &[(&str, Solver)] = &[
     ("primary_backup/vectors", protocols::primary_backup::vector),
     ("primary_backup/lease", protocols::primary_backup::lease),
     ("consensus/scripts", protocols::script::solve),
+    ("retry/schedule", resilience::retry::schedule),
+    ("retry/budget", resilience::guard::budget),
+    ("retry/hedge", resilience::retry::hedge),
+    ("retry/amplification", resilience::formula::amplification),
+    ("deadline/chain", resilience::retry::deadline),
+    ("breaker/script", resilience::guard::breaker),
+    ("outlier/script", resilience::outlier::script),
+    ("outlier/success_rate", resilience::outlier::success_rate),
+    ("limit/token_bucket", resilience::limit::token_bucket),
+    ("limit/leaky_bucket", resilience::limit::leaky_bucket),
+    ("limit/gcra", resilience::limit::gcra),
+    ("limit/red", resilience::limit::red),
+    ("limit/codel", resilience::limit::codel),
+    ("limit/concurrency", resilience::guard::concurrency),
+    ("queueing/closed", resilience::formula::closed),
+    ("detect/chen", resilience::detect::chen),
+    ("detect/swim", resilience::detect::swim),
+    ("detect/gossip", resilience::detect::gossip),
+    ("availability/repair", resilience::formula::repair),
+    ("failure_detection/phi", resilience::detect::phi),
+    ("failure_detection/scripts", resilience::detect::script),
+    ("failure_detection/swim", resilience::detect::first_detection),
+    ("failure_detection/circuit_breaker", resilience::gobreaker::solve),
+    ("failure_detection/k_of_n", resilience::formula::k_of_n),
+    ("failure_detection/n_plus_m", resilience::formula::n_plus_m),
 ];
 
 /// The kinds of exercise that can be solved.

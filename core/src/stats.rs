@@ -8,9 +8,11 @@ mod flow;
 mod usage;
 mod tails;
 mod histogram;
+mod trend;
 
 pub use flow::Flow;
 pub use tails::Tails;
+pub use trend::Gatherer;
 pub use usage::{Meters, Usage};
 
 use crate::clock::Duration;

@@ -7,11 +7,13 @@
 mod about;
 mod container;
 mod fingerprint;
+mod incident;
 mod record;
 
 pub use crate::consensus::{Invariant, Violation};
 pub use container::{Displaced, Exit, StopReason};
 pub use fingerprint::Fingerprint;
+pub use incident::{Incident, Part, ResilienceMessage};
 pub use record::Trace;
 
 use crate::clock::{Duration, Time};
@@ -218,6 +220,9 @@ pub enum EventKind {
     /// The protocol of the control plane, another one than Raft, decided something, here with its reason.
     #[serde(rename = "consensus")]
     Protocol { note: Box<AnyNote> },
+    /// An event about resilience. Files name it as they do the others.
+    #[serde(untagged)]
+    Resilience(Box<Incident>),
 }
 
 /// The reason of a decision.
@@ -332,6 +337,8 @@ pub enum Verdict {
     Proved,
     /// The bound of a search that gave up before it was reached, or ruled out: a better plan may exist.
     Unproved,
+    /// It was ruled out: the node is ejected, a spare, of another layer, or has a copy of the task.
+    Excluded,
 }
 
 impl Candidate {
@@ -365,6 +372,8 @@ pub enum RequeueReason {
     SliceOver,
     /// It does I/O, and is to be given out anew when that is done.
     Blocked,
+    /// Its worker dropped it: it is rejected next.
+    Dropped,
 }
 
 /// Why a task was not taken in.
@@ -378,6 +387,8 @@ pub enum RejectReason {
     NoNodeFits,
     /// A task that it waits for was not taken in.
     DependencyRejected,
+    /// The event that is its cause has the reason.
+    Dropped,
 }
 
 /// What a message is.
@@ -434,6 +445,9 @@ pub enum MessageKind {
     /// Between control nodes: what another protocol than the first says, in its words.
     #[serde(untagged)]
     Protocol(MessageName),
+    /// Of a client, or of a membership protocol.
+    #[serde(untagged)]
+    Resilience(ResilienceMessage),
 }
 
 impl MessageKind {

@@ -7,11 +7,16 @@ mod container;
 mod control;
 mod funnel;
 mod probe;
+mod resilience;
 
 pub use container::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
 pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView};
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use probe::{Failover, ProbeFigures};
+pub use resilience::{
+    AlarmView, AvailabilityFigures, ClientFigures, ClientView, DetectorFigures, FailureCount, HealingFigures,
+    LayerFigures, ResilienceView, SpareOption, Trend,
+};
 
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, NodeId, RegionId, ReplicaId, Seq, TaskId, TenantId};
@@ -386,6 +391,9 @@ pub struct Metrics {
     /// What the probe found, in a scenario with `compare`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub probe: Option<ProbeFigures>,
+    /// Clients, detection, healing, alarms and availability, where the run has any of them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub resilience: Option<Box<ResilienceView>>,
 }
 
 /// Figures of completed tasks. Times in seconds. Percentiles by nearest rank: the smallest observed value such that at

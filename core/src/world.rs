@@ -16,6 +16,7 @@
 //! | `containers` | services and their controller |
 //! | `workers` | queues, running tasks, containers, reports |
 //! | `faults` | what scripts, people and chance do to a run |
+//! | `resilience` | clients that wait and retry, admission, detectors, healing, alarms, spares |
 //! | `view` | what pages and reports read |
 //!
 //! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes
@@ -30,12 +31,14 @@ mod scheduler;
 mod containers;
 mod workers;
 mod faults;
+mod resilience;
 mod view;
 
 use crate::builtin;
 use crate::clock::Time;
+use crate::failure::Failure;
 use crate::graph::Graph;
-use crate::ids::{ContainerId, NodeId, ReplicaId, Seq, TaskId};
+use crate::ids::{ContainerId, NodeId, ReplicaId, RequestId, Seq, TaskId};
 use crate::pending::{Pending, Rank};
 use crate::rng::Rng;
 use crate::scenario::{Input, Problem, Scenario, Step};
@@ -62,7 +65,10 @@ enum Timer {
     /// A source's next task arrives.
     Arrival(u16),
     /// A timer of a control node's protocol is due.
-    Replica { control: ReplicaId, place: u16 },
+    Replica {
+        control: ReplicaId,
+        place: u16,
+    },
     /// A message between control nodes arrives, or is lost.
     Packet(u32),
     /// A slow control node is done with what it is at.
@@ -84,26 +90,74 @@ enum Timer {
     /// A lost message is sent again.
     Resend(u32),
     /// A running task ends or leaves for an I/O, or its slice is over.
-    Run { node: NodeId, task: TaskId },
+    Run {
+        node: NodeId,
+        task: TaskId,
+    },
     /// The I/O of a task that is bound to a worker is done.
-    Unblock { node: NodeId, task: TaskId },
+    Unblock {
+        node: NodeId,
+        task: TaskId,
+    },
     /// The I/O of a task that returns to the central queue is done.
-    Wake { control: ReplicaId, task: TaskId },
+    Wake {
+        control: ReplicaId,
+        task: TaskId,
+    },
     /// A worker's queue changes its order by itself.
     Boost(NodeId),
     /// So does the central queue.
     BoostCentral(ReplicaId),
     /// Something happens to a container on a worker.
-    Container { node: NodeId, container: ContainerId },
+    Container {
+        node: NodeId,
+        container: ContainerId,
+    },
     /// A worker says that it is alive.
     Heartbeat(NodeId),
     /// The detector of a control node looks at how long a worker has been silent.
-    Suspect { control: ReplicaId, node: NodeId },
+    Suspect {
+        control: ReplicaId,
+        node: NodeId,
+    },
     /// Containers have been bound to a lost worker for long enough.
-    Evict { control: ReplicaId, node: NodeId },
+    Evict {
+        control: ReplicaId,
+        node: NodeId,
+    },
     /// The probe writes.
     Probe,
+    // Those of `resilience`. An enum within this one would make every timer larger.
+    /// A client of a closed loop has thought enough.
+    Think(u16, u32),
+    /// The next attempt at a request.
+    Attempt(RequestId),
+    GiveUp(RequestId, Failure),
+    Timeout(TaskId),
+    /// A reply has reached its client.
+    Answer(TaskId),
+    /// The gateway has held a task back for long enough.
+    Release(TaskId),
+    /// A task's work is done, and it calls the next layer.
+    Call(TaskId),
+    /// The deadline of a running task.
+    Expire(NodeId, TaskId),
+    /// Half a period of the detector is over.
+    Detect,
+    /// A message between members arrives.
+    Datagram(u32),
+    Heal,
+    Alarm(u16),
+    /// A unit may fail.
+    Wear(NodeId),
+    Repaired(NodeId),
+    Takeover(NodeId),
+    /// A failure domain fails, or is mended.
+    Domain(u16),
+    Action(u32),
 }
+
+const _: () = assert!(size_of::<Timer>() == 8);
 
 /// Counts that only grow.
 #[derive(Clone, Copy, Debug, Default)]
@@ -150,6 +204,8 @@ pub struct World {
     controls: Vec<ControlNode>,
     /// What a replicated control plane has besides; `None` with the control plane `none`.
     plane: Option<Box<Plane>>,
+    /// `None` in a run that uses nothing of `resilience`.
+    resilience: Option<Box<resilience::Resilience>>,
     network: Network,
     services: Services,
     workers: Vec<Worker>,
@@ -246,6 +302,7 @@ impl World {
                 Rng::stream(scenario.seed, "queue"),
             ))],
             plane: None,
+            resilience: None,
             network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
             services: Services::new(scenario)?,
             workers: Vec::new(),
@@ -274,6 +331,9 @@ impl World {
         world.found_services();
         if let Some(control) = &scenario.control {
             world.found(control, scenario);
+        }
+        if scenario.has_clients() || scenario.is_supervised() {
+            world.found_resilience(scenario, seed)?;
         }
         world.start_sources();
         for step in &scenario.script {
@@ -365,6 +425,7 @@ impl World {
             + self.workers.len() * WORKER
             + self.tasks.len() * size_of::<clients::source::Task>()
             + books
+            + self.resilience.as_ref().map_or(0, |state| state.weight(self.workers.len()))
             + logs.sum::<usize>() * ENTRY
             + self.pending.len() * 48
     }
@@ -466,8 +527,9 @@ impl World {
             Timer::Insist(node) => self.on_insist(node, sink),
             Timer::Script(place) => {
                 let input = self.script[place as usize].input.clone();
-                self.on_input(&input, sink);
+                self.on_input(&input, None, sink);
             }
+            _ => self.on_resilience_timer(timer, sink),
         }
     }
 

@@ -3,17 +3,23 @@
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
+use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin;
 use switchyard::builtin::shown::outcome;
 use switchyard::consensus::Consensus;
+use switchyard::detect::Detection;
 use switchyard::expect::Claim;
+use switchyard::guard::Guard;
+use switchyard::heal::Heal;
 use switchyard::place::Place;
 use switchyard::policy::Family;
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::race;
+use switchyard::retry::Retry;
 use switchyard::scenario::Scenario;
+use switchyard::standby::Standby;
 use switchyard_site::LANGUAGES;
 use switchyard_site::learn::chapter::filled;
 use switchyard_site::reference::policy::Policy;
@@ -49,7 +55,19 @@ fn every_entry_of_every_table_is_a_policy_of_the_book() {
     fn keys<F: Family>() -> Vec<String> {
         F::TABLE.iter().map(|entry| format!("{}-{}", F::NAME, entry.key)).collect()
     }
-    let tables = [keys::<Queue>(), keys::<Balance>(), keys::<Place>(), keys::<Predict>(), keys::<Consensus>()];
+    let tables = [
+        keys::<Queue>(),
+        keys::<Balance>(),
+        keys::<Place>(),
+        keys::<Predict>(),
+        keys::<Consensus>(),
+        keys::<Retry>(),
+        keys::<Guard>(),
+        keys::<Admit>(),
+        keys::<Detection>(),
+        keys::<Heal>(),
+        keys::<Standby>(),
+    ];
     let found: Vec<_> = policies(Lang::En).iter().map(Policy::stem).collect();
     assert_eq!(found, tables.concat());
 }

@@ -4,6 +4,7 @@
 //! faults come every few milliseconds, and only safety counts.
 
 mod load;
+pub mod resilience;
 mod storm;
 mod witness;
 
@@ -111,17 +112,11 @@ impl Trial {
 
     /// Runs many seeds, on every processor there is; `done` is told after each. A panic counts as nothing done.
     pub fn run_all(self, seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
-        let workers = thread::available_parallelism().map_or(1, NonZero::get);
-        let attempt = |seed| (seed, panic::catch_unwind(|| self.run(seed, |_| {})).unwrap_or_default());
-        let share =
-            |worker| seeds.clone().skip(worker).step_by(workers).map(attempt).inspect(|_| done()).collect::<Vec<_>>();
-        let outcomes: BTreeMap<_, _> = thread::scope(|scope| {
-            let handles: Vec<_> = (0..workers).map(|worker| scope.spawn(move || share(worker))).collect();
-            handles.into_iter().flat_map(|handle| handle.join().expect("panics are caught")).collect()
-        });
+        let outcomes = each_seed(seeds, |seed| self.run(seed, |_| {}), done);
         let mut report =
             Report { bad: Vec::new(), happened: witness::sometimes(self.protocol).map(|it| (it, 0)).collect() };
         for (seed, outcome) in outcomes {
+            let outcome = outcome.unwrap_or_default();
             outcome.happened.iter().for_each(|what| *report.happened.entry(what).or_default() += 1);
             if !outcome.is_good() {
                 let broken = outcome.broken.map_or_else(String::new, |broken| format!(", broken: {broken:?}"));
@@ -169,6 +164,22 @@ impl Trial {
             }
         }
     }
+}
+
+/// Runs seeds on all cores; `None` for one that panics.
+fn each_seed<T: Send>(
+    seeds: Range<u64>,
+    run: impl Fn(u64) -> T + Sync + panic::RefUnwindSafe,
+    done: impl Fn() + Sync,
+) -> BTreeMap<u64, Option<T>> {
+    let workers = thread::available_parallelism().map_or(1, NonZero::get);
+    let attempt = |seed| (seed, panic::catch_unwind(|| run(seed)).ok());
+    let share =
+        |worker| seeds.clone().skip(worker).step_by(workers).map(attempt).inspect(|_| done()).collect::<Vec<_>>();
+    thread::scope(|scope| {
+        let handles: Vec<_> = (0..workers).map(|worker| scope.spawn(move || share(worker))).collect();
+        handles.into_iter().flat_map(|handle| handle.join().expect("panics are caught")).collect()
+    })
 }
 
 fn world(scenario: &Scenario) -> World {

@@ -3,7 +3,7 @@
 
 use switchyard::trace::Invariant;
 use switchyard::world::World;
-use switchyard_tests::soak::Trial;
+use switchyard_tests::soak::{Trial, resilience};
 
 const SEEDS: u64 = 2_000;
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
@@ -16,6 +16,13 @@ fn every_seed_keeps_its_promises_and_finishes_its_tasks() {
         assert!(shown.is_empty(), "{}: {} of {SEEDS} seeds: {shown:#?}", trial.protocol, report.bad.len());
         assert!(report.never().is_empty(), "{}: the runs were too easy for {:?}", trial.protocol, report.never());
     }
+}
+
+#[test]
+fn with_all_of_resilience_on_every_task_ends_once_and_every_request_in_time() {
+    let report = resilience::run_all(0..SEEDS, || {});
+    assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), &report.bad[..report.bad.len().min(20)]);
+    assert!(report.never().is_empty(), "the runs were too easy for {:?}", report.never());
 }
 
 #[test]

@@ -503,6 +503,7 @@ fn presenting(s: &Situation, wish: PresentWish) -> Result<Command, String> {
 fn race(s: &Situation) -> Result<Command, String> {
     match s.frame.lanes.is_some() {
         true => Ok(Command::Race(false)),
+        false if s.frame.view.metrics.resilience.is_some() => Ok(Command::Race(true)),
         false if s.frame.view.classes.is_empty() || s.frame.view.workers.is_empty() => refuse(s, Text::RaceNothing),
         false => Ok(Command::Race(true)),
     }

@@ -53,7 +53,7 @@ impl Embed {
             (false, Some(Tab::Lanes)) => Kind::Lanes,
             (false, Some(Tab::Gantt)) => Kind::Gantt,
             (false, Some(Tab::Log)) => Kind::Log,
-            (false, Some(Tab::Metrics)) => Kind::Charts,
+            (false, Some(Tab::Metrics | Tab::Resilience)) => Kind::Charts,
             _ => Kind::Stage,
         }
     }
@@ -312,7 +312,7 @@ mod tests {
         let refused = |pairs: &[(&str, &str)]| read(pairs).and_then(|wanted| wanted.open().map(drop)).unwrap_err();
         assert_eq!(
             refused(&[("views", "stage,stag")]),
-            "views names \"stag\": expected stage, services, graph, log, terms, lanes, queues, gantt, metrics, events"
+            "views names \"stag\": expected stage, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
         );
         assert_eq!(refused(&[("views", "gantt,log")]), "views has more than one panel: log");
         assert_eq!(refused(&[("theme", "pink")]), "theme is \"pink\": expected one of light, dark");

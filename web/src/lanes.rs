@@ -27,6 +27,17 @@ const EVENTS: usize = 60_000;
 pub struct Choice(pub Policies);
 
 impl Choice {
+    /// The lanes that a scenario names, as far as they fit it.
+    #[must_use]
+    pub fn named(scenario: &Scenario) -> Vec<Self> {
+        let lane = |text: &String| {
+            let setting = race::setting(text).ok()?;
+            let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
+            Some(Self::of(&scenario.with(&sets).ok()?))
+        };
+        scenario.lanes.iter().filter_map(lane).collect()
+    }
+
     /// The policies of a scenario.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {

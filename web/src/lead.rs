@@ -24,7 +24,15 @@ struct Lead {
 
 /// The sentence and its button.
 pub fn lead(scene: &Scene) -> Html {
+    if scene.frame.view.metrics.resilience.is_some() && scene.frame.view.control.is_empty() {
+        return crate::resilience::headline(scene);
+    }
     let Lead { said, offer } = Lead::of(scene);
+    line(scene, said, offer)
+}
+
+/// A sentence with its button.
+pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
     html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }</div> }
 }
 
@@ -135,7 +143,7 @@ impl Lead {
 }
 
 /// Where nothing can be crashed, policies can be compared.
-fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
+pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
     let rule = (action::action("race")?.rule)(&Situation::of(&scene.frame, &scene.ui)).ok()?;
     Some((scene.say(Text::LeadRace).to_owned(), Some(rule)))
 }

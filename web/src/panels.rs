@@ -61,6 +61,7 @@ pub fn panels(scene: &Scene) -> Html {
 /// What a panel shows.
 fn body(scene: &Scene, tab: Tab) -> Html {
     match tab {
+        Tab::Resilience => crate::resilience::panel(scene),
         Tab::Log => log::log(scene),
         Tab::Terms => terms::terms(scene),
         Tab::Services => services::services(scene),
@@ -144,10 +145,11 @@ pub fn fitting(open: Tab, session: &Session) -> Tab {
     let hosting = !view.services.is_empty();
     let tab = match open {
         Tab::Events => Tab::Events,
+        _ if view.metrics.resilience.is_some() => Tab::Resilience,
         _ if hosting && view.classes.is_empty() => Tab::Services,
         _ if session.has_graph() => Tab::Graph,
         Tab::Services if !hosting => Tab::Gantt,
-        Tab::Graph => Tab::Gantt,
+        Tab::Graph | Tab::Resilience => Tab::Gantt,
         Tab::Log | Tab::Terms if !replicated => Tab::Gantt,
         tab => tab,
     };
@@ -168,6 +170,7 @@ fn tabs(scene: &Scene) -> Vec<Tab> {
 pub fn all(scene: &Scene) -> Vec<Tab> {
     let view = &scene.frame.view;
     let has = |tab: &Tab| match tab {
+        Tab::Resilience => view.metrics.resilience.is_some() || scene.ui.tab == Tab::Resilience,
         Tab::Services => !view.services.is_empty(),
         Tab::Graph => scene.frame.session().has_graph(),
         Tab::Log | Tab::Terms => !view.control.is_empty(),

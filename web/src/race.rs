@@ -15,6 +15,7 @@ use crate::lanes::{LEAST, LaneMoment, MOST};
 use crate::page;
 use crate::panels;
 use crate::panels::Window;
+use crate::resilience;
 use crate::text::Text;
 use crate::ticks;
 use crate::ui::{Race, RaceTab, Scene};
@@ -96,15 +97,21 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
     let may_go = race.choices.len() > LEAST;
     html! {
         <>
+            { resilience::styles() }
             <p class="verdict" data-testid="race-verdict">{ figures::verdict(scene, &table) }</p>
             <ol class="racers">
-                { for race.choices.iter().enumerate().map(|(place, choice)| html! {
+                { for (0..race.choices.len()).map(|place| html! {
                     <li key={place} class="racer" data-testid={format!("lane-{place}")}>
-                        { lane::head(scene, place, choice, may_go) }
+                        { lane::head(scene, place, &race.choices, may_go) }
                         if let Some(moment) = lanes.get(place) {
-                            { lane::chart(scene, place, moment, &course) }
-                            { figures::figures(scene, place, &table) }
-                            { lane::parted(scene, place, &lanes) }
+                            if let Some(chart) = resilience::lane_chart(scene, &moment.view.metrics, lanes.iter().map(|lane| &lane.view.metrics)) {
+                                { chart }
+                                { figures::figures(scene, place, &table) }
+                            } else {
+                                { lane::chart(scene, place, moment, &course) }
+                                { figures::figures(scene, place, &table) }
+                                { lane::parted(scene, place, &lanes) }
+                            }
                         }
                     </li>
                 }) }

@@ -5,7 +5,7 @@
 use switchyard::clock::Duration;
 
 /// Numerator and denominator of each speed, slowest first.
-const LADDER: [(u64, u64); 21] = [
+const LADDER: [(u64, u64); 26] = [
     (1, 1_000),
     (1, 500),
     (1, 200),
@@ -27,6 +27,11 @@ const LADDER: [(u64, u64); 21] = [
     (1_000, 1),
     (2_000, 1),
     (5_000, 1),
+    (10_000, 1),
+    (20_000, 1),
+    (50_000, 1),
+    (100_000, 1),
+    (200_000, 1),
 ];
 
 /// A speed: a rung of the ladder.

@@ -26,6 +26,7 @@ pub(crate) use worker_card::{Chip, Face, Room};
 use crate::action::Command;
 use crate::figures;
 use crate::page;
+use crate::resilience;
 use crate::text::{Lang, Text, policy_name};
 use crate::ui::{Scene, Subject, about};
 use crate::wording;
@@ -51,6 +52,7 @@ pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
             { yard(scene) }
+            { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
             <Caption ..scene.clone() />
             if scene.ui.closer() || scene.ui.embed.is_some() { { legend(scene) } }
         </section>
@@ -90,6 +92,7 @@ pub fn yard(scene: &Scene) -> Html {
                         { for view.classes.iter().map(|class| html! {
                             <span key={class.id.0} class="client" data-site={format!("client-{}", class.id.0)}>
                                 <span class={format!("chip c-{}", class.id.0 % 8)}></span>{ scene.frame.class_name(scene.ui.lang, class.id) }
+                                { view.metrics.clients().map(|figures| resilience::marks(scene, figures, class.id)) }
                             </span>
                         }) }
                     </div>
@@ -216,7 +219,7 @@ fn central(scene: &Scene, queue: &QueueView) -> Html {
     html! {
         <div class="central">
             <div class="slots">
-                { for queue.tasks.iter().take(CENTRAL).map(|task| Chip::of(task, now)).map(|chip| html! {
+                { for queue.tasks.iter().take(CENTRAL).map(|task| Chip::of(task, now).marked(&scene.frame.view)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
                         data-about={about(Subject::Task(chip.id))} aria-label={chip.name.clone()}
                         onclick={scene.on(Command::Look(Subject::Task(chip.id)))} />
@@ -293,6 +296,7 @@ fn legend(scene: &Scene) -> Html {
             if !view.classes.is_empty() {
                 <li class="rare"><span class="chip c-0 age-2"></span>{ scene.say(Text::WaitsLong) }</li>
             }
+            if view.metrics.clients().is_some() { <li><span class="chip c-0 age-3"></span>{ scene.say(Text::Abandoned) }</li> }
             if view.workers.len() > field::CARDS { { field::legend(scene) } }
             { health("crashed", Text::Crashed) }
             { health("paused", Text::Paused) }

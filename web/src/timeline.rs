@@ -170,6 +170,7 @@ pub fn mark_of(kind: &EventKind) -> Option<Mark> {
         EventKind::NodeCrashed { .. } | EventKind::ReplicaCrashed { .. } | EventKind::Broken { .. } => {
             Some(Mark::Crash)
         }
+        EventKind::Resilience(incident) => wording::incident::mark(incident),
         EventKind::TookOffice { .. } => Some(Mark::Office),
         EventKind::NodeDown { .. } => Some(Mark::Down),
         EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted | EventKind::NetworkHealed => Some(Mark::Back),

@@ -67,11 +67,14 @@ pub enum Tab {
     Services,
     /// Which tasks wait for which.
     Graph,
+    /// Clients, detection, healing, alarms, availability.
+    Resilience,
 }
 
 impl Tab {
     /// All, in the order of the strip.
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
+        Self::Resilience,
         Self::Services,
         Self::Graph,
         Self::Log,
@@ -96,6 +99,7 @@ impl Tab {
             Self::Lanes => "lanes",
             Self::Services => "services",
             Self::Graph => "graph",
+            Self::Resilience => "resilience",
         }
     }
 
@@ -112,6 +116,7 @@ impl Tab {
             Self::Lanes => Text::Lanes,
             Self::Services => Text::Services,
             Self::Graph => Text::Graph,
+            Self::Resilience => Text::Resilience,
         }
     }
 }

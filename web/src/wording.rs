@@ -1,6 +1,7 @@
 //! Events as sentences: one for each kind, used by the event list, the task's history and the narration.
 
 pub mod container;
+pub mod incident;
 mod promise;
 pub mod raft;
 pub mod story;
@@ -51,6 +52,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             fill(Text::EvBlocked, &[&task(t), &node(n), &stamp(until), &length(remaining)])
         }
         EventKind::TaskUnblocked { task: t } => fill(Text::EvUnblocked, &[&task(t)]),
+        EventKind::Resilience(ref what) => incident::sentence(frame, lang, event.site, **what),
         EventKind::QueueBoosted => fill(Text::EvBoosted, &[&site(frame, lang, event.site)]),
         EventKind::TaskFinished { task: t, node: n, .. } => fill(Text::EvFinished, &[&task(t), &node(n)]),
         EventKind::TaskCompleted { task: t, turnaround, late, .. } => {
@@ -211,6 +213,9 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     if let Some(event) = seen.filter(|seen| view.now.since(seen.at).0 <= fresh).and_then(|seen| trace.get(seen.seq)) {
         return Narration { text: headline(frame, lang, event), news: true };
     }
+    if let Some(story) = view.metrics.resilience.as_ref().and_then(|_| crate::resilience::story(frame, lang)) {
+        return calm(story);
+    }
     let hosting = !view.services.is_empty() && view.classes.is_empty();
     if hosting && (view.over || view.next != Seq(0)) {
         let tally = &view.container_tally;
@@ -296,6 +301,7 @@ pub fn policy_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
 #[must_use]
 pub fn message_name(lang: Lang, what: MessageKind) -> &'static str {
     lang.say(match what {
+        MessageKind::Resilience(message) => incident::message_text(message),
         MessageKind::Submit => Text::MsgSubmit,
         MessageKind::Reply => Text::MsgReply,
         MessageKind::Order => Text::MsgOrder,
@@ -329,12 +335,14 @@ fn requeue_text(reason: RequeueReason) -> Text {
         RequeueReason::NodeRestarted => Text::RequeueRestarted,
         RequeueReason::Preempted => Text::RequeuePreempted,
         RequeueReason::SliceOver => Text::RequeueSlice,
+        RequeueReason::Dropped => Text::RequeueDropped,
         RequeueReason::Blocked => Text::RequeueBlocked,
     }
 }
 
 fn reject_text(reason: RejectReason) -> Text {
     match reason {
+        RejectReason::Dropped => Text::RejectDropped,
         RejectReason::QueueFull => Text::RejectFull,
         RejectReason::NoNodeFits => Text::RejectFits,
         RejectReason::DependencyRejected => Text::RejectDependency,

@@ -2,15 +2,21 @@
 //! the table.
 
 use super::{SCENARIOS, scenario};
+use crate::admit::Admit;
 use crate::balance::Balance;
 use crate::clock::Time;
 use crate::consensus::Consensus;
+use crate::detect::Detection;
 use crate::expect::{Claim, claims};
+use crate::guard::Guard;
+use crate::heal::Heal;
 use crate::place::Place;
 use crate::policy::{Entry, Family, Policy};
 use crate::predict::Predict;
 use crate::queue::Queue;
+use crate::retry::Retry;
 use crate::scenario::Scenario;
+use crate::standby::Standby;
 use crate::world::World;
 
 /// A family that a scenario chooses from.
@@ -54,6 +60,27 @@ impl Slot for Consensus {
     fn key_in(scenario: &Scenario) -> &'static str {
         scenario.control.as_ref().map_or(Self::TABLE[0].key, Policy::key)
     }
+}
+
+/// Families of which a scenario may have no policy, or several: the first counts.
+macro_rules! optional_slots {
+    ($($family:ty, $path:literal, $($field:tt).+;)*) => {$(
+        impl Slot for $family {
+            const PATH: &'static str = $path;
+            fn key_in(scenario: &Scenario) -> &'static str {
+                scenario.policies.$($field).+.as_slice().first().map_or("", Policy::key)
+            }
+        }
+    )*};
+}
+
+optional_slots! {
+    Retry, "policies.retry", retry;
+    Guard, "policies.guard", guard.0;
+    Admit, "policies.admit", admit.0;
+    Detection, "policies.detect", detector;
+    Heal, "policies.heal", heal.0;
+    Standby, "policies.standby", standby;
 }
 
 /// The entries before and after the one at `place` in a family's table.
@@ -104,6 +131,11 @@ fn unusual(scenario: &Scenario) -> usize {
         + is::<Place>(scenario)
         + is::<Predict>(scenario)
         + is::<Consensus>(scenario)
+        + usize::from(scenario.has_clients() || scenario.is_supervised())
+        + scenario.policies.guard.0.len()
+        + scenario.policies.admit.0.len()
+        + scenario.policies.heal.0.len()
+        + scenario.alarms.len()
 }
 
 /// The one of `names` that shows the policy at `place` in its family's table best: with as little else in it that is

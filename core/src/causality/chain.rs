@@ -7,7 +7,7 @@
 //! microsecond it was, when both could have been.
 
 use super::cone::sent_as;
-use super::kinds::{fits, is_fault, may_be_input, sent_by_nobody};
+use super::kinds::{fits, is_arrival, is_fault, may_be_input, sent_by_nobody};
 use super::silence::{Reason, before, of_campaign, of_loss, of_node};
 use crate::consensus::{Milestone, Role};
 use crate::ids::{ContainerId, Seq, TaskId};
@@ -159,7 +159,7 @@ impl<'a> Past<'a> {
         match () {
             () if did(self.by_hand) => Some(Origin::Hand),
             () if did(self.script) => Some(Origin::Script),
-            () if matches!(event.kind, EventKind::TaskArrived { .. }) => Some(Origin::Workload),
+            () if is_arrival(&event.kind) => Some(Origin::Workload),
             () if is_fault(&event.kind) => Some(Origin::Fault),
             () => None,
         }

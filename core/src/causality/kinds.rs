@@ -2,7 +2,7 @@
 
 use crate::consensus::{Milestone, Role};
 use crate::scenario::Input;
-use crate::trace::{Event, EventKind, MessageKind};
+use crate::trace::{Event, EventKind, Incident, MessageKind};
 
 /// A message on its way is nothing that happened to its task, unless it arrived.
 pub(super) fn sent_by_nobody(event: &Event) -> bool {
@@ -12,10 +12,10 @@ pub(super) fn sent_by_nobody(event: &Event) -> bool {
 /// Kinds of events that come from outside, some of them at times.
 pub(super) fn may_be_input(event: &Event) -> bool {
     is_fault(&event.kind)
+        || is_arrival(&event.kind)
         || matches!(
             event.kind,
-            EventKind::TaskArrived { .. }
-                | EventKind::Consensus { .. }
+            EventKind::Consensus { .. }
                 | EventKind::Protocol { .. }
                 | EventKind::PolicyChanged { .. }
                 | EventKind::MessageSent { what: MessageKind::Operate, .. }
@@ -33,6 +33,9 @@ pub(super) fn may_be_input(event: &Event) -> bool {
 /// Kinds of events that nothing but an input leads to.
 pub(super) fn is_fault(kind: &EventKind) -> bool {
     matches!(
+        kind.incident(),
+        Some(Incident::CommonFailure { .. } | Incident::FailurePredicted { .. } | Incident::Reconfigured { .. })
+    ) || matches!(
         kind,
         EventKind::NodeCrashed { .. }
             | EventKind::NodeRestarted { .. }
@@ -60,7 +63,7 @@ pub(super) fn is_fault(kind: &EventKind) -> bool {
 /// Whether such an event can be the first thing that an input leads to.
 pub(super) fn fits(input: &Input, kind: &EventKind) -> bool {
     if kind.milestone().is_none() {
-        return matches!(kind, EventKind::TaskArrived { .. }) == matches!(input, Input::Submit(_));
+        return is_arrival(kind) == matches!(input, Input::Submit(_));
     }
     match wants_to_lead(kind) {
         true => {
@@ -74,4 +77,9 @@ pub(super) fn fits(input: &Input, kind: &EventKind) -> bool {
 pub(super) fn wants_to_lead(kind: &EventKind) -> bool {
     let milestone = kind.milestone();
     matches!(milestone, Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _) | Milestone::Barred))
+}
+
+/// True when a client has something new to be done.
+pub(super) fn is_arrival(kind: &EventKind) -> bool {
+    matches!(kind, EventKind::TaskArrived { .. }) || matches!(kind.incident(), Some(Incident::RequestStarted { .. }))
 }

@@ -6,15 +6,21 @@ use clap::ValueEnum;
 use serde_json::{Value, json};
 use std::io::{self, Write};
 use std::process::ExitCode;
+use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin;
 use switchyard::consensus::Consensus;
+use switchyard::detect::Detection;
+use switchyard::guard::Guard;
+use switchyard::heal::Heal;
 use switchyard::import::FORMATS;
 use switchyard::place::Place;
 use switchyard::policy::{Family, Param};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
-use switchyard::scenario::FIGURES;
+use switchyard::retry::Retry;
+use switchyard::scenario::{FIGURES, RESILIENCE_FIGURES};
+use switchyard::standby::Standby;
 
 #[derive(Clone, Copy, ValueEnum)]
 pub enum What {
@@ -28,6 +34,18 @@ pub enum What {
     Predict,
     /// Control planes
     Consensus,
+    /// Retry policies
+    Retry,
+    /// Guards of clients: budgets, breakers, limits
+    Guard,
+    /// Admission rules
+    Admit,
+    /// Failure detectors
+    Detect,
+    /// Healing rules
+    Heal,
+    /// Kinds of spares
+    Standby,
     /// Built-in scenarios
     Scenario,
     /// Formats that can be imported
@@ -51,9 +69,15 @@ pub fn list(what: What, as_json: bool) -> Result<ExitCode> {
         What::Place => policies::<Place>(),
         What::Predict => policies::<Predict>(),
         What::Consensus => policies::<Consensus>(),
+        What::Retry => policies::<Retry>(),
+        What::Guard => policies::<Guard>(),
+        What::Admit => policies::<Admit>(),
+        What::Detect => policies::<Detection>(),
+        What::Heal => policies::<Heal>(),
+        What::Standby => policies::<Standby>(),
         What::Scenario => scenarios(),
         What::Format => formats(),
-        What::Figure => FIGURES.iter().map(|figure| plain(figure, "")).collect(),
+        What::Figure => figures(),
     };
     let mut out = output::open(None)?;
     if as_json {
@@ -116,6 +140,12 @@ fn scenarios() -> Vec<Item> {
         }
     };
     builtin::SCENARIOS.iter().map(item).collect()
+}
+
+fn figures() -> Vec<Item> {
+    let optional =
+        RESILIENCE_FIGURES.iter().flat_map(|(prefix, names)| names.iter().map(move |name| format!("{prefix}.{name}")));
+    FIGURES.iter().map(|name| (*name).to_owned()).chain(optional).map(|name| plain(&name, "")).collect()
 }
 
 fn formats() -> Vec<Item> {

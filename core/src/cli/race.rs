@@ -17,7 +17,7 @@ pub struct Options {
     /// scenario, or a shared link
     scenario: String,
     /// A lane for each value: queue=fcfs,sjf. Given again, a lane for each combination; at most 6. Without this and
-    /// --lane, the lanes of a link that was shared as a race, or the protocols under `compare`
+    /// --lane, the lanes of a link that was shared as a race, those under `lanes`, or the protocols under `compare`
     #[arg(long = "policy", value_name = "PATH=VALUES", value_parser = race::axis)]
     axes: Vec<Axis>,
     /// One more lane: queue=sjf,balance=geo; as-is for the scenario as it is
@@ -72,6 +72,12 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     if settings.is_empty() {
         settings = race::of_policies(&found.lanes);
+    }
+    if settings.is_empty() {
+        let lane = |(place, text): (usize, &String)| {
+            race::setting(text).map_err(|message| anyhow::anyhow!("{}: lanes.{place}: {message}", name()))
+        };
+        settings = scenario.lanes.iter().enumerate().map(lane).collect::<Result<_>>()?;
     }
     if settings.is_empty() {
         settings = race::of_protocols(&scenario);

@@ -14,7 +14,7 @@ use switchyard::export::gantt::Bars;
 use switchyard::export::ndjson::Lines;
 use switchyard::export::shiviz::Clocks;
 use switchyard::export::tasks::Table;
-use switchyard::export::{Report, metrics, summary};
+use switchyard::export::{Report, alert_rules, metrics, summary};
 use switchyard::predicate::{Happened, Predicate};
 use switchyard::scenario::Scenario;
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
@@ -56,6 +56,8 @@ enum Format {
     Shiviz,
     /// Figures over time as a table
     Metrics,
+    /// The scenario's alarms as Prometheus alerting rules; nothing is run
+    AlertRules,
 }
 
 /// Steps between two looks at the progress bar; fewer than the world keeps names of tasks for.
@@ -78,6 +80,11 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let mut out = output::open(options.output.as_deref())?;
     match options.format {
         Format::Text | Format::Json | Format::Metrics => run.finish(&mut (), |_, ()| Ok(()))?,
+        Format::AlertRules => {
+            out.write_all(alert_rules::text(&found.scenario.alarms).as_bytes())?;
+            out.flush()?;
+            return Ok(ExitCode::SUCCESS);
+        }
         Format::Ndjson => {
             let mut lines = Lines::new(&mut out);
             run.finish(&mut lines, |_, lines| lines.check())?;
@@ -121,7 +128,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             writeln!(out)?;
         }
         Format::Metrics => metrics::write(&view.metrics.series, view.now, &mut out)?,
-        Format::Ndjson | Format::Csv | Format::GanttCsv | Format::Funnels | Format::Shiviz => {}
+        Format::Ndjson | Format::Csv | Format::GanttCsv | Format::Funnels | Format::Shiviz | Format::AlertRules => {}
     }
     out.flush()?;
     if let Some(sentence) = &run.stop {

@@ -33,7 +33,9 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     }
     super::control::mistake(out, scenario)?;
     writeln!(out, "the same tasks in {} lanes, {}\n", table.lanes.len(), seeds(scenario.seed, table.seeds))?;
-    let has_tasks = scenario.compare.is_none() || !scenario.workload.is_empty();
+    // Where clients wait, what counts is what they saw, not what the servers did.
+    let has_tasks = !scenario.has_clients()
+        && (scenario.compare.is_none() && !scenario.is_supervised() || !scenario.workload.is_empty());
     let names: Vec<_> = table.lanes.iter().map(|lane| lane.setting.name.as_str()).collect();
     let width = COLUMN[usize::from(table.seeds > 1)];
     let heads = heads(out, &names, width)?;
@@ -41,8 +43,8 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     for head in &heads {
         write!(out, "{head:>width$}  ")?;
     }
-    for (place, figure) in figures(&table.lanes[0]) {
-        if is_worth_a_line(table, place) && (has_tasks || figure.needs_probe()) {
+    for (place, figure) in figures(&table.lanes) {
+        if is_worth_a_line(table, place) && (has_tasks || figure.is_optional()) {
             write!(out, "\n{:<NAMES$}", figure.name)?;
             for lane in &table.lanes {
                 let mark = if lane.best[place] { '*' } else { ' ' };
@@ -88,9 +90,12 @@ pub(super) fn heads(out: &mut String, names: &[&str], width: usize) -> Result<Ve
     Ok(letters)
 }
 
-/// The figures with their places: those of the probe only where there is one.
-fn figures(lane: &Row) -> impl Iterator<Item = (usize, &'static Figure)> {
-    FIGURES.iter().enumerate().filter(|(place, figure)| !figure.needs_probe() || lane.figures[*place].is_some())
+/// The figures with their places: optional ones only where a lane has them.
+fn figures(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
+    FIGURES
+        .iter()
+        .enumerate()
+        .filter(|(place, figure)| !figure.is_optional() || lanes.iter().any(|lane| lane.figures[*place].is_some()))
 }
 
 /// False for what never happened in any lane, where its absence is no surprise.
@@ -157,7 +162,7 @@ fn parts(parted: &FirstDifference, first: &str) -> String {
 
 /// The figures that are estimated, and then the paired differences, for the columns of CSV.
 fn columns(table: &Table) -> Vec<String> {
-    let names = figures(&table.lanes[0]).map(|(_, figure)| figure.key);
+    let names = figures(&table.lanes).map(|(_, figure)| figure.key);
     let spread = |key: &str| [key.to_owned(), format!("{key}_low"), format!("{key}_high")];
     let rest = ["sooner", "alike", "later", "first_difference", "fingerprint"].map(str::to_owned);
     let head = ["lane".to_owned(), "seeds".to_owned()];
@@ -172,7 +177,7 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
     let mut csv = csv::Writer::from_writer(out);
     csv.write_record(columns(table)).map_err(io_error)?;
     for lane in &table.lanes {
-        let estimates = figures(&table.lanes[0])
+        let estimates = figures(&table.lanes)
             .map(|(place, _)| lane.figures[place])
             .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![lane.setting.name.clone(), table.seeds.to_string()];
@@ -226,7 +231,7 @@ fn lane(lane: &Row) -> Value {
     json!({
         "name": lane.setting.name,
         "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).collect::<Map<_, _>>(),
-        "figures": figures(lane).map(figure).collect::<Map<_, _>>(),
+        "figures": figures(std::slice::from_ref(lane)).map(figure).collect::<Map<_, _>>(),
         "against_first": paired,
         "first_difference": parted,
         "fingerprint": format!("{:016x}", lane.fingerprint),

@@ -65,6 +65,7 @@ fn reasons(container: &ContainerView) -> String {
         Verdict::Down => "down",
         Verdict::NoRoom => "without room",
         Verdict::TooSmall => "too small",
+        Verdict::Excluded => "excluded",
         Verdict::Cordoned => "being drained",
         Verdict::Tainted => "with a taint that it does not tolerate",
         Verdict::Unmatched => "not what it asks for",

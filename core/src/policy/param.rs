@@ -15,6 +15,27 @@ pub struct Param {
     pub kind: ParamKind,
 }
 
+impl Param {
+    /// A length of time without an upper bound; `min` and `default` in milliseconds.
+    pub(crate) const fn millis(key: &'static str, min: u64, default: u64, help: &'static str) -> Self {
+        let (min, default) = (Duration::from_millis(min), Duration::from_millis(default));
+        Self { key, help, kind: ParamKind::Duration { min, max: Duration::LONGEST, default } }
+    }
+
+    pub(crate) const fn integer(key: &'static str, min: i64, max: i64, default: i64, help: &'static str) -> Self {
+        Self { key, help, kind: ParamKind::Integer { min, max, default } }
+    }
+
+    pub(crate) const fn real(key: &'static str, min: f64, max: f64, default: f64, help: &'static str) -> Self {
+        Self { key, help, kind: ParamKind::Real { min, max, default } }
+    }
+
+    /// The first option is the default.
+    pub(crate) const fn choice(key: &'static str, options: &'static [&'static str], help: &'static str) -> Self {
+        Self { key, help, kind: ParamKind::Choice { options, default: 0 } }
+    }
+}
+
 /// The most entries of a list.
 pub const LIST_MAX: usize = 100_000;
 
@@ -139,6 +160,16 @@ impl Values {
         }
     }
 
+    /// The length of time at `place`, in microseconds.
+    pub(crate) fn micros(&self, place: usize) -> f64 {
+        self.duration(place).0 as f64
+    }
+
+    /// The whole number at `place`, whose bounds fit 32 bits.
+    pub(crate) fn count(&self, place: usize) -> u32 {
+        self.integer(place) as u32
+    }
+
     /// The whole number at `place`.
     #[must_use]
     pub fn integer(&self, place: usize) -> i64 {
@@ -208,7 +239,7 @@ impl Serialize for Value {
     }
 }
 
-fn one_or_many<T: Serialize, S: Serializer>(list: &[T], serializer: S) -> Result<S::Ok, S::Error> {
+pub(super) fn one_or_many<T: Serialize, S: Serializer>(list: &[T], serializer: S) -> Result<S::Ok, S::Error> {
     match list {
         [one] => one.serialize(serializer),
         list => list.serialize(serializer),

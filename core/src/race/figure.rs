@@ -46,10 +46,10 @@ pub enum Better {
 }
 
 impl Figure {
-    /// True for those that only a scenario with `compare` has. They are the last of the table.
+    /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy.
     #[must_use]
-    pub fn needs_probe(&self) -> bool {
-        self.key.starts_with("probe_")
+    pub fn is_optional(&self) -> bool {
+        ["probe_", "clients_", "detector_", "availability_"].iter().any(|prefix| self.key.starts_with(prefix))
     }
 
     /// Its value in a run with these figures; `None` when the run has none, as when no task was done.
@@ -135,6 +135,33 @@ pub const FIGURES: &[Figure] = &[
     figure("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.round_trips)),
     figure("probe_lost", "answered and lost", Unit::Count, Better::Less, |m, _| Some(m.probe?.lost as f64)),
     figure("probe_broken", "promises broken", Unit::Count, Better::Less, |m, _| Some(m.probe?.broken.into())),
+    figure("clients_recovered", "recovered", Unit::Share, Better::More, |m, _| {
+        Some(m.clients()?.has_recovered().into())
+    }),
+    figure("clients_outage", "outage", Unit::Seconds, Better::Less, |m, _| Some(m.clients()?.outage)),
+    figure("clients_goodput", "goodput", Unit::Ratio, Better::More, |m, _| Some(m.clients()?.goodput)),
+    figure("clients_failed", "requests failed", Unit::Count, Better::Less, |m, _| Some(m.clients()?.failed as f64)),
+    figure("clients_amplification", "attempts/request", Unit::Ratio, Better::Neither, |m, _| {
+        Some(m.clients()?.amplification)
+    }),
+    figure("clients_wasted", "work wasted", Unit::Share, Better::Less, |m, _| Some(m.clients()?.wasted)),
+    figure("clients_p99", "p99 of answers", Unit::Seconds, Better::Less, |m, _| {
+        m.clients().filter(|it| it.answered > 0).map(|it| it.latency.p99)
+    }),
+    figure("detector_time", "time to detect", Unit::Seconds, Better::Less, |m, _| {
+        m.detector().filter(|it| it.detected > 0).map(|it| it.time_to_detect)
+    }),
+    figure("detector_false_alarms", "false alarms", Unit::Count, Better::Less, |m, _| {
+        Some(m.detector()?.false_alarms as f64)
+    }),
+    figure("detector_messages", "messages/node/s", Unit::Ratio, Better::Less, |m, _| Some(m.detector()?.messages)),
+    figure("availability_downtime", "minutes down/year", Unit::Count, Better::Less, |m, _| {
+        Some(m.availability()?.downtime)
+    }),
+    figure("availability_nines", "nines", Unit::Ratio, Better::More, |m, _| m.availability()?.nines),
+    figure("availability_mttr", "time to recover", Unit::Seconds, Better::Neither, |m, _| Some(m.availability()?.mttr)),
+    figure("availability_rpo", "data lost", Unit::Seconds, Better::Less, |m, _| Some(m.availability()?.rpo)),
+    figure("availability_price", "price/hour", Unit::Money, Better::Less, |m, _| Some(m.availability()?.price)),
 ];
 
 #[cfg(test)]

@@ -5,7 +5,7 @@
 
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, TaskId};
-use crate::trace::{Event, EventKind};
+use crate::trace::{Event, EventKind, Incident};
 use std::collections::VecDeque;
 
 /// What makes a task the same task.
@@ -39,6 +39,8 @@ pub(super) struct Pairs {
     sums: Vec<Sum>,
     /// The first lane and task that is not like in the lane before.
     unlike: Option<(usize, TaskId)>,
+    /// True once a lane has clients. Their tasks are attempts, which differ between lanes by design.
+    off: bool,
 }
 
 /// Differences in turnaround between a lane and the first one, over the tasks that both have done.
@@ -53,11 +55,17 @@ pub(super) struct Sum {
 
 impl Pairs {
     pub fn new(lanes: usize) -> Self {
-        Self { open: VecDeque::new(), first: 0, sums: vec![Sum::default(); lanes], unlike: None }
+        Self { open: VecDeque::new(), first: 0, sums: vec![Sum::default(); lanes], unlike: None, off: false }
     }
 
     pub fn take(&mut self, lane: usize, event: &Event) {
         match event.kind {
+            EventKind::Resilience(ref incident)
+                if matches!(**incident, Incident::RequestStarted { .. }) && !self.off =>
+            {
+                *self = Self { off: true, ..Self::new(self.sums.len()) };
+            }
+            _ if self.off => {}
             EventKind::TaskArrived { task, class, work, priority } => {
                 self.arrive(lane, task, Likeness { arrival: event.at, class, work, priority });
             }

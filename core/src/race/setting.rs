@@ -1,7 +1,7 @@
 //! What the lanes of a race are: settings of one scenario, as a person writes them.
 //!
 //! `queue=fcfs,sjf` is an axis: a path and the values it takes. Several axes give every combination. Paths that begin with
-//! a policy (`queue`, `balance`, `place`, `predict`, `binding`, `detect`, `queue_limit`) need no `policies.` before them.
+//! a policy (`queue`, `balance`, `place`, `predict`, `binding`, `detect`, `retry`, ...) need no `policies.` before them.
 
 use crate::consensus::ControlPolicy;
 use crate::scenario::{Input, Policies, Problem, Scenario, Step};
@@ -17,9 +17,23 @@ pub const LANES: RangeInclusive<usize> = 2..=6;
 pub const SEEDS: RangeInclusive<u32> = 1..=1_000;
 
 /// What stands under `policies` in a scenario.
-const POLICIES: [&str; 7] = ["binding", "queue", "balance", "place", "predict", "detect", "queue_limit"];
+const POLICIES: [&str; 13] = [
+    "binding",
+    "queue",
+    "balance",
+    "place",
+    "predict",
+    "detect",
+    "queue_limit",
+    "client",
+    "retry",
+    "guard",
+    "admit",
+    "heal",
+    "standby",
+];
 /// Policies whose value says enough without their name.
-const PLAIN: [&str; 5] = ["binding", "queue", "balance", "place", "predict"];
+const PLAIN: [&str; 6] = ["binding", "queue", "balance", "place", "predict", "standby"];
 
 /// What one lane replaces in the scenario, as in [`Scenario::with`]; nothing for the scenario as it is.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -107,7 +121,7 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused
 }
 
 /// The policies that inputs replace.
-const REPLACEABLE: [Replaceable; 4] = [
+const REPLACEABLE: [Replaceable; 11] = [
     Replaceable {
         path: "policies.queue",
         is_alike: |a, b| a.queue == b.queue,
@@ -127,6 +141,41 @@ const REPLACEABLE: [Replaceable; 4] = [
         path: "policies.predict",
         is_alike: |a, b| a.predict == b.predict,
         is_replaced: |input| matches!(input, Input::SetPredict(_)),
+    },
+    Replaceable {
+        path: "policies.detect",
+        is_alike: |a, b| a.detector == b.detector,
+        is_replaced: |input| matches!(input, Input::SetDetect(_)),
+    },
+    Replaceable {
+        path: "policies.client",
+        is_alike: |a, b| a.client == b.client,
+        is_replaced: |input| matches!(input, Input::SetClient(_)),
+    },
+    Replaceable {
+        path: "policies.retry",
+        is_alike: |a, b| a.retry == b.retry,
+        is_replaced: |input| matches!(input, Input::SetRetry(_)),
+    },
+    Replaceable {
+        path: "policies.guard",
+        is_alike: |a, b| a.guard == b.guard,
+        is_replaced: |input| matches!(input, Input::SetGuard(_)),
+    },
+    Replaceable {
+        path: "policies.admit",
+        is_alike: |a, b| a.admit == b.admit,
+        is_replaced: |input| matches!(input, Input::SetAdmit(_)),
+    },
+    Replaceable {
+        path: "policies.heal",
+        is_alike: |a, b| a.heal == b.heal,
+        is_replaced: |input| matches!(input, Input::SetHeal(_)),
+    },
+    Replaceable {
+        path: "policies.standby",
+        is_alike: |a, b| a.standby == b.standby,
+        is_replaced: |input| matches!(input, Input::SetStandby(_)),
     },
 ];
 

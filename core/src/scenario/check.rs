@@ -6,8 +6,11 @@
 mod compare;
 mod parts;
 mod placement;
+mod resilience;
 mod script;
 mod services;
+
+pub(crate) use resilience::Setting;
 
 use super::{Binding, Policies, Scenario, VERSION};
 use crate::clock::{LONGEST, Time};
@@ -106,7 +109,7 @@ impl Scenario {
         let room = Room::of(self);
         let mut tasks = 0;
         for (place, source) in self.workload.iter().enumerate() {
-            source.check(self.until, &room, &regions, &mut tasks).map_err(|p| p.within(place).within("workload"))?;
+            source.check(self, &room, &regions, &mut tasks).map_err(|p| p.within(place).within("workload"))?;
         }
         let classes = self.classes().len();
         if classes > SOURCES {
@@ -115,7 +118,12 @@ impl Scenario {
         services::check(self)?;
         self.check_graph()?;
         self.check_faults()?;
-        script::check(self, names, controls, &room, &regions, tasks)?;
+        resilience::check(self, &names)?;
+        let steps = |steps| script::check(self, steps, (names.clone(), controls.clone()), &room, &regions, tasks);
+        steps(&self.script).map_err(|problem| problem.within("script"))?;
+        for (place, alarm) in self.alarms.iter().enumerate() {
+            steps(&alarm.then).map_err(|problem| problem.within("then").within(place).within("alarms"))?;
+        }
         self.check_expectations()
     }
 
@@ -166,6 +174,9 @@ impl Scenario {
         bounded("workload", self.workload.len(), SOURCES)?;
         bounded("services", self.services.len(), SERVICES)?;
         bounded("script", self.script.len(), STEPS)?;
+        bounded("alarms", self.alarms.len(), 100)?;
+        bounded("alarms", self.alarms.iter().map(|alarm| alarm.then.len()).sum(), STEPS)?;
+        bounded("lanes", self.lanes.len(), 6)?;
         bounded("notes", self.notes.len(), 10_000)?;
         bounded("expect", self.expect.len(), 500)?;
         match self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {

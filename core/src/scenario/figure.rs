@@ -4,6 +4,7 @@
 //! is read there. Here are only the names, so that a scenario can be checked without running it.
 
 use super::{NodeSpec, Scenario};
+use crate::failure::Failure;
 use crate::hint::hint;
 
 /// Figures of the whole run.
@@ -51,6 +52,42 @@ const STAT: &[&str] = &["mean", "p50", "p90", "p95", "p99", "max"];
 /// Figures of the probe: after `probe.`.
 const PROBE: &[&str] =
     &["answered", "longest_outage", "total_outage", "messages", "disk_writes", "round_trips", "lost"];
+/// Figures of runs with clients, a detector, healing rules or redundancy: each after its prefix and a dot.
+pub const RESILIENCE_FIGURES: [(&str, &[&str]); 4] = [
+    (
+        "clients",
+        &[
+            "requests",
+            "answered",
+            "failed",
+            "attempts",
+            "goodput",
+            "success",
+            "amplification",
+            "wasted",
+            "outage",
+            "calm",
+        ],
+    ),
+    ("detector", &["detected", "false_alarms", "time_to_detect", "time_to_suspect", "messages"]),
+    (
+        "healing",
+        &[
+            "restarts",
+            "replacements",
+            "migrations",
+            "ejections",
+            "quarantines",
+            "drains",
+            "promotions",
+            "rollbacks",
+            "withheld",
+        ],
+    ),
+    ("availability", &["measured", "formula", "nines", "downtime", "outages", "mttr", "failovers", "rpo", "price"]),
+];
+/// Figures of the clients of one class: after `layers.NAME.`.
+const LAYER: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
 /// Figures of one node: after `workers.NAME.`.
 const WORKER: &[&str] = &["utilisation", "finished"];
 /// Figures of one service: after `services.NAME.`.
@@ -78,6 +115,17 @@ impl Scenario {
                 summary(rest)
             }
             ["probe", figure] if self.compare.is_some() => one_of("figure", figure, PROBE.to_vec()),
+            ["clients", "latency", which] => one_of("statistic", which, STAT.to_vec()),
+            ["failures", reason] => one_of("figure", reason, Failure::ALL.map(|known| known.1).to_vec()),
+            ["layers", class, figure] => {
+                one_of("class", class, self.classes()).and(one_of("figure", figure, LAYER.to_vec()))
+            }
+            ["alarms", alarm, "fired"] => {
+                one_of("alarm", alarm, self.alarms.iter().map(|alarm| alarm.name.as_str()).collect())
+            }
+            [prefix, figure] if let Some((_, known)) = RESILIENCE_FIGURES.iter().find(|it| it.0 == prefix) => {
+                one_of("figure", figure, known.to_vec())
+            }
             ["workers", worker, figure] => {
                 let names = self.node_names();
                 one_of("node", worker, names.iter().map(String::as_str).collect())?;

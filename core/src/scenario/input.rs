@@ -1,12 +1,19 @@
 //! What a person or a script can do to a run.
 
-use super::{Fails, Image, NodeSpec, Submit};
+use super::{Client, Errors, Fails, Image, NodeSpec, Spell, Submit};
+use crate::admit::Admit;
 use crate::balance::BalancePolicy;
 use crate::clock::{Duration, Time};
 use crate::consensus::Abilities;
+use crate::detect::DetectPolicy;
+use crate::guard::Guard;
+use crate::heal::Heal;
 use crate::place::PlacePolicy;
+use crate::policy::Stack;
 use crate::predict::PredictPolicy;
 use crate::queue::QueuePolicy;
+use crate::retry::RetryPolicy;
+use crate::standby::StandbyPolicy;
 use serde::{Deserialize, Serialize};
 
 /// What inputs call the control node that leads when they happen, whichever it is.
@@ -164,9 +171,59 @@ pub enum Input {
     Deliver(u64),
     /// A client sends this letter to the leader, once, to be put in the log.
     Write(char),
+    /// Clients wait in another way from now on.
+    SetClient(Client),
+    /// Another retry policy.
+    SetRetry(RetryPolicy),
+    /// Other guards for every client; they start afresh.
+    SetGuard(Stack<Guard>),
+    /// Other admission rules.
+    SetAdmit(Stack<Admit>),
+    /// Other attempts fail from now on.
+    SetErrors(Errors),
+    /// Another failure detector.
+    SetDetect(DetectPolicy),
+    /// Other healing rules.
+    SetHeal(Stack<Heal>),
+    /// Another kind of spares.
+    SetStandby(StandbyPolicy),
+    /// A worker freezes, and goes on after so long.
+    Stall(Spell),
+    /// A worker shows signs of failure for so long, and then crashes.
+    Warn(Spell),
+    /// The clients of this class withdraw their open requests.
+    Cancel(String),
 }
 
 impl Input {
+    /// How a script spells it, if it is about clients, detectors, healing or spares.
+    #[must_use]
+    pub fn resilience_key(&self) -> Option<&'static str> {
+        Some(match self {
+            Self::SetClient(_) => "set_client",
+            Self::SetRetry(_) => "set_retry",
+            Self::SetGuard(_) => "set_guard",
+            Self::SetAdmit(_) => "set_admit",
+            Self::SetErrors(_) => "set_errors",
+            Self::SetDetect(_) => "set_detect",
+            Self::SetHeal(_) => "set_heal",
+            Self::SetStandby(_) => "set_standby",
+            Self::Stall(_) => "stall",
+            Self::Warn(_) => "warn",
+            Self::Cancel(_) => "cancel",
+            _ => return None,
+        })
+    }
+
+    /// True when it gives the run clients that wait for answers.
+    #[must_use]
+    pub fn needs_clients(&self) -> bool {
+        matches!(
+            self,
+            Self::SetClient(_) | Self::SetRetry(_) | Self::SetGuard(_) | Self::SetAdmit(_) | Self::SetErrors(_)
+        )
+    }
+
     /// Whether a protocol with these abilities can do it.
     ///
     /// # Errors

@@ -155,6 +155,30 @@ fn one_or_many(one: Value) -> Value {
     json!({"anyOf": [one, {"type": "array", "items": one, "maxItems": LIST_MAX}]})
 }
 
+impl<F: Family> JsonSchema for policy::Stack<F> {
+    fn schema_name() -> Cow<'static, str> {
+        format!("{}_policies", F::NAME).into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let one = generator.subschema_for::<Policy<F>>().to_value();
+        json_schema!({
+            "description": "One policy, a list of them, or none.",
+            "anyOf": [one, {"type": "array", "items": one, "maxItems": policy::STACK_MAX}, {"const": "none"}],
+        })
+    }
+}
+
+impl JsonSchema for super::Policies {
+    fn schema_name() -> Cow<'static, str> {
+        "Policies".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        super::policies::Written::json_schema(generator)
+    }
+}
+
 impl JsonSchema for Step {
     fn schema_name() -> Cow<'static, str> {
         "Step".into()

@@ -1,11 +1,20 @@
 //! Reading and writing a step of the script: a map with `at` and exactly one input.
 
-use super::{All, ChangeWay, Impair, Input, NodeSpec, ReadWay, Rollout, Slow, Step, Submit, Way};
+use super::{
+    All, ChangeWay, Client, Errors, Impair, Input, NodeSpec, ReadWay, Rollout, Slow, Spell, Step, Submit, Way,
+};
+use crate::admit::Admit;
 use crate::balance::BalancePolicy;
 use crate::clock::{Duration, Time};
+use crate::detect::DetectPolicy;
+use crate::guard::Guard;
+use crate::heal::Heal;
 use crate::place::PlacePolicy;
+use crate::policy::Stack;
 use crate::predict::PredictPolicy;
 use crate::queue::QueuePolicy;
+use crate::retry::RetryPolicy;
+use crate::standby::StandbyPolicy;
 use serde::de::{self, Deserialize, Deserializer};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
@@ -58,6 +67,17 @@ struct Fields {
     hold: Option<u64>,
     deliver: Option<u64>,
     write: Option<char>,
+    set_client: Option<Client>,
+    set_retry: Option<RetryPolicy>,
+    set_guard: Option<Stack<Guard>>,
+    set_admit: Option<Stack<Admit>>,
+    set_errors: Option<Errors>,
+    set_detect: Option<DetectPolicy>,
+    set_heal: Option<Stack<Heal>>,
+    set_standby: Option<StandbyPolicy>,
+    stall: Option<Spell>,
+    warn: Option<Spell>,
+    cancel: Option<String>,
 }
 
 #[derive(serde::Deserialize, serde::Serialize)]
@@ -151,6 +171,17 @@ impl<'de> Deserialize<'de> for Step {
             fields.hold.map(Input::Hold),
             fields.deliver.map(Input::Deliver),
             fields.write.map(Input::Write),
+            fields.set_client.map(Input::SetClient),
+            fields.set_retry.map(Input::SetRetry),
+            fields.set_guard.map(Input::SetGuard),
+            fields.set_admit.map(Input::SetAdmit),
+            fields.set_errors.map(Input::SetErrors),
+            fields.set_detect.map(Input::SetDetect),
+            fields.set_heal.map(Input::SetHeal),
+            fields.set_standby.map(Input::SetStandby),
+            fields.stall.map(Input::Stall),
+            fields.warn.map(Input::Warn),
+            fields.cancel.map(Input::Cancel),
         ]
         .into_iter()
         .flatten();
@@ -223,6 +254,17 @@ impl Serialize for Step {
             Input::Hold(message) => map.serialize_entry("hold", message)?,
             Input::Deliver(message) => map.serialize_entry("deliver", message)?,
             Input::Write(letter) => map.serialize_entry("write", letter)?,
+            Input::SetClient(value) => map.serialize_entry("set_client", value)?,
+            Input::SetRetry(value) => map.serialize_entry("set_retry", value)?,
+            Input::SetGuard(value) => map.serialize_entry("set_guard", value)?,
+            Input::SetAdmit(value) => map.serialize_entry("set_admit", value)?,
+            Input::SetErrors(value) => map.serialize_entry("set_errors", value)?,
+            Input::SetDetect(value) => map.serialize_entry("set_detect", value)?,
+            Input::SetHeal(value) => map.serialize_entry("set_heal", value)?,
+            Input::SetStandby(value) => map.serialize_entry("set_standby", value)?,
+            Input::Stall(value) => map.serialize_entry("stall", value)?,
+            Input::Warn(value) => map.serialize_entry("warn", value)?,
+            Input::Cancel(value) => map.serialize_entry("cancel", value)?,
         }
         map.end()
     }

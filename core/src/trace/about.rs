@@ -1,6 +1,6 @@
 //! What an event is about.
 
-use super::EventKind;
+use super::{EventKind, Incident};
 use crate::consensus::{AnyNote, Milestone, Reason as _};
 use crate::ids::{ContainerId, TaskId};
 
@@ -22,6 +22,12 @@ impl EventKind {
             Self::Protocol { note } => Some(note.milestone()),
             _ => None,
         }
+    }
+
+    /// What it says about resilience.
+    #[must_use]
+    pub fn incident(&self) -> Option<Incident> {
+        if let Self::Resilience(incident) = self { Some(**incident) } else { None }
     }
 
     /// The task that it is about.
@@ -46,6 +52,7 @@ impl EventKind {
             | Self::SubmitRepeated { task, .. }
             | Self::Fenced { task, .. } => Some(task),
             Self::MessageSent { task, .. } => task,
+            Self::Resilience(ref incident) => incident.task(),
             _ => None,
         }
     }

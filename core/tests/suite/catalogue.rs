@@ -7,16 +7,28 @@
 
 use std::fs;
 use std::path::Path;
+use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin::SCENARIOS;
 use switchyard::builtin::shown::{Slot, beside, shows};
+use switchyard::detect::Detection;
+use switchyard::guard::Guard;
+use switchyard::heal::Heal;
 use switchyard::place::Place;
 use switchyard::policy::Entry;
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
+use switchyard::retry::Retry;
+use switchyard::standby::Standby;
 
-const CHINESE: &str = include_str!("../../../web/src/text/policy.rs");
-const TITLES: &str = include_str!("../../../web/src/text/scenario.rs");
+const CHINESE: &str = concat!(
+    include_str!("../../../web/src/text/policy.rs"),
+    include_str!("../../../web/src/text/policy/resilience.rs")
+);
+const TITLES: &str = concat!(
+    include_str!("../../../web/src/text/scenario.rs"),
+    include_str!("../../../web/src/text/scenario/resilience.rs")
+);
 
 /// What is missing of one entry, in words.
 struct Gaps(Vec<String>);
@@ -80,6 +92,12 @@ fn every_policy_is_explained() {
     check::<Queue>(&mut gaps);
     check::<Predict>(&mut gaps);
     check::<Place>(&mut gaps);
+    check::<Retry>(&mut gaps);
+    check::<Guard>(&mut gaps);
+    check::<Admit>(&mut gaps);
+    check::<Detection>(&mut gaps);
+    check::<Heal>(&mut gaps);
+    check::<Standby>(&mut gaps);
     assert!(gaps.0.is_empty(), "\n{}", gaps.0.join("\n"));
 }
 

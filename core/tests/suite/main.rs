@@ -40,6 +40,7 @@ mod raft;
 mod random_services;
 mod reading;
 mod released;
+mod resilience;
 mod roundtrip;
 mod schema;
 mod services;

@@ -11,10 +11,10 @@ use switchyard::builtin;
 use switchyard::clock::{Duration, LONGEST, Time};
 use switchyard::ids::Seq;
 use switchyard::link::{self, Link};
-use switchyard::policy::{Family, ParamKind, Policy, Value};
+use switchyard::policy::{Family, ParamKind, Policy, Stack, Value};
 use switchyard::scenario::{
-    All, Arrivals, Binding, Bounds, ChangeWay, Compare, Detect, Distribution, FaultRates, Faults, Impair, Input, Io,
-    Keys, Network, NodeSpec, Place, Policies, ReadWay, Scenario, Slow, Source, Step, Submit, TaskSpec, Way,
+    All, Arrivals, Binding, Bounds, ChangeWay, Client, Compare, Detect, Distribution, FaultRates, Faults, Impair,
+    Input, Io, Keys, Network, NodeSpec, Place, Policies, ReadWay, Scenario, Slow, Source, Step, Submit, TaskSpec, Way,
 };
 use switchyard::session::{Mark, Offshoot, Session, Tree};
 
@@ -213,10 +213,40 @@ fn nudge() -> impl Strategy<Value = Input> {
 
 fn policies() -> impl Strategy<Value = Policies> {
     let detect = of((duration(), duration()).prop_map(|(heartbeat, timeout)| Detect { heartbeat, timeout }));
-    (any::<bool>(), policy(), policy(), policy(), policy(), detect, of(any::<u32>())).prop_map(
-        |(late, queue, balance, place, predict, detect, queue_limit)| {
+    let client = of((of(duration()), of(duration()), any::<[bool; 2]>())
+        .prop_map(|(timeout, deadline, [propagate, cancel])| Client { timeout, deadline, propagate, cancel }));
+    let resilience = (
+        of(policy()),
+        client,
+        of(policy()),
+        of(policy()),
+        vec(policy(), 0..3),
+        vec(policy(), 0..3),
+        vec(policy(), 0..3),
+    )
+        .boxed();
+    (any::<bool>(), policy(), policy(), policy(), policy(), detect, of(any::<u32>()), resilience).prop_map(
+        |(late, queue, balance, place, predict, detect, queue_limit, resilience)| {
+            let (detector, client, retry, standby, guard, admit, heal) = resilience;
+            let (detector, guard, admit, heal) =
+                (detector.filter(|_| detect.is_none()), Stack(guard), Stack(admit), Stack(heal));
             let binding = if late { Binding::Late } else { Binding::Early };
-            Policies { binding, queue, balance, place, predict, detect, queue_limit }
+            Policies {
+                binding,
+                queue,
+                balance,
+                place,
+                predict,
+                detect,
+                detector,
+                queue_limit,
+                client,
+                retry,
+                guard,
+                admit,
+                heal,
+                standby,
+            }
         },
     )
 }
@@ -274,8 +304,10 @@ fn scenario() -> impl Strategy<Value = Scenario> {
                 script,
                 faults,
                 expect,
+                lanes: notes.clone(),
                 notes,
                 services,
+                ..Scenario::default()
             }
         },
     )

@@ -48,7 +48,8 @@ pub fn stills(session: Session, at: Time, views: &str, broad: u32, lang: Lang) -
             out += &funnel::html(&player.frame(), lang);
             continue;
         }
-        let kind = Kind::ALL.into_iter().find(|kind| kind.key() == view);
+        let kind =
+            Kind::ALL.into_iter().find(|kind| kind.key() == view).or((view == "resilience").then_some(Kind::Charts));
         let kind = kind.with_context(|| format!("there is no view {view:?}"))?;
         for (width, screen) in [(broad, "broad"), (NARROW, "narrow")] {
             let svg = draw(&mut player, at, &Wish { kind, lang, width, caption: false, ..Wish::default() });

@@ -155,8 +155,8 @@ impl Page<'_> {
         let [title, text] = [
             self.say("What the run comes to", "运行的结果"),
             self.say(
-                "Measured when this page was built: the same tasks, and only the policy is another. What breaks the scenario's claim is marked.",
-                "制作本页时实测：任务相同，只换策略。违背场景断言的数值带有标记。",
+                "Measured when this page was built: the same tasks, and only the policy is another, with its default parameters. What breaks the scenario's claim is marked.",
+                "制作本页时实测：任务相同，只换策略，换上的策略取默认参数。违背场景断言的数值带有标记。",
             ),
         ];
         Ok(format!(

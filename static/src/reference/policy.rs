@@ -4,14 +4,20 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 use std::thread;
+use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin::SCENARIOS;
 use switchyard::builtin::shown::{Slot, beside, shown};
 use switchyard::consensus::Consensus;
+use switchyard::detect::Detection;
+use switchyard::guard::Guard;
+use switchyard::heal::Heal;
 use switchyard::place::Place;
 use switchyard::policy::{Param, Policy as Chosen};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
+use switchyard::retry::Retry;
+use switchyard::standby::Standby;
 use switchyard_web::text::{Lang, policy_name, policy_summary};
 
 /// A family of policies.
@@ -27,12 +33,18 @@ pub struct Family {
 }
 
 /// All families, in the order of the book.
-pub const FAMILIES: [Family; 5] = [
+pub const FAMILIES: [Family; 11] = [
     family::<Queue>("stage gantt"),
     family::<Balance>("stage"),
     family::<Place>("stage gantt"),
     family::<Predict>("stage gantt"),
     family::<Consensus>("stage lanes"),
+    family::<Retry>("stage resilience"),
+    family::<Guard>("stage resilience"),
+    family::<Admit>("stage resilience"),
+    family::<Detection>("stage resilience"),
+    family::<Heal>("stage resilience"),
+    family::<Standby>("stage"),
 ];
 
 const fn family<F: Slot>(views: &'static str) -> Family {

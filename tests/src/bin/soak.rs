@@ -3,9 +3,10 @@
 use indicatif::{ProgressBar, ProgressStyle};
 use std::ops::Range;
 use std::process::ExitCode;
-use switchyard_tests::soak::Trial;
+use switchyard_tests::soak::{Report, Trial, resilience};
 
-const USAGE: &str = "soak FIRST COUNT [PROTOCOL]        runs these seeds
+const USAGE: &str =
+    "soak FIRST COUNT [PROTOCOL]        runs these seeds; `resilience` for clients, detectors and healing
 soak mistakes FIRST COUNT [NAME]   the first seed that shows each mistake
 soak show SEED [PROTOCOL]          its scenario under load, for `switchyard run -`
 soak storm SEED [PROTOCOL]         its storm
@@ -21,7 +22,14 @@ fn main() -> ExitCode {
         _ => Trial::all().collect(),
     };
     trials.retain(|it| name.is_none_or(|name| it.protocol == name || it.mistake.is_some_and(|(key, _)| key == name)));
+    let is_resilience = name.is_some_and(|name| name == resilience::NAME);
     match (command, &numbers[..], trials.first()) {
+        ("", &[first, count], None) if is_resilience => {
+            let good =
+                watched(resilience::NAME, count, &|done| resilience::run_all(first..first.saturating_add(count), done));
+            return ExitCode::from(u8::from(!good));
+        }
+        ("show", &[seed], None) if is_resilience => print!("{}", resilience::scenario(seed).to_yaml()),
         ("" | "mistakes", &[first, count], Some(_)) => {
             let run = if command.is_empty() { soak } else { hunt };
             let failed = trials.iter().filter(|trial| !run(**trial, first..first.saturating_add(count))).count();
@@ -39,17 +47,23 @@ fn main() -> ExitCode {
 }
 
 fn soak(trial: Trial, seeds: Range<u64>) -> bool {
-    let count = seeds.end - seeds.start;
+    watched(trial.protocol, seeds.end - seeds.start, &|done| trial.run_all(seeds.clone(), done))
+}
+
+/// Is called after each seed.
+type Done<'a> = &'a (dyn Fn() + Sync);
+
+fn watched(name: &'static str, count: u64, run: &dyn Fn(Done) -> Report) -> bool {
     let style = ProgressStyle::with_template("{msg} {bar:40} {pos} of {len} seeds, {eta} left");
-    let bar = ProgressBar::new(count).with_style(style.expect("the template is sound")).with_message(trial.protocol);
-    let report = trial.run_all(seeds, || bar.inc(1));
+    let bar = ProgressBar::new(count).with_style(style.expect("the template is sound")).with_message(name);
+    let report = run(&|| bar.inc(1));
     bar.finish_and_clear();
     for (what, count) in &report.happened {
         println!("{count:>9} seeds had {what}");
     }
     report.bad.iter().for_each(|bad| println!("{bad}"));
     let good = count - report.bad.len() as u64;
-    println!("{}: {good} of {count} seeds kept every promise and finished every task", trial.protocol);
+    println!("{name}: {good} of {count} seeds kept every promise and finished every task");
     report.bad.is_empty() && (report.never().is_empty() || count < 2_000)
 }
 

@@ -20,6 +20,7 @@ mod branches;
 mod verbs;
 mod views;
 mod sharing;
+mod resilience;
 mod saving;
 mod export;
 mod embed;

@@ -64,7 +64,7 @@ enum Task {
         /// The first of them
         #[arg(long, default_value_t = 0)]
         first: u64,
-        /// Only this protocol
+        /// Only this protocol; or `resilience`, for clients, detectors and healing under all of them
         #[arg(long)]
         protocol: Option<String>,
         /// Break each rule in turn, and name the first seed that shows the harm

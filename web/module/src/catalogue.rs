@@ -3,13 +3,19 @@
 use crate::convert::to_js;
 use crate::error::{Thrown, enter};
 use serde::Serialize;
+use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin;
 use switchyard::consensus::Consensus;
+use switchyard::detect::Detection;
+use switchyard::guard::Guard;
+use switchyard::heal::Heal;
 use switchyard::place::Place;
 use switchyard::policy::{Entry, Family, Value};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
+use switchyard::retry::Retry;
+use switchyard::standby::Standby;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -37,6 +43,18 @@ struct Families {
     place: Vec<PolicyEntry>,
     /// Predictors of work.
     predict: Vec<PolicyEntry>,
+    /// Retry policies.
+    retry: Vec<PolicyEntry>,
+    /// Guards of clients: budgets, breakers, limits.
+    guard: Vec<PolicyEntry>,
+    /// Admission rules.
+    admit: Vec<PolicyEntry>,
+    /// Failure detectors.
+    detect: Vec<PolicyEntry>,
+    /// Healing rules.
+    heal: Vec<PolicyEntry>,
+    /// Kinds of spares.
+    standby: Vec<PolicyEntry>,
     /// Control planes.
     control: Vec<PolicyEntry>,
 }
@@ -98,6 +116,12 @@ pub fn policies() -> Result<JsValue, Thrown> {
         balance: entries::<Balance>(),
         place: entries::<Place>(),
         predict: entries::<Predict>(),
+        retry: entries::<Retry>(),
+        guard: entries::<Guard>(),
+        admit: entries::<Admit>(),
+        detect: entries::<Detection>(),
+        heal: entries::<Heal>(),
+        standby: entries::<Standby>(),
         control: entries::<Consensus>(),
     })
 }

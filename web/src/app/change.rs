@@ -129,7 +129,9 @@ impl App {
             | Command::Unstop(_) => self.change_past(cx, command),
             Command::Act(input) => {
                 // Where nothing is left to happen, another policy would change nothing: the run begins again under it.
-                let again = self.frame.at_end() && is_policy(&input) && self.ui.task.is_none();
+                let again = self.frame.at_end()
+                    && switchyard::scenario::Policies::default().set(&input)
+                    && self.ui.task.is_none();
                 if again {
                     self.player.seek(Time::ZERO);
                     self.player.set_playing(true);
@@ -422,11 +424,6 @@ pub(super) fn known(player: &Player) -> (Option<usize>, Option<u16>) {
     (library::place_of(session.scenario()).or(scale.map(|_| 0)), scale)
 }
 
-/// Whether an input chooses who decides what.
-fn is_policy(input: &Input) -> bool {
-    matches!(input, Input::SetQueue(_) | Input::SetBalance(_) | Input::SetPlace(_) | Input::SetPredict(_))
-}
-
 /// The first few of some sentences.
 fn shortened(lang: Lang, sentences: &[String]) -> String {
     const SHOWN: usize = 6;
@@ -544,7 +541,7 @@ fn acted(input: &Input) -> String {
         Input::Uncordon(node) => ("uncordon", node.as_str()),
         Input::Down(_) => ("stop services", ""),
         Input::Up(_) => ("start services", ""),
-        _ => ("nudge the control plane", ""),
+        other => (other.resilience_key().unwrap_or("nudge the control plane"), ""),
     };
     format!("{verb} {what}")
 }

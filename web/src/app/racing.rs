@@ -11,7 +11,7 @@ use std::rc::Rc;
 use switchyard::policy::{Family, Policy};
 use switchyard::queue::Queue;
 use switchyard::race::Curves;
-use switchyard::scenario::{Binding, Input, Policies, Scenario};
+use switchyard::scenario::{Binding, Policies, Scenario};
 use yew::Context;
 
 /// Lanes that say something about a built-in scenario: its key, and the policies that each lane sets.
@@ -49,7 +49,7 @@ pub fn first_choices(scenario: &Scenario, key: Option<&str>) -> Vec<Choice> {
         let sets: Vec<_> = sets.iter().map(|(path, value)| (path.as_str(), *value)).collect();
         Some(Choice::of(&scenario.with(&sets).ok()?))
     };
-    let choices: Vec<_> = known.iter().filter_map(lane).collect();
+    let choices: Vec<_> = known.iter().filter_map(lane).chain(Choice::named(scenario)).collect();
     match choices.len() >= LEAST {
         true => choices,
         false => vec![own.clone(), another(&[own])],
@@ -99,7 +99,7 @@ impl App {
     pub(super) fn follow_scenario(&mut self) {
         if self.ui.race.is_some() {
             let view = self.player.view();
-            self.open_race(!view.classes.is_empty() && !view.workers.is_empty());
+            self.open_race((!view.classes.is_empty() || view.metrics.resilience.is_some()) && !view.workers.is_empty());
         }
     }
 
@@ -132,7 +132,7 @@ impl App {
             }
             LaneWish::Set(place, input) => {
                 if let Some(choice) = race.choices.get_mut(place) {
-                    set(choice, *input);
+                    choice.0.set(&input);
                 }
             }
             LaneWish::Add | LaneWish::Remove(_) => return,
@@ -186,17 +186,6 @@ impl App {
         if !matches!(race.sweep, Sweep::Running(..)) {
             self.background = None;
         }
-    }
-}
-
-/// Puts a policy in force in a lane.
-fn set(Choice(policies): &mut Choice, input: Input) {
-    match input {
-        Input::SetQueue(policy) => policies.queue = policy,
-        Input::SetBalance(policy) => policies.balance = policy,
-        Input::SetPlace(policy) => policies.place = policy,
-        Input::SetPredict(policy) => policies.predict = policy,
-        _ => {}
     }
 }
 

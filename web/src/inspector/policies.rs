@@ -50,16 +50,16 @@ pub fn policies(scene: &Scene) -> Html {
 }
 
 /// A family's table without its type, so that one chooser serves every family.
-struct Table {
+pub(crate) struct Table {
     /// Keys and names.
-    choices: Vec<(&'static str, &'static str)>,
+    pub(crate) choices: Vec<(&'static str, &'static str)>,
     /// Of the policy in force.
-    summary: &'static str,
-    params: &'static [Param],
+    pub(crate) summary: &'static str,
+    pub(crate) params: &'static [Param],
 }
 
 impl Table {
-    fn of<F: Family>(lang: Lang, key: &str) -> Option<Self> {
+    pub(crate) fn of<F: Family>(lang: Lang, key: &str) -> Option<Self> {
         let entry = F::TABLE.iter().find(|entry| entry.key == key)?;
         Some(Self {
             choices: F::TABLE.iter().map(|choice| (choice.key, policy_name::<F>(lang, choice))).collect(),
@@ -197,7 +197,7 @@ pub fn viewed(input: &Input) -> Option<PolicyView> {
 }
 
 /// The policy as it is, with one parameter changed; nothing for a value that it does not take.
-fn with<F: Family>(view: &PolicyView, key: &str, value: Value) -> Option<Policy<F>> {
+pub(crate) fn with<F: Family>(view: &PolicyView, key: &str, value: Value) -> Option<Policy<F>> {
     let mut policy = Policy::new(view.key)?;
     for (key, value) in &view.params {
         policy.set(key, value.clone()).ok()?;
@@ -228,7 +228,7 @@ fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) 
 }
 
 /// The control for one parameter. What it does not take is put back as it was.
-fn control(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
+pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
     let testid = format!("{id}-{}", param.key);
     let kind = param.kind;
     if let (ParamKind::Choice { options, .. }, &Value::Choice(chosen)) = (kind, &value) {

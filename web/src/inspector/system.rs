@@ -36,7 +36,7 @@ pub(super) fn system(scene: &Scene) -> Html {
             if works { { tally(scene) } }
             { promises(scene) }
             { messages(scene) }
-            if works { { policies(scene) } }
+            if works { { policies(scene) }{ crate::resilience::policies::section(scene) } }
             { actions(scene) }
             if let Some(workers) = scene.ui.scale { <Scale scene={scene.clone()} {workers} /> }
             { fingerprint(scene) }

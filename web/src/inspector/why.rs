@@ -7,7 +7,7 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text, policy_name};
 use crate::ui::Scene;
 use crate::wording::container::verdict_text;
-use crate::wording::{raft, sentence};
+use crate::wording::{incident, raft, sentence};
 use switchyard::balance::Balance;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
@@ -51,6 +51,10 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
         (EventKind::Protocol { .. }, None) => {
             let source = session.scenario().control.as_ref().map_or("", |control| control.entry().source);
             (Ruling { name: "", source, measure: None }, String::new(), Vec::new())
+        }
+        (EventKind::Resilience(what), None) => {
+            let [name, source] = incident::rule(scene.ui.lang, **what).unwrap_or_default();
+            (Ruling { name, source, measure: None }, String::new(), Vec::new())
         }
         (EventKind::SubmitRepeated { .. }, None) => {
             let source = "Ongaro, dissertation, section 6.3";
@@ -267,7 +271,7 @@ pub fn score(measure: Measure, score: i64) -> String {
     match measure {
         Measure::Time => stamp(Time(score.max(0) as u64)),
         Measure::Duration => length(Duration(score.max(0) as u64)),
-        Measure::Longest => length(Duration(score.unsigned_abs())),
+        Measure::Longest | Measure::Wait => length(Duration(score.unsigned_abs())),
         Measure::Laxity if score < 0 => format!("−{}", length(Duration(score.unsigned_abs()))),
         Measure::Laxity => length(Duration(score.unsigned_abs())),
         Measure::PerWeight => length(Duration(score.unsigned_abs() / 1_000)),
@@ -298,6 +302,7 @@ fn measure_text(measure: Measure) -> Text {
         Measure::Priority => Text::MeasurePriority,
         Measure::Turn => Text::MeasureTurn,
         Measure::Distance => Text::MeasureDistance,
+        Measure::Wait => Text::MeasureWait,
         Measure::Arm => Text::MeasureArm,
     }
 }

@@ -33,10 +33,11 @@ enum Kind {
     Policies,
     Containers,
     Control,
+    Resilience,
 }
 
 impl Kind {
-    const ALL: [(Self, Text); 7] = [
+    const ALL: [(Self, Text); 8] = [
         (Self::All, Text::KindAll),
         (Self::Tasks, Text::KindTasks),
         (Self::Messages, Text::KindMessages),
@@ -44,6 +45,7 @@ impl Kind {
         (Self::Policies, Text::KindPolicies),
         (Self::Containers, Text::KindContainers),
         (Self::Control, Text::KindControl),
+        (Self::Resilience, Text::Resilience),
     ];
 
     fn of(kind: &EventKind) -> Self {
@@ -51,6 +53,7 @@ impl Kind {
             EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } | EventKind::MessageDropped { .. } => {
                 Self::Messages
             }
+            EventKind::Resilience(_) => Self::Resilience,
             EventKind::PolicyChanged { .. } => Self::Policies,
             EventKind::NodeCrashed { .. }
             | EventKind::NodeRestarted { .. }

@@ -21,6 +21,30 @@ const SHOWN: [(&str, Text); 9] = [
     ("missed", Text::MissedShort),
     ("cost_used", Text::CostUsed),
 ];
+/// What takes their place in runs with clients, a detector or redundancy.
+const RESILIENCE: [(&str, Text); 14] = [
+    ("clients_goodput", Text::GoodputNow),
+    ("clients_failed", Text::FailedShort),
+    ("clients_outage", Text::Outage),
+    ("clients_amplification", Text::Amplification),
+    ("clients_wasted", Text::Wasted),
+    ("clients_p99", Text::ClientP99),
+    ("detector_time", Text::TimeToDetect),
+    ("detector_false_alarms", Text::FalseAlarms),
+    ("detector_messages", Text::DetectorMessages),
+    ("availability_nines", Text::Nines),
+    ("availability_downtime", Text::Downtime),
+    ("availability_mttr", Text::Mttr),
+    ("availability_rpo", Text::Rpo),
+    ("availability_price", Text::PriceHour),
+];
+/// The first of these in which the lanes differ gives the verdict there.
+const VERDICTS: [(&str, Text); 4] = [
+    ("clients_failed", Text::VerdictFewest),
+    ("detector_time", Text::VerdictQuickest),
+    ("availability_downtime", Text::VerdictDowntime),
+    ("clients_p99", Text::VerdictTail),
+];
 /// What the verdict is about.
 const MEAN: &str = "turnaround_mean";
 /// How many wait now: a figure of a moment, which the core's table of whole runs does not have.
@@ -53,7 +77,8 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneMoment]) -> Vec<Line> {
         true => ("utilisation", Text::BusyShort),
         false => shown,
     };
-    SHOWN.map(swapped).map(line).into()
+    let own: Vec<_> = RESILIENCE.into_iter().map(line).filter(|line| line.values.iter().any(Option::is_some)).collect();
+    if own.is_empty() { SHOWN.map(swapped).map(line).into() } else { own }
 }
 
 fn has_deadlines(scene: &Scene) -> bool {
@@ -84,6 +109,17 @@ pub(super) fn figures(scene: &Scene, place: usize, table: &[Line]) -> Html {
     }
 }
 
+fn resilience_verdict(scene: &Scene, table: &[Line]) -> Option<Html> {
+    let decided = |(key, text)| Some((table.iter().find(|line| line.key == key && line.best.contains(&true))?, text));
+    let (line, text) = VERDICTS.into_iter().find_map(decided)?;
+    let [least, most] = [f64::min, f64::max]
+        .map(|pick| shown(line.unit, line.values.iter().flatten().copied().reduce(pick).unwrap_or(0.0)));
+    let winners = (0..line.best.len()).filter(|place| line.best[*place]);
+    Some(
+        html! { <>{ for winners.map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }) }{ scene.fill(text, &[&least, &most]) }</> },
+    )
+}
+
 fn shown(unit: Unit, value: f64) -> String {
     match unit {
         Unit::Count => short(value, 1),
@@ -111,6 +147,9 @@ fn change(line: &Line, place: usize) -> Option<String> {
 /// Who is ahead, in one sentence.
 pub(super) fn verdict(scene: &Scene, table: &[Line]) -> Html {
     let mean = table.iter().find(|line| line.key == MEAN);
+    if mean.is_none() {
+        return resilience_verdict(scene, table).unwrap_or_else(|| html! { scene.say(Text::VerdictOpen) });
+    }
     let Some(Line { values, best, .. }) = mean.filter(|mean| mean.values.iter().flatten().next().is_some()) else {
         return html! { scene.say(Text::VerdictNone) };
     };

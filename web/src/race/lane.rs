@@ -7,6 +7,7 @@ use crate::icons::icon;
 use crate::inspector::policies::{Chooser, chosen};
 use crate::lanes::{Choice, LaneMoment, letter};
 use crate::page;
+use crate::resilience::policies::{Form, name_of};
 use crate::text::Text;
 use crate::ui::{Scene, when};
 use switchyard::clock::Time;
@@ -18,7 +19,7 @@ use web_sys::Element;
 use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
 
 /// The lane's letter and its policies.
-pub(super) fn head(scene: &Scene, place: usize, choice: &Choice, may_go: bool) -> Html {
+pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool) -> Html {
     let lang = scene.ui.lang;
     let emit: Callback<Input> = scene.emit.reform(move |input| Command::Lanes(LaneWish::Set(place, Box::new(input))));
     let prefix = format!("lane-{place}-");
@@ -26,16 +27,15 @@ pub(super) fn head(scene: &Scene, place: usize, choice: &Choice, may_go: bool) -
         let late = page::choice(&event)? == "late";
         Some(Command::Lanes(LaneWish::Bind(place, if late { Binding::Late } else { Binding::Early })))
     });
-    let policies = &choice.0;
+    let policies = &choices[place].0;
     let late = policies.binding == Binding::Late;
     let chooser = |of: PolicyFamily, policy: PolicyView| {
         html! { <Chooser {of} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
     };
     let name = scene.fill(Text::LaneName, &[&letter(place).to_string()]);
     let remove = scene.fill(Text::RemoveLane, &[&letter(place).to_string()]);
-    html! {
-        <div class="racer-head" role="group" aria-label={name}>
-            <span class={letter_class(place)} aria-hidden="true">{ letter(place) }</span>
+    let scheduling = html! {
+        <>
             { chooser(PolicyFamily::Queue, chosen(&policies.queue)) }
             { chooser(PolicyFamily::Balance, chosen(&policies.balance)) }
             <label class="field">
@@ -49,6 +49,20 @@ pub(super) fn head(scene: &Scene, place: usize, choice: &Choice, may_go: bool) -
                 if late { { chooser(PolicyFamily::Place, chosen(&policies.place)) } }
                 { chooser(PolicyFamily::Predict, chosen(&policies.predict)) }
             </details>
+        </>
+    };
+    html! {
+        <div class="racer-head" role="group" aria-label={name}>
+            <span class={letter_class(place)} aria-hidden="true">{ letter(place) }</span>
+            if let Some(view) = &scene.frame.view.metrics.resilience {
+                <strong class="racer-name" data-testid={format!("{prefix}name")}>{ distinction(scene, place, choices) }</strong>
+                <details class="params"><summary>{ scene.say(Text::ChangePolicies) }</summary>
+                    { Form { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some()) }
+                    { scheduling }
+                </details>
+            } else {
+                { scheduling }
+            }
             if may_go {
                 <button class="plain square racer-go" data-testid={format!("lane-{place}-remove")} title={remove.clone()} aria-label={remove}
                     onclick={scene.on(Command::Lanes(LaneWish::Remove(place)))}>{ icon("close") }</button>
@@ -121,4 +135,12 @@ pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneMoment]) -> Html 
             <span>{ said }</span>
         </p>
     }
+}
+
+/// The policies by which a lane differs from the first. For the first, the one by which all others differ, if there is one.
+fn distinction(scene: &Scene, place: usize, choices: &[Choice]) -> String {
+    let others = if place == 0 { &choices[1..] } else { &choices[..1] };
+    let own = choices[place].0.inputs().filter(|input| others.iter().all(|other| other.0.is_changed_by(input)));
+    let names: Vec<_> = own.map(|input| name_of(scene.ui.lang, &input)).collect();
+    if names.is_empty() { scene.say(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }
 }

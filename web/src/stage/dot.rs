@@ -5,7 +5,7 @@ use super::look::Look;
 use crate::figures;
 use crate::wording::vocabulary::ordinal;
 use switchyard::consensus::Purpose;
-use switchyard::trace::{MessageKind, Site};
+use switchyard::trace::{MessageKind, ResilienceMessage, Site};
 use switchyard::view::{MessageView, View};
 use web_sys::{Document, Element};
 
@@ -105,11 +105,12 @@ pub(crate) fn shape_of(what: MessageKind) -> &'static str {
         MessageKind::Submit
         | MessageKind::Order
         | MessageKind::Recall
+        | MessageKind::Resilience(ResilienceMessage::Cancel)
         | MessageKind::Announce
         | MessageKind::Operate => "request",
         MessageKind::Reply | MessageKind::Report | MessageKind::Returned => "reply",
         MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => "reply small",
-        MessageKind::Heartbeat | MessageKind::LeaderBeat => "heartbeat",
+        MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => "heartbeat",
         MessageKind::PreVote | MessageKind::RequestVote | MessageKind::TimeoutNow => "request vote",
         MessageKind::Vote => "reply vote",
         MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex => "request append",

@@ -2,7 +2,7 @@
 
 use crate::ink::Ink;
 use switchyard::consensus::Purpose;
-use switchyard::trace::{MessageKind, Site};
+use switchyard::trace::{MessageKind, ResilienceMessage, Site};
 use switchyard::view::MessageView;
 use switchyard::world::World;
 
@@ -41,11 +41,12 @@ impl Look {
             MessageKind::Submit
             | MessageKind::Order
             | MessageKind::Recall
+            | MessageKind::Resilience(ResilienceMessage::Cancel)
             | MessageKind::Announce
             | MessageKind::Operate => Shape::Request,
             MessageKind::Reply | MessageKind::Report | MessageKind::Returned => Shape::Reply,
             MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => Shape::Ack,
-            MessageKind::Heartbeat | MessageKind::LeaderBeat => Shape::Heartbeat,
+            MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => Shape::Heartbeat,
             MessageKind::PreVote | MessageKind::RequestVote | MessageKind::TimeoutNow => Shape::Vote,
             MessageKind::Vote => Shape::VoteReply,
             MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex => Shape::Append,

@@ -12,7 +12,7 @@ use crate::ui::{Subject, about};
 use crate::wording::container::status_text;
 use switchyard::clock::Time;
 use switchyard::ids::{ContainerId, NodeId, TaskId};
-use switchyard::view::{ContainerStatus, Health, TaskView, View, WorkerView};
+use switchyard::view::{ContainerStatus, Health, ResilienceView, TaskView, View, WorkerView};
 use yew::{Callback, Html, MouseEvent, Properties, classes, component, html};
 
 /// How much a card has room for.
@@ -49,6 +49,16 @@ pub struct Chip {
 }
 
 impl Chip {
+    /// The age of a task whose client has left.
+    pub const ABANDONED: u8 = 3;
+
+    /// The same, as abandoned if it is.
+    #[must_use]
+    pub fn marked(self, view: &View) -> Self {
+        let left = view.metrics.clients().is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
+        Self { age: if left { Self::ABANDONED } else { self.age }, ..self }
+    }
+
     /// What can be seen of `task` now.
     #[must_use]
     pub fn of(task: &TaskView, now: Time) -> Self {
@@ -91,6 +101,8 @@ pub struct Face {
     pub(crate) health: Health,
     pub(crate) suspected: bool,
     pub(crate) cordoned: bool,
+    /// Whether it is ejected, a spare, or a unit that serves.
+    duty: Option<Text>,
     pub(crate) running: Vec<Chip>,
     pub(crate) running_count: usize,
     pub(crate) waiting: Vec<Chip>,
@@ -111,6 +123,15 @@ pub struct Face {
     pub(crate) cut: Option<String>,
 }
 
+#[inline(never)]
+fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
+    match () {
+        () if view.ejected.contains(&node) => Some(Text::Ejected),
+        () if view.spares.contains(&node) => Some(Text::Spare),
+        () => view.availability.as_ref().map(|_| Text::Serving),
+    }
+}
+
 impl Face {
     /// What can be seen of `worker` now.
     #[must_use]
@@ -129,9 +150,15 @@ impl Face {
             health: worker.health,
             suspected: worker.suspected,
             cordoned: worker.cordoned,
-            running: worker.running.iter().take(room.bars).map(|task| Chip { age: 0, ..Chip::of(task, now) }).collect(),
+            duty: view.metrics.resilience.as_ref().and_then(|all| duty(all, worker.id)),
+            running: worker
+                .running
+                .iter()
+                .take(room.bars)
+                .map(|task| Chip { age: 0, ..Chip::of(task, now) }.marked(view))
+                .collect(),
             running_count: worker.running.len(),
-            waiting: worker.queue.tasks.iter().take(room.slots).map(|task| Chip::of(task, now)).collect(),
+            waiting: worker.queue.tasks.iter().take(room.slots).map(|task| Chip::of(task, now).marked(view)).collect(),
             waiting_count: worker.queue.length,
             blocked: blocked.map(|blocked| Chip { age: 0, ..Chip::of(&blocked.task, now) }).collect(),
             slots: limit.min(room.slots),
@@ -157,6 +184,7 @@ impl Face {
             Health::Crashed => ("crashed", Text::Crashed),
             Health::Removed => ("removed", Text::Removed),
             Health::Paused => ("paused", Text::Paused),
+            _ if let Some(duty @ (Text::Ejected | Text::Spare)) = self.duty => ("barred", duty),
             Health::Slow => ("slow", Text::Slow),
             Health::Up if self.suspected => ("suspected", Text::Suspected),
             Health::Up if self.cordoned => ("cordoned", Text::Draining),
@@ -167,13 +195,14 @@ impl Face {
     /// What it does, in a word or two.
     pub(crate) fn state(&self, lang: Lang) -> String {
         match (self.health, self.running.first()) {
+            _ if let ("barred", duty) = self.condition() => lang.say(duty).to_owned(),
             (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => {
                 lang.fill(Text::RunningAnd, &[&first.name, &(self.running_count - 1).to_string()])
             }
             (Health::Up | Health::Slow, Some(first)) => first.name.clone(),
             (Health::Up, None) if self.suspected || self.cordoned => lang.say(self.condition().1).to_owned(),
             (Health::Up, None) => match self.container_count {
-                None | Some(0) => lang.say(Text::Idle).to_owned(),
+                None | Some(0) => lang.say(self.duty.unwrap_or(Text::Idle)).to_owned(),
                 Some(count) => lang.count(count as u64, Text::ContainerCountOne, Text::ContainerCount),
             },
             _ => lang.say(self.condition().1).to_owned(),
@@ -227,7 +256,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
             <span class="card-state">{ state }{ cut_mark(face.cut.as_deref()) }</span>
             <div class={classes!("runs", (face.running_count > 1).then_some("many"))}>
                 { for face.running.iter().map(|chip| html! {
-                    <div key={chip.id.0} class={format!("run c-{}", chip.class)} data-testid="run" data-name={chip.name.clone()}
+                    <div key={chip.id.0} class={format!("run c-{} age-{}", chip.class, chip.age)} data-testid="run" data-name={chip.name.clone()}
                         data-about={about(Subject::Task(chip.id))} onclick={look(Subject::Task(chip.id))}>
                         <div class="run-done" data-run={format!("{}:{}", face.id.0, chip.id.0)}></div>
                     </div>

@@ -171,6 +171,10 @@ fn waiting(pen: &mut Pen, lang: Lang, face: &Face, [x, y]: [f64; 2], width: f64,
 
 /// A task that waits: it reddens with age.
 pub fn task(pen: &mut Pen, waiting: &Chip, [x, y]: [f64; 2], lang: Lang, legend: &mut Legend) {
+    if waiting.age == Chip::ABANDONED {
+        pen.line([x - 5.0, y + 5.0, x + 5.0, y - 5.0], Look::line(Ink::Strong, 1.5));
+        return pen.rect([x - 5.5, y - 5.5, 11.0, 11.0], 3.0, Look::line(Ink::Strong, 1.5));
+    }
     if waiting.age > 0 {
         let (grow, line) = if waiting.age > 1 { (2.4, 2.2) } else { (2.0, 1.0) };
         let side = 12.0 + 2.0 * grow;

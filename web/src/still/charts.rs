@@ -6,7 +6,6 @@ use super::pen::{Look, Pen, Type};
 use super::words::width_of;
 use crate::frame::Frame;
 use crate::panels::metrics::chart::{Chart, join, path};
-use crate::panels::metrics::charts as all;
 use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard::clock::Time;
@@ -22,7 +21,7 @@ const VALUES: f64 = 48.0;
 /// Draws the charts; tells how high all of them are.
 pub fn charts(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let until = frame.view.now;
-    let charts = all(&frame.view.metrics.series, until.max(Time(1)));
+    let charts = all(frame);
     let columns = if width < 640.0 { 1 } else { 2 };
     let each = (width - 2.0 * MARGIN - (columns - 1) as f64 * GAP) / columns as f64;
     for (place, chart) in charts.iter().enumerate() {
@@ -36,7 +35,7 @@ pub fn charts(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
 
 /// What one chart says, in words.
 pub fn told(frame: &Frame, lang: Lang) -> Vec<String> {
-    let charts = all(&frame.view.metrics.series, frame.view.now.max(Time(1)));
+    let charts = all(frame);
     let words = |chart: &Chart| {
         let last =
             chart.lines.iter().filter_map(|line| line.values.iter().rev().find_map(|value| *value)).fold(0.0, f64::max);
@@ -92,4 +91,12 @@ fn draw(pen: &mut Pen, lang: Lang, chart: &Chart, until: Time, width: f64) {
             pen.text(x, PLOT + 17.0, Type::new(11.0, Ink::Soft).middle(), &label);
         }
     });
+}
+
+/// In a run with clients or a detector, their charts and that of the queue.
+fn all(frame: &Frame) -> Vec<Chart> {
+    let (metrics, reach) = (&frame.view.metrics, frame.view.now.max(Time(1)));
+    let own = crate::resilience::charts(metrics, reach);
+    let usual = if own.is_empty() { usize::MAX } else { 1 };
+    own.into_iter().chain(crate::panels::metrics::charts(&metrics.series, reach).into_iter().take(usual)).collect()
 }

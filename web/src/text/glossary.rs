@@ -175,6 +175,46 @@ const LINES: &[Line] = &[
         "A number computed from every event. Equal runs have equal fingerprints.",
         "由全部事件算出的数。相同的运行，指纹相同。",
     ),
+    (
+        &[Text::GoodputNow],
+        "Requests that were answered while their clients still waited, each second.",
+        "每秒有多少请求在客户端仍在等待时得到答复。",
+    ),
+    (
+        &[Text::ThroughputNow],
+        "Attempts that the workers finished, each second, whether or not a client still waited.",
+        "工作节点每秒做完多少次尝试，不论客户端是否还在等。",
+    ),
+    (
+        &[Text::Amplification],
+        "Attempts divided by requests: how much retries multiply the load.",
+        "尝试次数除以请求数，即重试把负载放大了多少。",
+    ),
+    (
+        &[Text::Wasted],
+        "The share of all work that led to no answer in time.",
+        "没有换来按时答复的工作在全部工作中的占比。",
+    ),
+    (
+        &[Text::Outage],
+        "Seconds in which more than a tenth of the requests that ended had failed.",
+        "结束的请求中失败超过一成的那些秒。",
+    ),
+    (
+        &[Text::FalseAlarms],
+        "How often a worker was given up although it was working.",
+        "正常工作的节点被判定宕机的次数。",
+    ),
+    (
+        &[Text::Nines],
+        "Minus the decimal logarithm of the share of time down: 99.9 % is three nines.",
+        "停机时间占比的常用对数取负：99.9% 即三个九。",
+    ),
+    (
+        &[Text::Rpo],
+        "The longest span of writes that a spare lacked when it took over.",
+        "备机接管时缺少的写入，最长跨越多少时间。",
+    ),
 ];
 
 /// What the word under which `label` stands means, in one line; `None` for a label that explains itself.

@@ -82,10 +82,12 @@ mod embed;
 mod present;
 #[macro_use]
 mod protocols;
+#[macro_use]
+mod resilience;
 
 /// The last of the chain: it has them all.
 macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane containers events race jobs files embed present protocols gathered] }
+frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience gathered] }

@@ -1,5 +1,7 @@
 //! Chinese names and summaries of the policies, by the key of their table entry; English stands in the core's tables.
 
+mod resilience;
+
 use super::{Lang, pseudo};
 use switchyard::consensus::ControlPolicy;
 use switchyard::policy::{Entry, Family, Param};
@@ -412,24 +414,33 @@ fn chinese<F: Family>(lang: Lang, key: &str) -> Option<&'static Line> {
 /// Out of line, like [`chinese_policy`]: a page in English does not fetch these tables.
 #[inline(never)]
 fn chinese_param(policy: &str, param: &str) -> Option<&'static Line> {
-    let of = |owner| PARAMS.iter().find(|line| line.0.split_once('.') == Some((owner, param)));
+    let is_of = |line: &Line, owner: &str| {
+        line.0.split_once('.').is_some_and(|(owners, key)| key == param && owners.split(' ').any(|it| it == owner))
+    };
+    let of = |owner| PARAMS.iter().chain(resilience::PARAMS).find(|line| is_of(line, owner));
     // Protocols share most of their parameters.
     of(policy).or_else(|| ControlPolicy::new(policy).and_then(|_| of("consensus")))
 }
 
 #[inline(never)]
 fn chinese_policy(family: &str, policy: &str) -> Option<&'static Line> {
-    POLICIES.iter().find(|line| line.0.split_once('/') == Some((family, policy)))
+    POLICIES.iter().chain(resilience::POLICIES).find(|line| line.0.split_once('/') == Some((family, policy)))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use switchyard::admit::Admit;
     use switchyard::balance::Balance;
     use switchyard::consensus::Consensus;
+    use switchyard::detect::Detection;
+    use switchyard::guard::Guard;
+    use switchyard::heal::Heal;
     use switchyard::place::Place;
     use switchyard::predict::Predict;
     use switchyard::queue::Queue;
+    use switchyard::retry::Retry;
+    use switchyard::standby::Standby;
 
     fn check<F: Family>() {
         for entry in F::TABLE {
@@ -448,5 +459,11 @@ mod tests {
         check::<Place>();
         check::<Predict>();
         check::<Consensus>();
+        check::<Retry>();
+        check::<Guard>();
+        check::<Admit>();
+        check::<Detection>();
+        check::<Heal>();
+        check::<Standby>();
     }
 }

@@ -1,6 +1,8 @@
 //! The built-in scenarios in the chooser: their groups, and their titles and summaries in Chinese. English stands in the
 //! scenarios themselves.
 
+mod resilience;
+
 use super::{Lang, Text};
 
 /// A built-in scenario: key, group, title, summary.
@@ -688,10 +690,15 @@ const LINES: &[Line] = &[
 ];
 
 /// The groups of the chooser, in their order.
-pub const GROUPS: [Text; 12] = [
+pub const GROUPS: [Text; 17] = [
     Text::GroupStart,
     Text::GroupConsensus,
     Text::GroupProtocols,
+    Text::GroupClients,
+    Text::GroupPrevention,
+    Text::GroupDetection,
+    Text::GroupHealing,
+    Text::GroupAvailability,
     Text::GroupContainers,
     Text::Textbook,
     Text::GroupOrder,
@@ -703,12 +710,15 @@ pub const GROUPS: [Text; 12] = [
     Text::GroupFaults,
 ];
 
+const COUNT: usize = LINES.len() + resilience::LINES.len();
+
 /// The groups alone, in the order of [`LINES`]: a page in English does not fetch the Chinese beside them.
-const GROUP_OF: [(&str, Text); LINES.len()] = {
-    let mut groups = [("", Text::GroupStart); LINES.len()];
+const GROUP_OF: [(&str, Text); COUNT] = {
+    let mut groups = [("", Text::GroupStart); COUNT];
     let mut place = 0;
-    while place < LINES.len() {
-        groups[place] = (LINES[place].0, LINES[place].1);
+    while place < COUNT {
+        let line = if place < LINES.len() { LINES[place] } else { resilience::LINES[place - LINES.len()] };
+        groups[place] = (line.0, line.1);
         place += 1;
     }
     groups
@@ -717,7 +727,7 @@ const GROUP_OF: [(&str, Text); LINES.len()] = {
 /// The group of the scenario with this key; the first for one that is not listed.
 #[must_use]
 pub fn scenario_group(key: &str) -> Text {
-    static TABLE: [(&str, Text); LINES.len()] = GROUP_OF;
+    static TABLE: [(&str, Text); COUNT] = GROUP_OF;
     TABLE.iter().find(|line| line.0 == key).map_or(GROUPS[0], |line| line.1)
 }
 
@@ -735,7 +745,7 @@ pub fn scenario_summary(lang: Lang, key: &str) -> Option<&'static str> {
 
 #[inline(never)]
 fn line(key: &str) -> Option<&'static Line> {
-    LINES.iter().find(|line| line.0 == key)
+    LINES.iter().chain(resilience::LINES).find(|line| line.0 == key)
 }
 
 #[cfg(test)]

@@ -150,6 +150,7 @@ pub fn verdict_text(verdict: Verdict) -> Text {
         Verdict::Down => Text::RuledDown,
         Verdict::NoRoom => Text::RuledNoRoom,
         Verdict::TooSmall => Text::RuledTooSmall,
+        Verdict::Excluded => Text::VerdictExcluded,
         Verdict::Cordoned => Text::RuledCordoned,
         Verdict::Tainted => Text::RuledTainted,
         Verdict::Unmatched => Text::RuledUnmatched,

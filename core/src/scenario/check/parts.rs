@@ -57,11 +57,18 @@ impl NodeSpec {
 
 impl Source {
     /// `tasks` counts the written ones over all sources.
-    pub(super) fn check(&self, until: Option<Time>, room: &Room, regions: &Regions, tasks: &mut usize) -> Checked {
+    pub(super) fn check(&self, scenario: &Scenario, room: &Room, regions: &Regions, tasks: &mut usize) -> Checked {
         named("class", Some(&self.class))?;
         let defaults = self.traits();
         check_traits(&defaults, regions)?;
+        let is_called = || scenario.workload.iter().any(|other| other.calls.as_ref() == Some(&self.class));
         match (&self.arrivals, self.tasks.is_empty()) {
+            (None, true) if self.think.is_some() || is_called() => {
+                room.check(&defaults)?;
+                self.check_keys()?;
+                // A class that is only called ends with its callers.
+                self.check_drawn(if self.think.is_some() { scenario.until } else { Some(Time::NEVER) })
+            }
             (None, true) => Err(Problem::new("", "a source has tasks, or arrivals and service: this one has neither")),
             (Some(_), false) => {
                 Err(Problem::new("arrivals", "a source has tasks or arrivals, not both: write two sources"))
@@ -71,7 +78,7 @@ impl Source {
                 room.check(&defaults)?;
                 self.check_keys()?;
                 arrivals.check().map_err(|fault| misfit(fault, arrivals.kind()).within("arrivals"))?;
-                self.check_drawn(until)
+                self.check_drawn(scenario.until)
             }
         }
     }

@@ -27,8 +27,8 @@ struct Life {
 /// `controls` are the control nodes.
 pub(super) fn check(
     scenario: &Scenario,
-    names: Vec<String>,
-    controls: Vec<String>,
+    steps: &[Step],
+    (names, controls): (Vec<String>, Vec<String>),
     room: &Room,
     regions: &Regions,
     tasks: usize,
@@ -38,10 +38,10 @@ pub(super) fn check(
     for name in &cast.names {
         cast.lives.insert(name.clone(), Life { joined: Time::ZERO, removed: None });
     }
-    let mut order: Vec<(usize, &Step)> = scenario.script.iter().enumerate().collect();
+    let mut order: Vec<(usize, &Step)> = steps.iter().enumerate().collect();
     sort_by_key(&mut order, |(_, step)| (step.at.0, 0));
     for &(place, step) in &order {
-        let fault = |problem: Problem| problem.within(place).within("script");
+        let fault = |problem: Problem| problem.within(place);
         if step.at.0 > LONGEST {
             return Err(fault(Problem::new("at", "a time beyond 285 years")));
         }
@@ -55,6 +55,9 @@ pub(super) fn check(
         }
     }
     let mut tasks = tasks;
+    let workers: BTreeSet<_> = cast.names.iter().cloned().collect();
+    let is_worker = |name: &str| workers.contains(name);
+    let setting = scenario.setting(workers.len(), &is_worker);
     for (place, step) in order {
         match &step.input {
             Input::Crash(name) => cast.check_any("crash", name, step.at),
@@ -118,8 +121,12 @@ pub(super) fn check(
             }
             Input::SetPlace(policy) => scenario.policies.takes(policy).map_err(|problem| problem.within("set_place")),
             Input::AddNode(_) | Input::SetQueue(_) | Input::SetBalance(_) | Input::SetPredict(_) => Ok(()),
+            Input::Cancel(class) if !cast.classes.contains(class) => {
+                Err(Problem::new("cancel", format!("there is no class {class:?}")))
+            }
+            input => setting.takes(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
         }
-        .map_err(|problem| problem.within(place).within("script"))?;
+        .map_err(|problem| problem.within(place))?;
     }
     Ok(())
 }

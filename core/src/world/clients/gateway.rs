@@ -259,7 +259,8 @@ impl World {
                 }
             }
             Body::Reply { task } => {
-                if let Some(class) = self.class_of(task) {
+                let passed = self.resilience.is_some() && self.pass_reply(task, cause, sink);
+                if let Some(class) = self.class_of(task).filter(|_| !passed) {
                     self.send(Site::Gateway, Site::Client(class), Body::Reply { task }, cause, sink);
                 }
             }
@@ -268,6 +269,9 @@ impl World {
                 let all: Vec<_> = gateway.asks.keys().copied().collect();
                 for number in all {
                     self.ask_again(number, cause, sink);
+                }
+                if self.resilience.is_some() {
+                    self.pass_lost_replies(cause, sink);
                 }
             }
             Body::Redirect { leader, about: Some(command) } => {

@@ -1,7 +1,7 @@
 //! Clients: where tasks come from.
 //!
 //! Each source of the workload is a client of its own with its own random streams. A client sends a task to the
-//! gateway the moment it arrives and goes on; it never waits for an answer.
+//! gateway the moment it arrives and goes on. Clients that wait for answers are in `resilience`.
 
 use crate::clock::{Duration, Time};
 use crate::dist::ArrivalSampler;
@@ -105,6 +105,11 @@ impl Tasks {
         }
     }
 
+    /// The number that the next task will have.
+    pub fn next_id(&self) -> TaskId {
+        TaskId(self.forgotten + self.known.len() as u32)
+    }
+
     /// How many are known.
     pub fn len(&self) -> usize {
         self.known.len()
@@ -199,7 +204,7 @@ impl World {
                 traits.key = TaskKey::Numbered(keys.sample(&mut state.keys));
             }
             self.expect_arrival(source, next);
-            self.submit(class, work, traits, None, None, sink);
+            self.arrive(source, (class, work, traits), None, sink);
         } else {
             let cursor = state.cursor;
             let listed = &setup.listed[cursor as usize];
@@ -207,7 +212,22 @@ impl World {
             state.cursor += 1;
             let next = setup.listed.get(cursor as usize + 1).map(|task| task.arrival);
             self.expect_arrival(source, next);
-            self.submit(class, work, traits, Some((source, cursor)), None, sink);
+            self.arrive(source, (class, work, traits), Some((source, cursor)), sink);
+        }
+    }
+
+    /// A source has a new task, or a new request where clients wait for answers.
+    #[inline]
+    pub(in crate::world) fn arrive(
+        &mut self,
+        source: u16,
+        task @ (class, work, traits): (ClassId, Duration, Traits),
+        listed: Option<(u16, u32)>,
+        sink: &mut AnySink<'_>,
+    ) {
+        match self.has_clients() {
+            true => self.request(source, task, listed, sink),
+            false => self.submit(class, work, traits, listed, None, sink),
         }
     }
 

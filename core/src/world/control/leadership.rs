@@ -253,12 +253,12 @@ impl World {
         }
         match (from, *body) {
             (Site::Gateway, Body::Ask { command, stamp }) => self.on_ask(control, command, stamp, cause, sink),
-            (Site::Worker(node), Body::Heartbeat) => {
-                self.on_sign_of_life(control, node, cause, sink);
+            (Site::Worker(node), Body::Heartbeat { sent }) => {
+                self.on_sign_of_life(control, node, Some(sent), cause, sink);
                 self.announce(control, from, cause, sink);
             }
             (Site::Worker(node), Body::Hello { boot }) => {
-                self.on_sign_of_life(control, node, cause, sink);
+                self.on_sign_of_life(control, node, None, cause, sink);
                 self.record_or_ack(control, Command::Join { node, boot }, Grounds::of(cause), sink);
             }
             (Site::Worker(node), Body::Report { task, attempt }) => {

@@ -89,7 +89,7 @@ impl World {
                 return cause;
             }
         };
-        match *command {
+        let told = match *command {
             Command::Submit { task, .. } => {
                 self.counts.recorded += 1;
                 self.emit(sink, site, cause, EventKind::TaskSubmitted { task })
@@ -115,7 +115,7 @@ impl World {
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::NodeDown { node, silence } => {
-                let timeout = self.regime.detect().map_or(Duration::ZERO, |detect| detect.timeout);
+                let timeout = self.regime.detect().map_or(silence, |detect| detect.timeout);
                 self.emit(sink, site, cause, EventKind::NodeDown { node, silence, timeout })
             }
             Command::NodeUp { node } => self.emit(sink, site, cause, EventKind::NodeUp { node }),
@@ -125,7 +125,11 @@ impl World {
                 self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
             }
             Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
+        };
+        if self.resilience.is_some() {
+            self.on_recorded(*command, told, sink);
         }
+        told
     }
 
     /// A command was recorded at the serving control node: does what is to be done about it.
@@ -146,7 +150,12 @@ impl World {
         match *command {
             Command::Container(_) => {}
             Command::Submit { task, .. } => self.dispatch_submitted(control, task, cause, sink),
-            Command::Reject { task } => self.reject_dependents(control, task, cause, sink),
+            Command::Reject { task } => {
+                if self.resilience.is_some() {
+                    self.reply_rejected(control, task, cause, sink);
+                }
+                self.reject_dependents(control, task, cause, sink);
+            }
             Command::Register { .. } | Command::Write { .. } => {}
             Command::Assign { task, node } => self.give(control, task, attempt, node, cause, sink),
             Command::Finish { task, node, .. } => {
@@ -214,9 +223,9 @@ impl World {
             Body::State { container, attempt, state } => {
                 self.on_state(control, node, (container, attempt, state), cause, sink);
             }
-            Body::Heartbeat => self.on_sign_of_life(control, node, cause, sink),
+            Body::Heartbeat { sent } => self.on_sign_of_life(control, node, Some(sent), cause, sink),
             Body::Hello { boot } => {
-                self.on_sign_of_life(control, node, cause, sink);
+                self.on_sign_of_life(control, node, None, cause, sink);
                 self.propose(control, Command::Join { node, boot }, grounds, sink);
             }
             _ => {}
@@ -274,6 +283,7 @@ impl World {
     #[inline]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.plane.is_none()
+            && !(self.resilience.is_some() && self.pass_reply(task, cause, sink))
             && self.network.takes_time()
             && let Some(class) = self.class_of(task)
         {
@@ -342,6 +352,9 @@ impl World {
         task.ended = Some(self.now);
         self.counts.missed += u64::from(task.traits.deadline.is_some());
         self.counts.rejected += 1;
+        if task.runs > 0 {
+            self.flow.stop(self.now); // a node that was given up still runs it
+        }
         self.flow.leave(self.now);
         self.note_end(id, None);
         let reason = grounds.rejects.unwrap_or(RejectReason::QueueFull);
@@ -388,6 +401,7 @@ fn returned(grounds: Grounds) -> RequeueReason {
     match grounds.stopped {
         Stopped::Recalled => RequeueReason::Preempted,
         Stopped::SliceOver => RequeueReason::SliceOver,
+        Stopped::Dropped => RequeueReason::Dropped,
         Stopped::Blocked => RequeueReason::Blocked,
     }
 }

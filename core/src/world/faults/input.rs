@@ -20,9 +20,15 @@ pub const NODES_MAX: usize = 10_000;
 pub const SUBMIT_MAX: u32 = 10_000;
 
 impl World {
-    pub(in crate::world) fn on_input(&mut self, input: &Input, sink: &mut AnySink<'_>) {
+    /// `cause` is the event of the alarm or the rule that set it off.
+    pub(in crate::world) fn on_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.check_input(input).is_err() {
             return; // what was allowed when it was scripted may no longer make sense
+        }
+        if (self.resilience.is_some() || input.resilience_key().is_some())
+            && self.on_resilience_input(input, cause, sink)
+        {
+            return;
         }
         let strikes = matches!(input, Input::Crash(_) | Input::Pause(_) | Input::Partition(_) | Input::Isolate(_));
         let leader = self.leader().filter(|_| strikes);
@@ -36,19 +42,19 @@ impl World {
             return;
         }
         match input {
-            Input::Crash(name) => self.with_node(name, |world, node| world.crash(node, sink)),
-            Input::Restart(name) => self.with_node(name, |world, node| world.restart(node, sink)),
-            Input::Pause(name) => self.with_node(name, |world, node| world.pause(node, sink)),
-            Input::Resume(name) => self.with_node(name, |world, node| world.resume(node, sink)),
+            Input::Crash(name) => self.with_node(name, |world, node| world.crash(node, cause, sink)),
+            Input::Restart(name) => self.with_node(name, |world, node| world.restart(node, cause, sink)),
+            Input::Pause(name) => self.with_node(name, |world, node| world.pause(node, cause, sink)),
+            Input::Resume(name) => self.with_node(name, |world, node| world.resume(node, cause, sink)),
             Input::Slow(Slow { node, factor, .. }) => {
                 let factor = factor.unwrap_or(1.0);
                 self.with_node(node, |world, node| world.slow(node, factor, sink));
             }
-            Input::RemoveNode(name) => self.with_node(name, |world, node| world.remove(node, sink)),
+            Input::RemoveNode(name) => self.with_node(name, |world, node| world.remove(node, cause, sink)),
             Input::AddNode(spec) => {
                 for copy in 0..spec.count {
                     if let Ok(node) = self.add_node(spec, copy) {
-                        let cause = self.emit(sink, Site::Worker(node), None, EventKind::NodeAdded { node });
+                        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeAdded { node });
                         if self.plane.is_some() {
                             self.tell(node, Body::Hello { boot: 1 }, cause, sink);
                         }
@@ -67,6 +73,9 @@ impl World {
     pub(in crate::world) fn check_input(&self, input: &Input) -> Result<(), String> {
         if let Some(plane) = &self.plane {
             input.is_supported(plane.params.abilities())?;
+        }
+        if input.resilience_key().is_some() {
+            return self.check_resilience(input);
         }
         let verdict = self.check_outage(input).or_else(|| self.check_nudge(input));
         let verdict = verdict.or_else(|| self.check_services(input)).or_else(|| self.check_members(input));
@@ -139,7 +148,7 @@ impl World {
         Ok(())
     }
 
-    fn class(&self, name: &str) -> Option<ClassId> {
+    pub(in crate::world) fn class(&self, name: &str) -> Option<ClassId> {
         self.setup.classes.iter().position(|class| class == name).map(|place| ClassId(place as u16))
     }
 
@@ -174,11 +183,7 @@ impl World {
             let image = self.services.image(image);
             self.workers[node.index()].agent.images.push((image, self.now));
         }
-        if let Some(detect) = self.regime.detect().cloned() {
-            // Nodes made together do not all speak at once.
-            let share = u64::from(node.0 % 16 + 1);
-            self.beat(node, Duration((detect.heartbeat.0 * share / 16).max(1)));
-        }
+        self.first_beat(node);
         if let Some(plane) = &mut self.plane {
             plane.posts.push(Post::default());
         } else {
@@ -189,15 +194,16 @@ impl World {
         Ok(node)
     }
 
-    fn crash(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    fn crash(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let lost = self.lose_all(node);
         let worker = &mut self.workers[node.index()];
         worker.up = false;
         worker.paused = false;
-        self.emit(sink, Site::Worker(node), None, EventKind::NodeCrashed { node, lost });
+        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeCrashed { node, lost });
+        self.on_health_changed(node, cause, sink);
     }
 
-    fn restart(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    fn restart(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         worker.up = true;
@@ -205,22 +211,25 @@ impl World {
         worker.speed = worker.nominal;
         worker.meter(now);
         let boot = worker.boot;
-        let cause = self.emit(sink, Site::Worker(node), None, EventKind::NodeRestarted { node });
+        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
+        self.on_health_changed(node, cause, sink);
         self.tell(node, Body::Hello { boot }, cause, sink);
         self.start_beating(node);
     }
 
-    fn pause(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    fn pause(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.hold(node);
         self.workers[node.index()].paused = true;
-        self.emit(sink, Site::Worker(node), None, EventKind::NodePaused { node });
+        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node });
+        self.on_health_changed(node, cause, sink);
     }
 
-    fn resume(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    fn resume(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let worker = &mut self.workers[node.index()];
         worker.paused = false;
         let inbox = std::mem::take(&mut worker.inbox);
-        self.emit(sink, Site::Worker(node), None, EventKind::NodeResumed { node });
+        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeResumed { node });
+        self.on_health_changed(node, cause, sink);
         self.go_on(node);
         for envelope in inbox {
             self.on_control_message(node, &envelope, sink);
@@ -229,8 +238,15 @@ impl World {
         self.must_schedule(node);
     }
 
+    /// Nodes made together do not all speak at once.
+    pub(in crate::world) fn first_beat(&mut self, node: NodeId) {
+        if let Some(heartbeat) = self.regime.heartbeat {
+            self.beat(node, Duration((heartbeat.0 * u64::from(node.0 % 16 + 1) / 16).max(1)));
+        }
+    }
+
     fn start_beating(&mut self, node: NodeId) {
-        if let Some(heartbeat) = self.regime.detect().map(|detect| detect.heartbeat) {
+        if let Some(heartbeat) = self.regime.heartbeat {
             self.beat(node, Duration(heartbeat.0.min(1_000)));
         }
     }
@@ -246,13 +262,14 @@ impl World {
         self.emit(sink, Site::Worker(node), None, EventKind::NodeSlowed { node, speed: speed.0 });
     }
 
-    fn remove(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    fn remove(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.lose_all(node);
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         worker.removed = true;
         worker.left = Some(now);
-        let cause = self.emit(sink, Site::Worker(node), None, EventKind::NodeRemoved { node });
+        let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRemoved { node });
+        self.on_health_changed(node, cause, sink);
         self.operate(Command::RemoveNode { node }, cause, sink);
     }
 
@@ -262,8 +279,9 @@ impl World {
         if let Some(key) = &submit.key {
             traits.key = self.keys.intern(key);
         }
+        let source = self.setup.sources.iter().position(|source| source.class == class).unwrap_or(0);
         for _ in 0..submit.count {
-            self.submit(class, submit.work, traits, None, None::<Seq>, sink);
+            self.arrive(source as u16, (class, submit.work, traits), None, sink);
         }
     }
 }

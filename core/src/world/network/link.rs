@@ -243,7 +243,7 @@ impl Network {
     pub fn heal(&mut self) -> usize {
         self.cuts.clear();
         self.impaired.clear();
-        let idle = self.in_flight.iter_mut().flatten().filter(|flight| flight.envelope.body != Body::Heartbeat);
+        let idle = self.in_flight.iter_mut().flatten().filter(|flight| !flight.envelope.body.is_heartbeat());
         idle.map(|flight| usize::from(std::mem::take(&mut flight.idle))).sum()
     }
 }

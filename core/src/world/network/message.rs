@@ -1,11 +1,11 @@
 //! What messages between clients, gateway, control plane and workers say.
 
-use crate::clock::Duration;
+use crate::clock::{Duration, Time};
 use crate::consensus::{SessionId, Stamp};
 use crate::ids::{ContainerId, ReplicaId, ServiceId, TaskId};
 use crate::ledger::{Command, Told};
 use crate::queue::Item;
-use crate::trace::MessageKind;
+use crate::trace::{MessageKind, ResilienceMessage};
 
 /// What a message says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +36,13 @@ pub(in crate::world) enum Body {
         remaining: Duration,
         stopped: Stopped,
     },
-    Heartbeat,
+    Heartbeat {
+        sent: Time,
+    },
+    /// A client withdraws an attempt.
+    Cancel {
+        task: TaskId,
+    },
     /// The gateway wants a command recorded.
     Ask {
         command: Command,
@@ -111,9 +117,15 @@ pub(in crate::world) enum Stopped {
     SliceOver,
     /// The task does I/O.
     Blocked,
+    /// The task is not to run any more.
+    Dropped,
 }
 
 impl Body {
+    pub fn is_heartbeat(&self) -> bool {
+        matches!(self, Self::Heartbeat { .. })
+    }
+
     pub fn kind(&self) -> MessageKind {
         match self {
             Self::Submit { .. } => MessageKind::Submit,
@@ -128,7 +140,8 @@ impl Body {
             Self::Recall { .. } | Self::Halt { .. } => MessageKind::Recall,
             Self::Report { .. } | Self::State { .. } => MessageKind::Report,
             Self::Returned { .. } => MessageKind::Returned,
-            Self::Heartbeat | Self::Hello { .. } => MessageKind::Heartbeat,
+            Self::Cancel { .. } => MessageKind::Resilience(ResilienceMessage::Cancel),
+            Self::Heartbeat { .. } | Self::Hello { .. } => MessageKind::Heartbeat,
         }
     }
 
@@ -144,8 +157,12 @@ impl Body {
     /// True when its sender says it again by itself, so that it may be lost for good.
     pub fn is_said_again(&self, replicated: bool) -> bool {
         match self {
-            Self::Heartbeat => true,
-            Self::Submit { .. } | Self::Reply { .. } | Self::Order { .. } | Self::Recall { .. } => false,
+            Self::Heartbeat { .. } => true,
+            Self::Cancel { .. }
+            | Self::Submit { .. }
+            | Self::Reply { .. }
+            | Self::Order { .. }
+            | Self::Recall { .. } => false,
             _ => replicated,
         }
     }
@@ -154,6 +171,7 @@ impl Body {
         match *self {
             Self::Submit { task }
             | Self::Reply { task }
+            | Self::Cancel { task }
             | Self::Order { item: Item { task, .. }, .. }
             | Self::Ask { command: Command::Submit { task, .. }, .. }
             | Self::Recorded { command: Command::Submit { task, .. } }

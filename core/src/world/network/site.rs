@@ -46,6 +46,7 @@ impl World {
             Site::Client(_) => vec![Site::Gateway],
             Site::Gateway => controls.chain(clients).collect(),
             Site::Control(_) => controls.filter(|other| *other != site).chain([Site::Gateway]).chain(workers).collect(),
+            Site::Worker(_) if self.has_peers() => controls.chain(workers.filter(|other| *other != site)).collect(),
             Site::Worker(_) => controls.collect(),
         }
     }

@@ -9,7 +9,7 @@
 //! lost, and others overtake it, as they do one that is held.
 
 use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, RegionId, ReplicaId, Seq};
+use crate::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
 use crate::pending::{Rank, TimerId};
 use crate::scenario::Input;
 use crate::trace::{AnySink, DropReason, EventKind, Site};
@@ -44,10 +44,10 @@ impl World {
 
     fn send_far(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let Envelope { from, to, body, cause } = *envelope;
-        let [a, b] = [from, to].map(|site| self.region_of(site, &body));
+        let [a, b] = [from, to].map(|site| self.region_of(site, body.task()));
         let distance = self.setup.distance(a, b);
         let replicated = self.plane.is_some();
-        let reliable = body != Body::Heartbeat;
+        let reliable = !body.is_heartbeat();
         let network = &mut self.network;
         let mut transit = network.draw_transit(from, to, self.now) + distance;
         let mut losses = 0;
@@ -101,7 +101,7 @@ impl World {
     fn double(&mut self, slot: u32, later: Duration) {
         let Some(flight) = self.network.flight(slot) else { return };
         let due = flight.arrives + later;
-        let fate = (flight.envelope.body != Body::Heartbeat).then_some(DropReason::Duplicate);
+        let fate = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
         let twin = InFlight { due, fate, idle: true, losses: 0, ..flight.clone() };
         let slot = self.network.put(twin);
         self.housekeeping += 1;
@@ -130,7 +130,7 @@ impl World {
         (flight.sent, flight.due, flight.fate, flight.waiting) = (now, due, None, false);
         let kind = EventKind::MessageSent { to, due, what: body.kind(), task: body.task() };
         let sent = self.emit(sink, from, cause, kind);
-        let idle = body == Body::Heartbeat || self.network.is_dead(from, to);
+        let idle = body.is_heartbeat() || self.network.is_dead(from, to);
         self.housekeeping += usize::from(idle);
         let timer = self.pending.set(due, Rank::Arrival, Timer::Deliver(slot));
         if let Some(flight) = self.network.flight(slot) {
@@ -157,7 +157,7 @@ impl World {
             () => None,
         };
         let again = reason.is_some_and(|reason| !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate));
-        match again && body != Body::Heartbeat {
+        match again && !body.is_heartbeat() {
             true => self.wait(slot),
             false => self.network.take(slot),
         }
@@ -227,6 +227,7 @@ impl World {
             return self.deliver_replicated(envelope, sink);
         }
         match envelope.to {
+            Site::Gateway if self.resilience.is_some() => self.on_gateway_message(&envelope.body, cause, sink),
             Site::Gateway => {
                 if let Body::Submit { task } = envelope.body {
                     self.on_submit(ReplicaId(0), task, cause, sink);
@@ -238,6 +239,7 @@ impl World {
                 }
             }
             Site::Worker(node) => self.on_control_message(node, envelope, sink),
+            Site::Client(_) if self.resilience.is_some() => self.on_client_message(&envelope.body, cause),
             Site::Client(_) => {}
         }
     }
@@ -247,6 +249,7 @@ impl World {
         let Envelope { from, to, ref body, cause } = *envelope;
         match (to, from) {
             (Site::Gateway, Site::Control(control)) => self.on_answer(control, body, cause, sink),
+            (Site::Gateway, _) if self.resilience.is_some() => self.on_gateway_message(body, cause, sink),
             (Site::Gateway, _) => {
                 if let Body::Submit { task } = *body {
                     self.on_submit(ReplicaId(0), task, cause, sink);
@@ -254,14 +257,16 @@ impl World {
             }
             (Site::Control(control), _) => self.receive(control, Mail::Envelope(*envelope), sink),
             (Site::Worker(node), _) => self.on_control_message(node, envelope, sink),
+            (Site::Client(_), _) if self.resilience.is_some() => self.on_client_message(body, cause),
             (Site::Client(_), _) => {}
         }
     }
 
-    fn region_of(&self, site: Site, body: &Body) -> RegionId {
+    /// A client is where its task says.
+    pub(in crate::world) fn region_of(&self, site: Site, task: Option<TaskId>) -> RegionId {
         match site {
             Site::Client(_) => {
-                let task = body.task().and_then(|task| self.tasks.get(task));
+                let task = task.and_then(|task| self.tasks.get(task));
                 task.map_or(self.setup.home, |task| task.traits.region)
             }
             Site::Worker(NodeId(node)) => self.workers[node as usize].region,

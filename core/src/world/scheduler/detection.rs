@@ -38,7 +38,8 @@ impl Dispatcher {
             free: worker.capacity,
         };
         let (suspected, removed) = (record.down, record.removed);
-        let member = Member { suspected, removed, last_heard: now, watch: TimerId::NONE, lost: Vec::new() };
+        let member =
+            Member { suspected, removed, last_heard: now, watch: TimerId::NONE, lost: Vec::new(), monitor: None };
         match self.nodes.get_mut(node.index()) {
             Some(place) => (*place, self.members[node.index()]) = (state, member),
             None => {
@@ -51,14 +52,18 @@ impl Dispatcher {
 }
 
 impl World {
-    /// Something was heard of a node.
+    /// Something was heard of a node: a heartbeat that left at `sent`, or that it was started.
     pub(in crate::world) fn on_sign_of_life(
         &mut self,
         control: ReplicaId,
         node: NodeId,
+        sent: Option<Time>,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        if self.regime.policies.detector.is_some() && !self.feed_monitor(control, node, sent) {
+            return;
+        }
         let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else { return };
         member.last_heard = self.now;
         if member.suspected && !member.removed {
@@ -87,14 +92,25 @@ impl World {
         self.watch(control, node);
     }
 
+    /// When the silence of a node is too long; `None` where no heartbeats are watched.
+    fn deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
+        if self.regime.policies.detector.is_some() {
+            return self.monitor_deadline(control, node);
+        }
+        Some(
+            self.controls[control.index()].dispatcher.members.get(node.index())?.last_heard
+                + self.regime.detect()?.timeout,
+        )
+    }
+
     /// Looks at a node again when its silence would be too long.
     pub(in crate::world) fn watch(&mut self, control: ReplicaId, node: NodeId) {
-        if let Some(detect) = self.regime.detect() {
+        if let Some(deadline) = self.deadline(control, node) {
             let member = &mut self.controls[control.index()].dispatcher.members[node.index()];
             if member.suspected || member.removed {
                 return;
             }
-            let at = (member.last_heard + detect.timeout).max(self.now);
+            let at = deadline.max(self.now);
             member.watch = self.pending.set(at, Rank::Timer, Timer::Suspect { control, node });
             self.housekeeping += 1;
         }
@@ -102,20 +118,20 @@ impl World {
 
     pub(in crate::world) fn on_suspect(&mut self, control: ReplicaId, node: NodeId, sink: &mut AnySink<'_>) {
         self.housekeeping -= 1;
-        let Some(timeout) = self.regime.detect().map(|detect| detect.timeout) else { return };
+        let Some(deadline) = self.deadline(control, node) else { return };
         let Some(member) = self.controls[control.index()].dispatcher.members.get(node.index()) else { return };
         if member.suspected || member.removed {
             return;
         }
         if self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.paused) {
-            // Whoever is frozen finds nobody silent; what it received meanwhile it reads first.
+            // A frozen node suspects no worker: the heartbeats may be in its inbox.
             let member = &mut self.controls[control.index()].dispatcher.members[node.index()];
-            member.last_heard = self.now;
+            (member.last_heard, member.monitor) = (self.now, None);
             return self.watch(control, node);
         }
         let member = &self.controls[control.index()].dispatcher.members[node.index()];
         let silence = self.now.since(member.last_heard);
-        if silence < timeout {
+        if self.now < deadline {
             return self.watch(control, node);
         }
         self.propose(control, Command::NodeDown { node, silence }, Grounds::default(), sink);

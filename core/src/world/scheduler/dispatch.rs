@@ -6,6 +6,7 @@
 
 use crate::balance::{BalancePolicy, Balancer, Context, NodeState};
 use crate::clock::{Duration, Time};
+use crate::detect::Monitor;
 use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq, TaskId};
 use crate::ledger::{Command, Outcome};
 use crate::order::sort_by_key;
@@ -57,7 +58,7 @@ pub(in crate::world) struct Dispatcher {
 }
 
 /// What the dispatcher believes of a node.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(in crate::world) struct Member {
     pub suspected: bool,
     pub removed: bool,
@@ -66,6 +67,8 @@ pub(in crate::world) struct Member {
     pub watch: TimerId,
     /// The containers that the node had when it was given up.
     pub lost: Vec<(ContainerId, u32)>,
+    /// What a detector of the family has learnt from its heartbeats.
+    pub monitor: Option<Box<dyn Monitor>>,
 }
 
 impl Clone for Dispatcher {
@@ -234,6 +237,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        if self.resilience.is_some() && self.rejects_dropped(control, task, sink) {
+            return;
+        }
         if !self.depend.is_empty() && self.hold_back(control, task, cause, sink) {
             return;
         }
@@ -268,6 +274,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        if self.resilience.is_some() && self.rejects_dropped(control, task, sink) {
+            return;
+        }
         if !self.depend.is_empty() && self.waits_for(control, task) > 0 {
             return; // a new leader finds it as the one before had it
         }
@@ -341,8 +350,12 @@ impl World {
     fn bind(&mut self, control: ReplicaId, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.predict(control, task);
         let Some(item) = self.item(control, task) else { return };
-        let dispatcher = &mut self.controls[control.index()].dispatcher;
-        if !dispatcher.mark_eligible(&item.demand) {
+        if self.resilience.is_some() {
+            self.apply_bars(control);
+        }
+        let any = self.controls[control.index()].dispatcher.mark_eligible(&item.demand);
+        if !any || self.resilience.is_some() && !self.narrow_for(control, task) {
+            let dispatcher = &mut self.controls[control.index()].dispatcher;
             let fits = |node: &NodeState| node.up && node.free.fits(&item.demand);
             let full = dispatcher.limit.is_some() && dispatcher.nodes.iter().any(fits);
             if full && item.attempt == 0 {
@@ -368,8 +381,10 @@ impl World {
             kilometres: &|a, b| setup.kilometres(a, b),
             why: if sink.on { Some(&mut self.why) } else { None },
         };
+        let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
+        let (balancer, place) = canary.unwrap_or((balancer, self.regime.policies.balance.index()));
         let Some(node) = balancer.pick(&mut cx, &request, nodes) else { return };
-        let rule = Rule::Balance(self.regime.policies.balance.index() as u8);
+        let rule = Rule::Balance(place as u8);
         self.settle(control, item, node, rule, cause, sink);
     }
 
@@ -450,6 +465,11 @@ impl World {
                 let verdict = match () {
                     () if member.suspected => Verdict::Down,
                     () if !node.capacity.fits(demand) => Verdict::TooSmall,
+                    () if self.resilience.is_some()
+                        && (!node.up || dispatcher.limit.is_none() && node.free.fits(demand)) =>
+                    {
+                        Verdict::Excluded
+                    }
                     () => Verdict::NoRoom,
                 };
                 self.why.push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
@@ -493,6 +513,9 @@ impl World {
     /// Late binding: gives out whatever can be given out. Early binding: tries again what found no node.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let place = control.index();
+        if self.resilience.is_some() {
+            self.apply_bars(control);
+        }
         if self.controls[place].dispatcher.orchestrator.due {
             self.orchestrate(control, sink);
         }
@@ -518,6 +541,9 @@ impl World {
             }
             dispatcher.narrow();
             let Some(item) = dispatcher.central.dequeue(now) else { return };
+            if self.resilience.is_some() {
+                self.narrow_for(control, item.task);
+            }
             self.assign(control, &item, None, sink);
         }
     }

@@ -4,6 +4,7 @@
 //! waits, so everybody may ask the one empty copy here.
 
 use crate::balance::BalancePolicy;
+use crate::clock::Duration;
 use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::ledger::Command;
 use crate::pending::TimerId;
@@ -18,19 +19,22 @@ use crate::world::scheduler::dispatch::move_over;
 
 pub(in crate::world) struct Regime {
     pub policies: Policies,
+    /// How often workers send heartbeats, if they do.
+    pub heartbeat: Option<Duration>,
     /// The queue discipline in force. Invariant: nothing waits in it.
     pub discipline: Box<dyn QueueDiscipline>,
 }
 
 impl Clone for Regime {
     fn clone(&self) -> Self {
-        Self { policies: self.policies.clone(), discipline: self.discipline.boxed_clone() }
+        Self { policies: self.policies.clone(), discipline: self.discipline.boxed_clone(), ..*self }
     }
 }
 
 impl Regime {
     pub fn new(policies: &Policies) -> Self {
-        Self { policies: policies.clone(), discipline: policies.queue.build() }
+        let heartbeat = policies.detect.as_ref().map(|detect| detect.heartbeat);
+        Self { policies: policies.clone(), heartbeat, discipline: policies.queue.build() }
     }
 
     #[inline]

@@ -106,6 +106,7 @@ impl World {
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref())
                 .map(|probe| probe.figures(self.now, self.broken.is_some())),
+            resilience: self.resilience.as_ref().map(|state| self.resilience_view(state)),
             series: self.series(),
             all,
         }

@@ -107,6 +107,9 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
+        if self.resilience.is_some() && self.declines(node, item, sink) {
+            return;
+        }
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         worker.meter(now);

@@ -386,9 +386,12 @@ impl World {
         if !worker.is_well() {
             return;
         }
+        if self.resilience.is_some() {
+            self.count_detector_message();
+        }
         self.count_heartbeat(node);
-        self.send(Site::Worker(node), self.control_of(node), Body::Heartbeat, None, sink);
-        if let Some(heartbeat) = self.regime.detect().map(|detect| detect.heartbeat) {
+        self.send(Site::Worker(node), self.control_of(node), Body::Heartbeat { sent: self.now }, None, sink);
+        if let Some(heartbeat) = self.regime.heartbeat {
             self.beat(node, heartbeat);
         }
     }

@@ -8,6 +8,16 @@ macro_rules! lines {
 }
 
 lines! {
+    "detectors, healing, alarms and redundancy never rest: say when the run ends", "检测器、自愈、告警和冗余不会自行停止：请写明运行何时结束";
+    "clients cannot repeat tasks that wait for each other", "相互依赖的任务不能由客户端重试";
+    "there are no spares without redundancy", "没有 redundancy 就没有备机";
+    "a source has workers of its own only with binding: early", "只有 binding: early 时，任务来源才能指定自己的节点";
+    "clients that think make their own arrivals: leave arrivals and tasks out", "有思考时间的客户端自行产生请求：请去掉 arrivals 和 tasks";
+    "a class that is called needs a service", "被调用的类别需要 service";
+    "a chain has at most {LAYERS} layers, and no circle", "调用链最多 {0} 层，且不能成环";
+    "expected either above or below", "above 与 below 必须且只能写一个";
+    "burn_rate needs an objective, and no other metric takes one", "burn_rate 需要 objective，其他指标不能有";
+    "this policy is in force already", "这个策略已经生效";
     "{key} has more than {LONGEST} bytes", "{0} 超过 {1} 字节";
     "{key} is {:?}: expected true or false", "{0} 为“{1}”：应为 true 或 false";
     "{key} is {:?}: expected one of {}", "{0} 为“{1}”：可用的有 {2}";

@@ -1,0 +1,95 @@
+//! Controlled delay, RFC 8289: drops at the head of a queue whose delay has been above `target` for a whole `interval`.
+//!
+//! Further drops follow at `interval` / √count. The count resumes if the last episode ended less than 16 intervals ago. An attempt
+//! with at most one other behind it is never dropped. The rule is made for senders that slow down, which an open loop does not.
+
+use super::{Admitter, Head};
+use crate::clock::{Duration, Time};
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
+    key: "codel",
+    name: "Controlled delay (CoDel)",
+    summary: "Drops from the head of a queue, faster and faster, while the wait stays above a target: tells a standing queue from a burst.",
+    source: "RFC 8289: Controlled Delay Active Queue Management",
+    measure: Measure::Duration,
+    params: &[
+        Param::millis("target", 0, 5, "The wait that is acceptable."),
+        Param::millis("interval", 1, 100, "How long the wait may stay above the target."),
+    ],
+    build: |values| Box::new(Codel { target: values.duration(0), interval: values.duration(1), queues: Vec::new() }),
+};
+
+#[derive(Clone)]
+struct Codel {
+    target: Duration,
+    interval: Duration,
+    queues: Vec<State>,
+}
+
+#[derive(Clone, Default)]
+struct State {
+    first_above: Option<Time>,
+    phase: Phase,
+    drop_next: f64,
+    count: u32,
+    last_count: u32,
+}
+
+/// The RFC's loop over one dequeue, cut into one call for each head.
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Phase {
+    #[default]
+    Idle,
+    /// The head before was the first drop of an episode: this one is served in any case.
+    Entered,
+    Dropping,
+    /// The head before was a later drop.
+    Dropped,
+}
+
+impl Admitter for Codel {
+    fn drops(&mut self, head: &Head) -> bool {
+        self.queues.resize(self.queues.len().max(head.queue + 1), State::default());
+        let state = &mut self.queues[head.queue];
+        let above = head.sojourn >= self.target && head.behind > 1;
+        state.first_above = above.then(|| state.first_above.unwrap_or(head.now + self.interval));
+        let standing = state.first_above.is_some_and(|due| head.now >= due);
+        let (now, interval) = (head.now.0 as f64, self.interval.0 as f64);
+        let gap = |count: u32| interval / f64::from(count).sqrt();
+        state.phase = match state.phase {
+            Phase::Entered => Phase::Dropping,
+            _ if !standing => Phase::Idle,
+            Phase::Idle => {
+                let resumes = now - state.drop_next < 16.0 * interval;
+                state.count = if resumes { (state.count - state.last_count).max(1) } else { 1 };
+                (state.last_count, state.drop_next) = (state.count, now + gap(state.count));
+                Phase::Entered
+            }
+            Phase::Dropping | Phase::Dropped => {
+                if state.phase == Phase::Dropped {
+                    state.drop_next += gap(state.count);
+                }
+                if now >= state.drop_next { Phase::Dropped } else { Phase::Dropping }
+            }
+        };
+        state.count += u32::from(state.phase == Phase::Dropped);
+        matches!(state.phase, Phase::Entered | Phase::Dropped)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn drops_close_up_by_the_root_and_the_count_resumes() {
+        let mut codel = Codel { target: Duration(5), interval: Duration(100), queues: Vec::new() };
+        let head =
+            |now| Head { now: Time(now), queue: 0, sojourn: Duration(if now == 400 { 0 } else { 9 }), behind: 9 };
+        let drops: Vec<_> = (0..560).filter(|now| codel.drops(&head(*now))).collect();
+        assert_eq!(drops, [100, 200, 271, 329, 379, 501, 551]);
+    }
+}

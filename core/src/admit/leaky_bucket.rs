@@ -1,0 +1,51 @@
+//! Leaky bucket as a queue: attempts leave the gateway evenly, 1 / `rate` apart.
+//!
+//! Turner, *New Directions in Communications* (1986). An attempt that would have to wait while `queue` others do is refused.
+//! One that leaves at this very moment does not count as waiting.
+
+use super::{Admitter, Arrival, RATE};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
+    key: "leaky_bucket",
+    name: "Leaky bucket",
+    summary: "Holds attempts back and lets them through evenly: the workers see no burst, and the clients see a delay.",
+    source: "Turner: New Directions in Communications (1986)",
+    measure: Measure::Count,
+    params: &[RATE, Param::integer("queue", 0, 1_000_000, 10, "The most attempts that are held back.")],
+    build: |values| Box::new(Bucket { gap: 1e6 / values.real(0), queue: values.count(1).into(), free: 0.0 }),
+};
+
+/// Times are microseconds.
+#[derive(Clone)]
+struct Bucket {
+    gap: f64,
+    queue: f64,
+    /// When the next attempt may leave.
+    free: f64,
+}
+
+impl Admitter for Bucket {
+    fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
+        let now = arrival.now.0 as f64;
+        let delay = (self.free - now).max(0.0);
+        if delay / self.gap > self.queue + 1e-9 {
+            return Err(Failure::RateLimited);
+        }
+        self.free = now + delay + self.gap;
+        Ok(delay)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::admit::admitted;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_place_is_free_when_an_attempt_leaves() {
+        assert_eq!(admitted("leaky_bucket: {rate: 10, queue: 1}", &[0, 0, 99, 100].map(|ms| (ms, 0, 0))), "++-+");
+    }
+}

@@ -1,0 +1,54 @@
+//! Shedding by priority: the less important an attempt, the shorter the queue at which it is refused.
+//!
+//! Beyer et al., *Site Reliability Engineering*, chapter 21, on criticality. Priority 0 and below is refused at `limit`, and each
+//! further level at half the length of the one before. A share `reserve` of all attempts counts as priority 0, so that no level starves.
+
+use super::{Admitter, Arrival, unless};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
+    key: "priority_shedding",
+    name: "Shedding by priority",
+    summary: "Refuses the least important work first as the queue grows, and keeps a small reserve for it.",
+    source: "Beyer et al.: Site Reliability Engineering, ch. 21",
+    measure: Measure::Priority,
+    params: &[
+        Param::integer(
+            "limit",
+            1,
+            1_000_000,
+            20,
+            "The queue at which priority 0 is refused; each further level halves it.",
+        ),
+        Param::real("reserve", 0.0, 1.0, 0.05, "The share of attempts that count as priority 0."),
+    ],
+    build: |values| Box::new(Shedder { limit: values.count(0), reserve: values.real(1) }),
+};
+
+#[derive(Clone)]
+struct Shedder {
+    limit: u32,
+    reserve: f64,
+}
+
+impl Admitter for Shedder {
+    fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
+        let level = if arrival.draw < self.reserve { 0 } else { arrival.priority.clamp(0, 31) };
+        unless(arrival.queue >= (self.limit >> level).max(1), Failure::Shed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::admit::admitted;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn low_priorities_go_first_but_for_the_reserve() {
+        let arrivals = [(0, 9, 1), (0, 10, 1), (0, 10, 0), (0, 20, -5), (0, 0, 99)];
+        assert_eq!(admitted("priority_shedding", &arrivals), "+-+-+");
+        assert_eq!(admitted("priority_shedding: {reserve: 0.6}", &arrivals), "+++-+");
+    }
+}

@@ -1,0 +1,39 @@
+//! Tail drop: an attempt that finds `limit` tasks waiting is refused.
+//!
+//! Beyer et al., *Site Reliability Engineering*, chapter 22. The limit bounds the wait. If `limit` × service time is below the
+//! clients' timeout, no work is done for a client that has left.
+
+use super::{Admitter, Arrival, unless};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
+    key: "queue_length",
+    name: "Short queue",
+    summary: "Refuses what finds the queue full: all that is admitted is answered soon, and bursts are cut off.",
+    source: "Beyer et al.: Site Reliability Engineering, ch. 22",
+    measure: Measure::Count,
+    params: &[Param::integer("limit", 1, 1_000_000, 20, "The most tasks that wait.")],
+    build: |values| Box::new(TailDrop(values.count(0))),
+};
+
+#[derive(Clone)]
+struct TailDrop(u32);
+
+impl Admitter for TailDrop {
+    fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
+        unless(arrival.queue >= self.0, Failure::Shed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::admit::admitted;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_last_place_is_given() {
+        assert_eq!(admitted("queue_length", &[(0, 19, 0), (0, 20, 0)]), "+-");
+    }
+}

@@ -1,0 +1,64 @@
+//! The adaptive detector of Chen, Toueg and Aguilera (2002): the next heartbeat is expected by the sender's schedule.
+//!
+//! It is due one period after the last one left, plus the mean delay, and is missed `margin` later. One late heartbeat hardly moves
+//! that moment, where a timeout moves with it. A heartbeat that was overtaken is ignored.
+
+use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
+use crate::clock::Time;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<Detector> = Entry {
+    key: "chen",
+    name: "Adaptive timeout (Chen)",
+    summary: "Expects each heartbeat by the sender's schedule and the mean delay, and waits a fixed margin more: the time to detect has a bound.",
+    source: "Chen, Toueg, Aguilera: On the Quality of Service of Failure Detectors (2002)",
+    measure: Measure::Duration,
+    params: &[HEARTBEAT, Param::millis("margin", 0, 500, "How late a heartbeat may be."), WINDOW],
+    build: |values| {
+        let monitor =
+            Chen { patience: values.micros(0) + values.micros(1), delays: Window::new(values.count(2)), sent: None };
+        Box::new(Detector { period: values.duration(0), method: Method::Heartbeats(Box::new(monitor)) })
+    },
+};
+
+#[derive(Clone)]
+struct Chen {
+    /// A period and the margin.
+    patience: f64,
+    delays: Window,
+    sent: Option<Time>,
+}
+
+impl Monitor for Chen {
+    fn on_heartbeat(&mut self, sent: Time, now: Time) -> bool {
+        let is_new = self.sent < Some(sent);
+        if is_new {
+            self.sent = Some(sent);
+            self.delays.add(now.0 as i64 - sent.0 as i64);
+        }
+        is_new
+    }
+
+    fn deadline(&self) -> f64 {
+        self.sent.map_or(f64::MAX, |sent| sent.0 as f64 + self.delays.mean() + self.patience)
+    }
+
+    fn suspicion(&self, now: Time) -> f64 {
+        (1.0 - (self.deadline() - now.0 as f64) / self.patience).max(0.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_late_heartbeat_moves_the_deadline_by_its_share() {
+        let mut chen = Chen { patience: 110.0, delays: Window::new(9), sent: None };
+        let taken =
+            [(0, 0), (100, 100), (300, 360), (200, 370)].map(|(sent, now)| chen.on_heartbeat(Time(sent), Time(now)));
+        assert_eq!((taken, chen.deadline()), ([true, true, true, false], 430.0));
+    }
+}

@@ -1,0 +1,56 @@
+//! A fixed timeout: a worker that is silent for `timeout` is believed to be down.
+//!
+//! Kubernetes watches its nodes so. A crash is noticed between `timeout` − `heartbeat` and `timeout` after it. It decides as
+//! `detect: {heartbeat, timeout}` does, and the run has the figures of a detector besides.
+
+use super::{Detector, HEARTBEAT, Method, Monitor};
+use crate::clock::Time;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<Detector> = Entry {
+    key: "fixed_timeout",
+    name: "Fixed timeout",
+    summary: "Gives a worker up after a fixed silence: a short one mistakes delays for crashes, a long one notices crashes late.",
+    source: "Kubernetes: node heartbeats",
+    measure: Measure::Duration,
+    params: &[HEARTBEAT, Param::millis("timeout", 1, 3_000, "The silence that is taken for a failure.")],
+    build: |values| {
+        let monitor = Timeout { timeout: values.micros(1), last: Time::ZERO };
+        Box::new(Detector { period: values.duration(0), method: Method::Heartbeats(Box::new(monitor)) })
+    },
+};
+
+#[derive(Clone)]
+struct Timeout {
+    timeout: f64,
+    last: Time,
+}
+
+impl Monitor for Timeout {
+    fn on_heartbeat(&mut self, _sent: Time, now: Time) -> bool {
+        self.last = now;
+        true
+    }
+
+    fn deadline(&self) -> f64 {
+        self.last.0 as f64 + self.timeout
+    }
+
+    fn suspicion(&self, now: Time) -> f64 {
+        now.since(self.last).0 as f64 / self.timeout
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_silence_counts_from_the_arrival() {
+        let mut monitor = Timeout { timeout: 30.0, last: Time::ZERO };
+        monitor.on_heartbeat(Time(10), Time(15));
+        assert_eq!((monitor.deadline(), monitor.suspicion(Time(30))), (45.0, 0.5));
+    }
+}

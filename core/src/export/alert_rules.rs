@@ -1,0 +1,56 @@
+//! The alarms of a scenario as a file of Prometheus alerting rules.
+//!
+//! The rules read the gauges `switchyard_tasks_waiting` and `switchyard_workers_down`, and the counters
+//! `switchyard_requests_started_total`, `switchyard_requests_total{outcome="answered"|"failed"}`, `switchyard_attempts_total` and
+//! `switchyard_request_duration_seconds_sum`. The steps of `then` have no counterpart there.
+
+use crate::clock::Duration;
+use crate::scenario::{AlarmMetric, AlarmRule};
+use serde_json::Value;
+
+/// The file, with a group for each alarm: they are evaluated at intervals of their own.
+#[must_use]
+pub fn text(alarms: &[AlarmRule]) -> String {
+    let group = |(place, alarm): (usize, &AlarmRule)| {
+        let [name, expr] = [alarm.name.clone(), expression(alarm)].map(Value::String);
+        let (interval, lasting) = (length(Duration(alarm.over.0 / 60)), length(alarm.lasting));
+        format!(
+            "  - name: switchyard-{place}\n    interval: {interval}\n    rules:\n      - alert: {name}\n        expr: {expr}\n        for: {lasting}\n"
+        )
+    };
+    let groups: String = (1..).zip(alarms).map(group).collect();
+    if groups.is_empty() { "groups: []\n".to_owned() } else { format!("groups:\n{groups}") }
+}
+
+fn expression(alarm: &AlarmRule) -> String {
+    let rate_over = |series: &str, window| format!("sum(rate(switchyard_{series}[{}]))", length(window));
+    let errors = |window| {
+        format!("{} / {}", rate_over("requests_total{outcome='failed'}", window), rate_over("requests_total", window))
+    };
+    let rate = |series| rate_over(series, alarm.over);
+    let answered = rate("requests_total{outcome='answered'}");
+    let (test, both) = alarm
+        .above
+        .map_or_else(|| (format!("< {}", alarm.below.unwrap_or(0.0)), "or"), |above| (format!("> {above}"), "and"));
+    let value = match alarm.metric {
+        AlarmMetric::Waiting => "switchyard_tasks_waiting".to_owned(),
+        AlarmMetric::WorkersDown => "switchyard_workers_down".to_owned(),
+        AlarmMetric::Goodput => answered,
+        AlarmMetric::ErrorRatio => errors(alarm.over),
+        AlarmMetric::Amplification => format!("{} / {}", rate("attempts_total"), rate("requests_started_total")),
+        AlarmMetric::Latency => format!("{} / {answered}", rate("request_duration_seconds_sum")),
+        AlarmMetric::BurnRate => {
+            let burn = |window| format!("{} / (1 - {})", errors(window), alarm.objective.unwrap_or(0.0));
+            format!("{} {test} {both} {}", burn(alarm.over), burn(Duration(alarm.over.0 / 12)))
+        }
+    };
+    format!("{value} {test}")
+}
+
+/// Prometheus takes whole numbers of a unit, a millisecond at least.
+fn length(length: Duration) -> String {
+    let millis = length.0.div_ceil(1_000);
+    let fits = |unit: &(u64, &str)| millis >= unit.0 && millis.is_multiple_of(unit.0);
+    let (size, name) = [(3_600_000, "h"), (60_000, "m"), (1_000, "s")].into_iter().find(fits).unwrap_or((1, "ms"));
+    format!("{}{name}", millis / size)
+}

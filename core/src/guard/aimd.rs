@@ -1,0 +1,73 @@
+//! Adaptive concurrency by additive increase and multiplicative decrease, after Netflix's concurrency-limits.
+//!
+//! A failure, or an answer slower than `slow`, multiplies the limit by `backoff`. Any other answer adds one, if at least half of
+//! the limit is in use. The limit stays between `min` and `max`.
+
+use super::{Call, Ended, Gate, Permit, floor};
+use crate::clock::Duration;
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Gate> = Entry {
+    key: "aimd",
+    name: "Adaptive concurrency (AIMD)",
+    summary: "Raises the limit on calls in flight by one for a good answer and cuts it for a bad one: finds the capacity by overshooting it.",
+    source: "Netflix: concurrency-limits, AIMDLimit",
+    measure: Measure::Count,
+    params: &[
+        Param::integer("initial", 1, 1_000_000, 20, "The limit at the start."),
+        Param::integer("min", 1, 1_000_000, 20, "The lowest limit."),
+        Param::integer("max", 1, 1_000_000, 200, "The highest limit."),
+        Param::real("backoff", 0.0, 1.0, 0.9, "What a bad answer multiplies the limit by."),
+        Param::millis("slow", 0, 5_000, "A call that takes longer is slow."),
+    ],
+    build: |values| {
+        let [limit, min, max] = [0, 1, 2].map(|place| values.count(place));
+        Box::new(Aimd { limit, min, max, backoff: values.real(3), slow: values.duration(4) })
+    },
+};
+
+#[derive(Clone)]
+struct Aimd {
+    limit: u32,
+    min: u32,
+    max: u32,
+    backoff: f64,
+    slow: Duration,
+}
+
+impl Gate for Aimd {
+    fn permit(&mut self, call: &Call) -> Permit {
+        Permit::unless(call.in_flight >= self.limit, Failure::ConcurrencyLimit)
+    }
+
+    fn on_ended(&mut self, ended: &Ended) {
+        let limit = match ended.ok && ended.now.since(ended.sent) <= self.slow {
+            true => self.limit + u32::from(2 * ended.in_flight >= self.limit),
+            false => floor(f64::from(self.limit) * self.backoff),
+        };
+        self.limit = limit.max(self.min).min(self.max);
+    }
+
+    fn limit(&self) -> Option<u32> {
+        Some(self.limit)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_rises_by_one_and_falls_by_a_tenth() {
+        let mut aimd = Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow: Duration::SECOND };
+        let now = crate::clock::Time::ZERO;
+        let limits = [true, true, false, false].map(|ok| {
+            aimd.on_ended(&Ended { sent: now, now, ok, in_flight: 60 });
+            aimd.limit
+        });
+        assert_eq!(limits, [100, 100, 90, 85]);
+    }
+}

@@ -1,0 +1,56 @@
+//! Backpressure by credits, as in Reactive Streams: a client sends only what the server has room for.
+//!
+//! An attempt takes a credit, and only the server's answer gives it back: a timeout does not. Without a credit a request waits in
+//! the client's buffer. In a chain a layer that waits keeps its own caller's credit, so the queue forms at the first client.
+
+use super::{Call, Gate, Permit};
+use crate::clock::Duration;
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Gate> = Entry {
+    key: "backpressure",
+    name: "Backpressure",
+    summary: "Sends only as fast as answers come back: a slow layer slows all before it, and requests wait where no work was spent on them yet.",
+    source: "Reactive Streams: demand",
+    measure: Measure::Count,
+    params: &[
+        Param::integer("credits", 1, 1_000_000, 16, "The most attempts that the server has not answered."),
+        Param::integer("buffer", 0, 1_000_000, 256, "The most requests that wait for a credit."),
+    ],
+    build: |values| Box::new(Credits { credits: values.count(0), buffer: values.count(1) }),
+};
+
+#[derive(Clone)]
+struct Credits {
+    credits: u32,
+    buffer: u32,
+}
+
+impl Gate for Credits {
+    fn permit(&mut self, call: &Call) -> Permit {
+        let spent = call.unanswered >= self.credits;
+        if spent && call.held < self.buffer {
+            Permit::Wait(Duration::LONGEST)
+        } else {
+            Permit::unless(spent, Failure::ConcurrencyLimit)
+        }
+    }
+
+    fn limit(&self) -> Option<u32> {
+        Some(self.credits)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn an_attempt_that_timed_out_keeps_its_credit() {
+        let ask = |held| Credits { credits: 1, buffer: 1 }.permit(&Call { unanswered: 1, held, ..Call::default() });
+        assert_eq!([ask(0), ask(1)], [Permit::Wait(Duration::LONGEST), Permit::Refuse(Failure::ConcurrencyLimit)]);
+    }
+}

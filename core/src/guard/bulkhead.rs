@@ -1,0 +1,58 @@
+//! The bulkhead of resilience4j: a client has at most `calls` attempts in flight.
+//!
+//! Others wait up to `wait` for a place, or fail. Little's law gives the size: rate × response time, with room for the tail. An
+//! attempt that times out frees its place, although the server may still work on it.
+
+use super::{Call, Gate, Permit};
+use crate::clock::Duration;
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Gate> = Entry {
+    key: "bulkhead",
+    name: "Bulkhead",
+    summary: "Gives each client a fixed number of calls in flight: one greedy client cannot fill the queue that all of them share.",
+    source: "resilience4j: Bulkhead",
+    measure: Measure::Count,
+    params: &[
+        Param::integer("calls", 1, 1_000_000, 25, "The most attempts in flight."),
+        Param::millis("wait", 0, 0, "How long an attempt waits for a place: a long wait makes it a queue."),
+    ],
+    build: |values| Box::new(Bulkhead { calls: values.count(0), wait: values.duration(1) }),
+};
+
+#[derive(Clone)]
+struct Bulkhead {
+    calls: u32,
+    wait: Duration,
+}
+
+impl Gate for Bulkhead {
+    fn permit(&mut self, call: &Call) -> Permit {
+        let full = call.in_flight >= self.calls;
+        if full && !self.wait.is_zero() {
+            Permit::Wait(self.wait)
+        } else {
+            Permit::unless(full, Failure::ConcurrencyLimit)
+        }
+    }
+
+    fn limit(&self) -> Option<u32> {
+        Some(self.calls)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_full_bulkhead_refuses_or_lets_wait() {
+        let ask = |in_flight, wait| Bulkhead { calls: 2, wait }.permit(&Call { in_flight, ..Call::default() });
+        assert_eq!(ask(1, Duration::ZERO), Permit::Send);
+        assert_eq!(ask(2, Duration::ZERO), Permit::Refuse(Failure::ConcurrencyLimit));
+        assert_eq!(ask(2, Duration::SECOND), Permit::Wait(Duration::SECOND));
+    }
+}

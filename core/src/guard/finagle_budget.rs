@@ -1,0 +1,74 @@
+//! Finagle's retry budget: a share of the recent requests may be retried, and a small reserve besides.
+//!
+//! The balance is `reserve` × `ttl` + `share` × requests − retries, both counted over the last `ttl`. Spent retries expire too, so
+//! the reserve returns. The original keeps ten slices of time; here a slice is a thousandth of `ttl`.
+
+use super::{Call, Gate, Permit, floor};
+use crate::clock::{Duration, Time};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param};
+use std::collections::VecDeque;
+
+pub(super) const ENTRY: Entry<dyn Gate> = Entry {
+    key: "finagle_budget",
+    name: "Retry budget (Finagle)",
+    summary: "Allows retries for a share of the recent requests: a few failures are all retried, and an outage adds only that share to the load.",
+    source: "Finagle: RetryBudget",
+    measure: Measure::Count,
+    params: &[
+        Param::real("share", 0.0, 1_000.0, 0.2, "Retries that one request pays for."),
+        Param::real("reserve", 0.0, 1e6, 10.0, "Retries a second that need no request to pay for them."),
+        Param::millis("ttl", 1, 10_000, "How long requests and retries count."),
+    ],
+    build: |values| {
+        let ttl = values.duration(2);
+        Box::new(Budget {
+            share: values.real(0),
+            reserve: values.real(1) * ttl.as_secs_f64(),
+            ttl,
+            ..Budget::default()
+        })
+    },
+};
+
+#[derive(Clone, Default)]
+struct Budget {
+    share: f64,
+    reserve: f64,
+    ttl: Duration,
+    /// The start of each slice, with its requests and its retries.
+    slices: VecDeque<(Time, [u64; 2])>,
+    sums: [u64; 2],
+}
+
+impl Gate for Budget {
+    fn permit(&mut self, call: &Call) -> Permit {
+        while let Some((_, counts)) = self.slices.pop_front_if(|slice| slice.0 + self.ttl <= call.now) {
+            self.sums = [self.sums[0] - counts[0], self.sums[1] - counts[1]];
+        }
+        let balance = self.reserve + self.share * self.sums[0] as f64 - self.sums[1] as f64;
+        Permit::unless(call.retry && floor(balance) == 0, Failure::BudgetSpent)
+    }
+
+    fn on_sent(&mut self, call: &Call) {
+        let kind = usize::from(call.retry);
+        self.sums[kind] += 1;
+        match self.slices.back_mut().filter(|slice| call.now.since(slice.0).0 < self.ttl.0 / 1_000) {
+            Some(slice) => slice.1[kind] += 1,
+            None => self.slices.push_back((call.now, [(!call.retry).into(), call.retry.into()])),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::guard::passed;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn five_requests_pay_for_a_retry_and_the_reserve_returns() {
+        assert_eq!(passed("finagle_budget: {reserve: 0}", "oooororr"), "oooo-or-");
+        assert_eq!(passed("finagle_budget: {reserve: 0.5, ttl: 4s}", "rrrrrrr"), "rr--rr-");
+    }
+}

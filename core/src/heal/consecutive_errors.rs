@@ -1,0 +1,72 @@
+//! Envoy's outlier detection by consecutive errors: a worker that fails `errors` times in a row is ejected at once.
+//!
+//! Timeouts and slow answers count as errors, so it finds a grey worker whose heartbeats are in order. The count starts anew
+//! whether or not the limit allows the ejection. With fewer than ten workers the default limit allows none.
+
+use super::ejection::{BASE, CAP, Ejections, INTERVAL, PERCENT, SLOW};
+use super::{Context, Healer, Signal};
+use crate::clock::Time;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Healer> = Entry {
+    key: "consecutive_errors",
+    name: "Outlier ejection by errors in a row",
+    summary: "Gives no work to a worker after several errors or slow answers in a row: finds the worker that is sick but not dead.",
+    source: "Envoy: outlier detection",
+    measure: Measure::Count,
+    params: &[
+        INTERVAL,
+        BASE,
+        CAP,
+        PERCENT,
+        SLOW,
+        Param::integer("errors", 1, 1_000_000, 5, "Errors in a row that eject a worker."),
+    ],
+    build: |values| Box::new(Consecutive { ejections: Ejections::new(values), errors: values.count(5) }),
+};
+
+#[derive(Clone)]
+struct Consecutive {
+    ejections: Ejections,
+    errors: u32,
+}
+
+impl Healer for Consecutive {
+    fn on(&mut self, cx: &mut Context, signal: Signal) {
+        match signal {
+            Signal::Answer { node, ok, took, .. } => {
+                let good = ok && took <= self.ejections.slow;
+                let Some(host) = self.ejections.host(node) else { return };
+                host.errors = if good { 0 } else { (host.errors + 1) % self.errors };
+                if !good && host.errors == 0 {
+                    self.ejections.eject(cx, node);
+                }
+            }
+            Signal::Due => self.ejections.sweep(cx),
+            _ => {}
+        }
+    }
+
+    fn next(&self) -> Option<Time> {
+        Some(self.ejections.next_sweep)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{
+        clock::Duration,
+        heal::{Signal, healed},
+        ids::NodeId,
+    };
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn slow_answers_eject_up_to_the_limit() {
+        let slow = [0, 0, 1, 1]
+            .map(|node| (1, Signal::Answer { node: NodeId(node), ok: true, took: Duration::SECOND, canary: false }));
+        let done = healed("consecutive_errors: {errors: 2, slow: 999ms, max_percent: 20}", &slow);
+        assert_eq!(done, "1 Eject, 1 Withheld, 40 Return");
+    }
+}

@@ -1,0 +1,81 @@
+//! What Envoy's two kinds of outlier detection share: the limit on ejections, their growing length, and the sweeps that end them.
+//!
+//! A worker returns at a sweep, not when its time is over. Envoy's panic mode is left out.
+
+use super::{Context, Remedy};
+use crate::clock::{Duration, Time};
+use crate::ids::NodeId;
+use crate::policy::{Param, Values};
+
+pub(super) const INTERVAL: Param = Param::millis("interval", 1, 10_000, "The time between two sweeps.");
+pub(super) const BASE: Param =
+    Param::millis("base", 0, 30_000, "How long a first ejection lasts; each further one lasts so much longer.");
+pub(super) const CAP: Param = Param::millis("cap", 0, 300_000, "The longest ejection.");
+pub(super) const PERCENT: Param =
+    Param::real("max_percent", 0.0, 100.0, 10.0, "The largest share of the workers that is ejected at once.");
+pub(super) const SLOW: Param = Param::millis("slow", 0, 60_000, "An answer that takes longer counts as an error.");
+
+#[derive(Clone, Default)]
+pub(super) struct Host {
+    /// The end of its ejection.
+    out: Option<Time>,
+    multiplier: u64,
+    pub answers: u32,
+    pub errors: u32,
+}
+
+#[derive(Clone)]
+pub(super) struct Ejections {
+    interval: Duration,
+    base: Duration,
+    cap: Duration,
+    percent: f64,
+    pub slow: Duration,
+    pub hosts: Vec<Host>,
+    pub next_sweep: Time,
+}
+
+impl Ejections {
+    /// From values that begin with the five parameters above.
+    pub fn new(values: &Values) -> Self {
+        let [interval, base, cap, slow] = [0, 1, 2, 4].map(|place| values.duration(place));
+        Self {
+            interval,
+            base,
+            cap,
+            percent: values.real(3),
+            slow,
+            hosts: Vec::new(),
+            next_sweep: Time::ZERO + interval,
+        }
+    }
+
+    /// `None` while it is ejected.
+    pub fn host(&mut self, node: NodeId) -> Option<&mut Host> {
+        self.hosts.resize(self.hosts.len().max(node.index() + 1), Host::default());
+        Some(&mut self.hosts[node.index()]).filter(|host| host.out.is_none())
+    }
+
+    pub fn eject(&mut self, cx: &mut Context, node: NodeId) {
+        let out = 1 + self.hosts.iter().filter(|host| host.out.is_some()).count();
+        if out as f64 * 100.0 > self.percent * cx.nodes as f64 {
+            return cx.remedies.push(Remedy::Withheld { node });
+        }
+        let host = &mut self.hosts[node.index()];
+        host.multiplier += 1;
+        let length = Duration(self.base.0.saturating_mul(host.multiplier)).min(self.cap);
+        host.out = Some(cx.now + length);
+        cx.remedies.push(Remedy::Eject { node, length });
+    }
+
+    pub fn sweep(&mut self, cx: &mut Context) {
+        self.next_sweep = cx.now + self.interval;
+        for (host, node) in self.hosts.iter_mut().zip((0..).map(NodeId)) {
+            if host.out.is_none() {
+                host.multiplier = host.multiplier.saturating_sub(1);
+            } else if host.out.take_if(|end| *end <= cx.now).is_some() {
+                cx.remedies.push(Remedy::Return { node });
+            }
+        }
+    }
+}

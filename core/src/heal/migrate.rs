@@ -1,0 +1,64 @@
+//! Migration: tasks move from the worker that has most to others, and keep the work that was done on them.
+//!
+//! Eager, Lazowska and Zahorjan (1986) call this sender-initiated load sharing. Half of the difference to the emptiest worker moves,
+//! the newest tasks first. The budget is `tasks` in each `interval`.
+
+use super::{Context, Healer, Remedy, Signal};
+use crate::clock::{Duration, Time};
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Healer> = Entry {
+    key: "migrate",
+    name: "Migrate tasks",
+    summary: "Moves a few tasks at a time off the worker with the longest queue: undoes choices that a slow worker has made wrong.",
+    source: "Eager, Lazowska, Zahorjan: Adaptive Load Sharing in Homogeneous Distributed Systems (1986)",
+    measure: Measure::Count,
+    params: &[
+        Param::millis("interval", 1, 1_000, "How often the workers are compared."),
+        Param::integer("gap", 2, 1_000_000, 4, "The difference in tasks from which on some are moved."),
+        Param::integer("tasks", 1, 10_000, 4, "The most tasks that move at once."),
+    ],
+    build: |values| {
+        let interval = values.duration(0);
+        Box::new(Migrate { interval, gap: values.count(1), tasks: values.count(2), next: Time::ZERO + interval })
+    },
+};
+
+#[derive(Clone)]
+struct Migrate {
+    interval: Duration,
+    gap: u32,
+    tasks: u32,
+    next: Time,
+}
+
+impl Healer for Migrate {
+    fn on(&mut self, cx: &mut Context, signal: Signal) {
+        if signal != Signal::Due {
+            return;
+        }
+        self.next = cx.now + self.interval;
+        let least = cx.loads.iter().map(|load| load.1).min().unwrap_or(0);
+        if let Some(&(node, most)) = cx.loads.iter().max_by_key(|load| load.1).filter(|load| load.1 - least >= self.gap)
+        {
+            cx.remedies.push(Remedy::Migrate { node, tasks: self.tasks.min((most - least) / 2) });
+        }
+    }
+
+    fn next(&self) -> Option<Time> {
+        Some(self.next)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::heal::healed;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn tasks_move_from_the_gap_on() {
+        assert_eq!(healed("migrate: {interval: 40s, gap: 12}", &[]), "40 Migrate, 80 Migrate");
+        assert_eq!(healed("migrate: {gap: 13}", &[]), "");
+    }
+}

@@ -1,0 +1,46 @@
+//! Quarantine: a task that was running on `strikes` workers when they were lost is not given out again.
+//!
+//! Dean and Ghemawat, *MapReduce* (2004), section 4.6, skip such records. It is the budget of requeueing. A harmless task that
+//! shares its workers with a poisonous one may be caught too.
+
+use super::{Context, Healer, Remedy, Signal};
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<dyn Healer> = Entry {
+    key: "quarantine",
+    name: "Quarantine",
+    summary: "Stops requeueing a task under which workers keep dying: one request fails instead of the whole cluster.",
+    source: "Dean, Ghemawat: MapReduce (2004), section 4.6",
+    measure: Measure::Count,
+    params: &[Param::integer("strikes", 1, 1_000, 2, "Lost workers after which a task is given up.")],
+    build: |values| Box::new(Quarantine(values.count(0))),
+};
+
+#[derive(Clone)]
+struct Quarantine(u32);
+
+impl Healer for Quarantine {
+    fn on(&mut self, cx: &mut Context, signal: Signal) {
+        if let Signal::Lost { task, times } = signal
+            && times >= self.0
+        {
+            cx.remedies.push(Remedy::Quarantine { task, times });
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{
+        heal::{Signal, healed},
+        ids::TaskId,
+    };
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_first_loss_is_forgiven() {
+        let losses = [1, 2].map(|times| (times.into(), Signal::Lost { task: TaskId(0), times }));
+        assert_eq!(healed("quarantine", &losses), "2 Quarantine");
+    }
+}

@@ -1,0 +1,65 @@
+//! Replacement: a worker that stays down is taken out of service, and a new one of its kind joins.
+//!
+//! Cluster API's machine health check does so. `after` covers both the patience and the time to get a machine. The budget is a
+//! stock of machines for the whole run, so a fault of the network cannot order new ones without end.
+
+use super::{Context, Healer, Remedy, Signal};
+use crate::clock::{Duration, Time};
+use crate::ids::NodeId;
+use crate::policy::{Entry, Measure, Param};
+use std::collections::VecDeque;
+
+pub(super) const ENTRY: Entry<dyn Healer> = Entry {
+    key: "replace",
+    name: "Replace the node",
+    summary: "Swaps a worker that stays down for a new one: slower than a restart, and works when the machine itself is at fault.",
+    source: "Cluster API: MachineHealthCheck",
+    measure: Measure::Duration,
+    params: &[
+        Param::millis("after", 1, 60_000, "How long a worker is down until its replacement is there."),
+        Param::integer("machines", 0, 10_000, 3, "The most replacements in a run."),
+    ],
+    build: |values| {
+        Box::new(Replace { after: values.duration(0), machines: values.count(1), planned: VecDeque::new() })
+    },
+};
+
+#[derive(Clone)]
+struct Replace {
+    after: Duration,
+    machines: u32,
+    planned: VecDeque<(Time, NodeId)>,
+}
+
+impl Healer for Replace {
+    fn on(&mut self, cx: &mut Context, signal: Signal) {
+        match signal {
+            Signal::Down(node) => self.planned.push_back((cx.now + self.after, node)),
+            Signal::Up(node) => self.planned.retain(|plan| plan.1 != node),
+            Signal::Due => {
+                let Some((_, node)) = self.planned.pop_front() else { return };
+                cx.remedies.push(if self.machines > 0 { Remedy::Replace { node } } else { Remedy::Withheld { node } });
+                self.machines = self.machines.saturating_sub(1);
+            }
+            _ => {}
+        }
+    }
+
+    fn next(&self) -> Option<Time> {
+        self.planned.front().map(|plan| plan.0)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_worker_that_returns_is_kept_and_the_stock_runs_out() {
+        let [a, b, c] = [0, 1, 2].map(NodeId);
+        let signals = [(0, Signal::Down(a)), (1, Signal::Down(b)), (2, Signal::Down(c)), (3, Signal::Up(a))];
+        assert_eq!(crate::heal::healed("replace: {machines: 1}", &signals), "61 Replace, 62 Withheld");
+    }
+}

@@ -1,0 +1,91 @@
+//! Restart with backoff: a worker that was given up is started anew, later each time.
+//!
+//! Kubernetes waits 10, 20, 40 seconds and so on up to `cap`, and starts from `base` again after a quiet `window`. The budget is that
+//! of an Erlang supervisor: at most `restarts` within `window` over all workers, and further ones wait. A worker that was only slow
+//! to answer is restarted too, and loses its work.
+
+use super::{Context, Healer, Remedy, Signal};
+use crate::clock::{Duration, Time};
+use crate::ids::NodeId;
+use crate::policy::{Entry, Measure, Param};
+use std::collections::VecDeque;
+
+pub(super) const ENTRY: Entry<dyn Healer> = Entry {
+    key: "restart",
+    name: "Restart with backoff",
+    summary: "Restarts a worker that was given up, and waits twice as long each time: mends a passing fault, and slows a crash loop down.",
+    source: "Kubernetes: CrashLoopBackOff; Erlang/OTP: restart intensity",
+    measure: Measure::Duration,
+    params: &[
+        Param::millis("base", 1, 10_000, "The wait before a worker's first restart."),
+        Param::millis("cap", 1, 300_000, "The longest wait."),
+        Param::integer("restarts", 1, 100_000, 10, "The most restarts of all workers within the window."),
+        Param::millis("window", 1, 600_000, "How long a restart is remembered."),
+    ],
+    build: |values| {
+        let [base, cap, window] = [0, 1, 3].map(|place| values.duration(place));
+        Box::new(Restart { base, cap, budget: values.count(2) as usize, window, ..Restart::default() })
+    },
+};
+
+#[derive(Clone, Default)]
+struct Restart {
+    base: Duration,
+    cap: Duration,
+    budget: usize,
+    window: Duration,
+    /// When each restart is due, and since when its worker is given up.
+    planned: Vec<(Time, Time, NodeId)>,
+    done: VecDeque<Time>,
+    /// By worker: its last wait, and when that ended.
+    waits: Vec<(Duration, Time)>,
+}
+
+impl Healer for Restart {
+    fn on(&mut self, cx: &mut Context, signal: Signal) {
+        let now = cx.now;
+        match signal {
+            Signal::Down(node) => {
+                self.waits.resize(self.waits.len().max(node.index() + 1), Default::default());
+                let (last, ended) = self.waits[node.index()];
+                let wait =
+                    if now.since(ended) < self.window { self.base.max(last + last) } else { self.base }.min(self.cap);
+                self.waits[node.index()] = (wait, now + wait);
+                self.planned.push((now + wait, now, node));
+            }
+            Signal::Up(node) => self.planned.retain(|plan| plan.2 != node),
+            Signal::Due => {
+                self.done.retain(|at| *at + self.window > now);
+                for (due, since, node) in self.planned.iter_mut().filter(|plan| plan.0 <= now) {
+                    if self.done.len() < self.budget {
+                        self.done.push_back(now);
+                        cx.remedies.push(Remedy::Restart { node: *node, after: now.since(*since) });
+                    } else {
+                        *due = self.done[0] + self.window;
+                        cx.remedies.push(Remedy::Withheld { node: *node });
+                    }
+                }
+                self.planned.retain(|plan| plan.0 > now);
+            }
+            _ => {}
+        }
+    }
+
+    fn next(&self) -> Option<Time> {
+        self.planned.iter().map(|plan| plan.0).min()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn waits_double_and_the_budget_puts_a_restart_off() {
+        let downs = [0, 10, 20].map(|second| (second, Signal::Down(NodeId(0))));
+        let done = crate::heal::healed("restart: {base: 1s, restarts: 2, window: 60s}", &downs);
+        assert_eq!(done, "1 Restart, 12 Restart, 24 Withheld, 61 Restart");
+    }
+}

@@ -1,0 +1,74 @@
+//! Several policies of one family that are in force together.
+
+use super::{Family, Policy};
+use serde::de::value::{MapAccessDeserializer, StrDeserializer};
+use serde::de::{self, MapAccess, SeqAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use std::fmt;
+
+/// The most policies of a stack.
+pub const STACK_MAX: usize = 16;
+
+/// Policies that are asked in their order. A scenario writes one policy, a list of them, or `none`.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Stack<F: Family>(pub Vec<Policy<F>>);
+
+impl<F: Family> Stack<F> {
+    /// True when no policy is in force.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Makes each, with its place in the family's table.
+    #[must_use]
+    pub fn build(&self) -> Vec<(u8, Box<F::Object>)> {
+        self.0.iter().map(|policy| (policy.index() as u8, policy.build())).collect()
+    }
+}
+
+impl<F: Family> Default for Stack<F> {
+    fn default() -> Self {
+        Self(Vec::new())
+    }
+}
+
+impl<F: Family> Serialize for Stack<F> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        super::param::one_or_many(&self.0, serializer)
+    }
+}
+
+impl<'de, F: Family> Deserialize<'de> for Stack<F> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(StackVisitor(Vec::new())).map(Self)
+    }
+}
+
+struct StackVisitor<F: Family>(Vec<Policy<F>>);
+
+impl<'de, F: Family> Visitor<'de> for StackVisitor<F> {
+    type Value = Vec<Policy<F>>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("one value, or a list of them")
+    }
+
+    fn visit_str<E: de::Error>(self, key: &str) -> Result<Self::Value, E> {
+        Ok(if key == "none" { self.0 } else { vec![Policy::deserialize(StrDeserializer::new(key))?] })
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Self::Value, A::Error> {
+        Ok(vec![Policy::deserialize(MapAccessDeserializer::new(map))?])
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(mut self, mut list: A) -> Result<Self::Value, A::Error> {
+        while let Some(policy) = list.next_element()? {
+            if self.0.len() == STACK_MAX {
+                return Err(de::Error::custom(format!("more than {STACK_MAX} entries")));
+            }
+            self.0.push(policy);
+        }
+        Ok(self.0)
+    }
+}

@@ -1,0 +1,80 @@
+//! Last in, first out: the task that came last runs first, to its end.
+//!
+//! Maurer, *Fail at Scale* (2015). Under overload the oldest tasks are those whose clients have left, and the newest can still be
+//! answered in time. With `above`, the queue is first come, first served while no more than so many tasks wait: adaptive LIFO.
+
+use super::{Entrance, Item, QueueDiscipline};
+use crate::clock::Time;
+use crate::ids::TaskId;
+use crate::policy::{Entry, Measure, Param};
+use std::collections::VecDeque;
+
+pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
+    key: "lifo",
+    name: "Last in, first out",
+    summary: "Runs the newest task first: under overload most are answered in time, and the oldest wait until it ends.",
+    source: "Maurer: Fail at Scale (2015)",
+    measure: Measure::Wait,
+    params: &[Param::integer("above", 0, 1_000_000, 0, "Up to so many waiting tasks, the oldest runs first.")],
+    build: |values| Box::new(Lifo { above: values.count(0) as usize, waiting: VecDeque::new() }),
+};
+
+#[derive(Clone)]
+struct Lifo {
+    above: usize,
+    waiting: VecDeque<Item>,
+}
+
+impl Lifo {
+    fn is_reversed(&self) -> bool {
+        self.waiting.len() > self.above
+    }
+}
+
+impl QueueDiscipline for Lifo {
+    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+        self.waiting.push_back(item);
+    }
+
+    fn peek(&mut self, _now: Time) -> Option<&Item> {
+        if self.is_reversed() { self.waiting.back() } else { self.waiting.front() }
+    }
+
+    fn dequeue(&mut self, _now: Time) -> Option<Item> {
+        if self.is_reversed() { self.waiting.pop_back() } else { self.waiting.pop_front() }
+    }
+
+    fn remove(&mut self, task: TaskId) -> Option<Item> {
+        self.waiting.remove(self.waiting.iter().rposition(|item| item.task == task)?)
+    }
+
+    fn len(&self) -> usize {
+        self.waiting.len()
+    }
+
+    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
+        if self.is_reversed() { self.waiting.iter().rev().any(is) } else { self.waiting.iter().any(is) }
+    }
+
+    fn key(&self, now: Time, item: &Item) -> i64 {
+        let waited = now.since(item.queued).0 as i64;
+        if self.is_reversed() { waited } else { -waited }
+    }
+
+    fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
+        Box::new(self.clone())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::queue::one_worker::gantt;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_newest_runs_first_while_the_queue_is_long() {
+        assert_eq!(gantt("lifo", "0,4 1,1 2,1 3,1"), "P1 0-4 P4 4-5 P3 5-6 P2 6-7");
+        assert_eq!(gantt(r#"{"lifo": {"above": 2}}"#, "0,4 1,1 2,1 3,1"), "P1 0-4 P4 4-5 P2 5-6 P3 6-7");
+    }
+}

@@ -1,0 +1,33 @@
+//! Decorrelated jitter: a retry waits between `base` and three times the delay before it, `cap` at most.
+//!
+//! Brooker (2015). The delay grows from the last one, not from the number of the attempt.
+//! A low draw sets it back.
+
+use super::{ATTEMPTS, BASE, BROOKER, CAP, Schedule};
+use crate::policy::{Entry, Measure};
+
+pub(super) const ENTRY: Entry<Schedule> = Entry {
+    key: "decorrelated_jitter",
+    name: "Decorrelated jitter",
+    summary: "Draws each delay from up to three times the last one: clients drift further apart with every retry.",
+    source: BROOKER,
+    measure: Measure::Duration,
+    params: &[ATTEMPTS, BASE, CAP],
+    build: |values| {
+        Schedule::backoff(values, |&Schedule { base, cap, .. }, turn| {
+            cap.min(base + turn.draw * (3.0 * turn.previous.unwrap_or(base) - base))
+        })
+    },
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::retry::delays;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_grows_from_the_last_delay() {
+        assert_eq!(delays("decorrelated_jitter: {attempts: 4, cap: 500ms}"), [200.0, 350.0, 500.0]);
+    }
+}

@@ -1,0 +1,29 @@
+//! Equal jitter: a retry waits half of the exponential delay, and a random share of the other half.
+//!
+//! Brooker (2015). No retry comes at once.
+//! Clients spread over half the time that full jitter gives them.
+
+use super::{BACKOFF, BROOKER, Schedule};
+use crate::policy::{Entry, Measure};
+
+pub(super) const ENTRY: Entry<Schedule> = Entry {
+    key: "equal_jitter",
+    name: "Equal jitter",
+    summary: "Waits at least half of the exponential delay and draws the rest: never retries at once, and spreads less than full jitter.",
+    source: BROOKER,
+    measure: Measure::Duration,
+    params: BACKOFF,
+    build: |values| Schedule::backoff(values, |schedule, turn| (1.0 + turn.draw) * schedule.ceiling(turn) / 2.0),
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::retry::delays;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn half_of_the_delay_is_certain() {
+        assert_eq!(delays("equal_jitter"), [75.0, 150.0]);
+    }
+}

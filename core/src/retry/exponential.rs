@@ -1,0 +1,29 @@
+//! Exponential backoff: retry i waits min(`cap`, `base` × `factor`^(i − 1)).
+//!
+//! Brooker (2015) starts from this. Few attempts span a long outage.
+//! Clients that failed together retry together.
+
+use super::{BACKOFF, BROOKER, Schedule};
+use crate::policy::{Entry, Measure};
+
+pub(super) const ENTRY: Entry<Schedule> = Entry {
+    key: "exponential",
+    name: "Exponential backoff",
+    summary: "Waits longer before each retry: few attempts outlast a long outage, but clients that failed together return together.",
+    source: BROOKER,
+    measure: Measure::Duration,
+    params: BACKOFF,
+    build: |values| Schedule::backoff(values, Schedule::ceiling),
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::retry::delays;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn delays_double_up_to_the_cap() {
+        assert_eq!(delays("exponential: {attempts: 4, cap: 300ms}"), [100.0, 200.0, 300.0]);
+    }
+}

@@ -1,0 +1,29 @@
+//! A fixed delay: every retry waits `base`.
+//!
+//! Bronson et al. (2021) show what one such retry can do. If load × attempts exceeds the capacity, and the server works for clients
+//! that have left, an overload outlasts its cause.
+
+use super::{ATTEMPTS, BASE, Schedule};
+use crate::policy::{Entry, Measure};
+
+pub(super) const ENTRY: Entry<Schedule> = Entry {
+    key: "fixed",
+    name: "Fixed delay",
+    summary: "Retries after the same delay each time: hides a passing failure, and multiplies the load during a lasting one.",
+    source: "Bronson, Aghayev, Charapko, Zhu: Metastable Failures in Distributed Systems (2021)",
+    measure: Measure::Duration,
+    params: &[ATTEMPTS, BASE],
+    build: |values| Schedule::backoff(values, |schedule, _| schedule.base),
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::retry::delays;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn attempts_count_the_first() {
+        assert_eq!(delays("fixed"), [100.0, 100.0]);
+    }
+}

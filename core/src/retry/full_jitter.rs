@@ -1,0 +1,29 @@
+//! Full jitter: a retry waits a random share of the exponential delay.
+//!
+//! Brooker (2015). It spreads a stampede over time.
+//! It lowers no load, so it does not end a metastable failure.
+
+use super::{BACKOFF, BROOKER, Schedule};
+use crate::policy::{Entry, Measure};
+
+pub(super) const ENTRY: Entry<Schedule> = Entry {
+    key: "full_jitter",
+    name: "Full jitter",
+    summary: "Waits a random time up to the exponential delay: breaks up a stampede, and takes no load away.",
+    source: BROOKER,
+    measure: Measure::Duration,
+    params: BACKOFF,
+    build: |values| Schedule::backoff(values, |schedule, turn| turn.draw * schedule.ceiling(turn)),
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::retry::delays;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_cap_is_inside_the_draw() {
+        assert_eq!(delays("full_jitter: {attempts: 4, cap: 300ms}"), [50.0, 100.0, 150.0]);
+    }
+}

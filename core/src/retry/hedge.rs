@@ -1,0 +1,32 @@
+//! Hedged requests: without an answer after `delay`, a copy goes to another worker, and the first answer counts.
+//!
+//! Dean and Barroso (2013). A delay at the 95th percentile costs 5 % more attempts. A failure sends the next copy at once, as in
+//! gRPC. The losers are cancelled.
+
+use super::Schedule;
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<Schedule> = Entry {
+    key: "hedge",
+    name: "Hedged requests",
+    summary: "Sends a copy to another worker when the answer is late: a few more attempts cut the tail, unless all workers are slow.",
+    source: "Dean, Barroso: The Tail at Scale (2013)",
+    measure: Measure::Duration,
+    params: &[
+        Param::integer("attempts", 1, 1_000, 2, "The most attempts at one request, the first included."),
+        Param::millis("delay", 0, 100, "How long after a copy the next one is sent."),
+    ],
+    build: |values| Box::new(Schedule { attempts: values.count(0), hedge: Some(values.duration(1)), ..Schedule::ONCE }),
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::retry::delays;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_failure_sends_the_next_copy_at_once() {
+        assert_eq!(delays("hedge"), [0.0]);
+    }
+}

@@ -1,0 +1,29 @@
+//! No retry: a request is one attempt.
+//!
+//! Birrell and Nelson (1984) give such a call at-most-once semantics. Every failure reaches the caller.
+//! The load on the server is never more than what was asked.
+
+use super::Schedule;
+use crate::policy::{Entry, Measure};
+
+pub(super) const ENTRY: Entry<Schedule> = Entry {
+    key: "none",
+    name: "No retry",
+    summary: "Makes one attempt: every failure reaches the caller, and none adds load.",
+    source: "Birrell, Nelson: Implementing Remote Procedure Calls (1984)",
+    measure: Measure::Duration,
+    params: &[],
+    build: |_| Box::new(Schedule::ONCE),
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::retry::delays;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn there_is_no_second_attempt() {
+        assert_eq!(delays("none"), [0.0; 0]);
+    }
+}

@@ -1,0 +1,68 @@
+//! Standby: what the spares of a redundant service do while they wait, and so what a failover costs in time and in data.
+
+mod cold;
+mod warm;
+mod hot;
+mod active_active;
+
+pub mod markov;
+
+use crate::clock::{Duration, Time};
+use crate::policy::{Entry, Family, Param, Policy};
+
+/// A kind of spare. The default is a hot one that takes over at once.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Spare {
+    /// Whether it gets tasks while it is not needed.
+    pub serves: bool,
+    /// From a failure until the spare serves, detection included.
+    pub takeover: Duration,
+    /// Its rate of failure while it waits, as a share of that of a working unit.
+    pub wear: f64,
+    /// What it costs while it waits, as a share of its price.
+    pub cost: f64,
+    /// How far its copy of the data is behind at all times.
+    lag: Duration,
+    /// The time between two backups; zero without backups.
+    backup: Duration,
+}
+
+impl Default for Spare {
+    fn default() -> Self {
+        Self {
+            serves: false,
+            takeover: Duration::ZERO,
+            wear: 1.0,
+            cost: 1.0,
+            lag: Duration::ZERO,
+            backup: Duration::ZERO,
+        }
+    }
+}
+
+impl Spare {
+    /// The span of writes that it lacks when a unit fails at this moment: the recovery point.
+    #[must_use]
+    pub fn lacks(&self, failed: Time) -> Duration {
+        self.lag + Duration(failed.0.checked_rem(self.backup.0).unwrap_or(0))
+    }
+}
+
+/// The family of standby modes.
+pub struct Standby;
+
+/// A standby mode with its parameters.
+pub type StandbyPolicy = Policy<Standby>;
+
+impl Family for Standby {
+    type Object = Spare;
+    const NAME: &'static str = "standby";
+    const TABLE: &'static [Entry<Spare>] = &[cold::ENTRY, warm::ENTRY, hot::ENTRY, active_active::ENTRY];
+}
+
+const TRIVEDI: &str =
+    "Trivedi: Probability and Statistics with Reliability, Queuing and Computer Science Applications, ch. 8";
+
+const fn takeover(default_ms: u64) -> Param {
+    Param::millis("takeover", 0, default_ms, "From a failure until the spare serves, detection included.")
+}

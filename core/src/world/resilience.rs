@@ -1,0 +1,196 @@
+//! Clients that wait for answers, and the parts that notice, heal and prevent failures.
+//!
+//! A run that uses none of this has no [`Resilience`], and pays one test of a pointer at each hook.
+//!
+//! | module | holds |
+//! | --- | --- |
+//! | `callers` | the clients of each source with their guards; closed loops |
+//! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
+//! | `tally` | what the clients saw, in figures |
+//! | `serving` | the server's side: admission, deadlines, errors, calls to the next layer |
+//! | `detection`, `peers` | the failure detector and its figures; the host of a membership protocol |
+//! | `healing` | signals to the healing rules, and their remedies |
+//! | `alarms` | rules over metrics |
+//! | `redundancy`, `availability` | units that fail, crews and spares; the figures beside the formula |
+//! | `inputs` | what changes any of it during a run |
+
+mod callers;
+mod requests;
+mod tally;
+mod serving;
+mod detection;
+mod peers;
+mod healing;
+mod alarms;
+mod redundancy;
+mod availability;
+mod inputs;
+
+use super::{Timer, World};
+use crate::clock::Time;
+use crate::heal::Signal;
+use crate::ids::{NodeId, ReplicaId, RequestId, Seq, TaskId};
+use crate::ledger::Command;
+use crate::pending::{Rank, TimerId};
+use crate::scenario::{Errors, Input, Scenario};
+use crate::trace::{AnySink, EventKind, Incident, RequeueReason, Site};
+use crate::view::ResilienceView;
+use std::collections::BTreeMap;
+
+/// The state of all parts.
+#[derive(Clone, Default)]
+pub(super) struct Resilience {
+    /// By source; empty while tasks have no clients that wait.
+    groups: Vec<callers::Group>,
+    requests: BTreeMap<RequestId, requests::Request>,
+    attempts: BTreeMap<TaskId, requests::Attempt>,
+    next_request: u32,
+    tally: tally::Tally,
+    /// The admission rules by layer.
+    layers: Vec<serving::Rules>,
+    errors: Errors,
+    /// Of tasks that have not ended.
+    marks: BTreeMap<TaskId, serving::Mark>,
+    detection: Option<detection::Detection>,
+    healing: healing::Healing,
+    alarms: Vec<alarms::Alarm>,
+    units: Option<redundancy::Units>,
+    /// What [`Timer::Action`] stands for, with its cause.
+    actions: BTreeMap<u32, (inputs::Action, Option<Seq>)>,
+}
+
+/// The state, which is there wherever this folder's code runs. A macro borrows this field alone.
+macro_rules! state {
+    ($world:ident) => {
+        $world.resilience.as_deref_mut().expect("hooks test for it")
+    };
+}
+use state;
+
+impl World {
+    /// `seed` is that of the tasks.
+    #[inline(never)]
+    pub(super) fn found_resilience(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
+        self.resilience =
+            Some(Box::new(Resilience { errors: scenario.errors.clone().unwrap_or_default(), ..Resilience::default() }));
+        if scenario.has_clients() {
+            self.found_clients(scenario, seed)?;
+        }
+        self.install_detector();
+        self.install_healers();
+        self.found_alarms(&scenario.alarms);
+        if let Some(redundancy) = scenario.redundancy {
+            self.found_units(redundancy);
+        }
+        Ok(())
+    }
+
+    #[inline(never)]
+    pub(super) fn on_resilience_timer(&mut self, due: Timer, sink: &mut AnySink<'_>) {
+        match due {
+            Timer::Think(source, number) => self.on_thought(callers::Who { source, number }, sink),
+            Timer::Attempt(request) => self.try_attempt(request, sink),
+            Timer::GiveUp(request, reason) => self.give_up(request, reason, sink),
+            Timer::Timeout(task) => self.on_timeout(task, sink),
+            Timer::Answer(task) => self.on_reply(task, sink),
+            Timer::Release(task) => self.on_release(task, sink),
+            Timer::Call(task) => self.call_next_layer(task, sink),
+            Timer::Expire(node, task) => self.on_expiry(node, task, sink),
+            Timer::Detect => self.on_half_period(sink),
+            Timer::Datagram(number) => self.on_datagram(number, sink),
+            Timer::Heal => self.signal(Signal::Due, None, sink),
+            Timer::Alarm(alarm) => self.evaluate_alarm(alarm, sink),
+            Timer::Wear(node) => self.on_wear(node, sink),
+            Timer::Repaired(node) => self.on_repaired(node, sink),
+            Timer::Takeover(node) => self.on_takeover(node, sink),
+            Timer::Domain(domain) => self.on_domain(domain, sink),
+            Timer::Action(number) => self.on_action(number, sink),
+            _ => unreachable!("the world handles its own timers"),
+        }
+    }
+
+    /// A command was applied for the first time, and told as the event `cause`.
+    #[inline(never)]
+    pub(super) fn on_recorded(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        match command {
+            Command::Finish { task, node, .. } => self.on_task_ended(task, Some(node), cause, sink),
+            Command::Reject { task } => self.on_task_ended(task, None, cause, sink),
+            Command::Requeue { task, reason, .. } if reason != RequeueReason::NodeRemoved => {
+                self.on_task_lost(task, cause, sink)
+            }
+            Command::NodeDown { node, .. } => {
+                self.count_conviction(node);
+                self.signal(Signal::Down(node), cause, sink);
+            }
+            Command::NodeUp { node } | Command::Join { node, .. } | Command::RemoveNode { node } => {
+                self.signal(Signal::Up(node), cause, sink)
+            }
+            _ => {}
+        }
+    }
+
+    /// A worker crashed, froze, left or came back.
+    pub(super) fn on_health_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if self.resilience.is_some() {
+            self.note_health(node);
+            self.assign_units(cause, sink);
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn resilience_view(&self, state: &Resilience) -> Box<ResilienceView> {
+        let healing = &state.healing;
+        Box::new(ResilienceView {
+            clients: (!state.groups.is_empty()).then(|| state.client_figures(self.now)),
+            detector: state.detection.as_ref().map(|detection| detection.figures(self.now)),
+            healing: healing.figures,
+            alarms: state.alarms.iter().map(|alarm| alarm.view.clone()).collect(),
+            availability: state.units.as_ref().map(|units| self.availability(units)),
+            ejected: healing.ejected.clone(),
+            spares: state.spares().filter(|node| self.workers[node.index()].is_well()).collect(),
+            policies: self.regime.policies.clone(),
+            errors: state.errors.clone(),
+        })
+    }
+
+    fn incident(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, incident: Incident) -> Option<Seq> {
+        if sink.on { self.emit(sink, site, cause, EventKind::Resilience(Box::new(incident))) } else { None }
+    }
+
+    /// Sets a timer, unless its moment is never. At one instant answers come before timeouts.
+    fn due(&mut self, at: Time, due: Timer) -> TimerId {
+        let rank = if matches!(due, Timer::Answer(_) | Timer::Call(_)) { Rank::Completion } else { Rank::Timer };
+        if at.0 >= crate::clock::LONGEST { TimerId::NONE } else { self.pending.set(at.max(self.now), rank, due) }
+    }
+
+    /// The control node whose dispatcher is at work.
+    fn serving_control(&self) -> Option<ReplicaId> {
+        let control = if self.plane.is_some() { self.leader()? } else { ReplicaId(0) };
+        let node = &self.controls[control.index()];
+        node.replica.as_ref().is_none_or(|replica| node.serving && replica.is_well()).then_some(control)
+    }
+
+    /// An input about a worker.
+    fn about(&self, node: NodeId, input: fn(String) -> Input) -> inputs::Action {
+        inputs::Action::Input(input(self.node_name(node)).into())
+    }
+}
+
+impl Resilience {
+    /// About how many bytes a copy takes.
+    #[inline(never)]
+    pub fn weight(&self, workers: usize) -> usize {
+        let clients: usize = self.groups.iter().map(|group| group.clients.len()).sum();
+        let tables = self.detection.as_ref().map_or(0, |_| workers * workers.clamp(500, 1_000) * 16);
+        (self.requests.len() + self.attempts.len() + clients) * 256 + tables
+    }
+
+    fn spares(&self) -> impl Iterator<Item = NodeId> {
+        self.units.iter().flat_map(redundancy::Units::idle)
+    }
+
+    /// The workers that get no tasks although they may be up.
+    fn barred(&self) -> impl Iterator<Item = NodeId> {
+        self.healing.ejected.iter().copied().chain(self.spares())
+    }
+}

@@ -1,0 +1,92 @@
+//! Alarms: each rule is evaluated [`LOOKS`] times in its window, fires when it has held for long enough, and then sets off its steps.
+
+use super::inputs::Action;
+use super::tally::Counters;
+use super::{Timer, state};
+use crate::clock::{Duration, Time};
+use crate::ids::NodeId;
+use crate::scenario::{AlarmMetric, AlarmRule};
+use crate::trace::{AnySink, Incident, Site};
+use crate::view::AlarmView;
+use crate::world::World;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+const LOOKS: usize = 60;
+
+#[derive(Clone)]
+pub(super) struct Alarm {
+    rule: Arc<AlarmRule>,
+    /// The counters at the last evaluations, the newest first.
+    past: VecDeque<Counters>,
+    holds_since: Option<Time>,
+    pub view: AlarmView,
+}
+
+impl Alarm {
+    /// A quotient of two increases over so many looks.
+    fn quotient(&self, looks: usize, read: fn(&Counters) -> [u64; 2]) -> Option<f64> {
+        let [new, old] = [0, looks.min(self.past.len() - 1)].map(|age| read(&self.past[age]));
+        (new[1] > old[1]).then(|| (new[0] - old[0]) as f64 / (new[1] - old[1]) as f64)
+    }
+
+    fn value(&self, waiting: u64, down: usize) -> Option<f64> {
+        let errors = |looks| self.quotient(looks, |it| [it.failed, it.failed + it.answered]);
+        match self.rule.metric {
+            AlarmMetric::Waiting => Some(waiting as f64),
+            AlarmMetric::WorkersDown => Some(down as f64),
+            // A window that reaches back before the start would read too low.
+            AlarmMetric::Goodput => {
+                Some((self.past[0].answered - self.past.get(LOOKS)?.answered) as f64 / self.rule.over.as_secs_f64())
+            }
+            AlarmMetric::ErrorRatio => errors(LOOKS),
+            AlarmMetric::Amplification => self.quotient(LOOKS, |it| [it.attempts, it.requests]),
+            AlarmMetric::Latency => Some(self.quotient(LOOKS, |it| [it.latency.0, it.answered])? / 1e6),
+            AlarmMetric::BurnRate => Some(errors(LOOKS)?.min(errors(LOOKS / 12)?) / (1.0 - self.rule.objective?)),
+        }
+    }
+}
+
+impl World {
+    pub(super) fn found_alarms(&mut self, rules: &[AlarmRule]) {
+        for (place, rule) in (0..).zip(rules) {
+            let view = AlarmView { name: rule.name.clone(), ..AlarmView::default() };
+            state!(self).alarms.push(Alarm {
+                rule: Arc::new(rule.clone()),
+                past: VecDeque::new(),
+                holds_since: None,
+                view,
+            });
+            self.due(self.now, Timer::Alarm(place));
+        }
+    }
+
+    pub(super) fn evaluate_alarm(&mut self, place: u16, sink: &mut AnySink<'_>) {
+        let records = (0..self.workers.len() as u16).map(|node| self.ledger().node(NodeId(node)));
+        let (down, waiting, now) =
+            (records.filter(|node| node.down && !node.removed).count(), self.tally().waiting, self.now);
+        let state = state!(self);
+        let alarm = &mut state.alarms[usize::from(place)];
+        alarm.past.truncate(LOOKS);
+        alarm.past.push_front(state.tally.counters);
+        let (rule, value) = (Arc::clone(&alarm.rule), alarm.value(waiting, down));
+        let holds = value.is_some_and(|value| {
+            rule.above.is_some_and(|most| value > most) || rule.below.is_some_and(|least| value < least)
+        });
+        alarm.holds_since = holds.then(|| alarm.holds_since.unwrap_or(now));
+        let (fired, firing) =
+            (alarm.view.firing, alarm.holds_since.is_some_and(|since| now.since(since) >= rule.lasting));
+        (alarm.view.value, alarm.view.holds, alarm.view.firing) = (value, holds, firing);
+        if firing && !fired {
+            alarm.view.fired += 1;
+            let value = (value.unwrap_or(0.0) * 1e3).round() as u32;
+            let cause = self.incident(sink, Site::Gateway, None, Incident::AlarmFired { alarm: place, value });
+            rule.then.iter().for_each(|step| {
+                self.defer(step.at.since(Time::ZERO), Action::Input(step.input.clone().into()), cause)
+            });
+        } else if fired && !firing {
+            self.incident(sink, Site::Gateway, None, Incident::AlarmResolved { alarm: place });
+        }
+        self.due(now + Duration(rule.over.0 / LOOKS as u64), Timer::Alarm(place));
+    }
+}

@@ -1,0 +1,294 @@
+//! The clients of each source, each with guards of its own, and where their requests come from.
+//!
+//! Policies send different numbers of attempts, so no draw comes from a shared stream: each is a function of the seed, the
+//! source, the client, the request and the attempt. The lanes of a race therefore meet the same requests.
+
+use super::requests::Order;
+use super::{Resilience, Timer, state};
+use crate::clock::{Duration, Time};
+use crate::dist::{KeySampler, Sampler};
+use crate::guard::{Call, Gate, Permit};
+use crate::ids::{ClassId, NodeId, RequestId, Seq, TaskId};
+use crate::retry::Schedule;
+use crate::rng::Rng;
+use crate::scenario::Scenario;
+use crate::trace::{AnySink, Incident, Site};
+use crate::view::{ClientView, LayerFigures};
+use crate::world::World;
+use crate::world::clients::keys::TaskKey;
+use crate::world::setup::Traits;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// The least that a client of a closed loop thinks after a failure: a refusal takes no time, and the loop would stop the clock.
+const AFTER_FAILURE: Duration = Duration::from_millis(1);
+
+/// A client.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Who {
+    pub source: u16,
+    pub number: u32,
+}
+
+/// What a scenario fixes of a source's clients.
+#[derive(Clone, Default)]
+pub(super) struct Spec {
+    seed: u64,
+    pub service: Option<Sampler>,
+    keys: Option<KeySampler>,
+    think: Option<Sampler>,
+    limit: Option<u64>,
+    end: Option<Time>,
+    pub calls: Option<u16>,
+    /// How many layers lie before it.
+    pub depth: usize,
+    /// Its workers in ascending order; empty for all.
+    pub nodes: Vec<NodeId>,
+    pub timeout: Option<Duration>,
+    retry: Option<Schedule>,
+    pub poison: f64,
+}
+
+#[derive(Clone)]
+pub(super) struct Group {
+    pub spec: Arc<Spec>,
+    pub retry: Schedule,
+    pub clients: Vec<Caller>,
+    pub figures: LayerFigures,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct Caller {
+    pub guards: Vec<(u8, Box<dyn Gate>)>,
+    /// Its counts of attempts.
+    pub load: Call,
+    /// Requests that a guard lets wait.
+    pub held: BTreeSet<RequestId>,
+    /// Requests that it began by itself.
+    begun: u64,
+    pub view: ClientView,
+}
+
+/// What a random number is drawn for.
+#[derive(Clone, Copy)]
+pub(super) enum Draw {
+    Work,
+    Key,
+    Think,
+    Jitter,
+    Admission,
+    Error,
+    Poison,
+    Call,
+}
+
+impl Draw {
+    /// The stream for this purpose of the request with this key, at this attempt.
+    pub fn of(self, key: u64, attempt: u32) -> Rng {
+        Rng::at(key, [attempt.into(), self as u64])
+    }
+}
+
+impl Caller {
+    /// The first refusal, or else the first wait, with the guard's place in its table.
+    pub fn permit(&mut self, call: &Call) -> (Permit, u8) {
+        let mut verdict = (Permit::Send, 0);
+        for (place, guard) in &mut self.guards {
+            match guard.permit(call) {
+                refusal @ Permit::Refuse(_) => return (refusal, *place),
+                permit if verdict.0 == Permit::Send => verdict = (permit, *place),
+                _ => {}
+            }
+        }
+        verdict
+    }
+}
+
+impl Resilience {
+    pub(super) fn group(&mut self, who: Who) -> &mut Group {
+        &mut self.groups[usize::from(who.source)]
+    }
+
+    pub(super) fn caller(&mut self, who: Who) -> &mut Caller {
+        &mut self.group(who).clients[who.number as usize]
+    }
+
+    /// The key of the next request that a client begins by itself.
+    fn next_key(&mut self, who: Who) -> u64 {
+        Rng::at(
+            self.group(who).spec.seed,
+            [u64::from(who.source) << 32 | u64::from(who.number), self.caller(who).begun],
+        )
+        .bits()
+    }
+
+    /// The clients of a source take its requests in turn.
+    fn next_client(&self, source: u16) -> Who {
+        let group = &self.groups[usize::from(source)];
+        Who { source, number: (group.figures.requests % group.clients.len() as u64) as u32 }
+    }
+}
+
+impl World {
+    pub(super) fn found_clients(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
+        let callees: Vec<_> = scenario.workload.iter().map(|source| scenario.callee(source)).collect();
+        let mut depths = vec![0; callees.len()];
+        for (depth, place) in
+            (0..callees.len()).flat_map(|first| std::iter::successors(Some(first), |place| callees[*place]).enumerate())
+        {
+            depths[place] = depths[place].max(depth);
+        }
+        for (place, source) in scenario.workload.iter().enumerate() {
+            let nodes: BTreeSet<_> = source.nodes.iter().map(|name| self.node(name)).collect::<Result<_, _>>()?;
+            let spec = Spec {
+                seed,
+                service: source.service.as_ref().map(Sampler::new).transpose()?,
+                keys: source.keys.as_ref().map(KeySampler::new),
+                think: source.think.as_ref().map(Sampler::new).transpose()?,
+                limit: source.limit,
+                end: source.end,
+                calls: callees[place].map(|callee| callee as u16),
+                depth: depths[place],
+                nodes: nodes.into_iter().collect(),
+                timeout: source.timeout,
+                retry: source.retry.as_ref().map(|retry| *retry.build()),
+                poison: source.poison,
+            };
+            let clients = source.clients.unwrap_or(1);
+            self.add_group(spec, clients);
+            (0..clients).for_each(|number| self.think(Who { source: place as u16, number }, source.start));
+        }
+        self.install_clients();
+        Ok(())
+    }
+
+    /// Gives each source one client, in a run that began without any.
+    pub(super) fn ensure_clients(&mut self) {
+        if state!(self).groups.is_empty() {
+            let setup = Arc::clone(&self.setup);
+            for source in &setup.sources {
+                let service = source.drawn.as_ref().map(|drawn| drawn.service.clone());
+                self.add_group(Spec { seed: setup.seed, service, ..Spec::default() }, 1);
+            }
+            self.install_clients();
+        }
+    }
+
+    fn add_group(&mut self, spec: Spec, clients: u32) {
+        let groups = &mut state!(self).groups;
+        let class = self.setup.sources[groups.len()].class;
+        let caller =
+            |number| Caller { view: ClientView { class, number, ..ClientView::default() }, ..Caller::default() };
+        let figures = LayerFigures { class, ..LayerFigures::default() };
+        groups.push(Group {
+            spec: Arc::new(spec),
+            retry: Schedule::default(),
+            clients: (0..clients).map(caller).collect(),
+            figures,
+        });
+    }
+
+    fn install_clients(&mut self) {
+        self.install_retry();
+        self.install_guards();
+        self.install_admission();
+    }
+
+    pub(super) fn install_retry(&mut self) {
+        let common = self.regime.policies.retry.as_ref().map(|retry| *retry.build());
+        state!(self).groups.iter_mut().for_each(|group| group.retry = group.spec.retry.or(common).unwrap_or_default());
+    }
+
+    /// Requests that the old guards held ask the new ones.
+    pub(super) fn install_guards(&mut self) {
+        let (guards, mut held) = (self.regime.policies.guard.build(), Vec::new());
+        for caller in state!(self).groups.iter_mut().flat_map(|group| &mut group.clients) {
+            caller.guards.clone_from(&guards);
+            caller.view.circuit = guards.iter().find_map(|guard| guard.1.circuit());
+            held.extend(std::mem::take(&mut caller.held));
+        }
+        for request in held {
+            self.set_request_timer(request, self.now, Timer::Attempt(request));
+        }
+    }
+
+    /// Tells that a client's breaker has changed its state, if it has.
+    pub(super) fn tell_circuit(&mut self, who: Who, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let Caller { guards, view, .. } = state!(self).caller(who);
+        let circuit = guards.iter().filter_map(|guard| guard.1.circuit()).max();
+        if let Some(state) = circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit) {
+            let site = Site::Client(view.class);
+            self.incident(sink, site, cause, Incident::CircuitChanged { client: who.number, state });
+        }
+    }
+
+    /// Whether arrivals are requests of clients.
+    #[inline]
+    pub(in crate::world) fn has_clients(&self) -> bool {
+        self.resilience.as_ref().is_some_and(|state| !state.groups.is_empty())
+    }
+
+    /// A request of an open loop.
+    #[inline(never)]
+    pub(in crate::world) fn request(
+        &mut self,
+        source: u16,
+        (class, work, traits): (ClassId, Duration, Traits),
+        listed: Option<(u16, u32)>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let state = state!(self);
+        let who = state.next_client(source);
+        let key = state.next_key(who);
+        state.caller(who).begun += 1;
+        self.begin(
+            Order { who, key, class, work, traits, listed, parent: None, thinks: false },
+            Time::NEVER,
+            None,
+            sink,
+        );
+    }
+
+    /// A client of a closed loop begins to think.
+    pub(super) fn think(&mut self, who: Who, from: Time) {
+        let state = state!(self);
+        let least = if state.caller(who).view.gave_up { AFTER_FAILURE } else { Duration(1) };
+        let key = state.next_key(who);
+        let spec = &state.group(who).spec;
+        let at = spec.think.as_ref().map(|think| from + think.sample(&mut Draw::Think.of(key, 0)).max(least));
+        if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
+            self.due(at, Timer::Think(who.source, who.number));
+        }
+    }
+
+    pub(super) fn on_thought(&mut self, who: Who, sink: &mut AnySink<'_>) {
+        let state = state!(self);
+        let key = state.next_key(who);
+        state.caller(who).begun += 1;
+        let group = state.group(who);
+        if group.spec.limit.is_none_or(|limit| group.figures.requests < limit) {
+            let order = Order { thinks: true, ..self.drawn(who, key) };
+            self.begin(order, Time::NEVER, None, sink);
+        }
+    }
+
+    /// The call does not hold the caller's worker: the attempt is answered when the call is.
+    pub(super) fn call_next_layer(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+        let state = state!(self);
+        let Some(attempt) = state.attempts.get_mut(&task) else { return };
+        attempt.child = Some(RequestId(state.next_request));
+        let attempt = *attempt;
+        let Some(callee) = state.group(attempt.who).spec.calls else { return };
+        let who = state.next_client(callee);
+        let order = Order { parent: Some(task), ..self.drawn(who, attempt.draw(Draw::Call).bits()) };
+        self.begin(order, attempt.deadline, attempt.cause, sink);
+    }
+
+    fn drawn(&mut self, who: Who, key: u64) -> Order {
+        let (spec, source) = (&state!(self).group(who).spec, &self.setup.sources[usize::from(who.source)]);
+        let work = spec.service.as_ref().map_or(Duration::ZERO, |service| service.sample(&mut Draw::Work.of(key, 1)));
+        let about = spec.keys.as_ref().map(|keys| TaskKey::Numbered(keys.sample(&mut Draw::Key.of(key, 0))));
+        let traits = Traits { key: about.unwrap_or(source.traits.key), ..source.traits };
+        Order { who, key, class: source.class, work, traits, listed: None, parent: None, thinks: false }
+    }
+}

@@ -1,0 +1,200 @@
+//! The failure detector in force, and its figures: what it says is held against what the workers really are.
+
+use super::peers::Datagrams;
+use super::tally::ratio;
+use super::{Timer, state};
+use crate::clock::{Duration, SECOND, Time};
+use crate::detect::{Detector, Method, Monitor};
+use crate::ids::{NodeId, ReplicaId};
+use crate::pending::TimerId;
+use crate::rng::Rng;
+use crate::stats::{Gatherer, Mean};
+use crate::trace::AnySink;
+use crate::view::DetectorFigures;
+use crate::world::World;
+use std::collections::BTreeMap;
+
+/// How many workers have a line of suspicion.
+const DRAWN: usize = 12;
+
+#[derive(Clone)]
+pub(super) struct Detection {
+    pub detector: Detector,
+    pub datagrams: Datagrams,
+    pub messages: u64,
+    timer: TimerId,
+    /// How many half periods are over.
+    halves: u64,
+    /// The sum of the times for which each node took part.
+    exposure: Duration,
+    /// Workers that are not well: since when, and whether a member has suspected them since.
+    failed: BTreeMap<NodeId, (Time, bool)>,
+    detected: u64,
+    false_alarms: u64,
+    to_detect: Mean,
+    to_suspect: Mean,
+    trend: Gatherer,
+}
+
+impl Detection {
+    pub fn figures(&self, now: Time) -> DetectorFigures {
+        DetectorFigures {
+            detected: self.detected,
+            false_alarms: self.false_alarms,
+            time_to_detect: self.to_detect.mean(),
+            time_to_suspect: self.to_suspect.mean(),
+            messages: ratio(self.messages * SECOND, self.exposure.0),
+            trend: self.trend.until(now),
+        }
+    }
+
+    pub fn count_suspicion(&mut self, node: NodeId, now: Time) {
+        if let Some((since, suspected @ false)) = self.failed.get_mut(&node) {
+            *suspected = true;
+            self.to_suspect.record(now.since(*since));
+        }
+    }
+
+    pub fn draw(&mut self, node: NodeId, now: Time, suspicion: f64) {
+        self.trend.add(now, node.index(), suspicion.min(1.0) as f32);
+    }
+}
+
+impl World {
+    /// Puts the chosen detector in the place of the one before. The figures go on.
+    pub(super) fn install_detector(&mut self) {
+        let Some(detector) = self.regime.policies.detector.as_ref().map(|policy| *policy.build()) else { return };
+        let period = detector.period;
+        self.regime.heartbeat = matches!(detector.method, Method::Heartbeats(_)).then_some(period);
+        let timer = self.due(self.now + Duration(period.0 / 2), Timer::Detect);
+        let detection = state!(self).detection.get_or_insert_with(|| Detection {
+            detector: detector.clone(),
+            datagrams: Datagrams::new(Rng::stream(self.setup.seed, "detect")),
+            messages: 0,
+            timer: TimerId::NONE,
+            halves: 0,
+            exposure: Duration::ZERO,
+            failed: BTreeMap::new(),
+            detected: 0,
+            false_alarms: 0,
+            to_detect: Mean::default(),
+            to_suspect: Mean::default(),
+            trend: Gatherer::new(self.workers.len().min(DRAWN), period, f32::max),
+        });
+        (detection.detector, detection.halves) = (detector, 0);
+        detection.datagrams.clear();
+        self.pending.cancel(std::mem::replace(&mut detection.timer, timer));
+        for node in (0..self.workers.len() as u16).map(NodeId) {
+            self.note_health(node);
+            self.first_beat(node);
+        }
+        for control in (0..self.controls.len() as u8).map(ReplicaId) {
+            self.unwatch_all(control);
+            for node in (0..self.controls[control.index()].dispatcher.members.len() as u16).map(NodeId) {
+                let member = &mut self.controls[control.index()].dispatcher.members[node.index()];
+                (member.monitor, member.last_heard) = (None, self.now);
+                self.watch(control, node);
+            }
+        }
+    }
+
+    fn fresh_monitor(&self) -> Option<Box<dyn Monitor>> {
+        match &self.resilience.as_ref()?.detection.as_ref()?.detector.method {
+            Method::Heartbeats(monitor) => Some(monitor.clone()),
+            Method::Peers(_) => None,
+        }
+    }
+
+    /// Whether the workers watch each other.
+    pub(in crate::world) fn has_peers(&self) -> bool {
+        self.regime.policies.detector.is_some() && self.regime.heartbeat.is_none()
+    }
+
+    /// A worker's monitor. Before the first heartbeat, one that counts from the moment at which the worker was last heard of.
+    fn with_monitor<T>(&self, control: ReplicaId, node: NodeId, read: impl Fn(&dyn Monitor) -> T) -> Option<T> {
+        let member = self.controls[control.index()].dispatcher.members.get(node.index())?;
+        member.monitor.as_deref().map(&read).or_else(|| {
+            let mut fresh = self.fresh_monitor()?;
+            fresh.on_heartbeat(member.last_heard, member.last_heard);
+            Some(read(&*fresh))
+        })
+    }
+
+    /// When the chosen detector gives a worker up, if heartbeats decide.
+    #[inline(never)]
+    pub(in crate::world) fn monitor_deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
+        self.with_monitor(control, node, |monitor| Time(monitor.deadline().ceil() as u64))
+    }
+
+    /// A heartbeat that left at `sent` arrives; without that, a worker that was started. False when it is no sign of life.
+    #[inline(never)]
+    pub(in crate::world) fn feed_monitor(&mut self, control: ReplicaId, node: NodeId, sent: Option<Time>) -> bool {
+        let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
+        self.draw_suspicion(control, node);
+        let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else {
+            return false;
+        };
+        member.last_heard = now;
+        match sent {
+            Some(sent) => drop(member.monitor.get_or_insert(fresh).on_heartbeat(sent, now)),
+            None => member.monitor = None,
+        }
+        // The deadline may have moved closer.
+        if self.pending.cancel(member.watch) {
+            self.housekeeping -= 1;
+            self.watch(control, node);
+        }
+        self.monitor_deadline(control, node) > Some(now)
+    }
+
+    #[inline(never)]
+    pub(in crate::world) fn count_detector_message(&mut self) {
+        state!(self).detection.iter_mut().for_each(|detection| detection.messages += 1);
+    }
+
+    fn draw_suspicion(&mut self, control: ReplicaId, node: NodeId) {
+        if node.index() < DRAWN
+            && let Some(suspicion) = self.with_monitor(control, node, |monitor| monitor.suspicion(self.now))
+            && let Some(detection) = &mut state!(self).detection
+        {
+            detection.draw(node, self.now, suspicion);
+        }
+    }
+
+    pub(super) fn on_half_period(&mut self, sink: &mut AnySink<'_>) {
+        let nodes = self.workers.iter().filter(|worker| worker.is_well()).count() as u64 + u64::from(self.has_peers());
+        let Some(half) = state!(self).detection.as_ref().map(|it| Duration(it.detector.period.0 / 2)) else { return };
+        let timer = self.due(self.now + half, Timer::Detect);
+        let Some(detection) = &mut state!(self).detection else { return };
+        (detection.timer, detection.halves) = (timer, detection.halves + 1);
+        detection.exposure += Duration(half.0.saturating_mul(nodes));
+        let begins = detection.halves.is_multiple_of(2);
+        if self.has_peers() {
+            self.step_members(begins, sink);
+        } else if let Some(control) = self.serving_control() {
+            (0..DRAWN as u16).for_each(|node| self.draw_suspicion(control, NodeId(node)));
+        }
+    }
+
+    pub(super) fn note_health(&mut self, node: NodeId) {
+        let Some(detection) = &mut state!(self).detection else { return };
+        if self.workers[node.index()].is_well() {
+            detection.failed.remove(&node);
+        } else {
+            detection.failed.entry(node).or_insert((self.now, false));
+        }
+    }
+
+    pub(super) fn count_conviction(&mut self, node: NodeId) {
+        let Some(detection) = &mut state!(self).detection else { return };
+        detection.count_suspicion(node, self.now);
+        detection.draw(node, self.now, 1.0);
+        match detection.failed.get(&node) {
+            Some((since, _)) => {
+                detection.detected += 1;
+                detection.to_detect.record(self.now.since(*since));
+            }
+            None => detection.false_alarms += 1,
+        }
+    }
+}

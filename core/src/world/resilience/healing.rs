@@ -1,0 +1,235 @@
+//! The host of the healing rules: signals in, remedies out.
+//!
+//! Signals arise while a command is applied. A remedy that sends messages or proposes commands is therefore carried out in a
+//! step of its own, at the same instant.
+
+use super::inputs::Action;
+use super::{Timer, state};
+use crate::balance::{BalancePolicy, Balancer};
+use crate::clock::{Duration, Time};
+use crate::failure::Failure;
+use crate::heal::{Context, Healer, Remedy, Signal};
+use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
+use crate::pending::TimerId;
+use crate::rng::Rng;
+use crate::scenario::{HOSTNAME, Input, NodeSpec};
+use crate::trace::{AnySink, Incident, Site};
+use crate::view::HealingFigures;
+use crate::world::World;
+use crate::world::faults::input::amounts;
+use crate::world::scheduler::policies::Choice;
+
+#[derive(Clone, Default)]
+pub(super) struct Healing {
+    rules: Vec<(u8, Box<dyn Healer>)>,
+    timer: Option<(Time, TimerId)>,
+    /// Once for each rule that has ejected it.
+    pub ejected: Vec<NodeId>,
+    /// `None` until a rule is in force.
+    pub figures: Option<HealingFigures>,
+    trial: Option<Trial>,
+}
+
+/// A balancer on trial.
+struct Trial {
+    policy: BalancePolicy,
+    balancer: Box<dyn Balancer>,
+    percent: u32,
+}
+
+impl Clone for Trial {
+    fn clone(&self) -> Self {
+        Self { policy: self.policy.clone(), balancer: self.balancer.boxed_clone(), percent: self.percent }
+    }
+}
+
+impl super::Resilience {
+    /// The balancer on trial with its place in the table, if it places this task.
+    #[inline(never)]
+    pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Box<dyn Balancer>, usize)> {
+        let trial = self
+            .healing
+            .trial
+            .as_mut()
+            .filter(|trial| Rng::at(seed, [task.0.into(), 0]).below(100) < trial.percent.into())?;
+        self.marks.entry(task).or_default().canary = true;
+        Some((&mut trial.balancer, trial.policy.index()))
+    }
+}
+
+impl World {
+    /// New rules know nothing of the old ones' ejections and trials, which end.
+    pub(super) fn install_healers(&mut self) {
+        let healing = &mut state!(self).healing;
+        (healing.rules, healing.trial) = (self.regime.policies.heal.build(), None);
+        if !healing.rules.is_empty() {
+            healing.figures.get_or_insert_default();
+        }
+        for node in std::mem::take(&mut healing.ejected) {
+            self.lift_bar(node);
+        }
+        self.arm_healers();
+    }
+
+    fn arm_healers(&mut self) {
+        let healing = &mut state!(self).healing;
+        let next = healing.rules.iter().filter_map(|rule| rule.1.next()).min();
+        if healing.timer.map(|timer| timer.0) != next {
+            self.pending.cancel(healing.timer.map_or(TimerId::NONE, |timer| timer.1));
+            state!(self).healing.timer = next.map(|at| (at, self.due(at, Timer::Heal)));
+        }
+    }
+
+    pub(super) fn signal(&mut self, signal: Signal, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if state!(self).healing.rules.is_empty() {
+            return;
+        }
+        let (now, mut loads) = (self.now, Vec::new());
+        if signal == Signal::Due {
+            state!(self).healing.timer = None;
+            loads.extend(self.dispatcher().nodes.iter().filter(|node| node.up).map(|node| (node.id, node.active)));
+        }
+        let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
+        for place in 0..state!(self).healing.rules.len() {
+            let (heal, ref mut rule) = state!(self).healing.rules[place];
+            let mut cx = Context { now, nodes, loads: &loads, remedies: Vec::new() };
+            if signal != Signal::Due || rule.next().is_some_and(|due| due <= now) {
+                rule.on(&mut cx, signal);
+            }
+            for remedy in cx.remedies {
+                let site = self.serving_control().map_or(Site::Gateway, Site::Control);
+                let told = self.incident(sink, site, cause, Incident::Healed { heal, remedy });
+                self.prescribe(remedy, told);
+            }
+        }
+        self.arm_healers();
+    }
+
+    /// Tells how a task fared on its worker, if it has one.
+    pub(super) fn signal_answer(&mut self, task: TaskId, ok: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let Some((node, took)) = self.ledger().get(task).and_then(|record| record.node).zip(self.response(task)) else {
+            return;
+        };
+        let state = state!(self);
+        let canary = state.marks.get(&task).is_some_and(|mark| mark.canary);
+        if let Some(trial) = state.healing.trial.as_mut().filter(|_| canary) {
+            trial.balancer.finished(self.now, node, task, Some(took));
+        }
+        self.signal(Signal::Answer { node, ok, took, canary }, cause, sink);
+    }
+
+    pub(super) fn on_task_lost(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if self.tasks.get(task).is_some_and(|task| task.first_run.is_some())
+            && let Some(mark) = self.mark(task)
+        {
+            mark.losses += 1;
+            let times = mark.losses;
+            self.signal(Signal::Lost { task, times }, cause, sink);
+        }
+    }
+
+    /// Offers a new balancer for a trial; false when no rule wants one.
+    pub(super) fn tries(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
+        state!(self).healing.trial = Some(Trial { policy: policy.clone(), balancer: policy.build(), percent: 0 });
+        self.signal(Signal::Change, None, sink);
+        state!(self).healing.trial.take_if(|trial| trial.percent == 0).is_none()
+    }
+
+    /// Counts a remedy, and does what cannot wait for the next step.
+    fn prescribe(&mut self, remedy: Remedy, cause: Option<Seq>) {
+        let Healing { figures, ejected, trial, .. } = &mut state!(self).healing;
+        let figures = figures.get_or_insert_default();
+        match remedy {
+            Remedy::Restart { .. } => figures.restarts += 1,
+            Remedy::Replace { .. } => figures.replacements += 1,
+            Remedy::Drain { .. } => figures.drains += 1,
+            Remedy::Promote { .. } => figures.promotions += 1,
+            Remedy::Withheld { .. } => figures.withheld += 1,
+            Remedy::RollBack { .. } => (figures.rollbacks, *trial) = (figures.rollbacks + 1, None),
+            Remedy::Trial { percent } => trial.iter_mut().for_each(|trial| trial.percent = percent),
+            Remedy::Eject { node, .. } => {
+                figures.ejections += 1;
+                ejected.push(node);
+            }
+            Remedy::Return { node } => {
+                if let Some(place) = ejected.iter().position(|other| *other == node) {
+                    ejected.remove(place);
+                }
+                self.lift_bar(node);
+            }
+            Remedy::Quarantine { task, .. } => {
+                figures.quarantines += 1;
+                self.mark(task).into_iter().for_each(|mark| mark.dropped = Some((Failure::Quarantined, cause)));
+            }
+            Remedy::Migrate { .. } | Remedy::Uncordon { .. } => {}
+        }
+        self.defer(Duration::ZERO, Action::Remedy(remedy), cause);
+    }
+
+    pub(super) fn apply_remedy(&mut self, remedy: Remedy, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let name = |node| self.node_name(node);
+        let inputs = match remedy {
+            Remedy::Restart { node, .. } => vec![Input::Crash(name(node)), Input::Restart(name(node))],
+            Remedy::Replace { node } => return self.replace(node, cause, sink),
+            Remedy::Drain { node } => vec![Input::Drain(name(node))],
+            Remedy::Uncordon { node } => vec![Input::Uncordon(name(node))],
+            _ => Vec::new(),
+        };
+        inputs.iter().for_each(|input| self.on_input(input, cause, sink));
+        match remedy {
+            Remedy::Migrate { node, tasks } => self.migrate(node, tasks as usize, cause, sink),
+            Remedy::Drain { node } => self.migrate(node, usize::MAX, cause, sink),
+            Remedy::Promote { .. } => {
+                if let Some(trial) = state!(self).healing.trial.take() {
+                    self.choose(Choice::Balance(trial.policy), sink);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Calls the newest tasks of a worker back, to be given to others.
+    fn migrate(&mut self, node: NodeId, most: usize, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let Some(ReplicaId(control)) = self.serving_control() else { return };
+        let held: Vec<_> = self.controls[usize::from(control)].ledger.assigned_to(node).map(|(task, _)| task).collect();
+        for &task in &held[held.len().saturating_sub(most)..] {
+            self.mark(task).into_iter().for_each(|mark| mark.avoids = Some(node));
+            state!(self).healing.figures.get_or_insert_default().migrations += 1;
+            self.fetch_back(task, cause, sink);
+        }
+    }
+
+    /// The new worker joins the sources of the old one, which stays if there is no room or name for another.
+    fn replace(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let (new, add) = (NodeId(self.workers.len() as u16), Input::AddNode(self.twin(node)));
+        self.on_input(&add, cause, sink);
+        if self.workers.len() > new.index() {
+            for group in state!(self).groups.iter_mut().filter(|group| group.spec.nodes.contains(&node)) {
+                std::sync::Arc::make_mut(&mut group.spec).nodes.push(new);
+            }
+            self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
+        }
+    }
+
+    /// A new worker like this one.
+    fn twin(&self, node: NodeId) -> NodeSpec {
+        let worker = &self.workers[node.index()];
+        let [cpu, memory, disk] = amounts(&worker.capacity);
+        let mut labels = worker.marks.labels.clone();
+        labels.remove(HOSTNAME);
+        NodeSpec {
+            cpu,
+            memory,
+            disk,
+            labels,
+            speed: f64::from(worker.nominal.0) / 1_000.0,
+            weight: worker.weight,
+            price: Some(worker.price),
+            region: Some(self.setup.regions[worker.region.index()].clone()).filter(|name| !name.is_empty()),
+            taints: worker.marks.taints.clone(),
+            containers: worker.marks.containers,
+            extended: worker.marks.extended.clone(),
+            ..NodeSpec::default()
+        }
+    }
+}

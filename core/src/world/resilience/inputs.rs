@@ -1,0 +1,128 @@
+//! Inputs about resilience, and actions that the run sets off by itself. A new policy is in force at once, without the ledger.
+
+use super::{Timer, state};
+use crate::clock::Duration;
+use crate::failure::Failure;
+use crate::heal::{Remedy, Signal};
+use crate::ids::{NodeId, Seq};
+use crate::scenario::{Input, Setting, Spell};
+use crate::trace::{AnySink, Incident, Part, Site};
+use crate::world::World;
+
+/// What happens later without being part of the script.
+#[derive(Clone)]
+pub(super) enum Action {
+    Input(Box<Input>),
+    Remedy(Remedy),
+}
+
+impl World {
+    pub(super) fn defer(&mut self, after: Duration, action: Action, cause: Option<Seq>) {
+        let actions = &mut state!(self).actions;
+        let number = actions.last_key_value().map_or(0, |(last, _)| last + 1);
+        actions.insert(number, (action, cause));
+        self.due(self.now + after, Timer::Action(number));
+    }
+
+    pub(super) fn on_action(&mut self, number: u32, sink: &mut AnySink<'_>) {
+        match state!(self).actions.remove(&number) {
+            Some((Action::Input(input), cause)) => self.on_input(&input, cause, sink),
+            Some((Action::Remedy(remedy), cause)) => self.apply_remedy(remedy, cause, sink),
+            None => {}
+        }
+    }
+
+    /// For inputs that have a [`Input::resilience_key`].
+    #[inline(never)]
+    pub(in crate::world) fn check_resilience(&self, input: &Input) -> Result<(), String> {
+        let setting = Setting {
+            ends: self.setup.until.0 < u64::MAX,
+            has_graph: self.setup.graph.is_some(),
+            is_redundant: self.resilience.as_ref().is_some_and(|state| state.units.is_some()),
+            workers: self.workers.len(),
+            is_worker: &|name| self.node(name).is_ok(),
+        };
+        setting.takes(input).map_err(|problem| problem.to_string())?;
+        match input {
+            Input::Stall(Spell { node, .. }) => self.check_input(&Input::Pause(node.clone())),
+            Input::Warn(Spell { node, .. }) => self.check_input(&Input::Crash(node.clone())),
+            Input::Cancel(class) => self.class(class).map(drop).ok_or_else(|| format!("there is no class {class:?}")),
+            Input::SetErrors(_) => Ok(()),
+            _ if self.regime.policies.is_changed_by(input) => Ok(()),
+            _ => Err("this policy is in force already".to_owned()),
+        }
+    }
+
+    /// False when the input is about something else.
+    #[inline(never)]
+    pub(in crate::world) fn on_resilience_input(
+        &mut self,
+        input: &Input,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        self.resilience.get_or_insert_default();
+        match input {
+            Input::SetBalance(policy) => return self.tries(policy, sink),
+            Input::Stall(Spell { node, length }) => {
+                self.on_input(&Input::Pause(node.clone()), cause, sink);
+                let paused = self.next.0.checked_sub(1).map(Seq);
+                self.defer(*length, Action::Input(Input::Resume(node.clone()).into()), paused);
+            }
+            Input::Warn(Spell { node, length }) => {
+                let Ok(node) = self.node(node) else { return true };
+                let cause =
+                    self.incident(sink, Site::Worker(node), cause, Incident::FailurePredicted { node, after: *length });
+                self.defer(*length, self.about(node, Input::Crash), cause);
+                self.signal(Signal::Warned(node), cause, sink);
+            }
+            Input::Cancel(class) => {
+                let class = self.class(class);
+                // The newest first, so that none that waits at a guard is sent in the place of an older one.
+                let open = state!(self).requests.iter().rev().filter(|(_, request)| Some(request.order.class) == class);
+                for request in open.map(|(id, _)| *id).collect::<Vec<_>>() {
+                    self.give_up(request, Failure::Cancelled, sink);
+                }
+            }
+            _ => return self.reconfigure(input, cause, sink),
+        }
+        true
+    }
+
+    fn reconfigure(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
+        let (part, install): (_, fn(&mut Self)) = match input {
+            Input::SetClient(_) => (Part::Client, |_| {}),
+            Input::SetErrors(_) => (Part::Errors, |_| {}),
+            Input::SetStandby(_) => (Part::Standby, |_| {}),
+            Input::SetRetry(_) => (Part::Retry, Self::install_retry),
+            Input::SetGuard(_) => (Part::Guard, Self::install_guards),
+            Input::SetAdmit(_) => (Part::Admit, Self::install_admission),
+            Input::SetDetect(_) => (Part::Detect, Self::install_detector),
+            Input::SetHeal(_) => (Part::Heal, Self::install_healers),
+            _ => return false,
+        };
+        self.regime.policies.set(input);
+        if input.needs_clients() {
+            self.ensure_clients();
+        }
+        install(self);
+        let cause = self.incident(sink, Site::Gateway, cause, Incident::Reconfigured { part });
+        match input {
+            Input::SetErrors(errors) => state!(self).errors = errors.clone(),
+            Input::SetStandby(policy) => {
+                state!(self).units.iter_mut().for_each(|units| units.spare = *policy.build());
+                self.assign_units(cause, sink);
+            }
+            Input::SetHeal(_) => {
+                for node in (0..self.workers.len() as u16).map(NodeId) {
+                    let record = self.ledger().node(node);
+                    if record.down && !record.removed {
+                        self.signal(Signal::Down(node), cause, sink);
+                    }
+                }
+            }
+            _ => {}
+        }
+        true
+    }
+}

@@ -1,0 +1,165 @@
+//! The host of a membership protocol: its periods, its datagrams, and the way from the observer's table into the ledger.
+//!
+//! Datagrams meet the network's latency, losses, cuts and impairments. A frozen worker loses those that reach it. The observer
+//! sits at the leader, and its table outlives a change of leader.
+
+use super::{Timer, state};
+use crate::clock::Duration;
+use crate::detect::{Context, Kind, Membership, Message, Method, OBSERVER, PEERS_MAX};
+use crate::ids::{NodeId, ReplicaId, Seq};
+use crate::ledger::Command;
+use crate::rng::Rng;
+use crate::trace::{AnySink, DropReason, EventKind, Incident, MessageKind, ResilienceMessage, Site};
+use crate::world::World;
+use crate::world::control::propose::Grounds;
+use std::collections::BTreeMap;
+
+/// Datagrams on their way, by their numbers.
+#[derive(Clone)]
+pub(super) struct Datagrams {
+    in_flight: BTreeMap<u32, Datagram>,
+    next: u32,
+    rng: Rng,
+}
+
+#[derive(Clone)]
+struct Datagram {
+    /// Sender and receiver.
+    members: [usize; 2],
+    sites: [Site; 2],
+    message: Message,
+    lost: bool,
+    sent: Option<Seq>,
+}
+
+impl Datagrams {
+    pub fn new(rng: Rng) -> Self {
+        Self { in_flight: BTreeMap::new(), next: 0, rng }
+    }
+
+    /// Another protocol cannot read them.
+    pub fn clear(&mut self) {
+        self.in_flight.values_mut().for_each(|datagram| datagram.lost = true);
+    }
+}
+
+fn kind(message: &Message) -> MessageKind {
+    MessageKind::Resilience(match message.kind {
+        Kind::Ping => ResilienceMessage::Probe,
+        Kind::PingRequest => ResilienceMessage::ProbeRequest,
+        Kind::Ack => ResilienceMessage::ProbeAck,
+        Kind::Gossip => ResilienceMessage::Gossip,
+    })
+}
+
+impl World {
+    fn peer_count(&self) -> usize {
+        1 + self.workers.len().min(PEERS_MAX)
+    }
+
+    /// Where a member is, and whether it works.
+    fn member_site(&self, member: usize) -> (Site, bool) {
+        match member {
+            OBSERVER => (Site::Control(self.leader().unwrap_or(ReplicaId(0))), self.serving_control().is_some()),
+            _ => (Site::Worker(NodeId(member as u16 - 1)), self.workers[member - 1].is_well()),
+        }
+    }
+
+    pub(super) fn step_members(&mut self, period_begins: bool, sink: &mut AnySink<'_>) {
+        for member in 0..self.peer_count() {
+            self.step_member(member, None, sink, &|protocol, cx| {
+                if period_begins { protocol.on_period(cx) } else { protocol.on_half(cx) }
+            });
+        }
+    }
+
+    fn step_member(
+        &mut self,
+        me: usize,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+        step: &dyn Fn(&mut dyn Membership, &mut Context),
+    ) {
+        let (members @ 2.., (site, true)) = (self.peer_count(), self.member_site(me)) else { return };
+        let Some(detection) = &mut state!(self).detection else { return };
+        let Method::Peers(protocol) = &mut detection.detector.method else { return };
+        let rng = &mut detection.datagrams.rng;
+        let mut cx = Context { now: self.now, me, members, rng, sends: Vec::new(), suspects: None, refutes: None };
+        step(&mut **protocol, &mut cx);
+        let Context { sends, suspects, refutes, .. } = cx;
+        if let Some(node) = suspects.and_then(|member| member.checked_sub(1)).map(|place| NodeId(place as u16)) {
+            detection.count_suspicion(node, self.now);
+            self.incident(sink, site, cause, Incident::NodeSuspected { node });
+        }
+        if let Some(incarnation) = refutes {
+            self.incident(sink, site, cause, Incident::SuspicionRefuted { incarnation });
+        }
+        for (to, message) in sends {
+            self.send_datagram([me, to], message, cause, sink);
+        }
+        if let Site::Control(control) = site {
+            self.follow_observer(control, cause, sink);
+        }
+    }
+
+    fn send_datagram(&mut self, members: [usize; 2], message: Message, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let sites @ [from, to] = members.map(|member| self.member_site(member).0);
+        let distance = self.setup.distance(self.region_of(from, None), self.region_of(to, None));
+        let Some(detection) = &mut state!(self).detection else { return };
+        detection.messages += 1;
+        let Datagrams { rng, next, .. } = &mut detection.datagrams;
+        let mut due = self.now + distance + self.network.transit(rng).unwrap_or_default();
+        let mut lost = self.network.loses(rng);
+        if let Some(way) = self.network.impairment(from, to) {
+            due = due + Duration(rng.below(way.delay.0 + 1));
+            lost |= rng.unit() < way.loss;
+        }
+        let number = std::mem::replace(next, next.wrapping_add(1));
+        let sent = self.emit(sink, from, cause, EventKind::MessageSent { to, due, what: kind(&message), task: None });
+        self.due(due, Timer::Datagram(number));
+        if let Some(detection) = &mut state!(self).detection {
+            detection.datagrams.in_flight.insert(number, Datagram { members, sites, message, lost, sent });
+        }
+    }
+
+    pub(super) fn on_datagram(&mut self, number: u32, sink: &mut AnySink<'_>) {
+        let datagram = state!(self).detection.as_mut().and_then(|it| it.datagrams.in_flight.remove(&number));
+        let Some(Datagram { members: [sender, me], sites: [from, to], message: body, lost, sent }) = datagram else {
+            return;
+        };
+        let (message, what) = (sent.unwrap_or_default(), kind(&body));
+        let reason = match () {
+            () if lost => DropReason::Lost,
+            () if self.network.is_cut(from, to) => DropReason::Cut,
+            () if self.member_site(me) != (to, true) => DropReason::ReceiverDown,
+            () => {
+                let cause = self.emit(sink, to, sent, EventKind::MessageDelivered { message, what });
+                return self.step_member(me, cause, sink, &|protocol, cx| protocol.on_message(cx, sender, &body));
+            }
+        };
+        self.emit(sink, to, sent, EventKind::MessageDropped { message, what, reason });
+    }
+
+    /// Has recorded what the observer believes and the ledger does not.
+    fn follow_observer(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        for node in (0..self.peer_count() as u16 - 1).map(NodeId) {
+            let Some(detection) = &mut state!(self).detection else { return };
+            let Method::Peers(protocol) = &detection.detector.method else { return };
+            let suspicion = protocol.suspicion(node.index() + 1, self.now);
+            detection.draw(node, self.now, suspicion);
+            let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else { return };
+            // The silence that the event tells counts from the last look without a doubt.
+            if suspicion < 0.1 {
+                member.last_heard = self.now;
+            }
+            let command = match (suspicion >= 1.0, member.suspected) {
+                _ if member.removed => continue,
+                (true, false) => Command::NodeDown { node, silence: self.now.since(member.last_heard) },
+                // A new table starts with every member alive, which is no news of a worker that is down.
+                (false, true) if self.workers[node.index()].is_well() => Command::NodeUp { node },
+                _ => continue,
+            };
+            self.propose(control, command, Grounds::of(cause), sink);
+        }
+    }
+}

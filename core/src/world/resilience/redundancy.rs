@@ -1,0 +1,245 @@
+//! The workers of the start as units of one service: they fail and are repaired, and spares take over.
+//!
+//! Each unit has a Poisson clock at the rate of a working unit; a tick is a failure with the chance that its role has then. So
+//! all kinds of standby meet the same ticks. A worker that is crashed or frozen by an input counts as down, and gets no crew.
+
+use super::{Timer, state};
+use crate::clock::{Duration, Time};
+use crate::ids::{NodeId, Seq};
+use crate::pending::TimerId;
+use crate::rng::Rng;
+use crate::scenario::{Input, REGION, Redundancy};
+use crate::standby::Spare;
+use crate::trace::{AnySink, Incident, Site};
+use crate::view::AvailabilityFigures;
+use crate::world::World;
+use std::collections::{BTreeMap, VecDeque};
+
+#[derive(Clone)]
+pub(super) struct Units {
+    pub spec: Redundancy,
+    pub spare: Spare,
+    pub all: Vec<Unit>,
+    pub domains: Vec<Domain>,
+    /// Broken units that wait for a crew.
+    unrepaired: VecDeque<NodeId>,
+    busy_crews: u32,
+    last_failure: Time,
+    pub down_since: Option<Time>,
+    /// The length of the outages that are over.
+    pub downtime: Duration,
+    pub counted: AvailabilityFigures,
+}
+
+#[derive(Clone)]
+pub(super) struct Unit {
+    role: Role,
+    /// The time that its repair takes, while it is broken.
+    broken: Option<Duration>,
+    rng: Rng,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Role {
+    Serving,
+    /// With the span of writes that it lacks.
+    TakingOver(TimerId, Duration),
+    /// A spare, or down.
+    Idle,
+}
+
+/// Units that fail together.
+#[derive(Clone)]
+pub(super) struct Domain {
+    pub units: Vec<NodeId>,
+    /// Microseconds.
+    pub mttf: f64,
+    down: bool,
+    rng: Rng,
+}
+
+impl Units {
+    /// Those that do not serve.
+    pub fn idle(&self) -> impl Iterator<Item = NodeId> {
+        (0..).zip(&self.all).filter(|(_, unit)| unit.role != Role::Serving).map(|(node, _)| NodeId(node))
+    }
+}
+
+fn exponential(rng: &mut Rng, mean: f64) -> Duration {
+    Duration((-libm::log1p(-rng.unit()) * mean) as u64).max(Duration(1))
+}
+
+impl World {
+    fn units(&mut self) -> &mut Units {
+        state!(self).units.as_mut().expect("only redundancy sets these timers")
+    }
+
+    pub(super) fn found_units(&mut self, spec: Redundancy) {
+        let spare = self.regime.policies.standby.as_ref().map(|policy| *policy.build()).unwrap_or_default();
+        let stream = |what, place: usize| Rng::stream(self.setup.seed, &format!("{what}/{place}"));
+        let role = |place| if spare.serves || place < spec.needed as usize { Role::Serving } else { Role::Idle };
+        let mut all: Vec<_> = (0..self.workers.len())
+            .map(|place| Unit { role: role(place), broken: None, rng: stream("unit", place) })
+            .collect();
+        let domain = |(place, (mttf, units))| Domain { units, mttf, down: false, rng: stream("domain", place) };
+        let mut domains: Vec<_> = self.failure_domains(&spec).into_iter().enumerate().map(domain).collect();
+        for (place, unit) in (0..).zip(&mut all) {
+            self.due(self.now + exponential(&mut unit.rng, spec.mttf.0 as f64), Timer::Wear(NodeId(place)));
+        }
+        for (place, domain) in (0..).zip(&mut domains) {
+            self.due(self.now + exponential(&mut domain.rng, domain.mttf), Timer::Domain(place));
+        }
+        state!(self).units = Some(Units {
+            spec,
+            spare,
+            all,
+            domains,
+            unrepaired: VecDeque::new(),
+            busy_crews: 0,
+            last_failure: Time::ZERO,
+            down_since: None,
+            downtime: Duration::ZERO,
+            counted: AvailabilityFigures::default(),
+        });
+    }
+
+    /// All units, each zone and each region, as far as they fail. Workers without the label are one domain.
+    fn failure_domains(&self, spec: &Redundancy) -> Vec<(f64, Vec<NodeId>)> {
+        let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
+        let kinds: [(_, &[&str]); 3] = [
+            ((spec.common_cause > 0.0).then(|| spec.mttf.0 as f64 / spec.common_cause), &[]),
+            (micros(spec.zone_mttf), &["zone", "topology.kubernetes.io/zone"]),
+            (micros(spec.region_mttf), &[REGION]),
+        ];
+        let mut domains = Vec::new();
+        for (mttf, labels) in kinds {
+            let mut by_label: BTreeMap<_, Vec<_>> = BTreeMap::new();
+            for (node, worker) in (0..).zip(&self.workers) {
+                by_label
+                    .entry(labels.iter().find_map(|label| worker.marks.labels.get(*label)))
+                    .or_default()
+                    .push(NodeId(node));
+            }
+            domains.extend(by_label.into_values().filter_map(|units| Some((mttf?, units))));
+        }
+        domains
+    }
+
+    pub(super) fn on_wear(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let Units { spec, spare, all, unrepaired, busy_crews, .. } = self.units();
+        let rests = !spec.fails_while_down && unrepaired.len() + (*busy_crews + spec.needed) as usize > all.len();
+        let unit = &mut all[node.index()];
+        let [next, repair] = [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
+        let chance = (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
+        if unit.rng.unit() < chance && unit.broken.is_none() && !rests {
+            unit.broken = Some(repair);
+            unrepaired.push_back(node);
+            self.send_crew();
+            self.switch_unit(node, None, sink);
+        }
+        self.due(self.now + next, Timer::Wear(node));
+    }
+
+    fn send_crew(&mut self) {
+        let units = self.units();
+        if units.busy_crews < units.spec.crews
+            && let Some(node) = units.unrepaired.pop_front()
+        {
+            units.busy_crews += 1;
+            let repair = units.all[node.index()].broken.unwrap_or_default();
+            self.due(self.now + repair, Timer::Repaired(node));
+        }
+    }
+
+    pub(super) fn on_repaired(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let units = self.units();
+        units.busy_crews -= 1;
+        units.all[node.index()].broken = None;
+        self.send_crew();
+        self.switch_unit(node, None, sink);
+    }
+
+    pub(super) fn on_domain(&mut self, place: u16, sink: &mut AnySink<'_>) {
+        let units = self.units();
+        let domain = &mut units.domains[usize::from(place)];
+        domain.down = !domain.down;
+        let next = exponential(&mut domain.rng, if domain.down { units.spec.repair.0 as f64 } else { domain.mttf });
+        let (nodes, down) = (domain.units.clone(), domain.down);
+        let incident = Incident::CommonFailure { units: nodes.len() as u32 };
+        let cause = if down { self.incident(sink, Site::Gateway, None, incident) } else { None };
+        nodes.into_iter().for_each(|node| self.switch_unit(node, cause, sink));
+        self.due(self.now + next, Timer::Domain(place));
+    }
+
+    /// Crashes or restarts a worker, as its own state and that of its domains have it.
+    fn switch_unit(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let units = self.units();
+        let down = units.all[node.index()].broken.is_some()
+            || units.domains.iter().any(|it| it.down && it.units.contains(&node));
+        self.on_input(&if down { Input::Crash } else { Input::Restart }(self.node_name(node)), cause, sink);
+    }
+
+    /// Takes failed units out of service and lets spares take over. Then notes whether the service is up.
+    pub(super) fn assign_units(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let (now, Some(units)) = (self.now, &mut state!(self).units) else { return };
+        let spare = units.spare;
+        let mut wanted = if spare.serves { units.all.len() } else { units.spec.needed as usize };
+        for (unit, worker) in units.all.iter_mut().zip(&self.workers).filter(|(unit, _)| unit.role != Role::Idle) {
+            if worker.is_well() && wanted > 0 {
+                wanted -= 1;
+            } else if let Role::TakingOver(timer, _) = std::mem::replace(&mut unit.role, Role::Idle) {
+                self.pending.cancel(timer);
+            } else {
+                units.last_failure = now;
+            }
+        }
+        let lacks = spare.lacks(units.last_failure);
+        let is_spare =
+            |node: &NodeId| units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_well();
+        for node in units.idle().filter(is_spare).take(wanted).collect::<Vec<_>>() {
+            if spare.takeover.is_zero() {
+                self.promote(node, lacks, cause, sink);
+            } else {
+                self.units().all[node.index()].role =
+                    Role::TakingOver(self.due(now + spare.takeover, Timer::Takeover(node)), lacks);
+            }
+        }
+        self.note_outage(cause, sink);
+    }
+
+    pub(super) fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        if let Role::TakingOver(_, lacks) = self.units().all[node.index()].role {
+            let cause = self.promote(node, lacks, None, sink);
+            self.note_outage(cause, sink);
+        }
+    }
+
+    fn promote(&mut self, node: NodeId, lost: Duration, cause: Option<Seq>, sink: &mut AnySink<'_>) -> Option<Seq> {
+        self.lift_bar(node);
+        let units = self.units();
+        units.all[node.index()].role = Role::Serving;
+        if units.spare.serves {
+            return cause;
+        }
+        units.counted.failovers += 1;
+        units.counted.rpo = units.counted.rpo.max(lost.as_secs_f64());
+        self.incident(sink, Site::Worker(node), cause, Incident::TookOver { node, lost })
+    }
+
+    fn note_outage(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let (now, units) = (self.now, self.units());
+        let (serving, needed) = ((units.all.len() - units.idle().count()) as u32, units.spec.needed);
+        let incident = match units.down_since {
+            None if serving < needed => {
+                (units.down_since, units.counted.outages) = (Some(now), units.counted.outages + 1);
+                Incident::OutageBegan { serving, needed }
+            }
+            Some(since) if serving >= needed => {
+                (units.down_since, units.downtime) = (None, units.downtime + now.since(since));
+                Incident::OutageEnded { length: now.since(since) }
+            }
+            _ => return,
+        };
+        self.incident(sink, Site::Gateway, cause, incident);
+    }
+}

@@ -1,0 +1,388 @@
+//! The life of a request at its client: attempts, timeouts, retries, and the answer or the reason why there is none.
+//!
+//! Each attempt is a task of its own, and the ledger completes each task once. So a request that is retried after a timeout may
+//! be worked on twice, as it is by a server that does not remember the ids of requests.
+
+use super::callers::{Draw, Who};
+use super::{Resilience, Timer, state};
+use crate::clock::{Duration, Time};
+use crate::failure::Failure;
+use crate::guard::{Call, Ended, Permit};
+use crate::ids::{ClassId, RequestId, Seq, TaskId};
+use crate::pending::TimerId;
+use crate::retry::Turn;
+use crate::rng::Rng;
+use crate::trace::{AnySink, Incident, Site};
+use crate::world::World;
+use crate::world::network::message::Body;
+use crate::world::setup::Traits;
+
+/// What a client asks for.
+#[derive(Clone, Copy)]
+pub(super) struct Order {
+    pub who: Who,
+    /// Seeds its draws.
+    pub key: u64,
+    pub class: ClassId,
+    /// That of the first attempt. Later ones draw theirs anew, where the source draws.
+    pub work: Duration,
+    pub traits: Traits,
+    pub listed: Option<(u16, u32)>,
+    /// The attempt of the layer before that waits for it.
+    pub parent: Option<TaskId>,
+    /// Whether its client thinks afterwards, and asks again.
+    pub thinks: bool,
+}
+
+#[derive(Clone)]
+pub(super) struct Request {
+    pub order: Order,
+    began: Time,
+    deadline: Time,
+    attempts: u32,
+    /// The attempts that the client waits for.
+    pub live: Vec<TaskId>,
+    retrying: bool,
+    last_delay: Option<f64>,
+    /// For the next attempt, or for the end of a wait at a guard.
+    timer: TimerId,
+    deadline_timer: TimerId,
+    cause: Option<Seq>,
+}
+
+/// An attempt, until its reply reaches the client.
+#[derive(Clone, Copy)]
+pub(super) struct Attempt {
+    pub request: RequestId,
+    pub who: Who,
+    pub class: ClassId,
+    pub key: u64,
+    number: u32,
+    sent: Time,
+    /// The deadline that the server knows of.
+    pub deadline: Time,
+    timeout: TimerId,
+    pub expiry: TimerId,
+    pub awaited: bool,
+    pub stage: Stage,
+    /// What the reply says.
+    pub failure: Option<Failure>,
+    /// The work on it, with that on its successful call.
+    pub worked: Duration,
+    pub child: Option<RequestId>,
+    pub cause: Option<Seq>,
+}
+
+/// How far the server is with an attempt.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Stage {
+    Open,
+    /// The ledger has its end.
+    Recorded,
+    /// The gateway knows of it.
+    Replied,
+}
+
+impl Attempt {
+    pub fn draw(&self, purpose: Draw) -> Rng {
+        purpose.of(self.key, self.number)
+    }
+}
+
+impl Resilience {
+    fn count_retry(&mut self, id: RequestId) {
+        if let Some(request) = self.requests.get_mut(&id).filter(|request| !request.retrying) {
+            request.retrying = true;
+            let who = request.order.who;
+            self.caller(who).view.retrying += 1;
+            self.group(who).figures.retrying += 1;
+        }
+    }
+}
+
+impl World {
+    /// `limit` is the deadline that the layer before has passed on.
+    pub(super) fn begin(&mut self, order: Order, limit: Time, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let state = state!(self);
+        let id = RequestId(state.next_request);
+        state.next_request += 1;
+        state.count_request(&order, self.now);
+        let own = self.regime.policies.client.and_then(|client| client.deadline);
+        let deadline = own.map_or(limit, |own| limit.min(self.now + own));
+        let request = Request {
+            order,
+            began: self.now,
+            deadline,
+            attempts: 0,
+            live: Vec::new(),
+            retrying: false,
+            last_delay: None,
+            timer: TimerId::NONE,
+            deadline_timer: self.due(deadline, Timer::GiveUp(id, Failure::Deadline)),
+            cause: self.incident(
+                sink,
+                Site::Client(order.class),
+                cause,
+                Incident::RequestStarted { request: id, client: order.who.number },
+            ),
+        };
+        state!(self).requests.insert(id, request);
+        self.try_attempt(id, sink);
+    }
+
+    /// Replaces the timer of a request.
+    pub(super) fn set_request_timer(&mut self, id: RequestId, at: Time, due: Timer) {
+        let timer = self.due(at, due);
+        if let Some(request) = state!(self).requests.get_mut(&id) {
+            self.pending.cancel(std::mem::replace(&mut request.timer, timer));
+        }
+    }
+
+    /// Asks the guards, and sends the next attempt if they permit it. A request that waits already keeps its place.
+    pub(super) fn try_attempt(&mut self, id: RequestId, sink: &mut AnySink<'_>) {
+        let state = state!(self);
+        let Some(&Request { order, attempts, cause, deadline, ref live, .. }) = state.requests.get(&id) else { return };
+        let hedged = !live.is_empty();
+        if self.now >= deadline {
+            return self.end_request(id, Err((Failure::Deadline, None)), cause, sink);
+        }
+        let caller = state.caller(order.who);
+        let waited = caller.held.remove(&id);
+        let held = if waited { 0 } else { caller.held.len() as u32 };
+        let call = Call { now: self.now, retry: attempts > 0, held, ..caller.load };
+        let (permit, guard) = caller.permit(&call);
+        self.tell_circuit(order.who, cause, sink);
+        match permit {
+            Permit::Send => self.send_attempt(id, &call, sink),
+            _ if hedged => {}
+            Permit::Refuse(reason) => self.end_request(id, Err((reason, Some(guard))), cause, sink),
+            Permit::Wait(longest) => {
+                state!(self).caller(order.who).held.insert(id);
+                if !waited {
+                    self.incident(sink, Site::Client(order.class), cause, Incident::RequestHeld { request: id, guard });
+                    self.set_request_timer(id, self.now + longest, Timer::GiveUp(id, Failure::ConcurrencyLimit));
+                }
+            }
+        }
+    }
+
+    fn send_attempt(&mut self, id: RequestId, call: &Call, sink: &mut AnySink<'_>) {
+        let (state, now) = (state!(self), self.now);
+        let Some(request) = state.requests.get_mut(&id) else { return };
+        request.attempts += 1;
+        let Request { order, attempts: number, mut cause, .. } = *request;
+        let (site, hedged) = (Site::Client(order.class), !request.live.is_empty());
+        state.count_attempt(&order, now);
+        state.caller(order.who).guards.iter_mut().for_each(|guard| guard.1.on_sent(call));
+        let retry = state.group(order.who).retry;
+        if call.retry {
+            state.count_retry(id);
+            cause = self.incident(sink, site, cause, Incident::RequestRetried { request: id, attempt: number, hedged });
+        }
+        if self.network.is_dead(site, Site::Gateway) {
+            let ended = Ended { sent: now, now, ok: false, in_flight: call.in_flight + 1 };
+            state!(self).caller(order.who).guards.iter_mut().for_each(|guard| guard.1.on_ended(&ended));
+            return self.on_attempt_failed(id, None, Failure::Unreachable, cause, sink);
+        }
+        let next_copy = retry.hedge.filter(|_| number < retry.attempts);
+        self.set_request_timer(id, next_copy.map_or(Time::NEVER, |delay| now + delay), Timer::Attempt(id));
+        self.open_attempt(id, cause);
+        let service = state!(self).group(order.who).spec.service.as_ref().filter(|_| call.retry);
+        let work = service.map_or(order.work, |service| service.sample(&mut Draw::Work.of(order.key, number)));
+        self.submit(order.class, work, order.traits, order.listed, cause, sink);
+    }
+
+    /// Books the next task as an attempt. It has to come first: without latency a task is served while it is submitted.
+    fn open_attempt(&mut self, id: RequestId, cause: Option<Seq>) {
+        let (state, task, client) =
+            (state!(self), self.tasks.next_id(), self.regime.policies.client.unwrap_or_default());
+        let Some(request) = state.requests.get_mut(&id) else { return };
+        request.live.push(task);
+        let Request { order: Order { who, class, key, .. }, attempts: number, deadline, .. } = *request;
+        let load = &mut state.caller(who).load;
+        load.in_flight += 1;
+        load.unanswered += 1;
+        load.retrying += u32::from(number > 1);
+        let timeout =
+            state.group(who).spec.timeout.or(client.timeout).map_or(Time::NEVER, |timeout| self.now + timeout);
+        let attempt = Attempt {
+            request: id,
+            who,
+            class,
+            key,
+            number,
+            sent: self.now,
+            deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
+            timeout: self.due(timeout, Timer::Timeout(task)),
+            expiry: TimerId::NONE,
+            awaited: true,
+            stage: Stage::Open,
+            failure: None,
+            worked: Duration::ZERO,
+            child: None,
+            cause,
+        };
+        state!(self).attempts.insert(task, attempt);
+    }
+
+    /// The client stops waiting for an attempt. Without `ok` it has withdrawn it.
+    fn stop_waiting(&mut self, task: TaskId, ok: Option<bool>) -> Option<Attempt> {
+        let state = state!(self);
+        let attempt = state.attempts.get_mut(&task).filter(|attempt| attempt.awaited)?;
+        attempt.awaited = false;
+        let attempt = *attempt;
+        self.pending.cancel(attempt.timeout);
+        if let Some(request) = state.requests.get_mut(&attempt.request) {
+            request.live.retain(|other| *other != task);
+        }
+        let caller = state.caller(attempt.who);
+        for (_, guard) in &mut caller.guards {
+            match ok {
+                Some(ok) => {
+                    guard.on_ended(&Ended { sent: attempt.sent, now: self.now, ok, in_flight: caller.load.in_flight })
+                }
+                None => guard.on_withdrawn(attempt.sent),
+            }
+        }
+        caller.load.in_flight -= 1;
+        caller.load.retrying -= u32::from(attempt.number > 1);
+        Some(attempt)
+    }
+
+    /// The same without a reply: it is `late`, or not needed any more, which is always cancelled.
+    fn abandon(&mut self, task: TaskId, late: bool, sink: &mut AnySink<'_>) -> Option<Attempt> {
+        let attempt = self.stop_waiting(task, late.then_some(false))?;
+        if late && attempt.stage == Stage::Open {
+            self.signal_answer(task, false, attempt.cause, sink);
+        }
+        if !late || self.regime.policies.client.is_some_and(|client| client.cancel) {
+            self.send(Site::Client(attempt.class), Site::Gateway, Body::Cancel { task }, attempt.cause, sink);
+        }
+        Some(attempt)
+    }
+
+    pub(super) fn on_timeout(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+        let Some(attempt) = self.abandon(task, true, sink) else { return };
+        self.on_attempt_failed(attempt.request, Some(task), Failure::Timeout, attempt.cause, sink);
+        self.wake(attempt.who, sink);
+    }
+
+    /// A reply is at its client. It is read in a step of its own, as it may arrive in the midst of a dispatcher's decision.
+    #[inline(never)]
+    pub(in crate::world) fn on_client_message(&mut self, body: &Body, cause: Option<Seq>) {
+        if let Body::Reply { task } = *body
+            && let Some(attempt) = state!(self).attempts.get_mut(&task)
+        {
+            attempt.cause = cause;
+            self.due(self.now, Timer::Answer(task));
+        }
+    }
+
+    pub(super) fn on_reply(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+        let Some(&Attempt { request, who, class, awaited, failure, worked, cause, .. }) =
+            state!(self).attempts.get(&task)
+        else {
+            return;
+        };
+        self.stop_waiting(task, Some(failure.is_none()));
+        let state = state!(self);
+        state.attempts.remove(&task);
+        state.caller(who).load.unanswered -= 1;
+        if (!awaited || failure.is_some()) && !worked.is_zero() {
+            state.tally.wasted += worked;
+            self.incident(sink, Site::Client(class), cause, Incident::WorkWasted { task, work: worked });
+        }
+        match failure {
+            _ if !awaited => {}
+            Some(reason) => self.on_attempt_failed(request, Some(task), reason, cause, sink),
+            None => self.end_request(request, Ok((task, worked)), cause, sink),
+        }
+        self.wake(who, sink);
+    }
+
+    fn on_attempt_failed(
+        &mut self,
+        id: RequestId,
+        task: Option<TaskId>,
+        reason: Failure,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(&Request { order, .. }) = state!(self).requests.get(&id) else { return };
+        let cause = self.incident(
+            sink,
+            Site::Client(order.class),
+            cause,
+            Incident::AttemptFailed { request: id, task, reason },
+        );
+        self.tell_circuit(order.who, cause, sink);
+        let state = state!(self);
+        let schedule = state.group(order.who).retry;
+        let Some(request) = state.requests.get_mut(&id) else { return };
+        let turn = Turn {
+            retry: request.attempts,
+            previous: request.last_delay,
+            draw: Draw::Jitter.of(order.key, request.attempts).unit(),
+        };
+        request.last_delay =
+            schedule.delay(turn, request.deadline.since(self.now).0 as f64).filter(|_| reason.is_retried());
+        request.cause = cause;
+        match request.last_delay {
+            Some(delay) => {
+                state.count_retry(id);
+                self.set_request_timer(id, self.now + Duration(delay as u64), Timer::Attempt(id));
+            }
+            None if request.live.is_empty() => self.end_request(id, Err((reason, None)), cause, sink),
+            None => {}
+        }
+    }
+
+    pub(super) fn give_up(&mut self, id: RequestId, reason: Failure, sink: &mut AnySink<'_>) {
+        let Some(&Request { order, cause, .. }) = state!(self).requests.get(&id) else { return };
+        self.end_request(id, Err((reason, None)), cause, sink);
+        self.wake(order.who, sink);
+    }
+
+    /// With the attempt that answered and its work, or with the reason and the guard that refused.
+    fn end_request(
+        &mut self,
+        id: RequestId,
+        outcome: Result<(TaskId, Duration), (Failure, Option<u8>)>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(request) = state!(self).requests.remove(&id) else { return };
+        let (order, attempts, latency) = (request.order, request.attempts, self.now.since(request.began));
+        self.pending.cancel(request.timer);
+        self.pending.cancel(request.deadline_timer);
+        let incident = match outcome {
+            Ok((task, _)) => Incident::RequestAnswered { request: id, task, attempts, latency },
+            Err((reason, guard)) => Incident::RequestFailed { request: id, reason, attempts, guard },
+        };
+        let cause = self.incident(sink, Site::Client(order.class), cause, incident);
+        let outcome = outcome.map(|answer| answer.1).map_err(|refusal| refusal.0);
+        for task in request.live {
+            self.abandon(task, outcome == Err(Failure::Deadline), sink);
+        }
+        self.tell_circuit(order.who, cause, sink);
+        let state = state!(self);
+        state.caller(order.who).held.remove(&id);
+        state.count_end(order.who, request.retrying, outcome.is_ok());
+        match order.parent {
+            Some(parent) => self.on_call_ended(parent, outcome.ok(), cause, sink),
+            None => state.tally.end(self.now, latency, outcome, cause),
+        }
+        if order.thinks {
+            self.think(order.who, self.now);
+        }
+    }
+
+    /// A place may have become free: the requests that wait at a client ask again, the oldest first.
+    fn wake(&mut self, who: Who, sink: &mut AnySink<'_>) {
+        let mut asked = None;
+        while let Some(&first) = state!(self).caller(who).held.first().filter(|first| asked != Some(**first)) {
+            asked = Some(first);
+            self.try_attempt(first, sink);
+        }
+    }
+}

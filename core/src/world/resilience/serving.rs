@@ -1,0 +1,371 @@
+//! The server's side of an attempt: admission at the gateway, the choice of workers, deadlines and errors at a worker, the reply.
+//!
+//! A task that is dropped gets a [`Mark`], and the dispatcher rejects it the next time it has it in hand. So every task ends in
+//! the ledger, and its reply follows from that record. Marks are known everywhere at once; the messages that bring a task back
+//! and the reply cross the network.
+
+use super::callers::Draw;
+use super::requests::{Attempt, Stage};
+use super::tally::Line;
+use super::{Timer, state};
+use crate::admit::{Admitter, Arrival, Head};
+use crate::clock::Duration;
+use crate::failure::Failure;
+use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
+use crate::queue::Item;
+use crate::scenario::Input;
+use crate::trace::{AnySink, Incident, RejectReason, Rule, Site};
+use crate::view::TaskStatus;
+use crate::world::World;
+use crate::world::network::message::{Body, Stopped};
+use std::sync::Arc;
+
+/// Admission rules with their places in the table.
+pub(super) type Rules = Vec<(u8, Box<dyn Admitter>)>;
+
+/// What is noted of a task beside the ledger.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Mark {
+    /// Why it is dropped, and the event that told so.
+    pub dropped: Option<(Failure, Option<Seq>)>,
+    /// The worker that it migrates from.
+    pub avoids: Option<NodeId>,
+    /// How many workers were lost after it had begun.
+    pub losses: u32,
+    /// Whether the balancer on trial placed it.
+    pub canary: bool,
+}
+
+impl World {
+    pub(super) fn install_admission(&mut self) {
+        let state = state!(self);
+        let layers = state.groups.iter().map(|group| group.spec.depth + 1).max().unwrap_or(0);
+        state.layers = vec![self.regime.policies.admit.build(); layers];
+    }
+
+    /// `None` for a task that has ended.
+    pub(super) fn mark(&mut self, task: TaskId) -> Option<&mut Mark> {
+        self.tasks.get(task).filter(|known| known.ended.is_none())?;
+        Some(state!(self).marks.entry(task).or_default())
+    }
+
+    fn dropped(&self, task: TaskId) -> Option<(Failure, Option<Seq>)> {
+        self.resilience.as_ref()?.marks.get(&task)?.dropped
+    }
+
+    /// `admit` is the admission rule that decided it, if one did. The first reason stands.
+    fn drop_task(
+        &mut self,
+        site: Site,
+        task: TaskId,
+        (reason, admit): (Failure, Option<u8>),
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        if let Some((_, told)) = self.mark(task)?.dropped {
+            return told;
+        }
+        let queue = self.backlog(task);
+        let told = self.incident(sink, site, cause, Incident::TaskDropped { task, reason, admit, queue });
+        self.mark(task)?.dropped = Some((reason, told));
+        told
+    }
+
+    /// The workers of a task's source; empty for all.
+    fn own_workers(&self, task: TaskId) -> &[NodeId] {
+        let group = self
+            .resilience
+            .as_ref()
+            .and_then(|state| state.groups.get(usize::from(state.attempts.get(&task)?.who.source)));
+        group.map_or(&[], |group| &group.spec.nodes)
+    }
+
+    /// How many tasks wait for the workers that could run this one.
+    fn backlog(&self, task: TaskId) -> u32 {
+        let waiting = |node: &NodeId| self.workers[node.index()].queue.len() + self.workers[node.index()].inbox.len();
+        match self.own_workers(task) {
+            [] => self.tally().waiting as u32,
+            nodes => nodes.iter().map(waiting).sum::<usize>() as u32,
+        }
+    }
+
+    /// The gateway finds out at once that no worker would take a connection.
+    fn no_worker(&self, task: TaskId) -> Option<Failure> {
+        let (own, state) = (self.own_workers(task), self.resilience.as_ref()?);
+        let all = (0..if own.is_empty() { self.workers.len() as u16 } else { 0 }).map(NodeId);
+        let is_up = |node: &NodeId| self.workers[node.index()].is_reachable() && !self.ledger().node(*node).down;
+        let mut up = own.iter().copied().chain(all).filter(is_up).peekable();
+        match up.peek() {
+            None => Some(Failure::Unreachable),
+            Some(_) => up.all(|node| state.barred().any(|barred| barred == node)).then_some(Failure::Ejected),
+        }
+    }
+
+    /// A client's message is at the gateway.
+    #[inline(never)]
+    pub(in crate::world) fn on_gateway_message(&mut self, body: &Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        match *body {
+            Body::Submit { task } => match self.admission(task, cause) {
+                Ok(0.0) => self.on_submit(ReplicaId(0), task, cause, sink),
+                Ok(delay) => drop(self.due(self.now + Duration(delay.ceil() as u64), Timer::Release(task))),
+                Err(refusal) => {
+                    let cause = self.drop_task(Site::Gateway, task, refusal, cause, sink);
+                    self.on_submit(ReplicaId(0), task, cause, sink);
+                }
+            },
+            Body::Cancel { task } => {
+                if let Some(child) = state!(self).attempts.get(&task).and_then(|attempt| attempt.child) {
+                    self.due(self.now, Timer::GiveUp(child, Failure::Cancelled));
+                }
+                let cause = self.drop_task(Site::Gateway, task, (Failure::Cancelled, None), cause, sink);
+                self.fetch_back(task, cause, sink);
+            }
+            _ => {}
+        }
+    }
+
+    /// For how many microseconds the gateway holds a task back, or why it refuses it.
+    fn admission(&mut self, task: TaskId, cause: Option<Seq>) -> Result<f64, (Failure, Option<u8>)> {
+        let Some(attempt) = state!(self).attempts.get_mut(&task) else { return Ok(0.0) };
+        attempt.cause = cause;
+        let (who, mut rng) = (attempt.who, attempt.draw(Draw::Admission));
+        if let Some(reason) = self.no_worker(task) {
+            return Err((reason, None));
+        }
+        let (queue, priority) = (self.backlog(task), self.tasks.get(task).map_or(0, |task| task.traits.priority));
+        let state = state!(self);
+        let depth = state.group(who).spec.depth;
+        state.layers[depth].iter_mut().try_fold(0.0, |delay: f64, (place, rule)| {
+            let arrival = Arrival { now: self.now, queue, priority, draw: rng.unit() };
+            rule.admit(&arrival).map(|own| delay.max(own)).map_err(|reason| (reason, Some(*place)))
+        })
+    }
+
+    pub(super) fn on_release(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+        let cause = state!(self).attempts.get(&task).and_then(|attempt| attempt.cause);
+        self.on_submit(ReplicaId(0), task, cause, sink);
+    }
+
+    /// Recalls a task from its worker, if it has one and a dispatcher is at work.
+    pub(super) fn fetch_back(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if let Some(control) = self.serving_control()
+            && let Some(&record) = self.controls[control.index()].ledger.get(task)
+            && let (Some(TaskStatus::Assigned), Some(node)) = (record.status, record.node)
+        {
+            self.recall(control, node, task, record.attempt, cause, sink);
+        }
+    }
+
+    /// The dispatcher has a task in hand; true when it rejects it.
+    #[inline(never)]
+    pub(in crate::world) fn rejects_dropped(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let Some((_, cause)) = self.dropped(task) else { return false };
+        self.reject(control, task, RejectReason::Dropped, cause, sink);
+        true
+    }
+
+    /// Takes ejected workers and spares out of a dispatcher's choice. A new leader, or a worker's return, has put them in.
+    #[inline(never)]
+    pub(in crate::world) fn apply_bars(&mut self, control: ReplicaId) {
+        for node in state!(self).barred() {
+            if let Some(known) = self.controls[control.index()].dispatcher.nodes.get_mut(node.index()) {
+                known.up = false;
+            }
+        }
+    }
+
+    pub(super) fn lift_bar(&mut self, node: NodeId) {
+        for control in &mut self.controls {
+            if let Some(known) = control.dispatcher.nodes.get_mut(node.index()) {
+                known.up = control.ledger.node(node).accepts();
+                control.dispatcher.may_have_room();
+            }
+        }
+    }
+
+    /// Narrows the eligible workers to those of the task's source; false when none is left. Then, as long as one stays, it takes
+    /// out those that have a copy of the task or that it migrates from.
+    #[inline(never)]
+    pub(in crate::world) fn narrow_for(&mut self, control: ReplicaId, task: TaskId) -> bool {
+        let (state, control) = (state!(self), &mut self.controls[control.index()]);
+        let (nodes, attempt) = (&mut control.dispatcher.nodes, state.attempts.get(&task));
+        if let Some(own) =
+            attempt.map(|it| &state.groups[usize::from(it.who.source)].spec.nodes).filter(|own| !own.is_empty())
+        {
+            nodes.iter_mut().for_each(|node| node.eligible &= own.binary_search(&node.id).is_ok());
+        }
+        let copies =
+            attempt.and_then(|it| state.requests.get(&it.request)).into_iter().flat_map(|request| &request.live);
+        let taken = copies.filter(|copy| **copy != task).filter_map(|copy| control.ledger.get(*copy)?.node);
+        for avoided in taken.chain(state.marks.get_mut(&task).and_then(|mark| mark.avoids.take())) {
+            if nodes.iter().any(|node| node.eligible && node.id != avoided) {
+                nodes[avoided.index()].eligible = false;
+            }
+        }
+        nodes.iter().any(|node| node.eligible)
+    }
+
+    /// A worker is about to run a task; true when it sends it back instead.
+    #[inline(never)]
+    pub(in crate::world) fn declines(&mut self, node: NodeId, item: &Item, sink: &mut AnySink<'_>) -> bool {
+        // What the queue compared belongs to the start, not to the events of a drop.
+        let (task, compared) = (item.task, std::mem::take(&mut self.why));
+        if let Some(&attempt) = state!(self).attempts.get(&task).filter(|attempt| attempt.stage == Stage::Open)
+            && self.dropped(task).is_none()
+            && let Err(refusal) = self.examine(node, item, &attempt)
+        {
+            self.drop_task(Site::Worker(node), task, refusal, attempt.cause, sink);
+        }
+        let Some((_, cause)) = self.dropped(task) else {
+            self.why = compared;
+            return false;
+        };
+        self.tell(
+            node,
+            Body::Returned { task, attempt: item.attempt, remaining: item.left.get(), stopped: Stopped::Dropped },
+            cause,
+            sink,
+        );
+        true
+    }
+
+    /// Whether an attempt may run, and what is going to become of it.
+    fn examine(&mut self, node: NodeId, item: &Item, attempt: &Attempt) -> Result<(), (Failure, Option<u8>)> {
+        if self.now >= attempt.deadline {
+            return Err((Failure::Deadline, None));
+        }
+        let (queue, behind, since) = match self.regime.is_late() {
+            true => (0, self.dispatcher().central.len(), item.arrival),
+            false => (node.index(), self.workers[node.index()].queue.len(), item.queued),
+        };
+        let (state, head) = (state!(self), Head { now: self.now, queue, sojourn: self.now.since(since), behind });
+        let spec = Arc::clone(&state.group(attempt.who).spec);
+        let mut failure = attempt.failure;
+        // A task that resumes has been through this.
+        if item.done.is_zero() {
+            if let Some(place) =
+                state.layers[spec.depth].iter_mut().find_map(|(place, rule)| rule.drops(&head).then_some(*place))
+            {
+                return Err((Failure::Shed, Some(place)));
+            }
+            let errors = &state.errors;
+            let common = if spec.calls.is_none() { errors.rate } else { 0.0 };
+            let rate = errors.nodes.get(&*self.workers[node.index()].name).copied().unwrap_or(common);
+            let fails =
+                attempt.draw(Draw::Error).unit() < rate || errors.overload.is_some_and(|most| behind >= most as usize);
+            if fails && errors.fast {
+                return Err((Failure::Error, None));
+            }
+            failure = fails.then_some(Failure::Error);
+        }
+        if Draw::Poison.of(attempt.key, 0).unit() < spec.poison {
+            // Half way through: a crash at once could repeat without the clock moving.
+            let after = Duration(self.workers[node.index()].time_for(item.left.get()).0.div_ceil(2));
+            self.defer(after, self.about(node, Input::Crash), attempt.cause);
+        }
+        self.pending.cancel(attempt.expiry);
+        let expiry = self.due(attempt.deadline, Timer::Expire(node, item.task));
+        state!(self).attempts.entry(item.task).and_modify(|it| (it.failure, it.expiry) = (failure, expiry));
+        Ok(())
+    }
+
+    pub(super) fn on_expiry(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
+        let worker = &self.workers[node.index()];
+        let Some(place) = worker.running.iter().position(|it| it.item.task == task).filter(|_| worker.is_well()) else {
+            return;
+        };
+        let cause =
+            self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), worker.running[place].started, sink);
+        self.stop(node, place, None, Rule::Order, Stopped::Dropped, cause, sink);
+    }
+
+    /// The ledger has a task as completed by a worker, or as rejected.
+    pub(super) fn on_task_ended(
+        &mut self,
+        task: TaskId,
+        worker: Option<NodeId>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let worked =
+            self.ledger().get(task).map_or(Duration::ZERO, |record| record.work.saturating_sub(record.remaining));
+        let refusal = worker.is_none().then(|| self.dropped(task).map_or(Failure::Shed, |dropped| dropped.0));
+        let state = state!(self);
+        let (mut failure, mut awaited) = (refusal, true);
+        if let Some(attempt) = state.attempts.get_mut(&task).filter(|attempt| attempt.stage == Stage::Open) {
+            (failure, awaited) = (refusal.or(attempt.failure), attempt.awaited);
+            (attempt.stage, attempt.failure) = (Stage::Recorded, failure);
+            attempt.worked = worked;
+            self.pending.cancel(attempt.expiry);
+            if worker.is_some() && state.groups[usize::from(attempt.who.source)].spec.depth == 0 {
+                state.tally.count(self.now, Line::Served);
+            }
+        }
+        if awaited && matches!(failure, None | Some(Failure::Error)) {
+            self.signal_answer(task, failure.is_none(), cause, sink);
+        }
+        state!(self).marks.remove(&task);
+    }
+
+    /// The leader has rejected a task, and says so if a client waits for it.
+    #[inline(never)]
+    pub(in crate::world) fn reply_rejected(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        match self.plane {
+            Some(_) if self.has_clients() => {
+                self.send(Site::Control(control), Site::Gateway, Body::Reply { task }, cause, sink)
+            }
+            _ => drop(self.pass_reply(task, cause, sink)),
+        }
+    }
+
+    /// The gateway learns that a task has ended; false when it is no attempt.
+    #[inline(never)]
+    pub(in crate::world) fn pass_reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
+        let state = state!(self);
+        let Some(attempt) = state.attempts.get_mut(&task) else { return false };
+        if attempt.stage == Stage::Recorded {
+            (attempt.stage, attempt.cause) = (Stage::Replied, cause);
+            let client = Site::Client(attempt.class);
+            match state.groups[usize::from(attempt.who.source)].spec.calls.filter(|_| attempt.failure.is_none()) {
+                Some(_) => drop(self.due(self.now, Timer::Call(task))),
+                None => self.send(Site::Gateway, client, Body::Reply { task }, cause, sink),
+            }
+        }
+        true
+    }
+
+    /// A new leader's announcement stands for the replies that its predecessor took with it.
+    #[inline(never)]
+    pub(in crate::world) fn pass_lost_replies(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let open: Vec<_> = state!(self).attempts.keys().copied().collect();
+        for task in open {
+            self.pass_reply(task, cause, sink);
+        }
+    }
+
+    /// The call of an attempt was answered after so much work, or has failed.
+    pub(super) fn on_call_ended(
+        &mut self,
+        task: TaskId,
+        work: Option<Duration>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(attempt) = state!(self).attempts.get_mut(&task) else { return };
+        attempt.worked += work.unwrap_or_default();
+        attempt.failure = work.is_none().then_some(Failure::Downstream);
+        let client = Site::Client(attempt.class);
+        self.send(Site::Gateway, client, Body::Reply { task }, cause, sink);
+    }
+}

@@ -1,0 +1,166 @@
+//! What the clients saw, in figures.
+
+use super::Resilience;
+use super::callers::{Caller, Group, Who};
+use super::requests::Order;
+use crate::clock::{Duration, SECOND, Time};
+use crate::failure::Failure;
+use crate::ids::Seq;
+use crate::stats::{ClassStats, Gatherer, Sample};
+use crate::view::{ClientFigures, ClientView, FailureCount, LayerFigures, SHOWN};
+
+/// The lines of [`ClientFigures::trend`].
+pub(super) enum Line {
+    Requests,
+    Attempts,
+    Served,
+    Answered,
+}
+
+/// Counts of the outermost requests, which only grow.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Counters {
+    pub requests: u64,
+    pub attempts: u64,
+    pub answered: u64,
+    pub failed: u64,
+    /// The sum over the answered ones.
+    pub latency: Duration,
+}
+
+#[derive(Clone)]
+pub(super) struct Tally {
+    pub counters: Counters,
+    pub wasted: Duration,
+    useful: Duration,
+    latencies: ClassStats,
+    failures: [FailureCount; Failure::ALL.len()],
+    trend: Gatherer,
+    seconds: Seconds,
+}
+
+/// Finds the seconds of outage.
+#[derive(Clone, Copy, Default)]
+struct Seconds {
+    current: u64,
+    ended: u64,
+    failed: u64,
+    bad: u64,
+    calm_since: Time,
+}
+
+impl Seconds {
+    fn at(self, now: Time) -> Self {
+        let next = Self { current: now.0 / SECOND, ended: 0, failed: 0, ..self };
+        match (next.current > self.current, self.failed * 10 > self.ended) {
+            (false, _) => self,
+            (true, false) => next,
+            (true, true) => Self { bad: self.bad + 1, calm_since: Time((self.current + 1) * SECOND), ..next },
+        }
+    }
+}
+
+impl Default for Tally {
+    fn default() -> Self {
+        Self {
+            counters: Counters::default(),
+            wasted: Duration::ZERO,
+            useful: Duration::ZERO,
+            latencies: ClassStats::default(),
+            failures: Failure::ALL.map(|(reason, _)| FailureCount { reason, requests: 0, last: None }),
+            trend: Gatherer::new(4, Duration::from_millis(500), |a, b| a + b),
+            seconds: Seconds::default(),
+        }
+    }
+}
+
+impl Tally {
+    pub fn count(&mut self, now: Time, line: Line) {
+        self.trend.add(now, line as usize, 1.0);
+    }
+
+    /// An outermost request has ended, with the work on its answer or the reason of its failure.
+    pub fn end(&mut self, now: Time, latency: Duration, outcome: Result<Duration, Failure>, told: Option<Seq>) {
+        self.seconds = self.seconds.at(now);
+        self.seconds.ended += 1;
+        match outcome {
+            Ok(work) => {
+                self.counters.answered += 1;
+                self.counters.latency += latency;
+                self.useful += work;
+                self.latencies.record(Sample::new(work, Duration::ZERO, Duration::ZERO, latency), 1, None);
+                self.count(now, Line::Answered);
+            }
+            Err(reason) => {
+                self.counters.failed += 1;
+                self.seconds.failed += 1;
+                let count = &mut self.failures[reason as usize];
+                (count.requests, count.last) = (count.requests + 1, told);
+            }
+        }
+    }
+}
+
+impl Resilience {
+    pub(super) fn count_request(&mut self, order: &Order, now: Time) {
+        self.group(order.who).figures.requests += 1;
+        self.caller(order.who).view.open += 1;
+        if order.parent.is_none() {
+            self.tally.counters.requests += 1;
+            self.tally.count(now, Line::Requests);
+        }
+    }
+
+    pub(super) fn count_attempt(&mut self, order: &Order, now: Time) {
+        self.group(order.who).figures.attempts += 1;
+        if order.parent.is_none() {
+            self.tally.counters.attempts += 1;
+            self.tally.count(now, Line::Attempts);
+        }
+    }
+
+    pub(super) fn count_end(&mut self, who: Who, retrying: bool, answered: bool) {
+        let figures = &mut self.group(who).figures;
+        figures.answered += u64::from(answered);
+        figures.failed += u64::from(!answered);
+        figures.retrying -= u64::from(retrying);
+        let view = &mut self.caller(who).view;
+        (view.open, view.retrying, view.gave_up) = (view.open - 1, view.retrying - u32::from(retrying), !answered);
+    }
+
+    pub(super) fn client_figures(&self, now: Time) -> ClientFigures {
+        let tally = &self.tally;
+        let (Counters { requests, attempts, answered, failed, .. }, seconds) = (tally.counters, tally.seconds.at(now));
+        let layer = |&Group { figures, .. }: &Group| LayerFigures {
+            amplification: ratio(figures.attempts, figures.requests),
+            ..figures
+        };
+        let client = |caller: &Caller| ClientView {
+            limit: caller.guards.iter().filter_map(|guard| guard.1.limit()).min(),
+            ..caller.view
+        };
+        ClientFigures {
+            requests,
+            answered,
+            failed,
+            attempts,
+            goodput: ratio(answered * SECOND, now.0),
+            success: 1.0 - ratio(failed, answered + failed),
+            amplification: ratio(attempts, requests),
+            wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
+            latency: tally.latencies.summary().turnaround,
+            outage: seconds.bad as f64,
+            calm: now.since(seconds.calm_since).as_secs_f64(),
+            failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
+            layers: self.groups.iter().map(layer).collect(),
+            each: self.groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),
+            trend: tally.trend.until(now),
+            abandoned: self.attempts.iter().filter(|(_, attempt)| !attempt.awaited).map(|(task, _)| *task).collect(),
+        }
+    }
+}
+
+/// Zero of nothing.
+pub(super) fn ratio(part: u64, whole: u64) -> f64 {
+    if whole == 0 { 0.0 } else { part as f64 / whole as f64 }
+}

@@ -1,0 +1,52 @@
+//! Clients, detectors, healing, alarms and redundancy in whole runs, and the exercises about them.
+
+mod clients;
+mod detection;
+mod oracles;
+mod published;
+mod supervision;
+
+use serde_json::{Value, json};
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::trace::{Incident, Trace};
+use switchyard::world::World;
+
+fn parse(text: &str) -> Scenario {
+    Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}"))
+}
+
+fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
+    builtin::scenario(key).unwrap().with(sets).unwrap()
+}
+
+/// Figures at the end of a run.
+fn figures<const N: usize>(scenario: &Scenario, names: [&str; N]) -> [f64; N] {
+    let mut world = World::new(scenario).unwrap();
+    world.run(Time::NEVER, &mut ());
+    let view = world.view();
+    names.map(|name| switchyard::expect::figure(&view, name).unwrap_or_else(|| panic!("no {name}")))
+}
+
+fn trace(scenario: &Scenario) -> Trace {
+    let mut trace = Trace::new(1_000_000);
+    World::new(scenario).unwrap().run(Time::NEVER, &mut trace);
+    trace
+}
+
+/// With their milliseconds.
+fn incidents(scenario: &Scenario) -> Vec<(u64, Incident)> {
+    trace(scenario).iter().filter_map(|event| Some((event.at.0 / 1_000, event.kind.incident()?))).collect()
+}
+
+fn solve(kind: &str, case: &Value) -> Value {
+    let answers = switchyard::solve::solve(&json!({"kind": kind, "cases": [case]}).to_string());
+    serde_json::from_str::<Value>(&answers.text).unwrap()[0].take()
+}
+
+#[track_caller]
+fn assert_near(what: &str, seen: f64, expected: f64, share: f64) {
+    println!("{what}: {seen:.5}, expected {expected:.5}");
+    assert!((seen / expected - 1.0).abs() <= share, "{what}: {seen}, expected {expected} within {share}");
+}

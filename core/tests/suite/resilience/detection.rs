@@ -1,0 +1,63 @@
+//! Detectors in a world.
+
+use super::{built_in, figures, incidents, parse, trace};
+use switchyard::detect::Detection;
+use switchyard::policy::Family as _;
+use switchyard::scenario::Scenario;
+use switchyard::trace::{EventKind, Incident};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn cluster(detect: &str, script: &str) -> Scenario {
+    parse(&format!(
+        "until: 120s\nnodes: [{{count: 5}}]\npolicies: {{detect: {detect}}}\nnetwork: {{latency: {{fixed: 5ms}}}}\nscript: [{script}]"
+    ))
+}
+
+fn verdicts(scenario: &Scenario) -> Vec<String> {
+    let trace = trace(scenario);
+    let told = trace.iter().filter_map(|event| match event.kind {
+        EventKind::NodeDown { node, .. } => Some(format!("{node} down")),
+        EventKind::NodeUp { node } => Some(format!("{node} up")),
+        _ => None,
+    });
+    told.collect()
+}
+
+#[test]
+fn the_fixed_timeout_of_the_family_decides_as_the_short_spelling() {
+    let events =
+        |detect| trace(&built_in("detect-timeout", &[("policies.detect", detect)])).iter().cloned().collect::<Vec<_>>();
+    assert!(events("{heartbeat: 1s, timeout: 1300ms}") == events("{fixed_timeout: {timeout: 1300ms}}"));
+}
+
+#[test]
+fn each_detector_gives_a_worker_up_and_takes_it_back() {
+    for entry in Detection::TABLE {
+        for [fault, end] in [["crash: w2", "restart: w2"], ["pause: w2", "resume: w2"], ["isolate: w2", "heal: all"]] {
+            let scenario = cluster(entry.key, &format!("{{at: 5s, {fault}}}, {{at: 40s, {end}}}"));
+            assert_eq!(verdicts(&scenario), ["w2 down", "w2 up"], "{} {fault}", entry.key);
+        }
+    }
+}
+
+#[test]
+fn any_detector_takes_over_from_any_other() {
+    for from in Detection::TABLE {
+        for to in Detection::TABLE {
+            let script = format!("{{at: 2s, crash: w1}}, {{at: 30s, set_detect: {}}}, {{at: 33s, crash: w2}}", to.key);
+            assert_eq!(verdicts(&cluster(from.key, &script)), ["w1 down", "w2 down"], "{} to {}", from.key, to.key);
+        }
+    }
+}
+
+#[test]
+fn swim_asks_others_and_a_suspect_refutes() {
+    let script = "{at: 1s, cut: {from: w1, to: control}}";
+    assert_eq!(figures(&cluster("fixed_timeout", script), ["detector.false_alarms"]), [1.0]);
+    assert_eq!(incidents(&cluster("swim", script)), []);
+    let alone = cluster("{swim: {indirect: 0, suspicion: 8}}", script);
+    let refuted = incidents(&alone).iter().filter(|(_, it)| matches!(it, Incident::SuspicionRefuted { .. })).count();
+    // A refutation reaches the control plane only as a rumour here, and a rumour may die out first.
+    assert!(refuted > 20 && figures(&alone, ["detector.false_alarms"])[0] <= 1.0, "{refuted}");
+}

@@ -1,0 +1,164 @@
+//! Runs against published results and formulas. They are long, so they run natively; `--nocapture` prints the figures.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+use super::{assert_near, built_in, figures, parse, solve};
+use serde_json::json;
+use switchyard::race;
+use switchyard::scenario::Scenario;
+
+/// Bronson et al. 2021. Ten seeds, 110 s after the stop: in how many it has recovered, and the mean seconds of outage.
+#[test]
+fn one_retry_keeps_the_outage_and_each_cure_but_jitter_ends_it() {
+    let scenario = built_in("metastable", &[("until", "116s")]);
+    let lanes =
+        scenario.lanes.iter().map(String::as_str).chain(["retry=none", "client.propagate=true", "client.cancel=true"]);
+    let expected = [
+        (0, 109, 111),
+        (0, 109, 111),
+        (10, 5, 15),
+        (10, 5, 7),
+        (10, 1, 2),
+        (10, 1, 2),
+        (10, 1, 3),
+        (10, 1, 3),
+        (10, 1, 3),
+    ];
+    assert_eq!(lanes.clone().count(), expected.len());
+    for (lane, (recovered, least, most)) in lanes.zip(expected) {
+        let sets = race::setting(lane).unwrap().sets;
+        let scenario =
+            scenario.with(&sets.iter().map(|(path, value)| (&**path, &**value)).collect::<Vec<_>>()).unwrap();
+        let runs: Vec<_> = (1..=10)
+            .map(|seed| {
+                figures(&Scenario { seed, ..scenario.clone() }, ["clients.calm", "clients.outage", "clients.goodput"])
+            })
+            .collect();
+        let [outage, goodput] = [1, 2].map(|figure| runs.iter().map(|run| run[figure]).sum::<f64>() / 10.0);
+        let seen = runs.iter().filter(|run| run[0] >= 5.0).count();
+        println!("{lane}: {seen} recovered, {outage} s of outage, goodput {goodput:.1}");
+        assert!(seen == recovered && (f64::from(least)..=f64::from(most)).contains(&outage), "{lane}");
+        assert!(if recovered == 0 { goodput < 4.0 } else { goodput > 63.0 }, "{lane}");
+    }
+}
+
+#[test]
+fn a_short_stop_and_a_low_load_heal_by_themselves() {
+    for set in [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")] {
+        assert!(figures(&built_in("metastable", &[set]), ["clients.calm"])[0] > 20.0, "{set:?}");
+    }
+}
+
+#[test]
+fn closed_loops_meet_mean_value_analysis() {
+    for clients in [1, 5, 12, 40] {
+        let case = json!({"clients": clients, "thinkTime": 1, "stations": [{"demand": 0.06}, {"demand": 0.1}]});
+        let expected = solve("queueing/closed", &case)["throughput"].as_f64().unwrap();
+        let scenario = parse(&format!(
+            "until: {:.0}s\nnodes: [{{count: 2}}]\nworkload:
+  - {{clients: {clients}, think: {{exponential: {{mean: 1s}}}}, service: {{exponential: {{mean: 60ms}}}}, nodes: [w1], calls: disk}}
+  - {{class: disk, service: {{exponential: {{mean: 100ms}}}}, nodes: [w2]}}",
+            100_000.0 / expected
+        ));
+        assert_near(&format!("{clients} clients"), figures(&scenario, ["clients.goodput"])[0], expected, 0.01);
+    }
+}
+
+/// Independent copies: P(T > t) = S(t) S(t − d). Percentiles are read from buckets that are 1.6 % wide.
+#[test]
+fn hedging_at_the_p95_costs_a_twentieth_and_cuts_the_p99() {
+    for (service, p95, plain, hedged) in [
+        ("exponential: {mean: 1s}", 3.0, 4.61, 3.80),
+        ("lognormal: {mean: 1.648721s, sigma: 1}", 5.18, 10.24, 6.67),
+        ("pareto: {scale: 1s, shape: 1.5}", 7.37, 21.54, 9.61),
+    ] {
+        let run = |retry: &str| {
+            let workload = format!("[{{arrivals: {{poisson: {{rate: 1}}}}, service: {{{service}}}, limit: 100000}}]");
+            let scenario =
+                parse(&format!("nodes: [{{count: 2, cpu: 100}}]\nworkload: {workload}\npolicies: {{retry: {retry}}}"));
+            figures(&scenario, ["clients.latency.p99", "clients.amplification"])
+        };
+        let [p99, attempts] = run(&format!("{{hedge: {{delay: {p95}s}}}}"));
+        assert_near(service, run("none")[0], plain, 0.05);
+        assert_near("hedged", p99, hedged, 0.03);
+        assert_near("more attempts", attempts - 1.0, 0.05, 0.05);
+    }
+}
+
+#[test]
+fn layers_amplify_as_the_formula_says() {
+    let scenario = parse(
+        "nodes: [{cpu: 100}]\nerrors: {rate: 0.5}\nworkload:
+  - {arrivals: {poisson: {rate: 10}}, service: {fixed: 1ms}, limit: 30000, calls: db, retry: {fixed: {attempts: 2}}}
+  - {class: db, service: {fixed: 1ms}, retry: {fixed: {attempts: 3}}}",
+    );
+    let [calls, failed] = figures(&scenario, ["layers.db.attempts", "failures.downstream"]);
+    assert_near("calls", calls / 30_000.0, 1.968_75, 0.015);
+    assert_near("failed", failed / 30_000.0, 0.015_625, 0.15);
+}
+
+/// Das, Gupta and Motivala, section 3.1. The control plane is a member too. One in a hundred crashes at a time, one at least.
+#[test]
+fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
+    for members in [10_u64, 100, 1_000] {
+        let quiet = format!(
+            "until: 20.1s\nnodes: [{{count: {}}}]\npolicies: {{detect: {{swim: {{suspicion: 100}}}}}}",
+            members - 1
+        );
+        let [messages, false_alarms] = figures(&parse(&quiet), ["detector.messages", "detector.false_alarms"]);
+        assert_eq!((messages, false_alarms), (2.0, 0.0), "{members} members");
+        let crashed = members.div_ceil(100);
+        let script: Vec<_> = (1..=crashed).map(|node| format!("{{at: 1s, crash: w{node}}}")).collect();
+        let scenario = parse(&format!("{}\nscript: [{}]", quiet.replace("20.1s", "10s"), script.join(", ")));
+        let seeds = 600 / crashed;
+        let sum: f64 = (0..seeds)
+            .map(|seed| figures(&Scenario { seed, ..scenario.clone() }, ["detector.time_to_suspect"])[0])
+            .sum();
+        let expected = solve("failure_detection/swim", &json!({"n": members}))["first_detection_expected_periods"]
+            .as_f64()
+            .unwrap();
+        // Three standard errors of 600 crashes.
+        assert_near(&format!("{members} members"), sum / seeds as f64, expected, 0.075);
+    }
+}
+
+/// Hayashibara et al.: with normal gaps, a threshold of φ errs on one heartbeat in 10^φ. A lognormal with a small σ is nearly normal.
+#[test]
+fn phi_errs_ten_times_less_for_each_step_of_its_threshold() {
+    for (threshold, seconds, expected) in [(1, 4_000, 0.1), (2, 10_000, 0.01), (3, 40_000, 0.001)] {
+        let scenario = parse(&format!(
+            "until: {seconds}s\nnodes: [{{count: 8}}]\nnetwork: {{latency: {{lognormal: {{mean: 500ms, sigma: 0.02}}}}}}
+policies: {{detect: {{phi_accrual: {{formula: exact_normal, threshold: {threshold}, pause: 0, min_deviation: 0, window: 500}}}}}}"
+        ));
+        // The first window holds the wide guesses of the start, and raises no alarm.
+        let heartbeats = f64::from(8 * (seconds - 500));
+        assert_near(
+            &format!("φ = {threshold}"),
+            figures(&scenario, ["detector.false_alarms"])[0] / heartbeats,
+            expected,
+            0.2,
+        );
+    }
+}
+
+#[test]
+fn measured_downtime_meets_the_formula() {
+    let zones = "{count: 2, labels: {zone: a}}, {count: 2, labels: {zone: b}}";
+    for (nodes, redundancy, standby) in [
+        ("{}", "needed: 1", "active_active"),
+        ("{count: 2}", "needed: 1", "{hot: {takeover: 0}}"),
+        ("{count: 2}", "needed: 1, crews: 2", "{warm: {takeover: 0}}"),
+        ("{count: 2}", "needed: 1", "cold"),
+        ("{count: 6}", "needed: 4", "warm"),
+        ("{count: 5}", "needed: 4, fails_while_down: false", "active_active"),
+        ("{count: 3}", "needed: 1, common_cause: 0.1", "hot"),
+        (zones, "needed: 2, crews: 4, zone_mttf: 200h", "active_active"),
+        ("{count: 3, region: eu}, {region: us}", "needed: 2, crews: 4, region_mttf: 400h", "active_active"),
+    ] {
+        let scenario = parse(&format!(
+            "until: 80000d\nnodes: [{nodes}]\nredundancy: {{mttf: 60h, repair: 4h, {redundancy}}}\npolicies: {{standby: {standby}}}"
+        ));
+        let [measured, formula] = figures(&scenario, ["availability.measured", "availability.formula"]);
+        assert_near(&format!("{redundancy}, {standby}"), 1.0 - measured, 1.0 - formula, 0.1);
+    }
+}

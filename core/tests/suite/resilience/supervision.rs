@@ -1,0 +1,111 @@
+//! Healing, alarms and spares in a world.
+
+use super::{built_in, figures, incidents, parse, trace};
+use switchyard::export::alert_rules;
+use switchyard::trace::{EventKind, Incident};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+#[test]
+fn each_rule_mends_what_its_scenario_breaks() {
+    for (key, figure) in [
+        ("poison-task", "clients.failed"),
+        ("replace-node", "mean_waiting"),
+        ("migration", "mean_waiting"),
+        ("grey-node", "clients.failed"),
+        ("flaky-node", "clients.failed"),
+        ("predicted-failure", "tally.requeued"),
+        ("canary", "all.turnaround.p99"),
+    ] {
+        let [[with], [without]] =
+            [&[][..], &[("policies.heal", "none")]].map(|sets| figures(&built_in(key, sets), [figure]));
+        assert!(with < 0.7 * without, "{key}: {with} with the rule, {without} without");
+    }
+}
+
+#[test]
+fn budgets_keep_healing_from_doing_harm() {
+    let storm = built_in("restart-storm", &[("policies.heal", "{restart: {base: 500ms, cap: 500ms, restarts: 1000}}")]);
+    assert!(figures(&storm, ["healing.restarts"])[0] > 24.0);
+    let limited = |percent| built_in("half-ejected", &[("policies.heal.consecutive_errors.max_percent", percent)]);
+    let [few, half, all] =
+        ["20", "50", "100"].map(|percent| figures(&limited(percent), ["clients.failed", "failures.ejected"]));
+    assert!(4.0 * few[0] < half[0] && half[1] == 0.0 && all[1] > 200.0, "{few:?} {half:?} {all:?}");
+}
+
+#[test]
+fn a_good_canary_is_put_in_force_after_its_trial() {
+    let trace = trace(&built_in("canary", &[("policies.balance", "round_robin"), ("script.0.set_balance", "greedy")]));
+    let changed = trace.iter().find(|event| matches!(event.kind, EventKind::PolicyChanged { .. }));
+    assert_eq!(changed.map(|event| event.at.as_secs_f64()), Some(15.0));
+}
+
+#[test]
+fn a_replacement_serves_the_layer_of_the_worker_that_it_replaces() {
+    let scenario = parse(
+        "until: 20s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 2s}], nodes: [w2]}]
+policies: {detect: fixed_timeout, heal: {replace: {after: 1s}}}\nscript: [{at: 1s, crash: w2}]",
+    );
+    assert_eq!(figures(&scenario, ["workers.w1.finished", "workers.w3.finished"]), [0.0, 1.0]);
+}
+
+/// Ten requests a second fail from 20 s to 40 s, each after a retry. At 27 s that is 70 of 269, just above 0.26.
+#[test]
+fn alarms_fire_and_resolve_at_the_right_second() {
+    for (rule, expected) in [
+        ("error_ratio, above: 0.26", &[27, 85][..]),
+        ("error_ratio, above: 0.26, for: 10s", &[37, 85]),
+        ("error_ratio, above: 0.26, for: 1m", &[]),
+        ("burn_rate, objective: 0.99, above: 26", &[27, 44]),
+        ("burn_rate, objective: 0.99, above: 26, then: [{at: 2s, set_errors: {}}]", &[27, 33]),
+        ("amplification, above: 1.26", &[28, 85]),
+        ("goodput, below: 7.4", &[60, 85]),
+        ("latency, above: 0.005", &[1]),
+        ("waiting, above: 1", &[]),
+    ] {
+        let scenario = parse(&format!(
+            "until: 100s\nnodes: [{{}}]\nworkload: [{{arrivals: {{deterministic: {{every: 100ms}}}}, service: {{fixed: 10ms}}}}]
+policies: {{retry: {{fixed: {{attempts: 2, base: 0}}}}}}\nalarms: [{{name: a, metric: {rule}}}]
+script: [{{at: 20s, set_errors: {{rate: 1}}}}, {{at: 40s, set_errors: {{}}}}]"
+        ));
+        let changes = incidents(&scenario)
+            .into_iter()
+            .filter(|(_, it)| matches!(it, Incident::AlarmFired { .. } | Incident::AlarmResolved { .. }));
+        assert_eq!(changes.map(|(at, _)| at / 1_000).collect::<Vec<_>>(), expected, "{rule}");
+    }
+}
+
+#[test]
+fn alarms_are_exported_as_prometheus_rules() {
+    let text = alert_rules::text(&built_in("alarms", &[("alarms.0.name", r#"'a: "b" #'"#)]).alarms);
+    let file: serde_json::Value = switchyard::scenario::from_text(&text).unwrap();
+    let rule = |group: usize| &file["groups"][group]["rules"][0];
+    assert_eq!(
+        *rule(0),
+        serde_json::json!({"alert": "a: \"b\" #", "expr": "switchyard_workers_down > 0", "for": "2s"})
+    );
+    let burn = |window| {
+        format!(
+            "sum(rate(switchyard_requests_total{{outcome='failed'}}[{window}])) / sum(rate(switchyard_requests_total[{window}])) / (1 - 0.99) > 6"
+        )
+    };
+    assert_eq!(rule(1)["expr"], format!("{} and {}", burn("1m"), burn("5s")));
+}
+
+#[test]
+fn a_spare_gets_tasks_only_after_its_takeover() {
+    let scenario = parse(
+        "until: 100s\nnodes: [{count: 2}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 10ms}}]
+policies: {standby: {cold: {takeover: 10s, backup: 15s}}, client: {}}\nredundancy: {needed: 1, mttf: 90000d, repair: 1h}
+script: [{at: 40.5s, crash: w1}, {at: 60s, restart: w1}]",
+    );
+    let names = [
+        "availability.measured",
+        "availability.mttr",
+        "availability.rpo",
+        "availability.price",
+        "clients.failed",
+        "workers.w2.finished",
+    ];
+    assert_eq!(figures(&scenario, names), [0.9, 10.0, 10.5, 1.1, 10.0, 49.0]);
+}

@@ -1,0 +1,18 @@
+version: 1
+title: A primary with a cold spare
+summary: A year of a service that fails every hundred hours. Its spare needs ten minutes to start, and lacks up to an hour of writes.
+seed: 1
+until: 365d
+nodes:
+  - {count: 2}
+policies:
+  standby: cold
+redundancy: {needed: 1, mttf: 100h, repair: 4h}
+lanes:
+  - "standby=cold"
+  - "standby=warm"
+  - "standby=hot"
+  - "standby=active_active"
+expect:
+  availability.nines: {min: 2.3, max: 2.9}
+  availability.rpo: {min: 3200, max: 4000}

@@ -1,0 +1,28 @@
+version: 1
+title: A timeout that is too short
+summary: Delays vary widely, and w3 crashes at 20 s. A tight timeout notices it soon, and gives up healthy workers too.
+seed: 1
+until: 45s
+nodes:
+  - {count: 6}
+workload:
+  - class: tasks
+    arrivals: {poisson: {rate: 2}}
+    service: {exponential: {mean: 1s}}
+policies:
+  balance: least_connections
+  detect: {fixed_timeout: {timeout: 1300ms}}
+network:
+  latency: {exponential: {mean: 100ms}}
+script:
+  - {at: 20s, crash: w3}
+lanes:
+  - "detect={fixed_timeout: {timeout: 1300ms}}"
+  - "detect={phi_accrual: {pause: 0}}"
+  - "detect={chen: {margin: 750ms}}"
+  - "detect=swim"
+  - "detect=gossip"
+expect:
+  detector.false_alarms: {min: 5, max: 7}
+  detector.time_to_detect: {min: 0.54, max: 0.67}
+  detector.messages: {min: 0.9, max: 1.2}

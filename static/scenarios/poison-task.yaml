@@ -1,0 +1,23 @@
+version: 1
+title: A task in quarantine
+summary: One task kills every worker that runs it. After the second it is not given out again, and the other two workers live.
+seed: 1
+until: 15s
+nodes:
+  - {count: 4}
+workload:
+  - class: requests
+    arrivals: {poisson: {rate: 4}}
+    service: {exponential: {mean: 200ms}}
+  - class: poison
+    tasks: [{arrival: 3s, work: 200ms}]
+    poison: 1
+policies:
+  detect: {heartbeat: 250ms, timeout: 1s}
+  heal: quarantine
+lanes:
+  - "heal=none"
+  - "as-is"
+expect:
+  failures.quarantined: 1
+  clients.failed: 1

@@ -1,0 +1,23 @@
+version: 1
+title: Few retries at a time
+summary: A server whose clients retry stops for three seconds. At most a fifth of the calls in flight are retries.
+seed: 1
+until: 40s
+nodes:
+  - {count: 1}
+workload:
+  - class: requests
+    arrivals: {poisson: {rate: 6}}
+    service: {fixed: 100ms}
+policies:
+  client: {timeout: 1500ms}
+  retry: {fixed: {attempts: 2, base: 0}}
+  guard: envoy_budget
+script:
+  - {at: 3s, stall: {node: w1, for: 3s}}
+lanes:
+  - "guard=none"
+  - "as-is"
+expect:
+  clients.calm: {min: 20}
+  clients.attempts: {min: 270, max: 280}

@@ -1,0 +1,170 @@
+//! Clients, guards, admission, a detector, every healing rule, alarms and spares at once, under eight seconds of random faults.
+//!
+//! Afterwards every task has to end, and only once. Every request has to be answered or given up by its deadline.
+
+use super::{Report, Trial, each_seed, world};
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use switchyard::clock::{Duration, Time};
+use switchyard::failure::Failure;
+use switchyard::ids::{RequestId, TaskId};
+use switchyard::rng::Rng;
+use switchyard::scenario::Scenario;
+use switchyard::trace::{Candidate, Event, EventKind, Incident, Sink};
+use switchyard::view::HealingFigures;
+
+/// What `soak` calls it.
+pub const NAME: &str = "resilience";
+
+const DEADLINE: Duration = Duration::from_millis(1_500);
+/// By then all requests have begun, and all faults are mended.
+const CALM: Time = Time(10_000_000);
+
+const RETRIES: &str = "none|fixed|exponential|full_jitter|equal_jitter|decorrelated_jitter|{hedge: {attempts: 3}}";
+const BUDGETS: &str = "{finagle_budget: {reserve: 0.3}}|grpc_budget|{envoy_budget: {minimum: 1}}";
+const BREAKERS: &str =
+    "{circuit_breaker: {size: 6, wait: 500ms, trials: 2}}|{consecutive_breaker: {failures: 3, wait: 500ms}}";
+const LIMITS: &str =
+    "{bulkhead: {calls: 2, wait: 200ms}}|{aimd: {initial: 3, min: 1}}|gradient|{backpressure: {credits: 2, buffer: 3}}";
+const RATES: &str =
+    "{token_bucket: {rate: 12, burst: 4}}|{leaky_bucket: {rate: 12}}|{gcra: {interval: 80ms, tolerance: 300ms}}";
+const SHEDDERS: &str =
+    "{queue_length: {limit: 6}}|{red: {weight: 0.5, min: 2, max: 8}}|codel|{priority_shedding: {limit: 8}}";
+const DETECTORS: &str = "{fixed_timeout: {heartbeat: 200ms, timeout: 1s}}|{phi_accrual: {heartbeat: 200ms, pause: 0}}\
+    |{chen: {heartbeat: 200ms}}|{swim: {period: 300ms, suspicion: 2}}|{gossip: {period: 150ms, fail: 2s}}";
+
+/// The scenario of a seed.
+#[must_use]
+pub fn scenario(seed: u64) -> Scenario {
+    let mut rng = Rng::stream(seed, NAME);
+    let protocol = Trial::all().nth(rng.below(2 * Trial::all().count() as u64) as usize);
+    let control = protocol.map_or("none".to_owned(), |trial| trial.control(&[("nodes", "3"), ("disk", "true")]));
+    let mut one = |choices: &'static str| {
+        let choices: Vec<_> = choices.split('|').collect();
+        choices[rng.below(choices.len() as u64) as usize]
+    };
+    let [retry, other_retry, detect, other_detect] = [RETRIES, RETRIES, DETECTORS, DETECTORS].map(&mut one);
+    let [guard, other_guard] = [(); 2].map(|()| [BUDGETS, BREAKERS, LIMITS].map(&mut one).join(", "));
+    let admit = [RATES, SHEDDERS].map(&mut one).join(", ");
+    let [propagate, cancel, fast] = ["true|false"; 3].map(&mut one);
+    let queue = one("fcfs|lifo|srtf|{round_robin: {quantum: 30ms}}|processor_sharing");
+    let network = one("{}|{latency: {exponential: {mean: 5ms}}}|{latency: {fixed: 5ms}, loss: 0.02}");
+    let binding = one("early|late");
+    let standby = one("|{warm: {takeover: 300ms}}|active_active");
+    let (own, spares) = match standby {
+        "" => (if binding == "early" { "w3, w4" } else { "" }, String::new()),
+        _ => (
+            "",
+            format!("  standby: {standby}\nredundancy: {{needed: 4, mttf: 40s, repair: 500ms, common_cause: 0.1}}"),
+        ),
+    };
+    let mend: String =
+        (1..=5).map(|node| format!("  - {{at: 9s, restart: w{node}}}\n  - {{at: 9s, uncordon: w{node}}}\n")).collect();
+    let text = format!(
+        "version: 1
+seed: {seed}
+until: 120s
+control: {control}
+nodes: [{{count: 5}}]
+workload:
+  - {{class: web, arrivals: {{poisson: {{rate: 6}}}}, service: {{exponential: {{mean: 100ms}}}}, end: 8s, clients: 2, calls: db}}
+  - {{class: users, think: {{exponential: {{mean: 1s}}}}, service: {{fixed: 300ms}}, end: 8s, clients: 3, priority: 1, poison: 0.02}}
+  - {{class: db, service: {{exponential: {{mean: 80ms}}}}, nodes: [{own}]}}
+policies:
+  binding: {binding}
+  queue: {queue}
+  client: {{timeout: 500ms, deadline: {DEADLINE}, propagate: {propagate}, cancel: {cancel}}}
+  retry: {retry}
+  guard: [{guard}]
+  admit: [{admit}]
+  detect: {detect}
+  heal:
+    - {{restart: {{base: 300ms, restarts: 2, window: 3s}}}}
+    - {{replace: {{after: 1s, machines: 1}}}}
+    - {{migrate: {{gap: 2}}}}
+    - {{consecutive_errors: {{errors: 2, interval: 500ms, base: 1s, max_percent: 60}}}}
+    - {{success_rate: {{interval: 2s, base: 1s, volume: 2, hosts: 3, deviations: 1, max_percent: 40}}}}
+    - {{canary: {{percent: 40, length: 2s}}}}
+    - quarantine
+    - drain
+{spares}
+errors: {{rate: 0.05, nodes: {{w2: 0.4}}, overload: 5, fast: {fast}}}
+alarms: [{{name: burn, metric: burn_rate, objective: 0.9, above: 3, over: 6s, then: [{{at: 0, set_guard: [{other_guard}]}}]}}]
+network: {network}
+faults: {{random: {{worker_crash: 0.3, crash: 0.15, pause: 0.1, isolate: 0.2, partition: 0.1}}, until: 8s}}
+script:
+  - {{at: 1s, set_balance: least_connections}}
+  - {{at: 2s, stall: {{node: w1, for: 1s}}}}
+  - {{at: 3s, warn: {{node: w5, for: 500ms}}}}
+  - {{at: 4s, set_retry: {other_retry}}}
+  - {{at: 5s, cancel: web}}
+  - {{at: 6s, set_detect: {other_detect}}}
+{mend}"
+    );
+    Scenario::parse(&text).expect("the scenario reads")
+}
+
+/// Keeps books of its own from the events.
+#[derive(Default)]
+struct Books {
+    tasks: BTreeSet<TaskId>,
+    requests: BTreeMap<RequestId, Time>,
+    wrong: Option<String>,
+    happened: BTreeSet<&'static str>,
+}
+
+impl Sink for Books {
+    fn emit(&mut self, event: Event, _: &[Candidate]) {
+        if let Some(Incident::RequestFailed { reason, .. }) = event.kind.incident() {
+            self.happened.insert(Failure::ALL[reason as usize].1);
+        }
+        let right = match (&event.kind, event.kind.incident()) {
+            (EventKind::TaskArrived { task, .. }, _) => self.tasks.insert(*task),
+            (EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. }, _) => {
+                self.tasks.remove(task)
+            }
+            (EventKind::Broken { .. }, _) => false,
+            (_, Some(Incident::RequestStarted { request, .. })) => self.requests.insert(request, event.at).is_none(),
+            (_, Some(Incident::RequestAnswered { task, .. })) if self.tasks.contains(&task) => false,
+            (_, Some(Incident::RequestAnswered { request, .. } | Incident::RequestFailed { request, .. })) => {
+                self.requests.remove(&request).is_some_and(|began| event.at <= began + DEADLINE)
+            }
+            _ => true,
+        };
+        if !right {
+            self.wrong.get_or_insert_with(|| format!("{event:?}"));
+        }
+    }
+}
+
+fn run(seed: u64) -> Books {
+    let (mut world, mut books) = (world(&scenario(seed)), Books::default());
+    world.run(CALM, &mut books);
+    loop {
+        let view = world.metrics().resilience.expect("the scenario has it");
+        let open = (&books.tasks, &books.requests, view.clients.unwrap_or_default().abandoned);
+        if open.0.is_empty() && open.1.is_empty() && open.2.is_empty() {
+            books.happened.extend(view.healing.unwrap_or_default().named().iter().filter(|it| it.1 > 0).map(|it| it.0));
+            return books;
+        }
+        if world.now() == world.until() {
+            return Books {
+                wrong: Some(format!("open tasks, requests and attempts without a reply: {open:?}")),
+                ..books
+            };
+        }
+        world.run(world.now() + Duration::SECOND, &mut books);
+    }
+}
+
+/// Runs these seeds on all cores. Every reason of a failure and every remedy has to occur in some.
+pub fn run_all(seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
+    let sometimes = Failure::ALL.map(|it| (it.1, 0)).into_iter().chain(HealingFigures::default().named());
+    let mut report = Report { bad: Vec::new(), happened: sometimes.collect() };
+    for (seed, books) in each_seed(seeds, run, done) {
+        let books = books.unwrap_or_else(|| Books { wrong: Some("a panic".to_owned()), ..Books::default() });
+        books.happened.iter().for_each(|what| *report.happened.entry(what).or_default() += 1);
+        report.bad.extend(books.wrong.map(|wrong| format!("seed {seed}: {wrong}")));
+    }
+    report
+}

@@ -1,0 +1,126 @@
+//! An outage is made and cured; failures tell why; detectors, alarms and spares have their figures.
+
+use crate::access::{axe, look};
+use crate::harness::{Page, visit};
+use anyhow::{Context, Result, ensure};
+use fantoccini::key::Key;
+use switchyard::{builtin, clock::Time, link};
+
+async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
+    let scenario = builtin::scenario(key).context("it is built in")?;
+    page.client.goto("about:blank").await?;
+    page.open(&format!("#{}", link::encode(&scenario, &[], Time(seconds * 1_000_000), None))).await
+}
+
+async fn until_number(page: &Page, id: &str, is: fn(f64) -> bool) -> Result<()> {
+    page.until(id, async || Ok(page.text(id).await?.and_then(|text| text.parse().ok()).filter(|it| is(*it)).map(drop)))
+        .await
+}
+
+async fn is_accessible(page: &Page, what: &str) -> Result<()> {
+    let Some(axe) = axe()? else { return Ok(()) };
+    look(page, &axe, what).await
+}
+
+#[tokio::test]
+async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
+    visit("three_clicks", async |page| {
+        page.as_a_newcomer().await?;
+        for (width, height) in [(1440, 900), (390, 844)] {
+            page.size(width, height).await?;
+            page.open("").await?;
+            page.choose("scenario", "retry-storm").await?;
+            until_number(page, "goodput", |rate| rate > 40.0).await?;
+            page.says("lead-do", &["Stop w1 for 1"]).await?;
+            page.click("lead-do").await?;
+            page.says("lead", &["the outage is not"]).await?;
+            until_number(page, "goodput", |rate| rate == 0.0).await?;
+            until_number(page, "served", |rate| rate > 80.0).await?;
+            ensure!(
+                page.ask::<bool>("return !!document.querySelector('.card .chip.age-3')", Vec::new()).await?,
+                "no grey task"
+            );
+            page.says("lead-do", &["Last in, first out"]).await?;
+            page.click("lead-do").await?;
+            page.says("lead", &["in time again"]).await?;
+            until_number(page, "goodput", |rate| rate > 50.0).await?;
+            let in_sight = "const box = document.querySelector('.board .chart').getBoundingClientRect();
+                return box.top > 0 && box.bottom < innerHeight - 60 && box.right < innerWidth";
+            ensure!(page.ask::<bool>(in_sight, Vec::new()).await?, "{width} px: the chart is out of sight");
+        }
+        page.play(false).await?;
+        page.find("stall-length").await?.send_keys(&Key::Home).await?;
+        page.says("stall", &["100 ms"]).await?;
+        is_accessible(page, "the board").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn six_lanes_show_which_cures_work() -> Result<()> {
+    visit("six_lanes", async |page| {
+        open_at(page, "metastable", 25).await?;
+        page.type_text("v").await?;
+        for (lane, name) in
+            ["As it is", "jitter", "budget", "breaker", "Short queue", "Last in"].into_iter().enumerate()
+        {
+            page.says(&format!("lane-{lane}-name"), &[name]).await?;
+        }
+        for (lane, outage) in [(0, "19"), (1, "19"), (4, "1 s")] {
+            let script = format!(
+                "return document.querySelector('[data-testid=lane-{lane}-clients_outage] dd')?.textContent ?? ''"
+            );
+            page.until(outage, async || {
+                Ok(page.ask::<String>(&script, Vec::new()).await?.starts_with(outage).then_some(()))
+            })
+            .await?;
+        }
+        page.says("race-verdict", &["Fewest failed"]).await?;
+        is_accessible(page, "the race").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_failed_request_tells_its_own_breaker_from_a_dead_server() -> Result<()> {
+    visit("a_failed_request", async |page| {
+        open_at(page, "breaker-or-outage", 7).await?;
+        page.says("patience", &["gave up", "breaker open"]).await?;
+        page.click("tab-resilience").await?;
+        page.click("failure").await?;
+        page.says("why-chain", &["own circuit breaker is open", "gobreaker"]).await?;
+        page.ask::<()>("document.querySelectorAll('[data-testid=failure]')[1].click()", Vec::new()).await?;
+        page.says("why-chain", &["no server can be reached"]).await?;
+        is_accessible(page, "the panel").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Result<()> {
+    visit("a_detector", async |page| {
+        open_at(page, "detect-timeout", 19).await?;
+        page.click("tab-resilience").await?;
+        page.says("detector-messages", &["1.0"]).await?;
+        page.choose("detect-0", "swim").await?;
+        page.choose("heal-0", "restart").await?;
+        page.set_speed("+", "5×").await?;
+        page.play(true).await?;
+        page.says("healing", &["restarted × 1"]).await?;
+        page.play(false).await?;
+        page.find("suspicion").await?;
+        is_accessible(page, "detection").await?;
+        page.click("tab-events").await?;
+        page.event("suspects w3").await?;
+        for (key, seconds, id, words) in
+            [("alarms", 15, "alarm", "firing"), ("cold-standby", 9_000_000, "formula", "99.68")]
+        {
+            open_at(page, key, seconds).await?;
+            page.click("tab-resilience").await?;
+            page.says(id, &[words]).await?;
+            is_accessible(page, key).await?;
+        }
+        Ok(())
+    })
+    .await
+}
