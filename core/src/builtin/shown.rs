@@ -117,8 +117,7 @@ fn broken<F: Slot>(scenario: &Scenario, others: &[&str]) -> usize {
 /// Whether the built-in scenario `name` has the policy `key`, and would not be what it says under any of `others`.
 #[must_use]
 pub fn shows<F: Slot>(name: &str, key: &str, others: &[&str]) -> bool {
-    let own = scenario(name).filter(|own| F::key_in(own) == key);
-    own.is_some_and(|own| broken::<F>(&own, others) == others.len())
+    having::<F>(name, key).is_some_and(|(own, _)| broken::<F>(&own, others) == others.len())
 }
 
 /// How many families have another policy in force than the first of their table, which is the plainest.
@@ -144,13 +143,22 @@ fn unusual(scenario: &Scenario) -> usize {
 pub fn shown<F: Slot>(place: usize, names: impl IntoIterator<Item = &'static str>) -> Option<&'static str> {
     let key = F::TABLE.get(place)?.key;
     let others: Vec<_> = beside::<F>(place).map(|entry| entry.key).collect();
-    let rank = |name: &'static str| {
-        let own = scenario(name).filter(|own| F::key_in(own) == key)?;
-        let broken = broken::<F>(&own, &others);
-        let (_, text) = SCENARIOS.iter().find(|(known, _)| *known == name)?;
-        (broken > 0).then_some((unusual(&own), others.len() - broken, text.len(), name))
-    };
-    names.into_iter().filter_map(rank).min().map(|(.., name)| name)
+    let found = names.into_iter().filter_map(|name| Some((name, having::<F>(name, key)?)));
+    let mut found: Vec<_> = found.map(|(name, (own, length))| (unusual(&own), own, length, name)).collect();
+    found.sort_by_key(|candidate| candidate.0);
+    // The plainest are run first, and the others only if none of those shows it.
+    found.chunk_by(|a, b| a.0 == b.0).find_map(|alike| {
+        let ranks =
+            alike.iter().map(|(_, own, length, name)| (others.len() - broken::<F>(own, &others), length, *name));
+        ranks.filter(|rank| rank.0 < others.len()).min().map(|rank| rank.2)
+    })
+}
+
+/// The built-in scenario `name` and the length of its text, if it has the policy `key`.
+fn having<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
+    let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
+    let (_, text) = SCENARIOS.iter().find(|(known, text)| *known == name && may_have(text))?;
+    Some((scenario(name).filter(|own| F::key_in(own) == key)?, text.len()))
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use anyhow::Result;
 use switchyard::clock::{Duration, Time};
 use switchyard::scenario::Scenario;
-use switchyard::view::View;
+use switchyard::view::{Health, View};
 use switchyard::world::World;
 
 /// How many moments are looked at.
@@ -19,7 +19,8 @@ const ENOUGH: u64 = 12;
 /// The scenario does not run.
 pub fn telling(scenario: &Scenario) -> Result<Time> {
     let mut whole = World::new(scenario)?;
-    whole.run(Time::ZERO + LATEST, &mut ());
+    // Units fail once in days, and days without tasks take no time to run.
+    whole.run(if scenario.redundancy.is_some() { Time::NEVER } else { Time::ZERO + LATEST }, &mut ());
     let step = whole.now().0.max(LOOKS) / LOOKS;
     let mut world = World::new(scenario)?;
     let mut seen = Vec::new();
@@ -36,7 +37,9 @@ pub fn telling(scenario: &Scenario) -> Result<Time> {
 /// How much there is to see.
 fn going_on(view: &View) -> u64 {
     let tally = &view.tally;
-    tally.waiting.min(ENOUGH) + tally.running.min(ENOUGH) + (view.messages.len() as u64).min(ENOUGH)
+    let down =
+        view.metrics.availability().is_some() && view.workers.iter().any(|worker| worker.health == Health::Crashed);
+    u64::from(down) + tally.waiting.min(ENOUGH) + tally.running.min(ENOUGH) + (view.messages.len() as u64).min(ENOUGH)
 }
 
 /// To the millisecond, as moments are written.
