@@ -11,6 +11,7 @@ pub mod playground;
 pub mod page;
 pub mod pages;
 pub mod parts;
+pub mod shorten;
 pub mod module;
 pub mod optimise;
 pub mod sizes;

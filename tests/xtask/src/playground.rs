@@ -13,6 +13,7 @@ use crate::{
     pages,
     parts::{self, visit},
     programs::{self, Bound, Profile, Program, bind},
+    shorten::shortened,
     step::step,
 };
 
@@ -58,13 +59,13 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
         Some(browser) => {
             let views = views(root, &bound, &worker, &browser)?;
             let linked = fs::read(programs::linked(root, profile, Program::Page))?;
-            let modules = step("parting the program: 5 to 30 seconds", || {
+            let mut modules = step("parting the program: 5 to 30 seconds", || {
                 let mut of = of(&views, parts::count(&bound.wasm)?);
                 parts::bring_helpers_forward(&bound.wasm, &mut of)?;
                 parts::parted(&bound.wasm, &linked, &of)
             })?;
             ensure!(modules.len() == 1 + LATER.len(), "the program has {} parts", modules.len());
-            Files { script: bound.script, modules }
+            Files { script: shortened(&bound.script, &mut modules)?, modules }
         }
         None if profile == Profile::Release => {
             Files { modules: vec![parts::whole(&bound.wasm)?], script: bound.script }

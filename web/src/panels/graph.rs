@@ -11,6 +11,7 @@ use super::layers::{Item, Layers};
 use crate::action::Command;
 use crate::figures::length;
 use crate::page;
+use crate::rules::Rules;
 use crate::text::{Lang, Text};
 use crate::ui::{Scene, Subject};
 use boxes::Boxes;
@@ -135,6 +136,7 @@ pub fn Graph(scene: &Scene) -> Html {
     };
     html! {
         <div class="graph" data-testid="graph">
+            <Rules text={include_str!("../../../static/graph.css")} />
             <p class="graph-says" data-testid="graph-says">{ summary(scene, plan, &marks) }</p>
             <Picture plan={plan.clone()} {marks} {nodes} {chosen} lang={scene.ui.lang} emit={scene.emit.clone()} />
         </div>
