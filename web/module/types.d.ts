@@ -11,7 +11,7 @@ export type Duration = number | string;
 export type ScenarioSource = string | Scenario;
 
 /** Kinds of exercises. */
-export type ExerciseKind = "cpu_sched/cases" | "cpu_sched/parallel_makespan" | "balance/smooth_weighted_round_robin" | "balance/lvs_weighted_round_robin" | "balance/least_connections" | "placement/job_shop" | "placement/bin_packing_1d" | "placement/vector_bin_packing_2d" | "placement/heterogeneous_min_cost" | "placement/generalized_assignment" | "placement/knapsack" | "placement/linear_programs" | "placement/heft" | "placement/dependency_start_order" | "balance/ketama" | "balance/modulo_hash" | "balance/ring_hash" | "balance/maglev" | "balance/jump_hash" | "balance/rendezvous" | "balance/priority_failover" | "balance/locality_weighted" | "balance/geo" | "kube/noderesources" | "kube/node_affinity" | "kube/taints" | "kube/interpod_affinity" | "kube/topology_spread" | "kube/preemption" | "kube/hpa" | "queueing/points" | "fairness/drf" | "fairness/mesos" | "fairness/yarn" | "fairness/max_min" | "fairness/jain" | "prediction/exponential_average" | "prediction/rfc6298" | "prediction/linear_regression" | "prediction/ucb1" | "prediction/percentiles" | "fairness/stride" | "raft/vectors" | "raft/pairs" | "quorum/commit" | "quorum/vote" | "paxos/vectors" | "multi_paxos/vectors" | "zab/vectors" | "zab/election" | "vr/vectors" | "primary_backup/vectors" | "primary_backup/lease" | "consensus/scripts";
+export type ExerciseKind = "cpu_sched/cases" | "cpu_sched/parallel_makespan" | "balance/smooth_weighted_round_robin" | "balance/lvs_weighted_round_robin" | "balance/least_connections" | "placement/job_shop" | "placement/bin_packing_1d" | "placement/vector_bin_packing_2d" | "placement/heterogeneous_min_cost" | "placement/generalized_assignment" | "placement/knapsack" | "placement/linear_programs" | "placement/heft" | "placement/dependency_start_order" | "balance/ketama" | "balance/modulo_hash" | "balance/ring_hash" | "balance/maglev" | "balance/jump_hash" | "balance/rendezvous" | "balance/priority_failover" | "balance/locality_weighted" | "balance/geo" | "kube/noderesources" | "kube/node_affinity" | "kube/taints" | "kube/interpod_affinity" | "kube/topology_spread" | "kube/preemption" | "kube/hpa" | "queueing/points" | "fairness/drf" | "fairness/mesos" | "fairness/yarn" | "fairness/max_min" | "fairness/jain" | "prediction/exponential_average" | "prediction/rfc6298" | "prediction/linear_regression" | "prediction/ucb1" | "prediction/percentiles" | "fairness/stride" | "raft/vectors" | "raft/pairs" | "quorum/commit" | "quorum/vote" | "paxos/vectors" | "multi_paxos/vectors" | "zab/vectors" | "zab/election" | "vr/vectors" | "primary_backup/vectors" | "primary_backup/lease" | "consensus/scripts" | "retry/schedule" | "retry/budget" | "retry/hedge" | "retry/amplification" | "deadline/chain" | "breaker/script" | "outlier/script" | "outlier/success_rate" | "limit/token_bucket" | "limit/leaky_bucket" | "limit/gcra" | "limit/red" | "limit/codel" | "limit/concurrency" | "queueing/closed" | "detect/chen" | "detect/swim" | "detect/gossip" | "availability/repair" | "failure_detection/phi" | "failure_detection/scripts" | "failure_detection/swim" | "failure_detection/circuit_breaker" | "failure_detection/k_of_n" | "failure_detection/n_plus_m";
 
 /** Textbook exercises of one kind, as `switchyard solve` takes them. */
 export interface Exercise {
@@ -57,6 +57,94 @@ export interface BrokenError extends Error {
   calls?: string[];
 }
 
+/** One policy, a list of them, or none. */
+export type AdmitPolicies = AdmitPolicy | AdmitPolicy[] | "none";
+
+/** A admit policy: its key, or a map from its key to its parameters. */
+export type AdmitPolicy =
+  /** With the defaults of all parameters. */
+  | "queue_length" | "token_bucket" | "leaky_bucket" | "gcra" | "red" | "codel" | "priority_shedding"
+  /** Refuses what finds the queue full: all that is admitted is answered soon, and bursts are cut off. */
+  | {
+    queue_length: {
+      /** The most tasks that wait. */
+      limit?: number;
+    } | null;
+  }
+  /**
+   * Admits a steady rate and a burst on top of it, and refuses the rest: quiet times are saved up, to
+   * the size of the bucket.
+   */
+  | {
+    token_bucket: {
+      /** Tokens that the bucket holds. */
+      burst?: number;
+      /** Attempts a second in the long run. */
+      rate?: number;
+    } | null;
+  }
+  /**
+   * Holds attempts back and lets them through evenly: the workers see no burst, and the clients see a
+   * delay.
+   */
+  | {
+    leaky_bucket: {
+      /** The most attempts that are held back. */
+      queue?: number;
+      /** Attempts a second in the long run. */
+      rate?: number;
+    } | null;
+  }
+  /**
+   * Refuses what comes too far ahead of an even schedule: decides as a token bucket does, and keeps
+   * only one time.
+   */
+  | {
+    gcra: {
+      /** The gap between attempts in the long run. */
+      interval?: Duration;
+      /** How far ahead of the schedule an attempt may be. */
+      tolerance?: Duration;
+    } | null;
+  }
+  /**
+   * Refuses a growing share of arrivals as the average queue grows: short bursts pass, lasting
+   * overload does not.
+   */
+  | {
+    red: {
+      /** From this average on everything is refused. */
+      max?: number;
+      /** The chance of a refusal just below `max`. */
+      max_p?: number;
+      /** Below this average nothing is refused. */
+      min?: number;
+      /** How much the present length counts in the average. */
+      weight?: number;
+    } | null;
+  }
+  /**
+   * Drops from the head of a queue, faster and faster, while the wait stays above a target: tells a
+   * standing queue from a burst.
+   */
+  | {
+    codel: {
+      /** How long the wait may stay above the target. */
+      interval?: Duration;
+      /** The wait that is acceptable. */
+      target?: Duration;
+    } | null;
+  }
+  /** Refuses the least important work first as the queue grows, and keeps a small reserve for it. */
+  | {
+    priority_shedding: {
+      /** The queue at which priority 0 is refused; each further level halves it. */
+      limit?: number;
+      /** The share of attempts that count as priority 0. */
+      reserve?: number;
+    } | null;
+  };
+
 /** Which nodes and neighbours containers want or avoid. */
 export interface Affinity {
   /** Containers that they want to be away from. */
@@ -65,6 +153,63 @@ export interface Affinity {
   node?: NodeAffinity;
   /** Containers that they want to be near. */
   pod?: PodAffinity;
+}
+
+/** What an alarm looks at. */
+export type AlarmMetric =
+  /** Tasks that wait. */
+  | "waiting"
+  /** Workers that the detector has given up. */
+  | "workers_down"
+  /** Requests answered in a second. */
+  | "goodput"
+  /** The share of requests that failed. */
+  | "error_ratio"
+  /** Attempts for each request. */
+  | "amplification"
+  /** The mean seconds to an answer. */
+  | "latency"
+  /**
+   * The error ratio over what the objective allows: the smaller of its values in the window and in the
+   * last twelfth of it.
+   */
+  | "burn_rate";
+
+/** A rule over a metric, as Prometheus has them. */
+export interface AlarmRule {
+  /** It holds while the metric is above this. */
+  above?: number | null;
+  /** It holds while the metric is below this. */
+  below?: number | null;
+  /** How long it has to hold before it fires. */
+  for?: Duration;
+  /** What it looks at. */
+  metric: AlarmMetric;
+  /** What events and exported rules call it. */
+  name: string;
+  /** For `burn_rate`: the share of requests that are to be answered, such as 0.999. */
+  objective?: number | null;
+  /** The window of rates and ratios. Default 1 minute. The rule is evaluated 60 times in a window. */
+  over?: Duration;
+  /**
+   * What is done each time it fires. `at` counts from the firing: 0 for automation, minutes for an
+   * operator.
+   */
+  then?: Step[];
+}
+
+/** An alarm. */
+export interface AlarmView {
+  /** How often it has fired. */
+  fired: number;
+  /** Whether it has held for long enough. */
+  firing: boolean;
+  /** Whether its rule holds. */
+  holds: boolean;
+  /** Its name. */
+  name: string;
+  /** Its metric at the last evaluation; a ratio of nothing has no value. */
+  value: number | null;
 }
 
 /** The word `all`. */
@@ -143,6 +288,32 @@ export type Arrivals =
       swing: number;
     };
   };
+
+/** The availability of a redundant service. */
+export interface AvailabilityFigures {
+  /** The same in minutes down a year. */
+  downtime: number;
+  /** How often a spare took over. */
+  failovers: number;
+  /** What the formula expects. Takeovers and common causes enter it to the first order. */
+  formula: number;
+  /** The share of the run in which they did. */
+  measured: number;
+  /** Their mean length. */
+  mttr: number;
+  /** The measured figure in nines; none without an outage. */
+  nines: number | null;
+  /** The formula for fewer and more spares. */
+  options: SpareOption[];
+  /** How many outages began. */
+  outages: number;
+  /** The price of an hour. */
+  price: number;
+  /** The longest span of writes that a spare lacked. */
+  rpo: number;
+  /** Whether enough units serve. */
+  up: boolean;
+}
 
 /** A balance policy: its key, or a map from its key to its parameters. */
 export type BalancePolicy =
@@ -482,6 +653,15 @@ export type ChangeWay =
   /** One at a time. */
   | "single";
 
+/** The state of a circuit breaker. */
+export type Circuit =
+  /** Calls pass. */
+  | "closed"
+  /** A few trial calls pass. */
+  | "half_open"
+  /** No call passes. */
+  | "open";
+
 /** A claim and what became of it. */
 export interface Claim {
   /** What it must lie between. */
@@ -509,6 +689,70 @@ export interface ClassView {
   metrics: Summary;
   /** Its name. */
   name: string;
+}
+
+/** How long clients wait, and what the server learns of that. */
+export interface Client {
+  /** A message withdraws each attempt that the client stops waiting for. */
+  cancel?: boolean;
+  /** How long it waits for a request, over all attempts. */
+  deadline?: Duration | null;
+  /** The time left travels with each attempt: no layer begins work after it, and each stops at it. */
+  propagate?: boolean;
+  /** How long it waits for one attempt. An answer at that very moment counts. */
+  timeout?: Duration | null;
+}
+
+/** Figures of the outermost clients, unless said otherwise. */
+export interface ClientFigures {
+  /** Attempts for each request. */
+  amplification: number;
+  /** Those answered in time. */
+  answered: number;
+  /** Attempts at them. */
+  attempts: number;
+  /** How long ago the last such second ended; the length of the run if there was none. */
+  calm: number;
+  /** The first clients of each source. */
+  each: ClientView[];
+  /** Those given up. */
+  failed: number;
+  /** The failed requests by their reason. */
+  failures: FailureCount[];
+  /** Answers in time, a second. */
+  goodput: number;
+  /** From the start of a request to its answer. */
+  latency: Stat;
+  /** By source. */
+  layers: LayerFigures[];
+  /** Whole seconds in which more than a tenth of the requests that ended had failed. */
+  outage: number;
+  /** Requests that were begun. */
+  requests: number;
+  /** The share of ended requests that were answered. */
+  success: number;
+  /** Counts of requests, attempts, attempts served to their end, and answers in time. */
+  trend: Trend;
+  /** The share of the work of all layers that led to no answer in time. */
+  wasted: number;
+}
+
+/** One client. */
+export interface ClientView {
+  /** The state of its breaker, the most open of several. */
+  circuit: Circuit | null;
+  /** Its source's class. */
+  class: ClassId;
+  /** Whether it gave up the last request that ended. */
+  gave_up: boolean;
+  /** The most attempts that it allows itself in flight. */
+  limit: number | null;
+  /** Its number in its source, from 0. */
+  number: number;
+  /** Its open requests. */
+  open: number;
+  /** Those of them that have had a failure or a second attempt. */
+  retrying: number;
 }
 
 /**
@@ -1020,6 +1264,102 @@ export interface Detect {
   timeout: Duration;
 }
 
+/** A detect policy: its key, or a map from its key to its parameters. */
+export type DetectPolicy =
+  /** With the defaults of all parameters. */
+  | "fixed_timeout" | "phi_accrual" | "chen" | "swim" | "gossip"
+  /**
+   * Gives a worker up after a fixed silence: a short one mistakes delays for crashes, a long one
+   * notices crashes late.
+   */
+  | {
+    fixed_timeout: {
+      /** How often a worker says that it is alive. */
+      heartbeat?: Duration;
+      /** The silence that is taken for a failure. */
+      timeout?: Duration;
+    } | null;
+  }
+  /**
+   * Learns how regular heartbeats are and gives a worker up when its silence is too unlikely: patient
+   * on a shaky network, quick on a calm one.
+   */
+  | {
+    phi_accrual: {
+      /** Whose formula gives φ. */
+      formula?: "akka" | "exact_normal" | "cassandra";
+      /** How often a worker says that it is alive. */
+      heartbeat?: Duration;
+      /** The least deviation that gaps are taken to have. */
+      min_deviation?: Duration;
+      /** A silence that is accepted on top of the usual gap; Cassandra's formula has none. */
+      pause?: Duration;
+      /** The φ at which a worker is given up: each step of 1 means a tenth of the false alarms. */
+      threshold?: number;
+      /** How many heartbeats are remembered. */
+      window?: number;
+    } | null;
+  }
+  /**
+   * Expects each heartbeat by the sender's schedule and the mean delay, and waits a fixed margin more:
+   * the time to detect has a bound.
+   */
+  | {
+    chen: {
+      /** How often a worker says that it is alive. */
+      heartbeat?: Duration;
+      /** How late a heartbeat may be. */
+      margin?: Duration;
+      /** How many heartbeats are remembered. */
+      window?: number;
+    } | null;
+  }
+  /**
+   * Lets workers ping each other and ask others before they suspect: the load on a node does not grow
+   * with the cluster, and one bad link convicts no one.
+   */
+  | {
+    swim: {
+      /** How many others are asked to ping a silent member. */
+      indirect?: number;
+      /** How often each member contacts another. */
+      period?: Duration;
+      /** Periods that a suspect has to refute, for each power of ten of members. */
+      suspicion?: number;
+    } | null;
+  }
+  /**
+   * Spreads heartbeat counters from worker to worker: one message a period and no single path to lose,
+   * but each message holds the whole table.
+   */
+  | {
+    gossip: {
+      /** How long a counter may stand still: news needs some log n periods to spread. */
+      fail?: Duration;
+      /** How often each member contacts another. */
+      period?: Duration;
+    } | null;
+  };
+
+/** Heartbeat and timeout, or a failure detector. */
+export type DetectSpec = Detect | DetectPolicy;
+
+/** The quality of a failure detector. */
+export interface DetectorFigures {
+  /** Crashed or frozen workers that were given up. */
+  detected: number;
+  /** Working ones that were. */
+  false_alarms: number;
+  /** Messages a second for each node that takes part. */
+  messages: number;
+  /** The mean time from a failure until its worker was given up. */
+  time_to_detect: number;
+  /** The same until any member suspected it. */
+  time_to_suspect: number;
+  /** The highest suspicion of each of the first workers: it is given up at 1. */
+  trend: Trend;
+}
+
 /** Why a container was taken away from its node. */
 export type Displaced =
   /** The node is believed to be down. */
@@ -1124,6 +1464,18 @@ export interface EntryView {
   term: Term;
   /** What it says. */
   what: EntryKind;
+}
+
+/** Which attempts the workers answer with an error. */
+export interface Errors {
+  /** An attempt fails before its work, not after it. */
+  fast?: boolean;
+  /** Other shares on some workers, by their names. */
+  nodes?: Record<string, number>;
+  /** An attempt fails if it begins with so many tasks waiting behind it. */
+  overload?: number | null;
+  /** The share of attempts that fail. In a chain, those of the last layer. */
+  rate?: number;
 }
 
 /** What happened. Task, node and attempt say to whom; `why` says for what reason. */
@@ -1380,7 +1732,9 @@ export type EventKind =
   /** So many containers of the job failed that it has: the rest of it is stopped. */
   | { event: "service_failed"; failures: number; service: ServiceId }
   /** The protocol of the control plane, another one than Raft, decided something, here with its reason. */
-  | { event: "consensus"; note: ProtocolWhy };
+  | { event: "consensus"; note: ProtocolWhy }
+  /** An event about resilience. Files name it as they do the others. */
+  | Incident;
 
 /** A length of time, or never. */
 export type EvictionDelay = Duration | "never";
@@ -1433,18 +1787,40 @@ export type Failure =
   /** It goes on and does not serve any more: only a health check finds out. */
   | "hang";
 
+/** The requests that failed for one reason. */
+export interface FailureCount {
+  /** The event that told of the last one. */
+  last: Seq | null;
+  /** The reason. */
+  reason: RequestFailure;
+  /** How many. */
+  requests: number;
+}
+
 /** All policies, by their families. */
 export interface Families {
+  /** Admission rules. */
+  admit: PolicyEntry[];
   /** Balancers. */
   balance: PolicyEntry[];
   /** Control planes. */
   control: PolicyEntry[];
+  /** Failure detectors. */
+  detect: PolicyEntry[];
+  /** Guards of clients: budgets, breakers, limits. */
+  guard: PolicyEntry[];
+  /** Healing rules. */
+  heal: PolicyEntry[];
   /** Placement rules. */
   place: PolicyEntry[];
   /** Predictors of work. */
   predict: PolicyEntry[];
   /** Queue disciplines. */
   queue: PolicyEntry[];
+  /** Retry policies. */
+  retry: PolicyEntry[];
+  /** Kinds of spares. */
+  standby: PolicyEntry[];
 }
 
 /** Faults a second, by kind. What is not named does not happen. */
@@ -1602,6 +1978,296 @@ export interface FunnelView {
   ties: number;
 }
 
+/** One policy, a list of them, or none. */
+export type GuardPolicies = GuardPolicy | GuardPolicy[] | "none";
+
+/** A guard policy: its key, or a map from its key to its parameters. */
+export type GuardPolicy =
+  /** With the defaults of all parameters. */
+  | "finagle_budget" | "grpc_budget" | "envoy_budget" | "circuit_breaker" | "consecutive_breaker" | "bulkhead" | "aimd" | "gradient" | "backpressure"
+  /**
+   * Allows retries for a share of the recent requests: a few failures are all retried, and an outage
+   * adds only that share to the load.
+   */
+  | {
+    finagle_budget: {
+      /** Retries a second that need no request to pay for them. */
+      reserve?: number;
+      /** Retries that one request pays for. */
+      share?: number;
+      /** How long requests and retries count. */
+      ttl?: Duration;
+    } | null;
+  }
+  /**
+   * Stops retrying after a few failures, until many successes have made up for them: an outage adds
+   * almost no load.
+   */
+  | {
+    grpc_budget: {
+      /** Tokens that a success adds. */
+      ratio?: number;
+      /** The size of the bucket: retries stop at half of it. */
+      tokens?: number;
+    } | null;
+  }
+  /**
+   * Lets retries be a share of the calls in flight: needs no history, and holds slow failures back
+   * better than fast ones.
+   */
+  | {
+    envoy_budget: {
+      /** Retries in flight that are always allowed. */
+      minimum?: number;
+      /** How much of what is in flight may be retries. */
+      percent?: number;
+    } | null;
+  }
+  /**
+   * Stops calling for a while when too many recent calls failed or were slow: the server gets a rest,
+   * and every request in that time fails.
+   */
+  | {
+    circuit_breaker: {
+      /** The share of failures that opens it. */
+      failure_percent?: number;
+      /** With fewer calls in the window it never opens. */
+      minimum?: number;
+      /** The calls or seconds in the window. */
+      size?: number;
+      /** A call that takes longer is slow. */
+      slow?: Duration;
+      /** The share of slow calls that opens it. */
+      slow_percent?: number;
+      /** Calls that pass while it is half open. */
+      trials?: number;
+      /** How long it stays open. */
+      wait?: Duration;
+      /** Whether the window holds calls or seconds. */
+      window?: "count" | "time";
+    } | null;
+  }
+  /**
+   * Stops calling after several failures in a row: quick when a service is gone, blind when it fails
+   * every other call.
+   */
+  | {
+    consecutive_breaker: {
+      /** More failures in a row than this open it. */
+      failures?: number;
+      /** How often the counts are cleared while it is closed; 0 for never. */
+      interval?: Duration;
+      /** Above 0, this share of failures opens it instead, once it has seen more calls than `failures`. */
+      ratio?: number;
+      /** Calls that pass while it is half open. */
+      trials?: number;
+      /** How long it stays open. */
+      wait?: Duration;
+    } | null;
+  }
+  /**
+   * Gives each client a fixed number of calls in flight: one greedy client cannot fill the queue that
+   * all of them share.
+   */
+  | {
+    bulkhead: {
+      /** The most attempts in flight. */
+      calls?: number;
+      /** How long an attempt waits for a place: a long wait makes it a queue. */
+      wait?: Duration;
+    } | null;
+  }
+  /**
+   * Raises the limit on calls in flight by one for a good answer and cuts it for a bad one: finds the
+   * capacity by overshooting it.
+   */
+  | {
+    aimd: {
+      /** What a bad answer multiplies the limit by. */
+      backoff?: number;
+      /** The limit at the start. */
+      initial?: number;
+      /** The highest limit. */
+      max?: number;
+      /** The lowest limit. */
+      min?: number;
+      /** A call that takes longer is slow. */
+      slow?: Duration;
+    } | null;
+  }
+  /**
+   * Lowers the limit on calls in flight as answers get slower than those of an idle server: acts
+   * before anything fails.
+   */
+  | {
+    gradient: {
+      /** How much slower answers may be before the limit falls. */
+      buffer_percent?: number;
+      /** The limit at the start. */
+      initial?: number;
+      /** The highest limit. */
+      max?: number;
+      /** The lowest limit. */
+      min?: number;
+      /** The response time of an idle server. */
+      min_rtt?: Duration;
+      /** How often the limit is set. */
+      window?: Duration;
+    } | null;
+  }
+  /**
+   * Sends only as fast as answers come back: a slow layer slows all before it, and requests wait where
+   * no work was spent on them yet.
+   */
+  | {
+    backpressure: {
+      /** The most requests that wait for a credit. */
+      buffer?: number;
+      /** The most attempts that the server has not answered. */
+      credits?: number;
+    } | null;
+  };
+
+/** One policy, a list of them, or none. */
+export type HealPolicies = HealPolicy | HealPolicy[] | "none";
+
+/** A heal policy: its key, or a map from its key to its parameters. */
+export type HealPolicy =
+  /** With the defaults of all parameters. */
+  | "restart" | "replace" | "migrate" | "consecutive_errors" | "quarantine" | "success_rate" | "drain" | "canary"
+  /**
+   * Restarts a worker that was given up, and waits twice as long each time: mends a passing fault, and
+   * slows a crash loop down.
+   */
+  | {
+    restart: {
+      /** The wait before a worker's first restart. */
+      base?: Duration;
+      /** The longest wait. */
+      cap?: Duration;
+      /** The most restarts of all workers within the window. */
+      restarts?: number;
+      /** How long a restart is remembered. */
+      window?: Duration;
+    } | null;
+  }
+  /**
+   * Swaps a worker that stays down for a new one: slower than a restart, and works when the machine
+   * itself is at fault.
+   */
+  | {
+    replace: {
+      /** How long a worker is down until its replacement is there. */
+      after?: Duration;
+      /** The most replacements in a run. */
+      machines?: number;
+    } | null;
+  }
+  /**
+   * Moves a few tasks at a time off the worker with the longest queue: undoes choices that a slow
+   * worker has made wrong.
+   */
+  | {
+    migrate: {
+      /** The difference in tasks from which on some are moved. */
+      gap?: number;
+      /** How often the workers are compared. */
+      interval?: Duration;
+      /** The most tasks that move at once. */
+      tasks?: number;
+    } | null;
+  }
+  /**
+   * Gives no work to a worker after several errors or slow answers in a row: finds the worker that is
+   * sick but not dead.
+   */
+  | {
+    consecutive_errors: {
+      /** How long a first ejection lasts; each further one lasts so much longer. */
+      base?: Duration;
+      /** The longest ejection. */
+      cap?: Duration;
+      /** Errors in a row that eject a worker. */
+      errors?: number;
+      /** The time between two sweeps. */
+      interval?: Duration;
+      /** The largest share of the workers that is ejected at once. */
+      max_percent?: number;
+      /** An answer that takes longer counts as an error. */
+      slow?: Duration;
+    } | null;
+  }
+  /**
+   * Stops requeueing a task under which workers keep dying: one request fails instead of the whole
+   * cluster.
+   */
+  | {
+    quarantine: {
+      /** Lost workers after which a task is given up. */
+      strikes?: number;
+    } | null;
+  }
+  /**
+   * Gives no work to a worker that fails far more often than its peers: finds scattered errors, and
+   * needs many answers to judge.
+   */
+  | {
+    success_rate: {
+      /** How long a first ejection lasts; each further one lasts so much longer. */
+      base?: Duration;
+      /** The longest ejection. */
+      cap?: Duration;
+      /** How far below the mean a worker may be. */
+      deviations?: number;
+      /** Such workers that are needed for a comparison. */
+      hosts?: number;
+      /** The time between two sweeps. */
+      interval?: Duration;
+      /** The largest share of the workers that is ejected at once. */
+      max_percent?: number;
+      /** An answer that takes longer counts as an error. */
+      slow?: Duration;
+      /** Answers between two sweeps that a worker needs to be judged. */
+      volume?: number;
+    } | null;
+  }
+  /** Empties a worker when its failure is predicted: the crash then takes no work with it. */
+  | {
+    drain: {
+      /** The most workers that are drained at once. */
+      nodes?: number;
+    } | null;
+  }
+  /**
+   * Tries a new balancer on a share of the tasks and returns to the old one if they fare worse: a bad
+   * change harms few, briefly.
+   */
+  | {
+    canary: {
+      /** How long the trial lasts. */
+      length?: Duration;
+      /** The share of tasks that the new balancer places. */
+      percent?: number;
+      /** How many times worse the trial may fare. */
+      tolerance?: number;
+    } | null;
+  };
+
+/** How often each remedy was applied. */
+export interface HealingFigures {
+  drains: number;
+  ejections: number;
+  /** Tasks that were called back to be moved. */
+  migrations: number;
+  promotions: number;
+  quarantines: number;
+  replacements: number;
+  restarts: number;
+  rollbacks: number;
+  /** Remedies that a budget held back. */
+  withheld: number;
+}
+
 /**
  * A check of whether a container serves, made by its node again and again. Each but the first is made
  * one `interval` after the one before was answered or given up.
@@ -1673,6 +2339,55 @@ export interface Impair {
   /** Where they go; `all` for everybody that `from` talks to. */
   to: string;
 }
+
+/** An event about resilience. `guard`, `admit` and `heal` are places in the tables of those families. */
+export type Incident =
+  /** A client has a new request. Each attempt at it is a task. */
+  | { client: number; event: "request_started"; request: RequestId }
+  /** A guard lets the request wait at its client. */
+  | { event: "request_held"; guard: number; request: RequestId }
+  /** The client tries again, or sends a hedged copy. */
+  | { attempt: number; event: "request_retried"; hedged: boolean; request: RequestId }
+  /** An attempt failed. It has no task if it never left the client. */
+  | { event: "attempt_failed"; reason: RequestFailure; request: RequestId; task: TaskId | null }
+  /** The client has its answer. */
+  | { attempts: number; event: "request_answered"; latency: Seconds; request: RequestId; task: TaskId }
+  /** The client gives up, after so many attempts. */
+  | {
+    attempts: number;
+    event: "request_failed";
+    guard: number | null;
+    reason: RequestFailure;
+    request: RequestId;
+  }
+  /** So much work went into an answer that no client waited for, or into an error. */
+  | { event: "work_wasted"; task: TaskId; work: Seconds }
+  /** The server will not run the task, or not to its end. So many tasks wait. */
+  | { admit: number | null; event: "task_dropped"; queue: number; reason: RequestFailure; task: TaskId }
+  /** A client's circuit breaker changes its state. */
+  | { client: number; event: "circuit_changed"; state: Circuit }
+  /** A member's probes of a worker went unanswered. */
+  | { event: "node_suspected"; node: NodeId }
+  /** A member refutes that it is down. */
+  | { event: "suspicion_refuted"; incarnation: number }
+  /** A worker is going to crash. */
+  | { after: Seconds; event: "failure_predicted"; node: NodeId }
+  /** A healing rule acts. */
+  | { event: "healed"; heal: number; remedy: Remedy }
+  /** The alarm at this place of the scenario fires; its metric in thousandths. */
+  | { alarm: number; event: "alarm_fired"; value: number }
+  /** Its rule has ceased to hold. */
+  | { alarm: number; event: "alarm_resolved" }
+  /** One cause takes so many units down. */
+  | { event: "common_failure"; units: number }
+  /** A spare serves; it lacks the writes of so long. */
+  | { event: "took_over"; lost: Seconds; node: NodeId }
+  /** Fewer units serve than are needed. */
+  | { event: "outage_began"; needed: number; serving: number }
+  /** Enough units serve again. */
+  | { event: "outage_ended"; length: Seconds }
+  /** An input changed this part of the scenario. */
+  | { event: "reconfigured"; part: ReconfiguredPart };
 
 /** A place in the log, counted from 1; 0 is before the first entry. */
 export type Index = number;
@@ -1827,7 +2542,29 @@ export type Input =
   /** A message arrives now. */
   | { deliver: number }
   /** A client sends this letter to the leader, once, to be put in the log. */
-  | { write: string };
+  | { write: string }
+  /** Clients wait in another way from now on. */
+  | { set_client: Client }
+  /** Another retry policy. */
+  | { set_retry: RetryPolicy }
+  /** Other guards for every client; they start afresh. */
+  | { set_guard: GuardPolicies }
+  /** Other admission rules. */
+  | { set_admit: AdmitPolicies }
+  /** Other attempts fail from now on. */
+  | { set_errors: Errors }
+  /** Another failure detector. */
+  | { set_detect: DetectPolicy }
+  /** Other healing rules. */
+  | { set_heal: HealPolicies }
+  /** Another kind of spares. */
+  | { set_standby: StandbyPolicy }
+  /** A worker freezes, and goes on after so long. */
+  | { stall: Spell }
+  /** A worker shows signs of failure for so long, and then crashes. */
+  | { warn: Spell }
+  /** The clients of this class withdraw their open requests. */
+  | { cancel: string };
 
 /** A promise. */
 export type Invariant =
@@ -1903,6 +2640,24 @@ export interface Latency {
   width: Seconds;
 }
 
+/** The clients of one source. */
+export interface LayerFigures {
+  /** Attempts for each request. */
+  amplification: number;
+  /** Requests answered in time. */
+  answered: number;
+  /** Attempts at them. */
+  attempts: number;
+  /** The source's class. */
+  class: ClassId;
+  /** Requests given up. */
+  failed: number;
+  /** Requests that were begun. */
+  requests: number;
+  /** Open requests that have had a failure or a second attempt. */
+  retrying: number;
+}
+
 /** How far to go at most. */
 export interface Limits {
   /**
@@ -1974,7 +2729,9 @@ export type MessageKind =
   /** Control plane to gateway: your session is closed. */
   | "expired"
   /** Between control nodes: what another protocol than the first says, in its words. */
-  | MessageName;
+  | MessageName
+  /** Of a client, or of a membership protocol. */
+  | ResilienceMessage;
 
 /** A message between control nodes, as the literature of their protocol calls it. */
 export type MessageName = "Accept" | "Accepted" | "Ack" | "AckEpoch" | "AckNewLeader" | "Alive" | "Chosen" | "Commit" | "CommitLeader" | "DoViewChange" | "FollowerInfo" | "GetState" | "Leading" | "Learn" | "Nack" | "NewEpoch" | "NewLeader" | "NewState" | "Nominate" | "Ping" | "Pong" | "Prepare" | "PrepareOk" | "Promise" | "Propose" | "Recovery" | "RecoveryResponse" | "Replicate" | "Replicated" | "Stale" | "StartView" | "StartViewChange" | "Sync" | "Synced" | "Values" | "View" | "Vote" | "append" | "append_reply" | "leader_beat" | "pre_vote" | "read_index" | "read_index_reply" | "request_vote" | "snapshot" | "snapshot_reply" | "timeout_now" | "vote";
@@ -2031,6 +2788,8 @@ export interface Metrics {
   prediction_error: number;
   /** What the probe found, in a scenario with `compare`. */
   probe?: ProbeFigures | null;
+  /** Clients, detection, healing, alarms and availability, where the run has any of them. */
+  resilience?: ResilienceView | null;
   /** The course of things over time. */
   series: Series;
   /** Completed tasks per second since the start. */
@@ -2565,12 +3324,20 @@ export interface PodTerm {
 
 /** Who decides what. */
 export interface Policies {
+  /** What the server refuses: rate limits and load shedding. */
+  admit?: AdmitPolicies;
   /** The choice of a node. */
   balance?: BalancePolicy;
   /** Whether a node is chosen on arrival or when it has room. */
   binding?: Binding;
-  /** How failures are noticed; without it nobody watches. */
-  detect?: Detect | null;
+  /** How long clients wait. */
+  client?: Client | null;
+  /** How failures are noticed; without it they are not. */
+  detect?: DetectSpec | null;
+  /** What each client asks before it sends: budgets, breakers, limits on calls in flight. */
+  guard?: GuardPolicies;
+  /** What the system mends by itself. */
+  heal?: HealPolicies;
   /** The choice of tasks and nodes by the room that nodes have; needs late binding. */
   place?: PlacePolicy;
   /** What the order and the choice take a task's work for. */
@@ -2579,6 +3346,10 @@ export interface Policies {
   queue?: QueuePolicy;
   /** The most tasks a queue holds; a task that finds it full is rejected. */
   queue_limit?: number | null;
+  /** When clients try again. */
+  retry?: RetryPolicy | null;
+  /** What the spares of `redundancy` do while they wait. Default: hot, and they take over at once. */
+  standby?: StandbyPolicy | null;
 }
 
 /** A policy. */
@@ -2773,7 +3544,7 @@ export type ProtocolWhy =
 /** A queue policy: its key, or a map from its key to its parameters. */
 export type QueuePolicy =
   /** With the defaults of all parameters. */
-  | "fcfs" | "sjf" | "srtf" | "priority" | "round_robin" | "edf" | "rate_monotonic" | "least_laxity" | "wspt" | "lpt" | "easy" | "conservative" | "max_min" | "drf" | "hrrn" | "mlfq" | "feedback" | "lottery" | "stride" | "cfs" | "processor_sharing"
+  | "fcfs" | "sjf" | "srtf" | "priority" | "round_robin" | "edf" | "rate_monotonic" | "least_laxity" | "wspt" | "lpt" | "easy" | "conservative" | "max_min" | "drf" | "hrrn" | "mlfq" | "feedback" | "lottery" | "stride" | "cfs" | "processor_sharing" | "lifo"
   /**
    * Runs tasks in the order of arrival, each to its end: simple and fair in order, but a long task
    * holds up all behind it.
@@ -2998,7 +3769,17 @@ export type QueuePolicy =
    * Runs all tasks at once, each at its part of the speed: nobody waits, everybody is slowed down
    * alike, and lengths hardly matter.
    */
-  | { processor_sharing: Record<string, never> | null };
+  | { processor_sharing: Record<string, never> | null }
+  /**
+   * Runs the newest task first: under overload most are answered in time, and the oldest wait until it
+   * ends.
+   */
+  | {
+    lifo: {
+      /** Up to so many waiting tasks, the oldest runs first. */
+      above?: number;
+    } | null;
+  };
 
 /** Tasks that wait, in the order in which they would run if nothing changed, at most 64 of them. */
 export interface QueueView {
@@ -3142,6 +3923,35 @@ export type Reason =
     };
   };
 
+/** What `Reconfigured` is about. */
+export type ReconfiguredPart = "client" | "retry" | "guard" | "admit" | "errors" | "detect" | "heal" | "standby";
+
+/**
+ * The workers as units of one service that fail and are repaired, after exponential times. Those
+ * beyond `needed` are spares.
+ */
+export interface Redundancy {
+  /** The share of a unit's failures that hit all units, until one repair mends the cause. */
+  common_cause?: number;
+  /** How many units are repaired at once. Default 1. */
+  crews?: number;
+  /** Whether units go on failing while too few are up. Default true. */
+  fails_while_down?: boolean;
+  /** The mean time to failure of a working unit. */
+  mttf: Duration;
+  /** How many have to serve for the service to be up. */
+  needed: number;
+  /** The same for each region. */
+  region_mttf?: Duration | null;
+  /** The mean time of one repair. */
+  repair: Duration;
+  /**
+   * The mean time to failure of each zone: the workers with one value of the label `zone`. One repair
+   * mends it.
+   */
+  zone_mttf?: Duration | null;
+}
+
 /** Why a leader refuses a request. */
 export type Refusal =
   /** It is handing over to another replica. */
@@ -3175,7 +3985,9 @@ export type RejectReason =
   /** No node is large enough. */
   | "no_node_fits"
   /** A task that it waits for was not taken in. */
-  | "dependency_rejected";
+  | "dependency_rejected"
+  /** The event that is its cause has the reason. */
+  | "dropped";
 
 /** One reason why a node was ruled out. */
 export interface Rejection {
@@ -3186,6 +3998,33 @@ export interface Rejection {
   /** Whether putting others out might help. */
   status: Status;
 }
+
+/** What a rule does, with the figures that it went by. */
+export type Remedy =
+  /** Starts a worker anew, `after` it was given up. */
+  | { restart: { after: Seconds; node: NodeId } }
+  /** Takes a worker out of service and adds one like it. */
+  | { replace: { node: NodeId } }
+  /** Moves so many tasks off a worker, with the work that was done on them. */
+  | { migrate: { node: NodeId; tasks: number } }
+  /** Gives a worker no new tasks, for `length` at least. */
+  | { eject: { length: Seconds; node: NodeId } }
+  /** Ends an ejection. */
+  | { return: { node: NodeId } }
+  /** Does not give a task out again. */
+  | { quarantine: { task: TaskId; times: number } }
+  /** Moves everything off a worker. */
+  | { drain: { node: NodeId } }
+  /** Ends a drain. */
+  | { uncordon: { node: NodeId } }
+  /** Lets a new balancer place this share of the tasks. */
+  | { trial: { percent: number } }
+  /** Puts it in force; the mean response times under it and under the old one. */
+  | { promote: { baseline: Seconds; canary: Seconds } }
+  /** Ends its trial. */
+  | { roll_back: { baseline: Seconds; canary: Seconds } }
+  /** Does nothing about a worker, because the budget is spent. */
+  | { withheld: { node: NodeId } };
 
 /** A replica of the control plane; below `REPLICAS_MAX`. */
 export type ReplicaId = number;
@@ -3238,6 +4077,38 @@ export interface ReplicaView {
   votes: Votes;
 }
 
+/** The reason of a failure. */
+export type RequestFailure =
+  /** The client's own circuit breaker is open: nothing was sent. */
+  | "breaker_open"
+  /** The client's retry budget is spent: nothing was sent. */
+  | "budget_spent"
+  /** The client has as many calls in flight as it allows itself: nothing was sent. */
+  | "concurrency_limit"
+  /** The way to the gateway is cut, or every worker is down. */
+  | "unreachable"
+  /** Workers are up, but each of them is ejected or a spare. */
+  | "ejected"
+  /** No answer came in time. The work may have been done. */
+  | "timeout"
+  /** The server refused it to keep its queue short. */
+  | "shed"
+  /** The server refused it by a rate limit. */
+  | "rate_limited"
+  /** The deadline of the whole request is over. */
+  | "deadline"
+  /** The service answered with an error. The work may have been done. */
+  | "error"
+  /** The call to the next layer failed. */
+  | "downstream"
+  /** Too many workers were lost while they ran it. */
+  | "quarantined"
+  /** The client withdrew it. */
+  | "cancelled";
+
+/** A request of a client, numbered in the order in which they began. */
+export type RequestId = number;
+
 /** Why a task went back to the dispatcher. */
 export type RequeueReason =
   /** The node it was assigned to is believed to be down. */
@@ -3251,7 +4122,40 @@ export type RequeueReason =
   /** Its slice was over. */
   | "slice_over"
   /** It does I/O, and is to be given out anew when that is done. */
-  | "blocked";
+  | "blocked"
+  /** Its worker dropped it: it is rejected next. */
+  | "dropped";
+
+/** A message of a client or of a membership protocol. */
+export type ResilienceMessage =
+  /** Client to gateway: withdraws an attempt. */
+  | "cancel"
+  /** Between members: asks for an answer. */
+  | "probe"
+  /** Between members: asks to probe a third one. */
+  | "probe_request"
+  /** Between members: answers a probe. */
+  | "probe_ack"
+  /** Between members: heartbeat counters. */
+  | "gossip";
+
+/** The resilience of a run. A part that the run does not use is absent. */
+export interface ResilienceView {
+  /** The alarms, in the order of the scenario. */
+  alarms: AlarmView[];
+  /** How available the redundant service was. */
+  availability: AvailabilityFigures | null;
+  /** What the clients saw. */
+  clients: ClientFigures | null;
+  /** How the failure detector did. */
+  detector: DetectorFigures | null;
+  /** The workers that are ejected. */
+  ejected: NodeId[];
+  /** What the healing rules did. */
+  healing: HealingFigures | null;
+  /** The workers that wait as spares. */
+  spares: NodeId[];
+}
 
 /**
  * What happens to a container that ended or fails its checks: its node waits for a while and starts it
@@ -3283,6 +4187,96 @@ export type RestartPolicy =
   | "on_failure"
   /** Never. */
   | "never";
+
+/** A retry policy: its key, or a map from its key to its parameters. */
+export type RetryPolicy =
+  /** With the defaults of all parameters. */
+  | "none" | "fixed" | "exponential" | "full_jitter" | "equal_jitter" | "decorrelated_jitter" | "hedge"
+  /** Makes one attempt: every failure reaches the caller, and none adds load. */
+  | { none: Record<string, never> | null }
+  /**
+   * Retries after the same delay each time: hides a passing failure, and multiplies the load during a
+   * lasting one.
+   */
+  | {
+    fixed: {
+      /** The most attempts at one request, the first included. */
+      attempts?: number;
+      /** The delay that the first retry starts from. */
+      base?: Duration;
+    } | null;
+  }
+  /**
+   * Waits longer before each retry: few attempts outlast a long outage, but clients that failed
+   * together return together.
+   */
+  | {
+    exponential: {
+      /** The most attempts at one request, the first included. */
+      attempts?: number;
+      /** The delay that the first retry starts from. */
+      base?: Duration;
+      /** The longest delay. */
+      cap?: Duration;
+      /** What each retry multiplies the delay by. */
+      factor?: number;
+    } | null;
+  }
+  /** Waits a random time up to the exponential delay: breaks up a stampede, and takes no load away. */
+  | {
+    full_jitter: {
+      /** The most attempts at one request, the first included. */
+      attempts?: number;
+      /** The delay that the first retry starts from. */
+      base?: Duration;
+      /** The longest delay. */
+      cap?: Duration;
+      /** What each retry multiplies the delay by. */
+      factor?: number;
+    } | null;
+  }
+  /**
+   * Waits at least half of the exponential delay and draws the rest: never retries at once, and
+   * spreads less than full jitter.
+   */
+  | {
+    equal_jitter: {
+      /** The most attempts at one request, the first included. */
+      attempts?: number;
+      /** The delay that the first retry starts from. */
+      base?: Duration;
+      /** The longest delay. */
+      cap?: Duration;
+      /** What each retry multiplies the delay by. */
+      factor?: number;
+    } | null;
+  }
+  /**
+   * Draws each delay from up to three times the last one: clients drift further apart with every
+   * retry.
+   */
+  | {
+    decorrelated_jitter: {
+      /** The most attempts at one request, the first included. */
+      attempts?: number;
+      /** The delay that the first retry starts from. */
+      base?: Duration;
+      /** The longest delay. */
+      cap?: Duration;
+    } | null;
+  }
+  /**
+   * Sends a copy to another worker when the answer is late: a few more attempts cut the tail, unless
+   * all workers are slow.
+   */
+  | {
+    hedge: {
+      /** The most attempts at one request, the first included. */
+      attempts?: number;
+      /** How long after a copy the next one is sent. */
+      delay?: Duration;
+    } | null;
+  };
 
 /** What a replica is to the others. */
 export type Role =
@@ -3327,10 +4321,14 @@ export type Rule =
 
 /** A whole experiment. The default is the empty one, of version 0, which no world takes. */
 export interface Scenario {
+  /** Rules over metrics. */
+  alarms?: AlarmRule[];
   /** Other protocols under the same faults, and a probe that measures each. */
   compare?: Compare | null;
   /** The control plane; without it one control node that never fails. */
   control?: ConsensusPolicy | null;
+  /** Which attempts of clients are answered with an error. */
+  errors?: Errors | null;
   /**
    * Claims that a run of this scenario must meet when it ends: the name of a figure, or a sentence
    * about the run such as `two leaders`, and the bounds of its value.
@@ -3338,6 +4336,8 @@ export interface Scenario {
   expect?: Record<string, Bounds>;
   /** Faults at random. */
   faults?: Faults | null;
+  /** The lanes of its race, each as `switchyard race --lane` takes it: `as-is`, `queue=lifo`. */
+  lanes?: string[];
   /**
    * What stands in the logs of control nodes at the start: the terms of their entries, which say
    * nothing. Every node has heard of the latest of these terms.
@@ -3351,6 +4351,8 @@ export interface Scenario {
   notes?: string[];
   /** Who decides what. */
   policies?: Policies;
+  /** The workers as units of one service, with spares and repair crews. */
+  redundancy?: Redundancy | null;
   /** What happens from outside, and when. */
   script?: Step[];
   /** Where all chance comes from. */
@@ -3569,8 +4571,15 @@ export interface Slow {
 export interface Source {
   /** When tasks arrive, for a source that draws them. */
   arrivals?: Arrivals | null;
+  /**
+   * The class that each of its tasks calls when its work is done. A class that is only called needs no
+   * arrivals.
+   */
+  calls?: string | null;
   /** The class of its tasks: a name, and a colour on the page. */
   class?: string;
+  /** How many clients share its requests, each with guards of its own; default 1. */
+  clients?: number | null;
   /** Processors it holds while it runs; default 1. */
   cpu?: number | null;
   /** How long after its arrival it should be done. */
@@ -3594,12 +4603,18 @@ export interface Source {
   limit?: number | null;
   /** Memory it holds while it runs. */
   memory?: number | null;
+  /** The workers that run its tasks; default all. */
+  nodes?: string[];
   /** The time between it and the next of its kind; tasks that arrive in equal gaps have that gap. */
   period?: Duration | null;
+  /** The share of its requests that crash every worker that runs them. */
+  poison?: number;
   /** The smaller number goes first. */
   priority?: number | null;
   /** Where its client is. */
   region?: string | null;
+  /** In place of `policies.retry`. */
+  retry?: RetryPolicy | null;
   /** How much work a task is, for a source that draws them. */
   service?: Distribution | null;
   /** When the source begins. */
@@ -3608,6 +4623,13 @@ export interface Source {
   tasks?: TaskSpec[];
   /** Whose it is. */
   tenant?: string | null;
+  /**
+   * In place of arrivals, a closed loop: each client thinks for so long, asks, and waits for the
+   * outcome.
+   */
+  think?: Distribution | null;
+  /** In place of `policies.client.timeout`. */
+  timeout?: Duration | null;
   /** Its share beside other tasks where a discipline gives shares (tickets, weight); default 1. */
   weight?: number | null;
 }
@@ -3652,6 +4674,26 @@ export type SpanOutcome =
   /** The node was lost or taken out of service. */
   | "lost";
 
+/** What a number of spares buys. */
+export interface SpareOption {
+  /** Minutes down a year. */
+  downtime: number;
+  /** The availability in nines. */
+  nines: number;
+  /** The price of an hour. */
+  price: number;
+  /** The number of spares. */
+  spares: number;
+}
+
+/** A worker and a length of time. */
+export interface Spell {
+  /** How long it lasts. */
+  for: Duration;
+  /** The worker's name. */
+  node: string;
+}
+
 /** How evenly containers lie over places. */
 export interface Spread {
   /** Which containers count. Default: those of the same service. */
@@ -3682,6 +4724,53 @@ export interface Spread {
   /** What happens when that cannot be. */
   unsatisfied?: Unsatisfied;
 }
+
+/** A standby policy: its key, or a map from its key to its parameters. */
+export type StandbyPolicy =
+  /** With the defaults of all parameters. */
+  | "cold" | "warm" | "hot" | "active_active"
+  /**
+   * Keeps spares switched off: cheap and unworn, slow to take over, and without the writes since the
+   * last backup.
+   */
+  | {
+    cold: {
+      /** The time between two backups. */
+      backup?: Duration;
+      /** What a waiting spare costs, as a share of its price. */
+      cost?: number;
+      /** From a failure until the spare serves, detection included. */
+      takeover?: Duration;
+    } | null;
+  }
+  /** Keeps spares running a little behind: they take over soon, and lack the last few writes. */
+  | {
+    warm: {
+      /** What a waiting spare costs, as a share of its price. */
+      cost?: number;
+      /** How far a spare's data is behind. */
+      lag?: Duration;
+      /** From a failure until the spare serves, detection included. */
+      takeover?: Duration;
+      /** How often a waiting spare fails, beside a working unit. */
+      wear?: number;
+    } | null;
+  }
+  /**
+   * Keeps spares in step with the primary: they take over once the failure is noticed and lose
+   * nothing, at the full price.
+   */
+  | {
+    hot: {
+      /** From a failure until the spare serves, detection included. */
+      takeover?: Duration;
+    } | null;
+  }
+  /**
+   * Lets every unit serve: there is nothing to take over, and the spare capacity shortens the queues
+   * meanwhile.
+   */
+  | { active_active: Record<string, never> | null };
 
 /** One figure over many tasks. */
 export interface Stat {
@@ -3855,7 +4944,29 @@ export type Step =
   /** A message arrives now. */
   | { at: Time; deliver: number }
   /** A client sends this letter to the leader, once, to be put in the log. */
-  | { at: Time; write: string };
+  | { at: Time; write: string }
+  /** Clients wait in another way from now on. */
+  | { at: Time; set_client: Client }
+  /** Another retry policy. */
+  | { at: Time; set_retry: RetryPolicy }
+  /** Other guards for every client; they start afresh. */
+  | { at: Time; set_guard: GuardPolicies }
+  /** Other admission rules. */
+  | { at: Time; set_admit: AdmitPolicies }
+  /** Other attempts fail from now on. */
+  | { at: Time; set_errors: Errors }
+  /** Another failure detector. */
+  | { at: Time; set_detect: DetectPolicy }
+  /** Other healing rules. */
+  | { at: Time; set_heal: HealPolicies }
+  /** Another kind of spares. */
+  | { at: Time; set_standby: StandbyPolicy }
+  /** A worker freezes, and goes on after so long. */
+  | { at: Time; stall: Spell }
+  /** A worker shows signs of failure for so long, and then crashes. */
+  | { at: Time; warn: Spell }
+  /** The clients of this class withdraw their open requests. */
+  | { at: Time; cancel: string };
 
 /** Why a container is to end. */
 export type StopReason =
@@ -4196,6 +5307,14 @@ export type TransferStep =
   /** The target cannot lead. */
   | "refused";
 
+/** Lines over the whole run, in buckets of equal width. */
+export interface Trend {
+  /** By line, then by bucket. */
+  lines: number[][];
+  /** The width of a bucket. */
+  width: Seconds;
+}
+
 /** What happens to a container that is taken for broken. */
 export type Unhealthy =
   /** It is ended, and then as `restart` says. */
@@ -4248,7 +5367,9 @@ export type Verdict =
   /** The bound of a search that is reached: no plan is better. */
   | "proved"
   /** The bound of a search that gave up before it was reached, or ruled out: a better plan may exist. */
-  | "unproved";
+  | "unproved"
+  /** It was ruled out: the node is ejected, a spare, of another layer, or has a copy of the task. */
+  | "excluded";
 
 /** One moment of a run. */
 export interface View {

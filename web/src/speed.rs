@@ -151,7 +151,7 @@ mod tests {
     fn ratios_are_written_as_people_say_them() {
         assert_eq!(Speed::at(3).label(), "1/100×");
         assert_eq!(Speed::default().label(), "1×");
-        assert_eq!(Speed::at(999).label(), "5000×");
+        assert_eq!(Speed::at(999).label(), "200000×");
         assert_eq!([Speed::named("1/100×"), Speed::named("3×")], [Some(Speed::at(3)), None]);
     }
 

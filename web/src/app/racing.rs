@@ -200,7 +200,8 @@ mod tests {
         for (key, _) in SCENARIOS {
             let scenario = builtin::scenario(key).unwrap();
             let choices = first_choices(&scenario, Some(key));
-            let named = WORTH_RACING.iter().find(|(known, _)| known == key).map_or(LEAST, |(_, lanes)| lanes.len());
+            let own = scenario.lanes.len().max(LEAST);
+            let named = WORTH_RACING.iter().find(|(known, _)| known == key).map_or(own, |(_, lanes)| lanes.len());
             assert_eq!(choices.len(), named, "{key}");
             for (place, choice) in choices.iter().enumerate() {
                 assert!(!choices[..place].contains(choice), "{key}: lane {place}");

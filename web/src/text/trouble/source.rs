@@ -40,7 +40,7 @@ const AROUND: [&str; 7] = [
 const PANICS: [&str; 8] =
     ["expect", "panic!", "assert!", "assert_eq!", "assert_ne!", "debug_assert!", "debug_assert_eq!", "unreachable!"];
 
-/// The texts in quotes outside of comments, tests and panics.
+/// The texts in quotes outside of comments, tests, panics and citations.
 fn texts(source: &str) -> Vec<String> {
     let source = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
     let (mut found, mut open, mut at) = (Vec::new(), Vec::new(), 0);
@@ -55,7 +55,7 @@ fn texts(source: &str) -> Vec<String> {
             },
             '"' => {
                 let (text, length) = quoted(rest);
-                if !open.contains(&true) {
+                if !open.contains(&true) && !source[..at].ends_with("source: ") {
                     found.push(text);
                 }
                 length
