@@ -269,6 +269,10 @@ fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
 pub fn snippet(policy: &Policy, shown: &Scenario) -> String {
     let mut out = String::new();
     let mut path: Vec<&str> = policy.path.split('.').collect();
+    // Spares stand by for units that fail.
+    if let Some(units) = &shown.redundancy {
+        out += &format!("redundancy: {{needed: 1, mttf: {}, repair: {}}}\n", units.mttf, units.repair);
+    }
     // What needs tasks to wait in one place says so.
     let early = shown.with(&[("policies.binding", "early"), (policy.path, policy.key)]);
     let needs = if early.is_err() && shown.check().is_ok() { "  binding: late\n" } else { "" };
