@@ -70,6 +70,7 @@ fn parts(scene: &Scene, view: &ResilienceView) -> Html {
             { view.healing.map(|figures| supervision::healing(scene, &figures)) }
             if let Some(figures) = &view.clients {
                 { clients::overview(scene, figures) }
+                { clients::layers(scene, figures) }
                 if scene.ui.task.is_none() { <remedy::Controls ..scene.clone() /> }
                 { clients::failures(scene, figures) }
             }

@@ -100,11 +100,11 @@ async fn a_failed_request_tells_its_own_breaker_from_a_dead_server() -> Result<(
 async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Result<()> {
     visit("a_detector", async |page| {
         open_at(page, "detect-timeout", 19).await?;
+        page.set_speed("+", "5×").await?;
         page.click("tab-resilience").await?;
         page.says("detector-messages", &["1.0"]).await?;
         page.choose("detect-0", "swim").await?;
         page.choose("heal-0", "restart").await?;
-        page.set_speed("+", "5×").await?;
         page.play(true).await?;
         page.says("healing", &["restarted × 1"]).await?;
         page.play(false).await?;
@@ -112,9 +112,11 @@ async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Res
         is_accessible(page, "detection").await?;
         page.click("tab-events").await?;
         page.event("suspects w3").await?;
-        for (key, seconds, id, words) in
-            [("alarms", 15, "alarm", "firing"), ("cold-standby", 9_000_000, "formula", "99.68")]
-        {
+        for (key, seconds, id, words) in [
+            ("alarms", 15, "alarm", "firing"),
+            ("cold-standby", 9_000_000, "formula", "99.68"),
+            ("retry-layers", 9, "layers", "database ×"),
+        ] {
             open_at(page, key, seconds).await?;
             page.click("tab-resilience").await?;
             page.says(id, &[words]).await?;

@@ -51,6 +51,12 @@ pub(super) fn overview(scene: &Scene, figures: &ClientFigures) -> Html {
     html! { <div class="duo">{ bigs(scene, shown) }{ chart(&figures.trend, reach(scene)).draw(scene) }</div> }
 }
 
+/// The amplification of each layer, where there are several.
+pub(super) fn layers(scene: &Scene, figures: &ClientFigures) -> Option<Html> {
+    let layer = |it: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, it.class), decimal(it.amplification, 1)) }</span> };
+    (figures.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.say(Text::Amplification) }</b>{ for figures.layers.iter().map(layer) }</p> })
+}
+
 /// Each reason leads to the last request that failed for it.
 pub(super) fn failures(scene: &Scene, figures: &ClientFigures) -> Html {
     let reason = |count: &FailureCount| {
@@ -132,7 +138,6 @@ pub fn story(frame: &Frame, lang: Lang) -> Option<String> {
         let up = frame.view.metrics.availability()?.up;
         return Some(lang.say(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());
     };
-    let counts = [figures.answered, figures.failed, figures.abandoned.len() as u64].map(|count| count.to_string());
     let text = if figures.abandoned.is_empty() { Text::ClientsStory } else { Text::ClientsStoryWasted };
-    Some(lang.fill(text, &counts.each_ref().map(String::as_str)))
+    Some(lang.say(text).to_owned())
 }

@@ -3,7 +3,7 @@
 use super::clients::recent;
 use super::policies::name_of;
 use crate::action::{Command, doing};
-use crate::figures::{length, seconds, short};
+use crate::figures::{length, seconds};
 use crate::lanes::Choice;
 use crate::lead::{self, summary};
 use crate::text::Text;
@@ -99,11 +99,11 @@ fn of_outage(scene: &Scene, cures: &[Cure]) -> Option<Said> {
     let failing = if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > asked / 4.0 };
     Some(match () {
         () if failing && attempts > 1.3 * asked && served > 2.0 * answered => {
-            (scene.fill(Text::LeadStorm, &[&short(attempts, 0), &short(answered, 0)]), cure)
+            (scene.say(Text::LeadStorm).to_owned(), cure)
         }
         () if failing => (scene.say(Text::LeadFailing).to_owned(), cure),
         () if clients.outage > 0.0 => {
-            (scene.fill(Text::LeadCured, &[&seconds(clients.outage), &clients.failed.to_string()]), None)
+            (scene.fill(Text::LeadCured, &[&seconds(clients.outage).replace(' ', "\u{a0}")]), None)
         }
         () => (
             summary(scene),

@@ -102,6 +102,7 @@ pub fn mark(incident: &Incident) -> Option<Mark> {
         Incident::CircuitChanged { state: Circuit::Closed, .. }
         | Incident::AlarmResolved { .. }
         | Incident::TookOver { .. } => Some(Mark::Back),
+        Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => None,
         Incident::Healed { .. } | Incident::Reconfigured { .. } => Some(Mark::Change),
         _ => None,
     }

@@ -61,8 +61,8 @@ sections! { $ resilience:
     Spare: "spare", "备机";
     Serving: "serving", "服务中";
     Abandoned: "its client has left", "客户端已不再等待";
-    ClientsStory: "Answered in time: {0}. Given up: {1}.", "按时答复 {0} 个，放弃 {1} 个。";
-    ClientsStoryWasted: "Answered in time: {0}. Given up: {1}. Grey tasks, whose clients have left: {2}.", "按时答复 {0} 个，放弃 {1} 个。灰色的任务已无人等待，共 {2} 个。";
+    ClientsStory: "A request counts when its answer reaches the client in time.", "答复按时送到客户端，请求才算成功。";
+    ClientsStoryWasted: "Grey tasks are wasted work: their clients have stopped waiting.", "灰色的任务是白做的：客户端已经不再等它们。";
     ServiceIsUp: "The service is up.", "服务正常。";
     ServiceIsDown: "The service is down.", "服务中断。";
     StallFor: "Stop {0} for {1}", "让 {0} 停顿 {1}";
@@ -70,9 +70,9 @@ sections! { $ resilience:
     TryCure: "Try", "试一试";
     CureWith: "Cure it: {0}", "用“{0}”来治";
     LeadStalled: "{0} stands still, and requests pile up. Will it catch up?", "{0} 停住了，请求越积越多。它还追得上吗？";
-    LeadStorm: "The stop is over, the outage is not: retries make {0} attempts a second, and {1} are answered in time.", "停顿早已结束，故障却没有：重试把负载推到每秒 {0} 次，按时答复的只有 {1} 次。";
+    LeadStorm: "The stop is over, the outage is not: retries keep it going.", "停顿早已结束，故障却被重试拖着不走。";
     LeadFailing: "The server works again, and requests still fail.", "服务器已经恢复工作，请求却还在失败。";
-    LeadCured: "Answers come in time again, after {0} of outage and {1} failed requests.", "答复又能按时到达了。中断共 {0}，{1} 个请求失败。";
+    LeadCured: "Answers come in time again, after {0} of outage.", "答复又能按时到达了，中断共 {0}。";
     VerdictFewest: "Fewest failed requests: {0}, against {1} in the worst lane.", "失败的请求最少：{0} 个；最差的赛道有 {1} 个。";
     VerdictQuickest: "Quickest to detect: {0}, against {1}. See what it costs in false alarms.", "发现得最快：{0}，最慢的要 {1}。再看看它误报了多少。";
     VerdictDowntime: "Least downtime: {0} minutes a year, against {1}.", "停机最少：每年 {0} 分钟，最多的有 {1} 分钟。";
