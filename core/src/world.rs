@@ -93,6 +93,8 @@ enum Timer {
     Run {
         node: NodeId,
         task: TaskId,
+        /// Its low byte: a timer has eight bytes.
+        attempt: u8,
     },
     /// The I/O of a task that is bound to a worker is done.
     Unblock {
@@ -505,7 +507,7 @@ impl World {
     fn on_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
             Timer::Arrival(source) => self.on_arrival(source, sink),
-            Timer::Run { node, task } => self.on_run_end(node, task, sink),
+            Timer::Run { node, task, attempt } => self.on_run_end(node, task, attempt, sink),
             Timer::Unblock { node, task } => self.on_unblock(node, task, sink),
             Timer::Wake { control, task } => self.on_wake(control, task, sink),
             Timer::Boost(node) => self.on_boost(node, sink),

@@ -25,6 +25,14 @@ fn with_all_of_resilience_on_every_task_ends_once_and_every_request_in_time() {
     assert!(report.never().is_empty(), "the runs were too easy for {:?}", report.never());
 }
 
+/// In this seed a worker shares its processors between two attempts of one task.
+#[test]
+fn each_of_two_attempts_on_one_worker_ends() {
+    let (done, report) = std::sync::mpsc::channel();
+    std::thread::spawn(move || done.send(resilience::run_all(2_968..2_969, || {}).bad));
+    assert_eq!(report.recv_timeout(std::time::Duration::from_secs(60)), Ok(Vec::new()));
+}
+
 #[test]
 fn the_storms_find_every_mistake() {
     for trial in Trial::all().flat_map(Trial::mistakes) {

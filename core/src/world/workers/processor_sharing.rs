@@ -31,9 +31,16 @@ pub(in crate::world) struct Share {
     /// Processors that its tasks ask for, in thousandths.
     load: u64,
     /// What must have been served when each of its tasks stops: the next is the first.
-    stops: BTreeSet<(u128, TaskId)>,
+    stops: BTreeSet<(u128, RunKey)>,
     /// Where each of its tasks stands among those that run.
-    places: BTreeMap<TaskId, usize>,
+    places: BTreeMap<RunKey, usize>,
+}
+
+/// A task and its attempt: after a false alarm one worker may run two attempts of a task at once.
+type RunKey = (TaskId, u32);
+
+fn key(running: &Running) -> RunKey {
+    (running.item.task, running.item.attempt)
 }
 
 /// What must have been served when a task stops.
@@ -132,18 +139,18 @@ impl Worker {
     pub fn put(&mut self, running: Running) {
         if let Some(share) = &mut self.share {
             share.load += u64::from(running.item.demand.cpu);
-            share.stops.insert((stop(&running), running.item.task));
-            share.places.insert(running.item.task, self.running.len());
+            share.stops.insert((stop(&running), key(&running)));
+            share.places.insert(key(&running), self.running.len());
         }
         self.running.push(running);
     }
 
-    /// Where a task stands among those that run.
+    /// Where the attempt whose timer is due stands among those that run.
     #[inline]
-    pub fn place_of(&self, task: TaskId) -> Option<usize> {
+    pub fn place_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
         match &self.share {
-            Some(share) => share.places.get(&task).copied(),
-            None => self.running.iter().position(|running| running.item.task == task),
+            Some(share) => share.stops.iter().find(|(_, run)| run.0 == task).map(|(_, run)| share.places[run]),
+            None => self.running.iter().position(|it| it.item.task == task && it.item.attempt as u8 == attempt),
         }
     }
 
@@ -157,9 +164,9 @@ impl Worker {
         let running = self.running.swap_remove(place);
         if let Some(share) = &mut self.share {
             share.load -= u64::from(running.item.demand.cpu);
-            share.stops.remove(&(stop(&running), running.item.task));
-            share.places.remove(&running.item.task);
-            share.places.extend(self.running.get(place).map(|moved| (moved.item.task, place)));
+            share.stops.remove(&(stop(&running), key(&running)));
+            share.places.remove(&key(&running));
+            share.places.extend(self.running.get(place).map(|moved| (key(moved), place)));
         }
         let (new_part, new_whole) = self.part();
         if let Some(share) = &mut self.share {
@@ -182,9 +189,9 @@ impl Worker {
     }
 
     /// The task that stops next, and how long until then.
-    fn next_stop(&self, now: Time) -> Option<(TaskId, Duration)> {
+    fn next_stop(&self, now: Time) -> Option<(RunKey, Duration)> {
         let share = self.share.as_ref()?;
-        let &(stop, task) = share.stops.first()?;
+        let &(stop, run) = share.stops.first()?;
         let (part, whole) = self.part();
         let left = stop.saturating_sub(self.served(share, now) + SLACK);
         let speed = (part * u128::from(self.speed.0)) << FRACTION;
@@ -192,7 +199,7 @@ impl Worker {
             return None; // containers hold all processors
         }
         let time = left.saturating_mul(whole * 1_000).div_ceil(speed);
-        Some((task, Duration(u64::try_from(time).unwrap_or(u64::MAX))))
+        Some((run, Duration(u64::try_from(time).unwrap_or(u64::MAX))))
     }
 }
 
@@ -207,8 +214,9 @@ impl World {
         let next = worker.next_stop(now).filter(|_| worker.is_well());
         let Some(share) = &mut worker.share else { return };
         self.pending.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
-        if let Some((task, time)) = next {
-            share.timer = self.pending.set(now + time, Rank::Completion, Timer::Run { node, task });
+        if let Some(((task, attempt), time)) = next {
+            share.timer =
+                self.pending.set(now + time, Rank::Completion, Timer::Run { node, task, attempt: attempt as u8 });
         }
     }
 

@@ -159,17 +159,17 @@ impl World {
             Some(_) if !running.io_at.is_zero() => (whole, cut(Rank::Completion)),
             _ => (whole, Rank::Completion),
         };
-        let timer = Timer::Run { node, task: running.item.task };
+        let timer = Timer::Run { node, task: running.item.task, attempt: running.item.attempt as u8 };
         let id = self.pending.set(running.since.max(self.now) + time, rank, timer);
         self.workers[node.index()].running[place].timer = id;
     }
 
     /// A running task is done or leaves for an I/O, or its slice is over.
     #[inline]
-    pub(in crate::world) fn on_run_end(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_run_end(&mut self, node: NodeId, task: TaskId, attempt: u8, sink: &mut AnySink<'_>) {
         let now = self.now;
         let worker = &mut self.workers[node.index()];
-        let Some(place) = worker.place_of(task) else { return };
+        let Some(place) = worker.place_of_due(task, attempt) else { return };
         let item = worker.progress(&worker.running[place], now);
         let left = item.left.get();
         if left.is_zero() {
