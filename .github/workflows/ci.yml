@@ -24,7 +24,7 @@ jobs:
             ~/.cache/switchyard
           key: cargo-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'tests/xtask/src/tools.rs') }}
           restore-keys: cargo-${{ runner.os }}-
-      # Counts the instructions of queues: a test says when a cost grows faster than it has to.
+      # Counts the instructions of policies: a test says when a cost grows faster than it has to.
       - run: sudo apt-get install --yes valgrind
       - run: .ci/run
         env:
@@ -33,5 +33,5 @@ jobs:
         if: failure()
         with:
           name: what-the-browser-showed
-          path: target/e2e
+          path: ~/.cache/switchyard/source/target/e2e
           if-no-files-found: ignore

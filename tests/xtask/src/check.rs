@@ -47,9 +47,9 @@ impl Hosts {
 /// Runs every check and prints how they went; true when all passed. The last line it prints counts the tests.
 pub fn test(root: &Path, hosts: Hosts) -> bool {
     let mut checks = Checks::new(root, hosts);
-    checks.native();
-    if hosts == Hosts::All {
-        checks.browser();
+    match hosts {
+        Hosts::Native => checks.native(),
+        Hosts::All => checks.all_hosts(),
     }
     checks.finish()
 }
@@ -79,15 +79,37 @@ impl Checks {
         self.tests("native tests: 5 to 12 minutes the first time", with(tests, &packages, &[]));
     }
 
-    fn browser(&mut self) {
+    /// The site is made beside the other checks: much of both keeps only one core busy. Tests in real time come last, alone.
+    fn all_hosts(&mut self) {
         let root = self.root.clone();
-        // The program that writes the books and the one that runs tests in wasm are among what native tests compile.
-        let mut compiled = with(self.cargo(&["test", "--no-run", "--quiet"]), &self.hosts.packages(), &[]);
-        let ready = self.step("what tests compile", || tools::add_wasm_target(&root).and_then(|()| run(&mut compiled)));
-        if ready.is_none() {
-            return;
+        if self.step("the wasm target", || tools::add_wasm_target(&root)).is_none() {
+            return self.native();
         }
-        let compiled = |name: &str| target(&root).join("debug").join(format!("{name}{}", std::env::consts::EXE_SUFFIX));
+        let ready = thread::scope(|scope| {
+            // An error of the compiler comes again when the site is built.
+            let wasm = scope.spawn(|| compile(&root, Profile::Release, &site::PACKAGES));
+            self.native();
+            // The program that writes the books and the one that runs tests in wasm are among what native tests compile.
+            let mut tests = with(self.cargo(&["test", "--no-run", "--quiet"]), &self.hosts.packages(), &[]);
+            self.step("what tests compile", || run(&mut tests))?;
+            let browser = self.step("the browser", Browser::find_or_install)?;
+            let site = scope.spawn(|| {
+                drop(wasm.join());
+                site::build(&root, Profile::Release, &Books::Compiled(compiled(&root, "switchyard-site")))
+            });
+            self.wasm(&browser);
+            self.step("the site", || {
+                site.join().expect("a build ends without a panic")?;
+                site::report(&root)
+            })?;
+            Some(browser)
+        });
+        if let Some(browser) = ready {
+            self.end_to_end(&browser);
+        }
+    }
+
+    fn wasm(&mut self, browser: &Browser) {
         let mut lints = with(
             self.cargo(&["clippy"]),
             &WASM,
@@ -102,35 +124,23 @@ impl Checks {
         let packages = ["test", "--no-fail-fast", "-p", "switchyard", "-p", "switchyard-tests", "--tests"];
         // The longest simulations run natively alone: optimising the core again would cost more than it saves.
         let mut tests = with(self.cargo(&packages), &WASM, &["--profile", "dev"]);
-        tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", compiled("switchyard-runner"));
-        let found = self.step("the browser", || {
-            let browser = Browser::find_or_install()?;
-            browser.host_wasm(&root, &mut tests)?;
-            Ok((browser, tests))
-        });
-        let Some((browser, tests)) = found else {
-            return;
-        };
-        // Each keeps one core busy. An error of the compiler comes again when the site is built.
-        thread::scope(|scope| {
-            scope.spawn(|| compile(&root, Profile::Release, &site::PACKAGES));
-            self.tests("wasm tests in the browser: 5 to 10 minutes", tests);
-        });
-        let built = self.step("the site", || {
-            site::build(&root, Profile::Release, &Books::Compiled(compiled("switchyard-site")))?;
-            site::report(&root)
-        });
-        if built.is_some() {
-            if on_path("node").is_none() {
-                println!("There is no Node here: the module is tested in the browser alone, and its types are not.");
-            }
-            let packages = self.hosts.packages();
-            self.timed_tests("end-to-end tests of the built site: 10 to 15 minutes", || {
-                let mut tests = with(Command::new("cargo"), &["test", "--test", "e2e"], &packages);
-                tests.current_dir(&root).env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
-                tests
-            });
+        tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", compiled(&self.root, "switchyard-runner"));
+        match browser.host_wasm(&self.root, &mut tests) {
+            Ok(()) => self.tests("wasm tests in the browser: 5 to 10 minutes", tests),
+            Err(error) => self.note_failure("the browser", &error, 0),
         }
+    }
+
+    fn end_to_end(&mut self, browser: &Browser) {
+        if on_path("node").is_none() {
+            println!("There is no Node here: the module is tested in the browser alone, and its types are not.");
+        }
+        let (root, packages) = (self.root.clone(), self.hosts.packages());
+        self.timed_tests("end-to-end tests of the built site: 10 to 15 minutes", || {
+            let mut tests = with(Command::new("cargo"), &["test", "--test", "e2e"], &packages);
+            tests.current_dir(&root).env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
+            tests
+        });
     }
 
     /// Tests that run in real time and share the cores. A few that fail and then pass twice alone count as passed, and are
@@ -209,6 +219,11 @@ impl Checks {
         println!("{}", self.all);
         self.failures.is_empty()
     }
+}
+
+/// A program of the workspace, as native tests leave it.
+fn compiled(root: &Path, name: &str) -> PathBuf {
+    target(root).join("debug").join(format!("{name}{}", std::env::consts::EXE_SUFFIX))
 }
 
 fn with(mut command: Command, first: &[&str], then: &[&str]) -> Command {
