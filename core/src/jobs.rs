@@ -10,6 +10,7 @@ pub mod table;
 
 use crate::clock::{Duration, Time};
 use crate::ids::TaskId;
+use crate::order::Sort as _;
 use crate::policy::{Policy, Value};
 use crate::queue::QueuePolicy;
 use crate::scenario::{NodeSpec, Policies, Problem, Scenario, Source, TaskSpec, VERSION};
@@ -254,7 +255,7 @@ impl Plan {
         }
         // The world numbers tasks in the order in which they arrive.
         let mut order: Vec<usize> = (0..self.jobs.len()).collect();
-        order.sort_by_key(|place| self.jobs[*place].arrival);
+        order.order_by_key(|place| self.jobs[*place].arrival);
         let place = |task: TaskId| order.get(task.index()).copied();
         let mut bars: Vec<Bar> = Vec::new();
         for span in session.spans().iter().filter(|span| span.stretch == Stretch::Run) {

@@ -1,19 +1,51 @@
-//! Sorting by small keys.
+//! Sorting, and an ordered map, in little code.
 //!
 //! The library's sort is fast and large, and the page carries it once for every type that is sorted and every way to
-//! compare. So nothing here sorts things: it sorts numbers that are made of a key and a place, and then moves the
-//! things to their places.
+//! compare. So nothing here sorts things: it sorts their places, or numbers that are made of a key and a place, and then
+//! moves the things there.
+
+mod ascending;
+
+pub(crate) use ascending::AscendingMap;
 
 use crate::clock::Time;
 use crate::ids::TaskId;
+use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-/// Sorts by a key of two parts; what has the same key stays in its order.
+/// The stable sorts of the library, compiled once for all types.
+pub(crate) trait Sort<T> {
+    fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
+
+    fn order_by_key<K: Ord>(&mut self, key: impl Fn(&T) -> K) {
+        self.order_by(|a, b| key(a).cmp(&key(b)));
+    }
+}
+
+impl<T> Sort<T> for [T] {
+    fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
+        let sources = places(self.len(), &|a, b| compare(&self[a], &self[b]));
+        arrange(self, sources);
+    }
+}
+
+#[inline(never)]
+fn places(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<u32> {
+    let mut places: Vec<u32> = (0..count as u32).collect();
+    places.sort_by(|a, b| compare(*a as usize, *b as usize));
+    places
+}
+
+/// Sorts by a key of two parts, faster than [`Sort`]; what has the same key stays in its order.
 pub(crate) fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u32)) {
     let keys = items.iter().map(key).zip(0_u32..);
     let keys =
         keys.map(|((first, second), place)| u128::from(first) << 64 | u128::from(second) << 32 | u128::from(place));
-    let mut sources = sorted(keys.collect());
+    arrange(items, sorted(keys.collect()));
+}
+
+/// Moves to each place what stands at its source.
+fn arrange<T>(items: &mut [T], mut sources: Vec<u32>) {
     // Each cycle of the permutation is walked once; a place that is done is its own source.
     for start in 0..items.len() {
         let mut place = start;
@@ -56,7 +88,7 @@ pub(crate) fn last_first(claims: Vec<(Claim, usize)>) -> Vec<(Claim, usize)> {
 
 #[cfg(test)]
 mod tests {
-    use super::{sort_by_key, unsigned};
+    use super::{Sort as _, sort_by_key, unsigned};
     use crate::rng::Rng;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
@@ -68,6 +100,9 @@ mod tests {
             let mut items: Vec<_> = (0..length).map(|place| ((rng.unit() * 20.0) as i64 - 10, place)).collect();
             let mut expected = items.clone();
             expected.sort_by_key(|(key, _)| *key);
+            let mut compared = items.clone();
+            compared.order_by_key(|(key, _)| *key);
+            assert_eq!(compared, expected);
             sort_by_key(&mut items, |(key, _)| (unsigned(*key), 0));
             assert_eq!(items, expected);
         }

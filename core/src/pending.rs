@@ -59,9 +59,16 @@ struct Entry<T> {
 impl<T> Entry<T> {
     #[inline]
     fn before(&self, other: &Self) -> bool {
-        // No short circuit: which of two siblings is earlier cannot be predicted.
-        (self.at < other.at) | ((self.at == other.at) & (self.order < other.order))
+        // One comparison of 128 bits has no branch: which of two siblings is earlier cannot be predicted.
+        let key = |entry: &Self| u128::from(entry.at) << 64 | u128::from(entry.order);
+        key(self) < key(other)
     }
+}
+
+/// The place of the earlier of two entries.
+#[inline]
+fn earlier<T>(entries: &[Entry<T>], left: usize, right: usize) -> usize {
+    if entries[right].before(&entries[left]) { right } else { left }
 }
 
 /// A set of things due at moments.
@@ -212,15 +219,15 @@ impl<T: Copy> Pending<T> {
     fn sift_down(&mut self, mut place: usize, entry: Entry<T>) {
         loop {
             let first = place * 4 + 1;
-            let children = self.heap.get(first..(first + 4).min(self.heap.len())).unwrap_or(&[]);
-            let Some((mut least, rest)) = children.split_first() else { break };
-            let mut child = first;
-            for (offset, other) in rest.iter().enumerate() {
-                if other.before(least) {
-                    least = other;
-                    child = first + 1 + offset;
-                }
-            }
+            let children = self.heap.get(first..).unwrap_or(&[]);
+            let offset = match children {
+                [] => break,
+                [_] => 0,
+                [a, b] => usize::from(b.before(a)),
+                [a, b, _] => earlier(children, usize::from(b.before(a)), 2),
+                [a, b, c, d, ..] => earlier(children, usize::from(b.before(a)), 2 + usize::from(d.before(c))),
+            };
+            let (least, child) = (&children[offset], first + offset);
             if !least.before(&entry) {
                 break;
             }

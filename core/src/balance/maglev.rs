@@ -13,6 +13,7 @@ use super::hash::xxhash64;
 use super::walk::{Members, first};
 use super::{Balancer, Context, NodeState, Request};
 use crate::ids::NodeId;
+use crate::order::Sort as _;
 use crate::policy::{Entry, Measure, Param, ParamKind};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -79,7 +80,7 @@ pub(crate) struct Filler {
 /// The hosts, each with its name and weight, in the order of their turns. Those of weight 0 take no part.
 pub(crate) fn by_name(hosts: &[(&str, u32)], slots: u64) -> Vec<Filler> {
     let mut places: Vec<usize> = (0..hosts.len()).filter(|host| hosts[*host].1 > 0).collect();
-    places.sort_by_key(|host| hosts[*host].0);
+    places.order_by_key(|host| hosts[*host].0);
     let filler = |host: usize| {
         let (name, weight) = hosts[host];
         let offset = xxhash64(name.as_bytes(), 0) % slots;

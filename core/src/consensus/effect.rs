@@ -106,6 +106,13 @@ impl<P: Protocol> Outbox<P> {
         Self { notes: false, whole: false, ..Self::default() }
     }
 
+    /// The same outbox, empty, in the allocation of `room`.
+    #[must_use]
+    pub(crate) fn with_room(self, mut room: Vec<Effect<P>>) -> Self {
+        room.clear();
+        Self { effects: room, ..self }
+    }
+
     /// An empty outbox that keeps what another one does.
     pub(super) fn like<Q: Protocol>(other: &Outbox<Q>) -> Self {
         Self { effects: Vec::new(), notes: other.notes, whole: other.whole }

@@ -7,8 +7,8 @@
 //! (Raft paper section 8; dissertation section 6.3.)
 
 use super::Stamp;
+use crate::order::AscendingMap;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 
 /// The most replies that are kept for one session: a client that waits for more has to wait with the next.
 pub const REPLIES: usize = 4_096;
@@ -41,20 +41,20 @@ struct Session<R> {
     /// Everything below is answered.
     unanswered: u32,
     /// What was applied and may be asked for again, by its number. Invariant: none is below `unanswered`.
-    replies: BTreeMap<u32, R>,
+    replies: AscendingMap<u32, R>,
     used: u64,
 }
 
 impl<R> Session<R> {
     fn is_full(&self, unanswered: u32) -> bool {
-        self.replies.len() >= REPLIES && self.replies.range(unanswered..).count() >= REPLIES
+        self.replies.len() >= REPLIES && self.replies.iter_from(unanswered).count() >= REPLIES
     }
 }
 
 /// The sessions that are open, with the replies that their clients may still ask for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sessions<R> {
-    open: BTreeMap<SessionId, Session<R>>,
+    open: AscendingMap<SessionId, Session<R>>,
     capacity: usize,
     uses: u64,
 }
@@ -69,7 +69,7 @@ impl<R> Sessions<R> {
     /// At most `capacity` sessions stay open; one more closes the one that was idle longest, counted in commands.
     #[must_use]
     pub fn new(capacity: usize) -> Self {
-        Self { open: BTreeMap::new(), capacity: capacity.max(1), uses: 0 }
+        Self { open: AscendingMap::default(), capacity: capacity.max(1), uses: 0 }
     }
 
     /// How many are open.
@@ -87,13 +87,13 @@ impl<R> Sessions<R> {
     /// True when this one is open.
     #[must_use]
     pub fn is_open(&self, id: SessionId) -> bool {
-        self.open.contains_key(&id)
+        self.open.get(id).is_some()
     }
 
     /// How many replies are kept.
     #[must_use]
     pub fn replies(&self) -> usize {
-        self.open.values().map(|session| session.replies.len()).sum()
+        self.open.iter().map(|(_, session)| session.replies.len()).sum()
     }
 
     /// Opens a session, and returns the one that it closes for that; an open one stays as it is.
@@ -103,11 +103,11 @@ impl<R> Sessions<R> {
             return None;
         }
         let full = self.open.len() >= self.capacity;
-        let idle = self.open.iter().min_by_key(|(_, session)| session.used).map(|(id, _)| *id).filter(|_| full);
+        let idle = self.open.iter().min_by_key(|(_, session)| session.used).map(|(id, _)| id).filter(|_| full);
         if let Some(idle) = idle {
-            self.open.remove(&idle);
+            self.open.remove(idle);
         }
-        self.open.insert(id, Session { unanswered: 0, replies: BTreeMap::new(), used: self.uses });
+        self.open.insert(id, Session { unanswered: 0, replies: AscendingMap::default(), used: self.uses });
         idle
     }
 
@@ -117,8 +117,8 @@ impl<R> Sessions<R> {
         if stamp.serial == 0 {
             return Admission::Fresh;
         }
-        let Some(session) = self.open.get(&stamp.session) else { return Admission::Unknown };
-        match session.replies.get(&stamp.serial) {
+        let Some(session) = self.open.get(stamp.session) else { return Admission::Unknown };
+        match session.replies.get(stamp.serial) {
             Some(reply) => Admission::Duplicate(reply),
             None if stamp.serial < session.unanswered => Admission::Stale,
             None if session.is_full(stamp.unanswered) => Admission::Full,
@@ -129,13 +129,11 @@ impl<R> Sessions<R> {
     /// Keeps the reply of a command that was [`Admission::Fresh`] and has been applied, and forgets what is answered.
     pub fn record(&mut self, stamp: Stamp, reply: R) {
         self.uses += 1;
-        let Some(session) = self.open.get_mut(&stamp.session).filter(|_| stamp.serial > 0) else { return };
+        let Some(session) = self.open.get_mut(stamp.session).filter(|_| stamp.serial > 0) else { return };
         session.used = self.uses;
         // Nothing is answered before it is applied.
         session.unanswered = session.unanswered.max(stamp.unanswered.min(stamp.serial));
-        while session.replies.first_key_value().is_some_and(|(serial, _)| *serial < session.unanswered) {
-            session.replies.pop_first();
-        }
+        session.replies.remove_while(|serial| serial < session.unanswered);
         session.replies.insert(stamp.serial, reply);
     }
 }

@@ -7,6 +7,8 @@
 //! 2 OPT − 1 bins, first fit ⌊1.7 OPT⌋, first fit decreasing 11/9 OPT + 6/9. Moving an item once it is placed is left
 //! to the exact search.
 
+use crate::order::Sort as _;
+
 /// Which bin gets an item, among those with room for it. A new bin is opened only when there is none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fit {
@@ -140,7 +142,7 @@ pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<u
 pub fn ordered(order: Order, items: &[Vec<u64>], capacity: &[u64], shares: &Shares) -> Vec<usize> {
     let mut places: Vec<usize> = (0..items.len()).collect();
     let by = |size: &dyn Fn(&[u64]) -> u128, places: &mut Vec<usize>| {
-        places.sort_by_key(|&place| (std::cmp::Reverse(size(&items[place])), place));
+        places.order_by_key(|&place| (std::cmp::Reverse(size(&items[place])), place));
     };
     match order {
         Order::Given => {}

@@ -8,6 +8,7 @@
 
 use super::knapsack::knapsack;
 use super::{Best, Budget, Meter, Search};
+use crate::order::Sort as _;
 
 /// What a cost of 1 is counted as.
 const SCALE: i64 = 1_000;
@@ -84,7 +85,7 @@ impl Tree<'_> {
             open.iter().copied().max_by_key(|&job| (dispute(job), std::cmp::Reverse(self.able(&node, job).len())));
         let Some(job) = job else { return bound };
         let mut agents = self.able(&node, job);
-        agents.sort_by_key(|&agent| (!wanted[job].contains(&agent), self.cost[agent][job], agent));
+        agents.order_by_key(|&agent| (!wanted[job].contains(&agent), self.cost[agent][job], agent));
         for agent in agents {
             let mut next = node.clone();
             next.agent[job] = Some(agent);
@@ -178,7 +179,7 @@ impl Tree<'_> {
             }
         }
         // Those with the least choice first.
-        left.sort_by_key(|&job| (0..free.len()).filter(|&agent| self.load[agent][job] <= free[agent]).count());
+        left.order_by_key(|&job| (0..free.len()).filter(|&agent| self.load[agent][job] <= free[agent]).count());
         for job in left {
             let able = (0..free.len()).filter(|&agent| self.load[agent][job] <= free[agent]);
             let Some(agent) = able.min_by_key(|&agent| self.cost[agent][job]) else { return };

@@ -8,6 +8,7 @@
 //! 10¹⁵ costs no more than one of 10³.
 
 use super::{Best, Budget, Meter, Search};
+use crate::order::Sort as _;
 
 /// The most selections that are remembered.
 const NODES_MAX: usize = 1 << 23;
@@ -37,7 +38,7 @@ pub fn knapsack(capacity: u64, weights: &[u64], profits: &[u64], budget: Budget)
             items.push(Item { place, weight: weight as i64, profit: profit as i64 });
         }
     }
-    items.sort_by(|a, b| b.worth(a).cmp(&a.worth(b)).then(a.place.cmp(&b.place)));
+    items.order_by(|a, b| b.worth(a).cmp(&a.worth(b)).then(a.place.cmp(&b.place)));
     // More than everything is as good as everything.
     let all = items.iter().map(|item| item.weight).sum::<i64>();
     let capacity = i64::try_from(capacity).map_or(all, |capacity| capacity.min(all));

@@ -8,6 +8,7 @@
 use super::bin_packing::fits;
 use super::knapsack::knapsack;
 use super::{Best, Budget, Meter, Search};
+use crate::order::Sort as _;
 
 /// The machine of each job, for the least makespan. There is a machine; all lengths together fit 62 bits.
 ///
@@ -20,7 +21,7 @@ use super::{Best, Budget, Meter, Search};
 pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<usize>> {
     let mut meter = Meter::new(budget);
     let mut longest_first: Vec<usize> = (0..lengths.len()).collect();
-    longest_first.sort_by_key(|&job| std::cmp::Reverse(lengths[job]));
+    longest_first.order_by_key(|&job| std::cmp::Reverse(lengths[job]));
     let mut best = longest_first_schedule(machines, lengths, &longest_first);
     let mean = lengths.iter().sum::<u64>().div_ceil(machines as u64);
     // Of the machines + 1 longest jobs, two share a machine.
@@ -58,7 +59,7 @@ fn even_out(machines: usize, lengths: &[u64], machine_of: &mut [usize], bound: u
         load.iter().copied().zip(0..).max().filter(|(longest, _)| *longest > bound)
     {
         let mut others: Vec<usize> = (0..machines).filter(|&other| other != last).collect();
-        others.sort_by_key(|&other| load[other]);
+        others.order_by_key(|&other| load[other]);
         for other in others {
             let jobs: Vec<usize> =
                 (0..lengths.len()).filter(|&job| machine_of[job] == last || machine_of[job] == other).collect();

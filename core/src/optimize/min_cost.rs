@@ -10,6 +10,7 @@ mod packing;
 
 use super::knapsack::knapsack;
 use super::{Best, Budget, Meter, Search};
+use crate::order::Sort as _;
 use packing::Packing;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -118,12 +119,12 @@ impl<'a> Sets<'a> {
     fn new(nodes: &'a [Node], items: &[Vec<u64>]) -> Self {
         let resources = nodes.first().map_or(0, |node| node.capacity.len());
         let (free, mut order): (Vec<usize>, Vec<usize>) = (0..nodes.len()).partition(|&node| nodes[node].cost == 0);
-        order.sort_by_key(|&node| (Reverse(nodes[node].cost), node));
+        order.order_by_key(|&node| (Reverse(nodes[node].cost), node));
         let by_price = |resource: usize| {
             let node = |place: usize| &nodes[order[place]];
             let mut places: Vec<usize> = (0..order.len()).filter(|&place| node(place).capacity[resource] > 0).collect();
             let price = |a: usize, b: usize| u128::from(node(a).cost) * u128::from(node(b).capacity[resource]);
-            places.sort_by(|&a, &b| price(a, b).cmp(&price(b, a)));
+            places.order_by(|&a, &b| price(a, b).cmp(&price(b, a)));
             places
         };
         let shape = |node: &Node| nodes.iter().position(|other| other.capacity == node.capacity).unwrap_or(0);

@@ -9,6 +9,7 @@
 use super::bin_packing::martello_toth_bound;
 use super::fit::{Fit, Order, Shares, bins, pack};
 use super::{Best, Budget, Meter, Search};
+use crate::order::Sort as _;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -72,7 +73,7 @@ pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
     let together = |a: &[u64], b: &[u64]| a.iter().zip(b).zip(capacity).all(|((a, b), capacity)| a + b <= *capacity);
     let shares = Shares::new(capacity.iter().copied());
     let mut large: Vec<&Vec<u64>> = items.iter().collect();
-    large.sort_by_key(|item| Reverse(shares.dominant(item, capacity)));
+    large.order_by_key(|item| Reverse(shares.dominant(item, capacity)));
     let mut apart: Vec<&Vec<u64>> = Vec::new();
     for item in large {
         if !apart.iter().any(|other| together(item, other)) {
@@ -104,7 +105,7 @@ impl Completion {
         let shares = Shares::new(capacity.iter().copied());
         let share = |item: &usize| shares.sum(&items[*item], capacity);
         let mut given: Vec<usize> = (0..items.len()).collect();
-        given.sort_by_key(|item| (Reverse(share(item)), *item));
+        given.order_by_key(|item| (Reverse(share(item)), *item));
         let share = given.iter().map(share).collect();
         let items: Vec<Vec<u64>> = given.iter().map(|&item| items[item].clone()).collect();
         let is_above =
@@ -154,7 +155,7 @@ impl Completion {
         filling.go_on(1 << largest, largest + 1, room, meter);
         let mut ways = filling.ways;
         self.is_complete &= ways.len() <= WAYS_MAX;
-        ways.sort_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
+        ways.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
         for (_, set) in ways {
             let held = |resource: usize| members(set).map(|item| self.items[item][resource]).sum::<u64>();
             let spare = spare.iter().zip(&self.capacity).enumerate();

@@ -13,6 +13,7 @@ use super::batch::{Batched, Plan};
 use super::running::{Answer, PARAMS, Question};
 use crate::optimize::Budget;
 use crate::optimize::transport::transport;
+use crate::order::Sort as _;
 use crate::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
@@ -53,7 +54,7 @@ fn plan(question: &Question) -> Option<Plan> {
         }
     }
     let mut rest: Vec<usize> = (0..tasks).filter(|&task| answer[task].is_none()).collect();
-    rest.sort_by_key(|&task| relaxed.amount[task][nodes] == sizes[task]);
+    rest.order_by_key(|&task| relaxed.amount[task][nodes] == sizes[task]);
     for task in rest {
         let fitting = (0..nodes).filter(|&node| room[node] >= sizes[task]);
         let shortest = fitting.filter_map(|node| Some((question.time(task, node)?, node))).min();

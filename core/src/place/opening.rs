@@ -7,6 +7,7 @@ use super::{NodeState, Request};
 use crate::ids::Resources;
 use crate::optimize::Budget;
 use crate::optimize::min_cost::{NODES_MAX, Node, search};
+use crate::order::Sort as _;
 use crate::policy::{Param, ParamKind};
 use std::cmp::Reverse;
 
@@ -27,7 +28,7 @@ pub(super) fn cheapest(waiting: &[Request], nodes: &[NodeState], cost: fn(&NodeS
         (0..waiting.len()).filter(|task| open.iter().any(|node| node.can_take(&waiting[*task]))).collect();
     let cost = |node: &NodeState| if node.active > 0 { 0 } else { cost(node) };
     let is_cut = open.len() > NODES_MAX;
-    open.sort_by_key(|node| (cost(node), Reverse(node.free.cpu), node.id));
+    open.order_by_key(|node| (cost(node), Reverse(node.free.cpu), node.id));
     open.truncate(NODES_MAX);
     let amounts = |of: &Resources| vec![of.cpu.into(), of.memory.into(), of.disk.into()];
     let room: Vec<Node> = open.iter().map(|node| Node { capacity: amounts(&node.free), cost: cost(node) }).collect();

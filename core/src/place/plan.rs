@@ -10,6 +10,7 @@ use super::{Context, NodeState, Outline, Placement, Placer, Request};
 use crate::balance::Key;
 use crate::ids::{NodeId, RegionId, TaskId};
 use crate::optimize::heft::{Dag, Schedule};
+use crate::order::Sort as _;
 use std::sync::Arc;
 
 /// A schedule is made for at most so many pairs of a task and a node.
@@ -153,7 +154,7 @@ impl Tasks {
         let schedule = rule(&Dag::new(times, &self.edges).ok()?);
         let mut queues = vec![Vec::new(); nodes.len()];
         let mut vertices: Vec<usize> = (0..schedule.slots.len()).collect();
-        vertices.sort_by_key(|vertex| (schedule.slots[*vertex].start, schedule.slots[*vertex].finish));
+        vertices.order_by_key(|vertex| (schedule.slots[*vertex].start, schedule.slots[*vertex].finish));
         for vertex in vertices {
             queues[schedule.slots[vertex].processor].push(vertex);
         }

@@ -2,6 +2,7 @@
 
 use super::{NodeState, Request};
 use crate::ids::Resources;
+use crate::order::Sort as _;
 use crate::policy::{Param, ParamKind, Values};
 
 /// Thousandths of a node that something takes: of every resource that the node has, the largest share.
@@ -62,7 +63,7 @@ impl Order {
                 memory: most(|it| it.memory).unwrap_or(0),
                 disk: most(|it| it.disk).unwrap_or(0),
             };
-            places.sort_by_key(|place| std::cmp::Reverse(dominant(&waiting[*place].demand, &largest)));
+            places.order_by_key(|place| std::cmp::Reverse(dominant(&waiting[*place].demand, &largest)));
         }
         places
     }

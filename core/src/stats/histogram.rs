@@ -8,6 +8,7 @@ pub(super) struct Histogram {
 }
 
 impl Histogram {
+    #[inline]
     pub fn add(&mut self, value: u64) {
         let bucket = Self::bucket(value);
         if self.counts.len() <= bucket {
@@ -29,8 +30,8 @@ impl Histogram {
 
     /// Values below 64 have a bucket each; above, every doubling is cut into 64.
     pub fn bucket(value: u64) -> usize {
-        let doublings = 64 - (value | 63).leading_zeros() as usize - 6;
-        doublings * 64 + ((value >> doublings.saturating_sub(1)) as usize - if doublings > 0 { 64 } else { 0 })
+        let shift = (value | 64).ilog2() - 6;
+        shift as usize * 64 + (value >> shift) as usize
     }
 
     /// The largest value of a bucket.

@@ -10,6 +10,7 @@ use super::{FollowReason, Raft, RaftOutbox, Why};
 use crate::consensus::{
     Change, Entries, Entry, Index, Membership, Payload, Refusal, ReplicaSet, RequestId, Response, Role, Value,
 };
+use crate::order::Sort as _;
 
 impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn on_change(&mut self, id: RequestId, change: Change, out: &mut RaftOutbox<C, S>) {
@@ -107,7 +108,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.lead.peers.retain(|peer| everybody.contains(peer.id));
         let known: ReplicaSet = self.lead.peers.iter().map(|peer| peer.id).collect();
         self.lead.peers.extend(everybody.difference(known).iter().map(|id| Peer::new(id, last)));
-        self.lead.peers.sort_unstable_by_key(|peer| peer.id);
+        self.lead.peers.order_by_key(|peer| peer.id);
     }
 
     /// Something was committed, with it perhaps the members. From a joint configuration the leader goes on to the new one,

@@ -11,6 +11,7 @@ use super::bounds::kinds_bound;
 use super::{Kinds, Pattern};
 use crate::optimize::knapsack::knapsack;
 use crate::optimize::{Budget, Meter};
+use crate::order::Sort as _;
 
 /// What a whole price of 1 is counted in.
 const PRICE: f64 = (1_u64 << 32) as f64;
@@ -68,7 +69,7 @@ fn dive(
     let Some(mut relaxation) = relax(&kinds, pool, meter).filter(|relaxation| relaxation.bound <= goal) else {
         return false;
     };
-    relaxation.used.sort_by(|a, b| b.1.total_cmp(&a.1));
+    relaxation.used.order_by(|a, b| b.1.total_cmp(&a.1));
     let before = bins.len();
     // What is nearly whole bins is taken at once.
     let mut whole = 0;

@@ -1,6 +1,7 @@
 //! The order on each machine, and the times that follow from it.
 
 use super::{Schedule, Shop};
+use crate::order::Sort as _;
 
 /// An order of the operations on every machine, without a cycle, with the longest ways that follow from it.
 #[derive(Clone)]
@@ -58,7 +59,7 @@ impl<'a> Sequence<'a> {
     pub(super) fn like(shop: &'a Shop, schedule: &Schedule) -> Self {
         let mut order = shop.load.clone();
         for order in &mut order {
-            order.sort_by_key(|&operation| schedule.starts[operation]);
+            order.order_by_key(|&operation| schedule.starts[operation]);
         }
         Self::of(shop, order)
     }

@@ -8,6 +8,7 @@
 use super::{Node, RESOURCES_MAX, Set};
 use crate::optimize::fit::Shares;
 use crate::optimize::{Budget, Meter};
+use crate::order::Sort as _;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -43,7 +44,7 @@ impl Packing {
         let all = capacity.iter().fold([0; RESOURCES_MAX], |all, capacity| plus(&all, capacity));
         let shares = Shares::new(all);
         let mut given: Vec<usize> = (0..items.len()).collect();
-        given.sort_by_key(|&item| (Reverse(shares.sum(&items[item], &all)), item));
+        given.order_by_key(|&item| (Reverse(shares.sum(&items[item], &all)), item));
         let mut apart = vec![0; items.len()];
         let place_of = |item: usize| given.iter().position(|&other| other == item).expect("every item has its place");
         for &(a, b) in pairs.iter().filter(|(a, b)| a != b) {
@@ -52,7 +53,7 @@ impl Packing {
             apart[b] |= 1 << a;
         }
         let mut order: Vec<usize> = (0..nodes.len()).collect();
-        order.sort_by_key(|&node| shares.sum(&capacity[node], &all));
+        order.order_by_key(|&node| shares.sum(&capacity[node], &all));
         let items: Vec<Amounts> = given.iter().map(|&item| amounts(&items[item])).collect();
         let is_above =
             |a: usize, b: usize| items[a] != items[b] && fits(&items[b], &items[a]) && apart[a] | apart[b] == 0;

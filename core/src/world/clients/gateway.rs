@@ -13,11 +13,11 @@ use crate::clock::{Duration, Time};
 use crate::consensus::{REPLICAS_MAX, ReplicaSet, SessionId, Stamp};
 use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Deed};
+use crate::order::{AscendingMap, sort_by_key};
 use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, Site};
 use crate::world::network::message::Body;
 use crate::world::{Timer, World};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// How long the gateway waits for an answer.
 const PATIENCE: Duration = Duration::from_millis(400);
@@ -36,7 +36,7 @@ pub(in crate::world) struct Gateway {
     /// Those that did not answer when they were asked, and have said nothing since.
     mute: ReplicaSet,
     /// What is not known to be recorded.
-    pub asks: BTreeMap<Number, Ask>,
+    pub asks: AscendingMap<Number, Ask>,
     /// By class.
     sessions: Vec<ClientSession>,
     /// The highest number of a session so far.
@@ -50,7 +50,7 @@ struct ClientSession {
     /// The number of its last command.
     serial: u32,
     /// The numbers of those that it waits for.
-    unanswered: BTreeSet<u32>,
+    unanswered: AscendingMap<u32, ()>,
     /// True until the ledger has opened it: meanwhile its commands wait.
     opening: bool,
 }
@@ -89,13 +89,13 @@ fn number_of(command: &Command) -> Option<Number> {
 
 impl ClientSession {
     fn new(id: u32) -> Self {
-        Self { id: SessionId(id), serial: 0, unanswered: BTreeSet::new(), opening: false }
+        Self { id: SessionId(id), serial: 0, unanswered: AscendingMap::default(), opening: false }
     }
 
     /// The next command of this session.
     fn next(&mut self) -> Stamp {
         self.serial += 1;
-        self.unanswered.insert(self.serial);
+        self.unanswered.insert(self.serial, ());
         Stamp { session: self.id, serial: self.serial, unanswered: 0 }
     }
 }
@@ -110,7 +110,7 @@ impl Gateway {
             term: 0,
             heard: [Time::ZERO; REPLICAS_MAX],
             mute: ReplicaSet::EMPTY,
-            asks: BTreeMap::new(),
+            asks: AscendingMap::default(),
             sessions,
             last_session,
         }
@@ -141,9 +141,9 @@ impl Gateway {
 
     /// It is recorded: nobody waits for it any more.
     fn answered(&mut self, number: Number) -> Option<Ask> {
-        let ask = self.asks.remove(&number)?;
+        let ask = self.asks.remove(number)?;
         if let Some(session) = self.session(ask.stamp.session) {
-            session.unanswered.remove(&ask.stamp.serial);
+            session.unanswered.remove(ask.stamp.serial);
         }
         Some(ask)
     }
@@ -151,8 +151,8 @@ impl Gateway {
     /// What is asked for within a session, in the order of its numbers.
     fn asked_in(&self, id: SessionId) -> Vec<Number> {
         let asks = self.asks.iter().filter(|(_, ask)| ask.stamp.session == id && ask.stamp.serial > 0);
-        let mut asks: Vec<_> = asks.map(|(number, ask)| (ask.stamp.serial, *number)).collect();
-        asks.sort_unstable();
+        let mut asks: Vec<_> = asks.map(|(number, ask)| (ask.stamp.serial, number)).collect();
+        sort_by_key(&mut asks, |(serial, _)| (0, *serial));
         asks.into_iter().map(|(_, number)| number).collect()
     }
 
@@ -164,7 +164,7 @@ impl Gateway {
         *session = ClientSession { opening: true, ..ClientSession::new(id) };
         let stamps: Vec<_> = numbers.iter().map(|_| session.next()).collect();
         self.last_session = id;
-        for (number, stamp) in numbers.iter().zip(stamps) {
+        for (number, stamp) in numbers.into_iter().zip(stamps) {
             if let Some(ask) = self.asks.get_mut(number) {
                 ask.stamp = stamp;
             }
@@ -184,11 +184,11 @@ impl World {
         let Some(plane) = &mut self.plane else { return };
         let Some(number) = number_of(&command) else { return };
         let Gateway { asks, sessions, leader, .. } = &mut plane.gateway;
-        asks.entry(number).or_insert_with(|| {
+        if asks.get(number).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
             let stamp = session.map_or_else(Stamp::default, ClientSession::next);
-            Ask { command, stamp, asked: *leader, hops: 0, timer: TimerId::NONE, cause }
-        });
+            asks.insert(number, Ask { command, stamp, asked: *leader, hops: 0, timer: TimerId::NONE, cause });
+        }
         self.ask_again(number, cause, sink);
     }
 
@@ -196,14 +196,14 @@ impl World {
         let Some(plane) = &mut self.plane else { return };
         let gateway = &mut plane.gateway;
         let leader = gateway.leader;
-        let Some(ask) = gateway.asks.get_mut(&number) else { return };
+        let Some(ask) = gateway.asks.get_mut(number) else { return };
         self.pending.cancel(std::mem::replace(&mut ask.timer, TimerId::NONE));
         let mut stamp = ask.stamp;
         if let Some(session) = gateway.sessions.iter().find(|session| session.id == stamp.session) {
             if session.opening {
                 return;
             }
-            stamp.unanswered = session.unanswered.first().copied().unwrap_or(stamp.serial);
+            stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
         ask.timer = self.pending.set(self.now + PATIENCE, Rank::Timer, Timer::Patience(number.0, number.1));
         ask.asked = leader;
@@ -216,7 +216,7 @@ impl World {
     pub(in crate::world) fn on_patience(&mut self, number: Number, sink: &mut AnySink<'_>) {
         let nodes = self.controls.len() as u8;
         let Some(plane) = &mut self.plane else { return };
-        let Some(ask) = plane.gateway.asks.get_mut(&number) else { return };
+        let Some(ask) = plane.gateway.asks.get_mut(number) else { return };
         ask.hops = 0;
         ask.timer = TimerId::NONE;
         let cause = ask.cause;
@@ -266,7 +266,7 @@ impl World {
             }
             Body::Announce { term } if term >= gateway.term => {
                 (gateway.term, gateway.leader) = (term, from);
-                let all: Vec<_> = gateway.asks.keys().copied().collect();
+                let all: Vec<_> = gateway.asks.iter().map(|(number, _)| number).collect();
                 for number in all {
                     self.ask_again(number, cause, sink);
                 }
@@ -276,7 +276,7 @@ impl World {
             }
             Body::Redirect { leader, about: Some(command) } => {
                 let Some(number) = number_of(&command) else { return };
-                let Some(ask) = gateway.asks.get_mut(&number) else { return };
+                let Some(ask) = gateway.asks.get_mut(number) else { return };
                 let Some(leader) = leader.filter(|_| ask.hops < HOPS && ask.asked == from) else { return };
                 ask.hops += 1;
                 gateway.leader = leader;

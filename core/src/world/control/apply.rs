@@ -48,11 +48,9 @@ impl World {
             return None;
         }
         plane.observed = index;
-        let reason = plane.reasons.remove(&(index, term));
+        let reason = plane.reasons.remove((index, term));
         // Other proposals for this place are lost.
-        while plane.reasons.first_key_value().is_some_and(|((place, _), _)| *place <= index) {
-            plane.reasons.pop_first();
-        }
+        plane.reasons.remove_while(|(place, _)| place <= index);
         Some(reason.unwrap_or_default())
     }
 
@@ -132,10 +130,10 @@ impl World {
         if !replica.is_ready() || replica.given == replica.next_draft {
             return;
         }
-        let mut fresh = replica.drafts.range(RequestId(replica.given)..);
-        let cause = fresh.next().and_then(|(_, draft)| draft.reason.grounds.cause);
-        let proposals = replica.drafts.range(RequestId(replica.given)..).map(|(id, draft)| Proposal {
-            id: *id,
+        let first = replica.drafts.iter_from(RequestId(replica.given)).next();
+        let cause = first.and_then(|(_, draft)| draft.reason.grounds.cause);
+        let proposals = replica.drafts.iter_from(RequestId(replica.given)).map(|(id, draft)| Proposal {
+            id,
             stamp: draft.reason.grounds.stamp,
             command: draft.command,
         });
@@ -176,11 +174,11 @@ impl World {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         match *response {
             Response::Proposed { id, term, index } => {
-                if let Some(draft) = replica.drafts.remove(&id) {
+                if let Some(draft) = replica.drafts.remove(id) {
                     plane.reasons.insert((index, term), draft.reason);
                 }
             }
-            Response::Refused { id, .. } if replica.drafts.contains_key(&id) => {
+            Response::Refused { id, .. } if replica.drafts.get(id).is_some() => {
                 replica.given = replica.given.min(id.0);
             }
             _ => {}

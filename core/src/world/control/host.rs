@@ -16,6 +16,7 @@ use crate::consensus::{
 };
 use crate::ids::{RegionId, ReplicaId, Seq};
 use crate::ledger::{Command, Ledger};
+use crate::order::AscendingMap;
 use crate::pending::Rank;
 use crate::rng::Rng;
 use crate::scenario::{ChangeWay, Scenario};
@@ -53,7 +54,9 @@ pub(in crate::world) struct Plane {
     /// The last of these entries.
     pub observed: Index,
     /// Why entries were proposed, for when they are recorded, whoever records them. By index and term.
-    pub reasons: BTreeMap<(Index, Term), Reason>,
+    pub reasons: AscendingMap<(Index, Term), Reason>,
+    /// Empty: the room of an outbox, for the next handler.
+    spare: Vec<Effect>,
     /// Looks at every step of every replica.
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
@@ -86,7 +89,8 @@ impl World {
             books: (*initial).clone(),
             initial,
             observed: Index::ZERO,
-            reasons: BTreeMap::new(),
+            reasons: AscendingMap::default(),
+            spare: Vec::new(),
             checker: LogChecker::default(),
             packets: crate::world::network::datagram::Packets::new(seed, params.abilities().ordered_links),
             gateway,
@@ -172,7 +176,8 @@ impl World {
     ) {
         let replica = self.controls[control.index()].replica.as_mut();
         let Some(process) = replica.and_then(|replica| replica.process.as_mut()) else { return };
-        let mut out = outbox(sink);
+        let spare = self.plane.as_mut().map(|plane| std::mem::take(&mut plane.spare));
+        let mut out = outbox(sink).with_room(spare.unwrap_or_default());
         handler(process, &mut out);
         self.perform(control, out, cause, sink);
         self.look_at(control, cause, sink);
@@ -222,7 +227,7 @@ impl World {
         let sync = replica.disk.sync;
         let writes = rest.iter().any(|effect| matches!(effect, Effect::Persist(_)));
         if rest.is_empty() {
-            return;
+            return self.keep_room(rest);
         }
         if let Some(probe) = self.plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
             probe.costs.disk_writes += u64::from(writes);
@@ -253,7 +258,7 @@ impl World {
         }
     }
 
-    fn carry_out(&mut self, control: ReplicaId, effects: Vec<Effect>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn carry_out(&mut self, control: ReplicaId, mut effects: Vec<Effect>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         // Where proposals stand is known before what stands there is applied.
         for effect in &effects {
             if let Effect::Respond(response) = effect {
@@ -261,7 +266,7 @@ impl World {
             }
         }
         let mut snapshot = None;
-        for effect in effects {
+        for effect in effects.drain(..) {
             match effect {
                 Effect::Persist(write) => {
                     if let Some(replica) = &mut self.controls[control.index()].replica {
@@ -285,9 +290,16 @@ impl World {
                 Effect::Respond(_) | Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
             }
         }
+        self.keep_room(effects);
         if let Some((index, state, bytes)) = snapshot {
             let request = Request::Snapshot { index, state, bytes };
             self.with_process(control, cause, sink, |process, out| process.on_request(request, out));
+        }
+    }
+
+    fn keep_room(&mut self, effects: Vec<Effect>) {
+        if let Some(plane) = &mut self.plane {
+            plane.spare = effects;
         }
     }
 

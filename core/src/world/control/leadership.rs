@@ -77,7 +77,7 @@ impl World {
         let node = &mut self.controls[control.index()];
         node.dispatcher = idle;
         let Some(replica) = &mut node.replica else { return };
-        replica.drafts.clear();
+        replica.drafts.remove_while(|_| true);
         replica.given = replica.next_draft;
         let term = replica.office.0;
         self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term });

@@ -8,6 +8,7 @@ use crate::clock::{Duration, Time};
 use crate::consensus::{AnyTimer, Index, Protocol as _, RequestId, Role, Term};
 use crate::ids::{RegionId, Seq};
 use crate::ledger::{Command, Ledger};
+use crate::order::AscendingMap;
 use crate::pending::TimerId;
 use crate::rng::Rng;
 use crate::trace::Candidate;
@@ -15,7 +16,7 @@ use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::Mail;
 use crate::world::scheduler::dispatch::Dispatcher;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 #[derive(Clone)]
@@ -57,7 +58,7 @@ pub(in crate::world) struct Replica {
     /// The term in which it serves, or did last.
     pub office: Term,
     /// What its dispatcher and its clients want recorded, and the log has not taken yet, in order.
-    pub drafts: BTreeMap<RequestId, Draft>,
+    pub drafts: AscendingMap<RequestId, Draft>,
     /// The number of the next draft, and of the first that was not yet given to the protocol.
     pub next_draft: u64,
     pub given: u64,
@@ -124,7 +125,7 @@ impl ControlNode {
             rng,
             timeouts: 0,
             office: Term(0),
-            drafts: BTreeMap::new(),
+            drafts: AscendingMap::default(),
             next_draft: 1,
             given: 1,
             applied: Index::ZERO,

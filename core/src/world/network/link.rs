@@ -34,6 +34,8 @@ pub(in crate::world) struct Envelope {
 pub(in crate::world) struct InFlight {
     /// Its cause is the event that sent it.
     pub envelope: Envelope,
+    /// Its way, as [`Network::way`] numbers it.
+    pub way: u32,
     pub sent: Time,
     pub due: Time,
     pub transit: Duration,
@@ -54,7 +56,6 @@ pub(in crate::world) struct InFlight {
 /// From one site to another.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Link {
-    ends: u64,
     /// When the last message arrives: none sent later arrives earlier.
     pub due: Time,
     /// How many are on their way.
@@ -84,8 +85,10 @@ pub(in crate::world) struct Network {
     /// By slot; free slots are `None`.
     in_flight: Vec<Option<InFlight>>,
     free: Vec<u32>,
-    /// Invariant: ascending by their ends.
+    /// In the order in which they were first used.
     links: Vec<Link>,
+    /// The ends of each link with its place. Invariant: ascending.
+    ways: Vec<(u64, u32)>,
     /// Ways that are cut, from one site to another. Invariant: ascending.
     cuts: Vec<(Site, Site)>,
     pub impaired: Vec<Impaired>,
@@ -106,6 +109,7 @@ impl Network {
             in_flight: Vec::new(),
             free: Vec::new(),
             links: Vec::new(),
+            ways: Vec::new(),
             cuts: Vec::new(),
             impaired: Vec::new(),
         })
@@ -130,8 +134,7 @@ impl Network {
 
     /// Gives a message its slot.
     pub fn put(&mut self, flight: InFlight) -> u32 {
-        let Envelope { from, to, .. } = flight.envelope;
-        self.link(from, to).crowd += 1;
+        self.link(flight.way).crowd += 1;
         let slot = self.free.pop().unwrap_or_else(|| {
             self.in_flight.push(None);
             (self.in_flight.len() - 1) as u32
@@ -143,8 +146,7 @@ impl Network {
     /// A message is on its way no more.
     pub fn take(&mut self, slot: u32) {
         if let Some(flight) = self.in_flight[slot as usize].take() {
-            let Envelope { from, to, .. } = flight.envelope;
-            self.link(from, to).crowd -= 1;
+            self.link(flight.way).crowd -= 1;
             self.free.push(slot);
         }
     }
@@ -167,18 +169,24 @@ impl Network {
 
     /// Nothing is the matter on this way, and nothing is on it.
     fn is_open(&self, from: Site, to: Site) -> bool {
-        let link = self.links.binary_search_by_key(&ends(from, to), |link| link.ends);
-        let idle = link.is_err() || link.is_ok_and(|place| self.links[place].crowd == 0);
+        let way = self.ways.binary_search_by_key(&ends(from, to), |way| way.0);
+        let idle = way.ok().is_none_or(|place| self.links[self.ways[place].1 as usize].crowd == 0);
         idle && !self.is_cut(from, to) && self.impairment(from, to).is_none()
     }
 
-    /// The way from `from` to `to`.
-    pub fn link(&mut self, from: Site, to: Site) -> &mut Link {
-        let place = self.links.binary_search_by_key(&ends(from, to), |link| link.ends).unwrap_or_else(|place| {
-            self.links.insert(place, Link { ends: ends(from, to), due: Time::ZERO, crowd: 0 });
+    /// The number of the way from `from` to `to`.
+    pub fn way(&mut self, from: Site, to: Site) -> u32 {
+        let place = self.ways.binary_search_by_key(&ends(from, to), |way| way.0).unwrap_or_else(|place| {
+            self.ways.insert(place, (ends(from, to), self.links.len() as u32));
+            self.links.push(Link { due: Time::ZERO, crowd: 0 });
             place
         });
-        &mut self.links[place]
+        self.ways[place].1
+    }
+
+    #[inline]
+    pub fn link(&mut self, way: u32) -> &mut Link {
+        &mut self.links[way as usize]
     }
 
     /// The chance of a message that leaves now, where runs are compared.

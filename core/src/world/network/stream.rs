@@ -25,8 +25,8 @@ pub const RETRY: Duration = Duration::from_millis(200);
 const LOSSES_MAX: u8 = 16;
 
 impl World {
-    /// Sends a message.
-    #[inline]
+    /// Sends a message. Callers know its receiver, so that of the way there little is left when it is inlined.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(in crate::world) fn send(
         &mut self,
         from: Site,
@@ -68,7 +68,8 @@ impl World {
             let later = Duration(rng.below(way.delay.0 + 1));
             again = (rng.unit() < way.duplicate).then_some(later);
         }
-        let link = network.link(from, to);
+        let way = network.way(from, to);
+        let link = network.link(way);
         let crowded = link.crowd >= WAY && body.is_said_again(replicated);
         // Lost tries delay the one that arrives; it also waits for what was sent before it on this connection.
         let tries = if reliable { u64::from(losses) } else { 0 };
@@ -80,6 +81,7 @@ impl World {
         link.due = arrives + Duration(u64::from(tries > 0));
         let flight = InFlight {
             envelope: *envelope,
+            way,
             sent: self.now,
             due: self.now,
             transit,
@@ -220,7 +222,7 @@ impl World {
     }
 
     /// Hands a message to its receiver.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(in crate::world) fn deliver(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let cause = envelope.cause;
         if self.plane.is_some() {
