@@ -33,6 +33,8 @@ mod walk;
 pub(crate) mod locality;
 #[cfg(test)]
 mod drive;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod growth;
 
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, RegionId, Resources, TaskId};

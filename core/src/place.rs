@@ -31,6 +31,8 @@ mod opening;
 
 #[cfg(test)]
 mod pack;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod growth;
 
 pub use crate::balance::{Context, NodeState, Request};
 use crate::clock::Duration;

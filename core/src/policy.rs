@@ -8,6 +8,9 @@ mod param;
 mod read;
 mod stack;
 
+#[cfg(all(test, not(target_arch = "wasm32")))]
+pub(crate) mod growth;
+
 pub use param::{LIST_MAX, Param, ParamKind, Value, Values};
 pub use stack::{STACK_MAX, Stack};
 

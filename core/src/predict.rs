@@ -12,6 +12,8 @@ mod percentile;
 pub(crate) mod least_squares;
 
 mod each;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod growth;
 
 use crate::clock::{Duration, LONGEST};
 use crate::ids::{ClassId, Resources, TenantId};

@@ -5,16 +5,7 @@
 //! number explains the decision, and decides preemption: a waiting task takes a running one's place only when its
 //! key is strictly smaller, so that a tie never costs a switch. A lottery has no order: its key is what it weighs.
 //!
-//! What a decision costs while n tasks wait, as `growth.rs` counts it:
-//!
-//! | cost | disciplines |
-//! | --- | --- |
-//! | the same for any n | fcfs, round_robin, mlfq, feedback, processor_sharing; max_min and drf by the number of tenants |
-//! | log n | sjf, srtf, priority, edf, rate_monotonic, wspt, lpt, stride, cfs, lottery |
-//! | log n on average, since the order changes as time passes | hrrn, least_laxity |
-//! | the running tasks, and log n on average to find one for a gap | easy |
-//! | as easy; but every reservation that may move when a task ends early, and all when one outlives its prediction | conservative |
-//! | n | priority with aging |
+//! `growth.rs` counts what a decision costs with long queues; the reference has the table.
 
 mod cfs;
 mod fcfs;
@@ -25,6 +16,7 @@ mod lottery;
 mod tickets;
 mod mlfq;
 mod ordered;
+mod window;
 mod kinetic;
 mod by_key;
 mod priority;
@@ -195,6 +187,11 @@ pub trait QueueDiscipline: Send {
             show(item);
             false
         });
+    }
+
+    /// The first `count` in the order of key, arrival and id.
+    fn first(&self, now: Time, count: usize) -> Vec<Item> {
+        window::first(count, &|item| self.key(now, item), &|is| self.any(is))
     }
 
     /// What the order compares: the smallest runs first. A running task is shown as `dequeue` gave it, its `mark`

@@ -2,8 +2,8 @@
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. Nothing is left out.
 
-use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::Time;
+use super::{Entrance, Item, QueueDiscipline, window};
+use crate::clock::{Duration, Time};
 use crate::ids::TaskId;
 use crate::policy::{Entry, Measure};
 use std::collections::VecDeque;
@@ -21,10 +21,17 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 #[derive(Clone, Default)]
 struct Fcfs {
     waiting: VecDeque<Item>,
+    /// Invariant: tasks that were queued from this moment on stand in the order of key, arrival and id. Before it, one that
+    /// came back may stand behind younger ones of the same moment.
+    ordered_from: Time,
 }
 
 impl QueueDiscipline for Fcfs {
     fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+        let claim = |item: &Item| (item.queued, item.arrival, item.task);
+        if let Some(last) = self.waiting.back().filter(|last| claim(last) > claim(&item)) {
+            self.ordered_from = self.ordered_from.max(last.queued + Duration(1));
+        }
         self.waiting.push_back(item);
     }
 
@@ -47,6 +54,13 @@ impl QueueDiscipline for Fcfs {
 
     fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
         self.waiting.iter().any(is)
+    }
+
+    fn first(&self, now: Time, count: usize) -> Vec<Item> {
+        // Keys never fall along the queue, so only ties with the last of the first can stand further back.
+        let disordered = self.waiting.get(count.saturating_sub(1)).filter(|last| last.queued < self.ordered_from);
+        let end = disordered.map_or(count, |last| self.waiting.partition_point(|item| item.queued <= last.queued));
+        window::first(count, &|item| self.key(now, item), &|is| self.waiting.iter().take(end).any(is))
     }
 
     fn key(&self, _now: Time, item: &Item) -> i64 {

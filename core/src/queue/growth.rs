@@ -1,27 +1,14 @@
-//! How the cost of a decision grows with the queue: instructions, as Valgrind counts them, while 1,000, 10,000 and 100,000
-//! tasks wait. Seconds would tell of the machine, and of what else it does.
-//!
-//! `cargo test -p switchyard --lib growth -- --nocapture` prints a row for every discipline. Where Valgrind is not installed
-//! there is nothing to count with: that is a note, and an error where [`MUST_COUNT`] is set, as it is in CI.
+//! What a discipline's decision costs while tasks wait in it: see [`crate::policy::growth`].
 
 use super::one_worker::{item, read};
 use super::{Cluster, Entrance, Held, Item, Machine, Queue, QueueDiscipline};
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, Resources, TenantId};
 use crate::policy::Family;
+use crate::policy::growth::{Row, assert_no_bend, counted, sizes};
 use crate::rng::Rng;
-use std::process::Command;
 
-/// Where the tests beside this one leave what they are asked for: the sizes of the queues that are looked at.
-const SIZES: &str = "SWITCHYARD_GROWTH";
-
-const MUST_COUNT: &str = "SWITCHYARD_MUST_COUNT";
-
-/// Decisions that are counted together.
 const TURNS: u64 = 50;
-
-/// What ten times the queue may cost more: a search in a tree takes a third more steps, a look at every task ten times.
-const MOST: f64 = 2.5;
 
 /// Every discipline as it is without parameters; where all would have room set aside, a hundred do. And
 /// `priority` with aging.
@@ -108,19 +95,12 @@ impl Busy {
     }
 }
 
-/// What is counted.
-#[inline(never)]
-fn decide(busy: &mut Busy) {
-    (0..TURNS).for_each(|_| busy.turn());
-}
-
 #[test]
-fn every_queue_stays_as_long_as_it_is() {
-    let sizes = std::env::var(SIZES).unwrap_or_else(|_| "100".to_owned());
+fn decides() {
     for policy in policies() {
-        for size in sizes.split(',').map(|size| size.parse().expect("a number")) {
+        for &size in sizes() {
             let mut busy = Busy::new(&policy, size);
-            decide(&mut busy);
+            counted(TURNS, &mut || busy.turn());
             assert!(busy.queue.len() + busy.held.len() >= size as usize, "{policy}");
         }
     }
@@ -128,35 +108,6 @@ fn every_queue_stays_as_long_as_it_is() {
 
 #[test]
 fn no_cost_bends_upwards() {
-    let folder = std::env::temp_dir().join(format!("switchyard-growth-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).expect("there is room for temporary files");
-    let this = std::env::current_exe().expect("it runs");
-    let counted = Command::new("valgrind")
-        .args(["--tool=callgrind", "--toggle-collect=*growth::decide", "--dump-after=*growth::decide"])
-        .arg(format!("--callgrind-out-file={}", folder.join("part").display()))
-        .arg(this)
-        .args(["--test-threads=1", "every_queue_stays_as_long_as_it_is"])
-        .env(SIZES, "1000,10000,100000")
-        .output();
-    let Ok(output) = counted else {
-        assert!(std::env::var_os(MUST_COUNT).is_none(), "valgrind is not installed");
-        println!("valgrind is not installed: nothing was counted");
-        return;
-    };
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    let part = |number: usize| {
-        let file = std::fs::read_to_string(folder.join(format!("part.{number}"))).expect("a part for each size");
-        let total = file.lines().find_map(|line| line.strip_prefix("totals: ")).expect("a part has its total");
-        total.trim().parse::<u64>().expect("a number") / TURNS
-    };
-    let mut bent = Vec::new();
-    for (place, policy) in policies().iter().enumerate() {
-        let costs = [1, 2, 3].map(|size| part(3 * place + size));
-        println!("{policy:45} {costs:?}");
-        if costs.windows(2).any(|pair| pair[1] as f64 > pair[0] as f64 * MOST) {
-            bent.push(format!("{policy}: {costs:?}"));
-        }
-    }
-    std::fs::remove_dir_all(&folder).expect("it was made above");
-    assert!(bent.is_empty(), "instructions for a decision while 1,000, 10,000 and 100,000 wait: {bent:#?}");
+    let rows: Vec<_> = policies().into_iter().map(|policy| Row { policy, window: 1 }).collect();
+    assert_no_bend("queue", &rows, TURNS);
 }

@@ -3,7 +3,6 @@
 
 use crate::balance::{Context, Key, NodeState, Request};
 use crate::ids::{ReplicaId, TaskId};
-use crate::order::{sort_by_key, unsigned};
 use crate::queue::Item;
 use crate::trace::{AnySink, Rule};
 use crate::world::World;
@@ -106,16 +105,14 @@ impl World {
         if window == 1 || dispatcher.central.watches() || dispatcher.central.len() < 2 {
             return head.into_iter().collect();
         }
-        let central = &dispatcher.central;
-        let mut waiting = Vec::with_capacity(central.len());
-        central.for_each(&mut |item| waiting.push((central.key(now, item), *item)));
-        sort_by_key(&mut waiting, |(_, item)| (item.arrival.0, item.task.0));
-        sort_by_key(&mut waiting, |(key, _)| (unsigned(*key), 0));
+        let mut waiting = dispatcher.central.first(now, window);
         // A discipline may know better than its keys say who is first.
-        if let Some(place) = waiting.iter().position(|(_, item)| Some(item.task) == head.map(|head| head.task)) {
-            waiting[..=place].rotate_right(1);
+        if let Some(head) = head {
+            waiting.retain(|item| item.task != head.task);
+            waiting.insert(0, head);
+            waiting.truncate(window);
         }
-        waiting.into_iter().take(window).map(|(_, item)| item).collect()
+        waiting
     }
 }
 

@@ -1,0 +1,65 @@
+//! The first few of a queue that lists its tasks in any order: one look at each, and no more of them kept than twice as many.
+
+use super::Item;
+use crate::order::{Claim, Sort as _};
+
+/// Shows waiting tasks until one is so, as [`super::QueueDiscipline::any`] does.
+type Any<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
+
+/// The first `count` in the order of key, arrival and id.
+pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<Item> {
+    let cut = |kept: &mut Vec<(Claim, Item)>| {
+        kept.order_by_key(|(claim, _)| *claim);
+        kept.truncate(count);
+        kept.last().map(|(claim, _)| *claim)
+    };
+    let (mut kept, mut last) = (Vec::new(), None);
+    any(&mut |item| {
+        let claim = (key(item), item.arrival, item.task);
+        if last.is_none_or(|last| claim < last) {
+            kept.push((claim, *item));
+            if kept.len() > 2 * count {
+                last = cut(&mut kept);
+            }
+        }
+        false
+    });
+    cut(&mut kept);
+    kept.into_iter().map(|(_, item)| item).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::clock::Time;
+    use crate::ids::TaskId;
+    use crate::policy::Family;
+    use crate::queue::one_worker::{item, read};
+    use crate::queue::{Entrance, Item, Queue};
+    use crate::rng::Rng;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_first_of_every_discipline_are_those_of_the_sorted_queue() {
+        for entry in Queue::TABLE {
+            let (mut queue, mut rng) = (read(entry.key).build(), Rng::stream(1, "window"));
+            for turn in 0..150_u32 {
+                let now = Time(10 + u64::from(turn / 4));
+                // Some tasks come back after they ran: they arrived before others that were queued at the same moment.
+                let arrival = now.0 - if turn % 37 == 5 { 3 } else { 0 };
+                let new = Item { queued: now, ..item(turn, arrival, 1 + rng.below(5), rng.below(3) as i32) };
+                queue.enqueue(now, new, Entrance::Arrived);
+                match rng.below(4) {
+                    0 => drop(queue.dequeue(now)),
+                    1 => drop(queue.remove(TaskId(turn.saturating_sub(rng.below(9) as u32)))),
+                    _ => {}
+                }
+                let mut all = Vec::new();
+                queue.for_each(&mut |item| all.push(*item));
+                all.sort_by_key(|item| (queue.key(now, item), item.arrival, item.task));
+                all.truncate(1 + rng.below(12) as usize);
+                assert_eq!(queue.first(now, all.len()), all, "{} at turn {turn}", entry.key);
+            }
+        }
+    }
+}
