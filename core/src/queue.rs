@@ -215,6 +215,14 @@ pub trait QueueDiscipline: Send {
     /// change.
     fn watch(&mut self, _now: Time, _cluster: &Cluster) {}
 
+    /// Running tasks that have to be called back before it shows another task, as of the last look.
+    fn reclaimed(&self) -> &[Held] {
+        &[]
+    }
+
+    /// Tells it that it is a worker's own queue, for which nothing is called back.
+    fn set_local(&mut self) {}
+
     /// The machine that the task shown by `peek` must go to; `None` leaves that to the balancer.
     fn place(&self) -> Option<NodeId> {
         None

@@ -3670,6 +3670,8 @@ export type QueuePolicy =
    */
   | {
     max_min: {
+      /** Whether a tenant below its share gets it at once, from running tasks of those above. */
+      reclaim?: boolean;
       /** Whether a tenant of twice the weight gets twice as much; otherwise all count alike. */
       weighted?: boolean;
     } | null;
@@ -3680,6 +3682,8 @@ export type QueuePolicy =
    */
   | {
     drf: {
+      /** Whether a tenant below its share gets it at once, from running tasks of those above. */
+      reclaim?: boolean;
       /** Whether a tenant of twice the weight gets twice the share; otherwise all count alike. */
       weighted?: boolean;
     } | null;

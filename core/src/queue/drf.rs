@@ -10,7 +10,7 @@
 //! changes, as Mesos does. Resources of which the cluster has none do not count.
 
 use super::QueueDiscipline;
-use super::tenants::{Amounts, Share, Tenants};
+use super::tenants::{Amounts, RECLAIM, Share, Tenants};
 use crate::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -19,12 +19,15 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     summary: "Gives the next resources to the tenant whose largest share of any resource is the smallest: fair when some need processors and others memory.",
     source: "Ghodsi et al.: Dominant Resource Fairness (NSDI 2011), sec. 4",
     measure: Measure::Ratio,
-    params: &[Param {
-        key: "weighted",
-        help: "Whether a tenant of twice the weight gets twice the share; otherwise all count alike.",
-        kind: ParamKind::Flag { default: true },
-    }],
-    build: |values| Tenants::boxed(dominant, values.flag(0)),
+    params: &[
+        Param {
+            key: "weighted",
+            help: "Whether a tenant of twice the weight gets twice the share; otherwise all count alike.",
+            kind: ParamKind::Flag { default: true },
+        },
+        RECLAIM,
+    ],
+    build: |values| Tenants::boxed(dominant, values),
 };
 
 fn dominant(held: &Amounts, total: &Amounts) -> Share {

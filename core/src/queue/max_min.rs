@@ -4,10 +4,11 @@
 //! smallest first leads to the allocation in which nobody can have more without someone who has no more having less:
 //! tenants that want little get what they want, and the others share the rest by their weights. Processors alone count,
 //! as time on whole machines does elsewhere; see dominant resource fairness for several resources. A tenant's weight is that
-//! of the task that waits first in its queue. Guaranteed minima are left out.
+//! of the task that waits first in its queue. With `reclaim` the share that its weight gives a tenant is
+//! guaranteed; other minima, and hierarchies of tenants, are left out.
 
 use super::QueueDiscipline;
-use super::tenants::{Share, Tenants};
+use super::tenants::{RECLAIM, Share, Tenants};
 use crate::policy::{Entry, Measure, Param, ParamKind};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -16,12 +17,15 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     summary: "Gives the next processors to the tenant that holds the fewest for its weight: small demands are met in full, and large ones share the rest.",
     source: "Bertsekas, Gallager: Data Networks, sec. 6.5",
     measure: Measure::Ratio,
-    params: &[Param {
-        key: "weighted",
-        help: "Whether a tenant of twice the weight gets twice as much; otherwise all count alike.",
-        kind: ParamKind::Flag { default: true },
-    }],
-    build: |values| Tenants::boxed(|held, _total| Share { part: held[0], of: 1_000 }, values.flag(0)),
+    params: &[
+        Param {
+            key: "weighted",
+            help: "Whether a tenant of twice the weight gets twice as much; otherwise all count alike.",
+            kind: ParamKind::Flag { default: true },
+        },
+        RECLAIM,
+    ],
+    build: |values| Tenants::boxed(|held, _total| Share { part: held[0], of: 1_000 }, values),
 };
 
 #[cfg(test)]

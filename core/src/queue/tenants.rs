@@ -1,13 +1,24 @@
 //! Queues of tenants that share the machines: one queue each, first come, first served, and who holds what.
 //!
 //! The tenant with the smallest share goes first, ties to the lower index. A tenant whose first task fits on no machine now
-//! is passed over, and the others go on. So a tenant of large tasks may wait while small ones come and go; taking running
-//! tasks back is left out. What counts as a share is the leaf's to say.
+//! is passed over, and the others go on. So a tenant of large tasks may wait while small ones come and go, and one that comes
+//! late waits for tasks to end. With [`RECLAIM`] running tasks make way for it instead, as [`reclaim`] chooses them. What counts
+//! as a share is the leaf's to say.
 
-use super::{Cluster, Entrance, Item, Machine, QueueDiscipline};
+mod reclaim;
+
+use super::{Cluster, Entrance, Held, Item, Machine, QueueDiscipline};
 use crate::clock::Time;
 use crate::ids::TaskId;
+use crate::order::Sort as _;
+use crate::policy::{Param, ParamKind, Values};
 use std::collections::VecDeque;
+
+pub(super) const RECLAIM: Param = Param {
+    key: "reclaim",
+    help: "Whether a tenant below its share gets it at once, from running tasks of those above.",
+    kind: ParamKind::Flag { default: false },
+};
 
 /// Processors, memory and disk, in thousandths.
 pub(super) type Amounts = [u64; 3];
@@ -36,6 +47,7 @@ pub(super) type ShareOf = fn(held: &Amounts, total: &Amounts) -> Share;
 pub(super) struct Tenants {
     share_of: ShareOf,
     weighted: bool,
+    reclaims: bool,
     /// By tenant.
     tenants: Vec<Tenant>,
     waiting: usize,
@@ -43,18 +55,32 @@ pub(super) struct Tenants {
     total: Amounts,
     /// Whose first task runs next.
     next: Option<usize>,
+    /// The tasks that have to make way first. Until they have, nothing is given out: it would take the room that they leave.
+    victims: Vec<Held>,
 }
 
 #[derive(Clone, Default)]
 struct Tenant {
     queue: VecDeque<Item>,
     held: Amounts,
+    /// That of the task that arrived last; 0 until one is known.
+    weight: u32,
 }
 
 impl Tenants {
-    pub(super) fn boxed(share_of: ShareOf, weighted: bool) -> Box<dyn QueueDiscipline> {
-        let (tenants, machines) = (Vec::new(), Vec::new());
-        Box::new(Self { share_of, weighted, tenants, waiting: 0, machines, total: [0; 3], next: None })
+    /// `values` are those of a leaf's parameters: `weighted` and [`RECLAIM`].
+    pub(super) fn boxed(share_of: ShareOf, values: &Values) -> Box<dyn QueueDiscipline> {
+        Box::new(Self {
+            share_of,
+            weighted: values.flag(0),
+            reclaims: values.flag(1),
+            tenants: Vec::new(),
+            waiting: 0,
+            machines: Vec::new(),
+            total: [0; 3],
+            next: None,
+            victims: Vec::new(),
+        })
     }
 
     fn tenant(&mut self, item: &Item) -> &mut Tenant {
@@ -65,12 +91,32 @@ impl Tenants {
         &mut self.tenants[place]
     }
 
-    /// The share of the tenant of a task, over the task's weight.
+    /// The share of the tenant of a task, over the task's weight. Where shares are taken back a tenant has one weight: with
+    /// several, two tenants could take the same room from each other for ever.
     fn share(&self, item: &Item) -> Share {
-        let none = [0; 3];
-        let held = self.tenants.get(item.tenant.index()).map_or(&none, |tenant| &tenant.held);
+        let tenant = self.tenants.get(item.tenant.index());
+        let weight = tenant.filter(|_| self.reclaims).map_or(item.weight, |tenant| tenant.weight);
+        self.weigh(tenant.map_or(&[0; 3], |tenant| &tenant.held), weight)
+    }
+
+    /// The share that a tenant would have with so much.
+    fn share_with(&self, tenant: usize, held: &Amounts) -> Share {
+        self.weigh(held, self.tenants[tenant].weight)
+    }
+
+    fn weigh(&self, held: &Amounts, weight: u32) -> Share {
         let Share { part, of } = (self.share_of)(held, &self.total);
-        Share { part, of: of * u128::from(if self.weighted { item.weight.max(1) } else { 1 }) }
+        Share { part, of: of * u128::from(if self.weighted { weight.max(1) } else { 1 }) }
+    }
+
+    /// The tasks that make way for the tenant with the smallest share that has a claim, if it goes before the chosen one.
+    fn claimed(&self, cluster: &Cluster) -> Vec<Held> {
+        let heads = self.tenants.iter().filter_map(|tenant| tenant.queue.front());
+        let mut heads: Vec<_> = heads.map(|head| (self.share(head), head)).collect();
+        heads.order_by(|(a, _), (b, _)| b.is_less_than(a).cmp(&a.is_less_than(b)));
+        let mut before = heads.iter().take_while(|(_, head)| Some(head.tenant.index()) != self.next);
+        let places = before.find_map(|(_, head)| self.victims(head, cluster)).unwrap_or_default();
+        places.into_iter().map(|place| cluster.held[place]).collect()
     }
 
     fn choose(&self) -> Option<usize> {
@@ -88,9 +134,14 @@ impl Tenants {
 }
 
 impl QueueDiscipline for Tenants {
-    fn enqueue(&mut self, _now: Time, item: Item, _entrance: Entrance) {
+    fn enqueue(&mut self, _now: Time, item: Item, entrance: Entrance) {
         self.waiting += 1;
-        self.tenant(&item).queue.push_back(item);
+        let made_way = self.reclaims && entrance == Entrance::Preempted;
+        let tenant = self.tenant(&item);
+        if entrance == Entrance::Arrived || tenant.weight == 0 {
+            tenant.weight = item.weight;
+        }
+        if made_way { tenant.queue.push_front(item) } else { tenant.queue.push_back(item) }
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
@@ -137,12 +188,27 @@ impl QueueDiscipline for Tenants {
             let amounts = amounts(&held.item.demand);
             let tenant = self.tenant(&held.item);
             tenant.held = add(&tenant.held, &amounts);
+            if tenant.weight == 0 {
+                tenant.weight = held.item.weight;
+            }
         }
         let up = cluster.machines.iter().filter(|machine| machine.up);
         self.total = up.fold([0; 3], |total, machine| add(&total, &amounts(&machine.capacity)));
         self.machines.clear();
         self.machines.extend_from_slice(cluster.machines);
         self.next = self.choose();
+        if self.reclaims {
+            self.victims = self.claimed(cluster);
+            self.next = self.next.filter(|_| self.victims.is_empty());
+        }
+    }
+
+    fn set_local(&mut self) {
+        self.reclaims = false;
+    }
+
+    fn reclaimed(&self) -> &[Held] {
+        &self.victims
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {

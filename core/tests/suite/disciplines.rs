@@ -214,3 +214,83 @@ workload:
         assert!(other.wait.max <= 1.0, "{key}: it waits {} s", other.wait.max);
     }
 }
+
+/// When each task of the class `late` first ran, in microseconds, and how many tasks were preempted.
+fn latecomers(trace: &Trace) -> (Vec<u64>, usize) {
+    let (mut late, mut starts, mut preempted) = (Vec::new(), Vec::new(), 0);
+    for event in trace.iter() {
+        match event.kind {
+            EventKind::TaskArrived { task, class, .. } if class.0 == 1 => late.push(task),
+            EventKind::TaskStarted { task, attempt: 1, .. } if late.contains(&task) => starts.push(event.at.0),
+            EventKind::TaskPreempted { .. } => preempted += 1,
+            _ => {}
+        }
+    }
+    (starts, preempted)
+}
+
+/// One tenant fills eight processors with tasks of an hour; another comes a minute later.
+fn latecomer(queue: &str, late: &str, rest: &str) -> String {
+    let tasks = "arrivals: {uniform: {low: 1ms, high: 1ms}}, service: {fixed: 3600s}, limit: 12";
+    format!(
+        "version: 1
+nodes: [{{count: 2, cpu: 4}}]
+policies: {{binding: late, queue: {queue}}}
+workload:
+  - {{class: early, tenant: early, {tasks}}}
+  - {{class: late, tenant: late, start: 60s, {late}, {tasks}}}
+{rest}"
+    )
+}
+
+#[test]
+fn a_later_tenant_gets_its_share_back_within_a_second() {
+    for key in ["max_min", "drf"] {
+        let (starts, preempted) = latecomers(&run(&latecomer(key, "weight: 1", "")).1);
+        assert_eq!((starts[0] / 1_000_000, preempted), (3_600, 0), "{key} without reclaim");
+        let queue = format!("{{{key}: {{reclaim: true}}}}");
+        // Its share in tasks, and the tasks that make way for them.
+        for (late, share, victims) in [("weight: 1", 4, 4), ("weight: 3", 6, 6), ("cpu: 2", 2, 4), ("cpu: 3", 1, 3)] {
+            for rest in ["until: 62s", "until: 62s\ncontrol: {raft: {nodes: 3}}"] {
+                let (starts, preempted) = latecomers(&run(&latecomer(&queue, late, rest)).1);
+                assert_eq!((starts.len(), preempted), (share, victims), "{key}, {late}, {rest}");
+                assert!(starts.iter().all(|start| *start < 61_000_000), "{key}, {late}, {rest}: {starts:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn tenants_that_take_shares_back_all_get_done() {
+    let mut rng = Rng::stream(1, "reclaim");
+    let mut preempted = 0;
+    for seed in 0..60 {
+        let source = |tenant: u64| {
+            let (cpu, memory, weight) = (1 + rng.below(3), rng.below(4), 1 + rng.below(3));
+            format!(
+                "  - {{class: c{tenant}, tenant: t{}, cpu: {cpu}, memory: {memory}, weight: {weight}, start: {tenant}s, limit: 10,
+     arrivals: {{poisson: {{rate: 5}}}}, service: {{exponential: {{mean: 2s}}}}}}\n",
+                tenant % 3
+            )
+        };
+        let workload: String = (0..4).map(source).collect();
+        let key = ["max_min", "drf"][seed % 2];
+        let rest = ["", "network: {latency: {fixed: 5ms}}", ""][seed % 3];
+        let binding = if seed % 10 == 9 { "early" } else { "late" };
+        let text = format!(
+            "version: 1
+seed: {seed}
+nodes: [{{count: 2, cpu: 4, memory: 6}}]
+policies: {{binding: {binding}, queue: {{{key}: {{reclaim: true}}}}}}
+{rest}
+workload:
+{workload}"
+        );
+        let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
+        let mut trace = Trace::new(100_000);
+        assert!(world.run_some(Time::NEVER, 5_000, &mut trace), "it does not end:\n{text}");
+        assert_eq!((world.tally().completed, world.broken()), (40, None), "{text}");
+        preempted += latecomers(&trace).1;
+    }
+    assert!(preempted > 100, "{preempted}");
+}

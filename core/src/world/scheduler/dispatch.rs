@@ -432,6 +432,8 @@ impl World {
     ) {
         let Some(item) = self.item(control, task) else { return };
         debug_assert_eq!(item.attempt, attempt, "the ledger counts attempts");
+        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        dispatcher.undecided |= !dispatcher.central.reclaimed().is_empty();
         self.order(control, item, node, cause, sink);
     }
 
@@ -534,7 +536,7 @@ impl World {
         loop {
             let dispatcher = &mut self.controls[place].dispatcher;
             dispatcher.show_nodes(now);
-            let Some(head) = dispatcher.central.peek(now) else { return };
+            let Some(head) = dispatcher.central.peek(now) else { return self.reclaim(control, sink) };
             let demand = head.demand;
             if !dispatcher.mark_eligible(&demand) {
                 return self.make_room(control, sink);

@@ -33,7 +33,7 @@ impl World {
         loop {
             let waiting = self.first_waiting(control);
             if waiting.is_empty() {
-                return;
+                return self.reclaim(control, sink);
             }
             // A discipline with reservations knows the node already.
             if let Some(node) = self.controls[control.index()].dispatcher.central.place() {

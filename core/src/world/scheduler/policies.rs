@@ -86,7 +86,9 @@ impl World {
             return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
         }
         let name = format!("queue/{node}/{boot}/{}", self.choices.len());
-        build_queue(&self.regime.policies.queue, Rng::stream(self.setup.seed, &name))
+        let mut queue = build_queue(&self.regime.policies.queue, Rng::stream(self.setup.seed, &name));
+        queue.set_local();
+        queue
     }
 
     /// Somebody wants another policy.

@@ -6,6 +6,7 @@ use crate::order::last_first;
 use crate::queue::{Held, Item};
 use crate::trace::{AnySink, Site};
 use crate::world::World;
+use crate::world::control::node::ControlNode;
 use crate::world::network::message::Body;
 use crate::world::scheduler::dispatch::Dispatcher;
 
@@ -20,6 +21,29 @@ impl World {
         let victims = dispatcher.victims(&head, self.now);
         let recalls: Vec<_> = victims.iter().map(|place| dispatcher.given[*place]).collect();
         dispatcher.recalled.extend(recalls.iter().map(|given| given.item.task));
+        for Held { node, item: Item { task, attempt, .. }, .. } in recalls {
+            self.recall(control, node, task, attempt, None, sink);
+        }
+    }
+
+    /// Recalls the running tasks whose room the central queue claims for a tenant, each once.
+    #[inline]
+    pub(in crate::world) fn reclaim(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        if !self.controls[control.index()].dispatcher.given.is_empty() {
+            self.recall_reclaimed(control, sink);
+        }
+    }
+
+    #[inline(never)]
+    fn recall_reclaimed(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let ControlNode { dispatcher: Dispatcher { central, recalled, .. }, ledger, .. } =
+            &mut self.controls[control.index()];
+        // A recall that left before the order would find nothing.
+        let is_ordered = |item: &Item| ledger.get(item.task).is_some_and(|record| record.attempt == item.attempt);
+        let new =
+            central.reclaimed().iter().filter(|held| is_ordered(&held.item) && !recalled.contains(&held.item.task));
+        let recalls: Vec<Held> = new.copied().collect();
+        recalled.extend(recalls.iter().map(|held| held.item.task));
         for Held { node, item: Item { task, attempt, .. }, .. } in recalls {
             self.recall(control, node, task, attempt, None, sink);
         }
