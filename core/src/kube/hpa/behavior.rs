@@ -114,7 +114,7 @@ impl Autoscaler {
     /// The change is taken to be made.
     pub fn step(&mut self, now: Time, current: u32, recommended: u32) -> Step {
         let stabilized = self.stabilize(now, current, recommended);
-        let desired = self.limit(now, current, stabilized);
+        let desired = self.limit(now, current, stabilized).min(self.max).max(self.min);
         if desired != current {
             self.changes.push_back((now, i64::from(desired) - i64::from(current)));
         }
@@ -157,7 +157,7 @@ impl Autoscaler {
             let start = self.at_start(now, current, policy);
             match policy.kind {
                 PolicyKind::Pods => start + i64::from(policy.value),
-                PolicyKind::Percent => (start as f64 * (1.0 + f64::from(policy.value) / 100.0)).ceil() as i64,
+                PolicyKind::Percent => (start * (100 + i64::from(policy.value)) + 99) / 100,
             }
         });
         let limit = match self.up.select {
@@ -173,7 +173,7 @@ impl Autoscaler {
             let start = self.at_start(now, current, policy);
             match policy.kind {
                 PolicyKind::Pods => start - i64::from(policy.value),
-                PolicyKind::Percent => (start as f64 * (1.0 - f64::from(policy.value) / 100.0)) as i64,
+                PolicyKind::Percent => start * (100 - i64::from(policy.value)) / 100,
             }
         });
         let limit = match self.down.select {
