@@ -136,6 +136,14 @@ const KINDS: &[(&str, Solver)] = &[
     ("failure_detection/circuit_breaker", resilience::gobreaker::solve),
     ("failure_detection/k_of_n", resilience::formula::k_of_n),
     ("failure_detection/n_plus_m", resilience::formula::n_plus_m),
+    ("scale/hpa_over_time", resilience::scale::hpa_over_time),
+    ("scale/vpa", resilience::scale::vpa),
+    ("scale/nodes_up", resilience::scale::nodes_up),
+    ("scale/nodes_down", resilience::scale::nodes_down),
+    ("data/moved", resilience::scale::data_moved),
+    ("gang/admit", resilience::batch::gang_admit),
+    ("share/reclaim", resilience::batch::reclaim),
+    ("speculate/late", resilience::batch::late),
 ];
 
 /// The kinds of exercise that can be solved.

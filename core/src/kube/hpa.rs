@@ -13,6 +13,20 @@ mod behavior;
 pub use behavior::{Autoscaler, Behavior, Policy, PolicyKind, Select, Step};
 
 use super::Invalid;
+use crate::clock::Time;
+
+impl Autoscaler {
+    /// One that finds so many pods at time 0, with its least and most pods and its behaviours up and down. That number
+    /// counts as a recommendation, so nothing shrinks within the first window.
+    #[must_use]
+    pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
+        let mut autoscaler = Self::new(replicas, replicas);
+        (autoscaler.up, autoscaler.down) = (up, down);
+        autoscaler.step(Time::ZERO, replicas, replicas);
+        (autoscaler.min, autoscaler.max) = (min, max);
+        autoscaler
+    }
+}
 
 /// What is known of a pod's usage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

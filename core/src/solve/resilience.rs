@@ -1,4 +1,4 @@
-//! Exercises about retries, breakers, limits, detectors and availability. Each drives the leaf that a scenario names, with the
+//! Exercises about retries, breakers, limits, detectors, availability, scaling and large jobs. Each drives a leaf, with the
 //! case's fields as its parameters. Cases count in milliseconds, leaves in microseconds.
 
 pub(super) mod retry;
@@ -8,6 +8,8 @@ pub(super) mod limit;
 pub(super) mod outlier;
 pub(super) mod detect;
 pub(super) mod formula;
+pub(super) mod scale;
+pub(super) mod batch;
 
 use super::{Answer, Given, Problem};
 use crate::clock::{Duration, Time};

@@ -22,6 +22,9 @@ fn cases() -> Vec<(String, Value)> {
 fn is_equal(expected: &Value, seen: &Value, slack: f64) -> bool {
     match (expected, seen) {
         (Value::Array(a), Value::Array(b)) => a.len() == b.len() && a.iter().zip(b).all(|(a, b)| is_equal(a, b, slack)),
+        (Value::Object(a), Value::Object(b)) => {
+            a.len() == b.len() && a.iter().all(|(key, a)| b.get(key).is_some_and(|b| is_equal(a, b, slack)))
+        }
         (Value::Number(a), Value::Number(b)) if a.is_f64() => {
             (a.as_f64().unwrap() - b.as_f64().unwrap()).abs() <= slack
         }
@@ -31,7 +34,7 @@ fn is_equal(expected: &Value, seen: &Value, slack: f64) -> bool {
 
 #[test]
 fn every_case_has_its_answer() {
-    assert_eq!(cases().len(), 143);
+    assert_eq!(cases().len(), 187);
     for (kind, mut case) in cases() {
         let then = case["then"].take();
         let answer = solve(&kind, &case);

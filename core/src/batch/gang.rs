@@ -1,0 +1,94 @@
+//! Gang scheduling: a job runs only when every member has a slot.
+//!
+//! Feitelson and Rudolph, *Gang Scheduling Performance Benefits for Fine-Grain Synchronization* (1992). Admitted whole, gangs
+//! that each fit alone never block one another. Placed member by member, two can each hold a part of the slots for ever. At
+//! one instant slots are freed before any are taken. Left out: time slices, reservations, and members of different sizes.
+
+use crate::clock::{Duration, Time};
+
+/// A job whose members need a slot each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Gang {
+    /// At least 1.
+    pub members: u32,
+    /// How long it runs once all members have their slots.
+    pub runs: Duration,
+    /// When it arrives.
+    pub arrives: Time,
+}
+
+/// How slots are given out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Admission<'a> {
+    /// Whole gangs in their order, up to the first that has arrived and does not fit.
+    Strict,
+    /// Whole gangs in their order; one that does not fit is passed.
+    Skip,
+    /// Single members in this order, each as the place of its gang. No gang stands here more often than it has members.
+    Members(&'a [usize]),
+}
+
+/// When each gang starts; `None` for never.
+#[must_use]
+pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
+    let (mut starts, mut held) = (vec![None; gangs.len()], vec![0; gangs.len()]);
+    let (mut now, mut free) = (Time::ZERO, slots);
+    // Every round but the first is at an arrival or frees a gang's slots.
+    loop {
+        for (place, gang) in gangs.iter().enumerate() {
+            if starts[place].is_some_and(|start| start + gang.runs <= now) {
+                free += std::mem::take(&mut held[place]);
+            }
+        }
+        if let Admission::Members(order) = &mut admission {
+            while let Some((&place, rest)) = order.split_first().filter(|it| free > 0 && gangs[*it.0].arrives <= now) {
+                (*order, free, held[place]) = (rest, free - 1, held[place] + 1);
+                starts[place] = (held[place] == gangs[place].members).then_some(now);
+            }
+        } else {
+            for (place, gang) in gangs.iter().enumerate().filter(|(_, gang)| gang.arrives <= now) {
+                match starts[place] {
+                    Some(_) => {}
+                    None if gang.members <= free => {
+                        (starts[place], held[place], free) = (Some(now), gang.members, free - gang.members);
+                    }
+                    None if admission == Admission::Strict => break,
+                    None => {}
+                }
+            }
+        }
+        let next = |(place, gang): (usize, &Gang)| match starts[place] {
+            Some(start) => (held[place] > 0).then_some(start + gang.runs),
+            None => (gang.arrives > now).then_some(gang.arrives),
+        };
+        let Some(next) = gangs.iter().enumerate().filter_map(next).min() else { return starts };
+        now = next;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rng::Rng;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn whole_gangs_that_fit_alone_all_start_and_never_share_a_slot() {
+        for seed in 0..2_000 {
+            let mut rng = Rng::stream(seed, "gangs");
+            let mut draw = |most| rng.below(most);
+            let gangs =
+                [(); 5].map(|()| Gang { members: 1 + draw(6) as u32, runs: Duration(draw(9)), arrives: Time(draw(9)) });
+            for admission in [Admission::Strict, Admission::Skip] {
+                let starts: Vec<_> = starts(6, &gangs, admission).into_iter().map(Option::unwrap).collect();
+                for &now in &starts {
+                    let running =
+                        gangs.iter().zip(&starts).filter(|(gang, start)| (**start..**start + gang.runs).contains(&now));
+                    assert!(running.map(|(gang, _)| gang.members).sum::<u32>() <= 6, "seed {seed}");
+                }
+                assert!(gangs.iter().zip(&starts).all(|(gang, start)| gang.arrives <= *start), "seed {seed}");
+            }
+        }
+    }
+}
