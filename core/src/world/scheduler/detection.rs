@@ -168,6 +168,9 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let dispatcher = &mut self.controls[control.index()].dispatcher;
+        if dispatcher.members.len() <= node.index() {
+            return; // it left before its joining was recorded, so it was given nothing
+        }
         dispatcher.members[node.index()].removed = true;
         dispatcher.nodes[node.index()].removed = true;
         dispatcher.nodes[node.index()].up = false;
