@@ -187,6 +187,14 @@ table! {
     "shared-spares",
     "common-cause",
     "three-zones",
+    "autoscaler-oscillates",
+    "autoscaler-settles",
+    "scale-up-stampede",
+    "predictive-scaling",
+    "node-pools",
+    "spot-and-consolidation",
+    "shard-join",
+    "shard-crash",
 }
 
 /// What stands behind `title:` in a scenario's text, without quotes.

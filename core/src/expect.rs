@@ -71,6 +71,10 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
         "classes" => named(rest, view.classes.iter().map(|class| (class.name.as_str(), &class.metrics))),
         "workers" => named(rest, view.workers.iter().map(|worker| (worker.name.as_str(), worker))),
         "clients" | "detector" | "healing" | "availability" => walk(&view.metrics.resilience, name),
+        "bill" | "pools" | "data" => walk(&view.metrics.elastic, name),
+        "autoscalers" => {
+            named(rest, view.metrics.elastic.as_ref()?.autoscalers.iter().map(|it| (it.name.as_str(), it)))
+        }
         "alarms" => {
             named(rest, view.metrics.resilience.as_ref()?.alarms.iter().map(|alarm| (alarm.name.as_str(), alarm)))
         }

@@ -10,6 +10,7 @@ pub mod gantt;
 pub mod metrics;
 pub mod ndjson;
 pub mod race;
+mod elastic;
 mod resilience;
 mod services;
 pub mod shiviz;

@@ -19,10 +19,12 @@
 mod command;
 mod container;
 mod deed;
+mod shards;
 
 pub use command::{Command, NodeRecord, Outcome, Record};
 pub use container::{ContainerRecord, Containers, ServiceRecord, Standing};
 pub use deed::{Deed, Told};
+pub use shards::ShardMap;
 
 use crate::clock::Duration;
 use crate::consensus::{Admission, Index, SessionId, Sessions, Stamp};
@@ -48,6 +50,7 @@ pub struct Ledger {
     /// Of clients, with the place in the log of what they asked for.
     sessions: Sessions<Index>,
     containers: Containers,
+    shards: ShardMap,
     /// The choices of policies in force, by their families; `None` for those of the scenario.
     policies: [Option<u16>; 4],
     /// Reports count whatever attempt they are of. For the test that shows what the numbers are good for.
@@ -131,6 +134,9 @@ impl Ledger {
                 });
                 if let Outcome::Applied { .. } = outcome {
                     self.containers.renew(node);
+                    if boot > 1 {
+                        self.shards.vacate(node);
+                    }
                 }
                 self.forget_strays(node, outcome)
             }
@@ -157,6 +163,7 @@ impl Ledger {
                 outcome
             }
             Command::RemoveNode { node } => {
+                self.shards.vacate(node);
                 self.node_change(node, |record| !std::mem::replace(&mut record.removed, true))
             }
             Command::Register { session } if self.sessions.is_open(session) => Outcome::Ignored,
@@ -235,7 +242,7 @@ impl Ledger {
     pub fn bytes(&self) -> u64 {
         let sessions = self.sessions.len() * 16 + self.sessions.replies() * 12;
         let tasks = self.records.len() * 32 + self.strays.len() * 12;
-        (tasks + self.nodes.len() * 8 + sessions + 64) as u64 + self.containers.bytes()
+        (tasks + self.nodes.len() * 8 + sessions + 64) as u64 + self.containers.bytes() + self.shards.bytes()
     }
 
     /// What is known of a node.

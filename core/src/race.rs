@@ -15,6 +15,7 @@ mod divergence;
 mod pairs;
 mod heat;
 mod table;
+mod frontier;
 mod load;
 mod sweep;
 #[cfg(not(target_arch = "wasm32"))]
@@ -23,6 +24,7 @@ mod parallel;
 pub use divergence::{Difference, Divergence, Doing, Move};
 pub use estimate::Estimate;
 pub use figure::{Better, FIGURES, Figure, Unit, best};
+pub use frontier::frontier;
 pub use load::{at_load, load};
 pub use setting::{
     Axis, LANES, Lane, Refused, SEEDS, Setting, axis, lanes, of_policies, of_protocols, product, setting,

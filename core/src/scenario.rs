@@ -8,6 +8,7 @@ mod bounds;
 mod check;
 mod compare;
 mod de;
+mod elastic;
 mod faults;
 mod figure;
 mod mend;
@@ -19,16 +20,21 @@ mod resilience;
 #[cfg(feature = "schema")]
 mod schema;
 mod service;
+mod shared;
 mod step;
 mod write;
 pub(crate) mod yaml;
 mod workload;
 
 pub(crate) use check::Setting;
-pub use check::{CONTAINERS, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
+pub use check::{CONTAINERS, DATA_NODES, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
 pub use compare::Compare;
+pub use elastic::{
+    Autoscale, Data, Horizontal, NodeScaling, Pace, PacePolicy, PaceSelect, Pool, Predictive, ScaleMetric, Scheduled,
+    Spot,
+};
 pub use faults::{FaultRates, Faults};
-pub use figure::{FIGURES, RESILIENCE_FIGURES};
+pub use figure::{ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 pub use input::{
     ALL, All, CLIENT, CONTROL, ChangeWay, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay, Rollout, Slow,
     Step, Way,
@@ -46,6 +52,7 @@ pub use service::{
     Portion, REGION, Restart, RestartPolicy, ServiceKind, ServiceSpec, Spread, Taint, TaintEffect, Toleration,
     TolerationOperator, Unhealthy, Unsatisfied, UpdateStrategy,
 };
+pub use shared::Shared;
 pub use workload::{Arrivals, Distribution, Keys};
 
 use crate::clock::{Duration, Time};
@@ -186,6 +193,14 @@ pub struct Scenario {
     /// Rules over metrics.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub alarms: Vec<AlarmRule>,
+    /// How services and nodes grow and shrink by themselves.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<Autoscale>"))]
+    pub autoscale: Option<Shared<Autoscale>>,
+    /// State on the nodes, which moves when they come and go.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<Data>"))]
+    pub data: Option<Shared<Data>>,
     /// The lanes of its race, each as `switchyard race --lane` takes it: `as-is`, `queue=lifo`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lanes: Vec<String>,

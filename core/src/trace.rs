@@ -5,12 +5,14 @@
 //! decision carries its reason as data: the rule, and the [`Candidate`]s that were compared.
 
 mod about;
+mod adjustment;
 mod container;
 mod fingerprint;
 mod incident;
 mod record;
 
 pub use crate::consensus::{Invariant, Violation};
+pub use adjustment::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
 pub use container::{Displaced, Exit, StopReason};
 pub use fingerprint::Fingerprint;
 pub use incident::{Incident, Part, ResilienceMessage};

@@ -5,12 +5,14 @@
 
 mod container;
 mod control;
+mod elastic;
 mod funnel;
 mod probe;
 mod resilience;
 
 pub use container::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
 pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView};
+pub use elastic::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice};
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use probe::{Failover, ProbeFigures};
 pub use resilience::{
@@ -394,6 +396,10 @@ pub struct Metrics {
     /// Clients, detection, healing, alarms and availability, where the run has any of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resilience: Option<Box<ResilienceView>>,
+    /// Autoscalers, the bill and data, where the run has autoscalers or data.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<ElasticView>"))]
+    pub elastic: Option<crate::scenario::Shared<ElasticView>>,
 }
 
 /// Figures of completed tasks. Times in seconds. Percentiles by nearest rank: the smallest observed value such that at

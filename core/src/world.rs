@@ -17,6 +17,7 @@
 //! | `workers` | queues, running tasks, containers, reports |
 //! | `faults` | what scripts, people and chance do to a run |
 //! | `resilience` | clients that wait and retry, admission, detectors, healing, alarms, spares |
+//! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
 //! | `view` | what pages and reports read |
 //!
 //! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes
@@ -32,6 +33,7 @@ mod containers;
 mod workers;
 mod faults;
 mod resilience;
+mod elastic;
 mod view;
 
 use crate::builtin;
@@ -157,6 +159,18 @@ enum Timer {
     /// A failure domain fails, or is mended.
     Domain(u16),
     Action(u32),
+    // Those of `elastic`.
+    /// The horizontal autoscaler at this place looks.
+    ScaleService(u16),
+    ScaleNodes,
+    /// A node that was ordered has started.
+    Provisioned,
+    SpotNotice(NodeId),
+    SpotEnd(NodeId),
+    Rebalance,
+    /// A node has received the whole of a shard.
+    Copied(NodeId),
+    Sample,
 }
 
 const _: () = assert!(size_of::<Timer>() == 8);
@@ -206,7 +220,7 @@ pub struct World {
     controls: Vec<ControlNode>,
     /// What a replicated control plane has besides; `None` with the control plane `none`.
     plane: Option<Box<Plane>>,
-    /// `None` in a run that uses nothing of `resilience`.
+    /// `None` in a run that uses nothing of `resilience` and `elastic`.
     resilience: Option<Box<resilience::Resilience>>,
     network: Network,
     services: Services,
@@ -331,6 +345,9 @@ impl World {
             }
         }
         world.found_services();
+        if scenario.is_elastic() {
+            world.found_elastic(scenario);
+        }
         if let Some(control) = &scenario.control {
             world.found(control, scenario);
         }

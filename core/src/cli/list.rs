@@ -19,7 +19,7 @@ use switchyard::policy::{Family, Param};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
-use switchyard::scenario::{FIGURES, RESILIENCE_FIGURES};
+use switchyard::scenario::{ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 use switchyard::standby::Standby;
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -143,8 +143,10 @@ fn scenarios() -> Vec<Item> {
 }
 
 fn figures() -> Vec<Item> {
-    let optional =
-        RESILIENCE_FIGURES.iter().flat_map(|(prefix, names)| names.iter().map(move |name| format!("{prefix}.{name}")));
+    let optional = RESILIENCE_FIGURES
+        .iter()
+        .chain(&ELASTIC_FIGURES)
+        .flat_map(|(prefix, names)| names.iter().map(move |name| format!("{prefix}.{name}")));
     FIGURES.iter().map(|name| (*name).to_owned()).chain(optional).map(|name| plain(&name, "")).collect()
 }
 

@@ -2,7 +2,7 @@
 
 use super::io_error;
 use super::summary::seconds;
-use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit};
+use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit, frontier};
 use crate::scenario::Scenario;
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
@@ -53,6 +53,9 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
         }
     }
     writeln!(out, "\n\n* best{}", if table.seeds > 1 { "; ± half of the 95 % interval of the mean" } else { "" })?;
+    if scenario.autoscale.is_some() {
+        cost_against_p99(out, table, &heads)?;
+    }
     if !has_tasks {
         return Ok(());
     }
@@ -66,6 +69,22 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     for (lane, head) in others() {
         let told = lane.parted.as_ref().map_or_else(|| "none".to_owned(), |parted| parts(parted, &heads[0]));
         writeln!(out, "  {head}: {told}")?;
+    }
+    Ok(())
+}
+
+/// The lanes from cheap to dear, and which of them no other beats in both figures.
+fn cost_against_p99(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result {
+    let points = table.cost_and_p99();
+    let marked = points.iter().zip(heads).zip(frontier(&points));
+    let mut rows: Vec<_> = marked.filter_map(|((point, head), is_on)| Some(((*point)?, head, is_on))).collect();
+    // The bits of numbers that are not negative are in their order.
+    crate::order::sort_by_key(&mut rows, |([cost, _], ..)| (cost.abs().to_bits(), 0));
+    if !rows.is_empty() {
+        writeln!(out, "\n{:<NAMES$}{:>13}{:>13}", "cost against p99", "cost", "p99")?;
+    }
+    for ([cost, p99], head, is_on) in rows {
+        writeln!(out, "{head:<NAMES$}{cost:>13.2}{:>13}  {}", seconds(p99), if is_on { "frontier" } else { "beaten" })?;
     }
     Ok(())
 }
@@ -200,15 +219,20 @@ pub(super) fn spread(estimate: Option<Estimate>) -> [String; 3] {
     [cell(estimate.map(|it| it.mean)), cell(ends.map(|it| it[0])), cell(ends.map(|it| it[1]))]
 }
 
-/// The table as JSON.
+/// The table as JSON. With autoscalers, `frontier` names the lanes that no other beats in both cost and p99.
 #[must_use]
 pub fn json(scenario: &Scenario, table: &Table) -> Value {
-    json!({
+    let mut all = json!({
         "title": scenario.title,
         "seed": scenario.seed,
         "seeds": table.seeds,
         "lanes": table.lanes.iter().map(lane).collect::<Vec<_>>(),
-    })
+    });
+    if scenario.autoscale.is_some() {
+        let marked = table.lanes.iter().zip(frontier(&table.cost_and_p99()));
+        all["frontier"] = marked.filter(|it| it.1).map(|(lane, _)| lane.setting.name.as_str()).collect();
+    }
+    all
 }
 
 fn lane(lane: &Row) -> Value {

@@ -25,8 +25,10 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     let _ = head(&mut out, scenario, view);
     let _ = super::control::control(&mut out, scenario, view);
     let _ = super::resilience::resilience(&mut out, view);
+    let _ = super::elastic::elastic(&mut out, view);
     let _ = services(&mut out, view);
-    let alone = (!view.services.is_empty() || view.metrics.resilience.is_some()) && view.classes.is_empty();
+    let alone = (!view.services.is_empty() || view.metrics.resilience.is_some() || view.metrics.elastic.is_some())
+        && view.classes.is_empty();
     if !alone {
         if !view.services.is_empty() {
             out.push('\n');

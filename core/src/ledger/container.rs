@@ -379,6 +379,7 @@ impl Ledger {
             Deed::Fit { service, replicas } => {
                 containers.service(service, |record| std::mem::replace(&mut record.replicas, replicas) != replicas)
             }
+            Deed::MoveShard { shard, from, to, boot } => self.move_shard(shard, [from, to], boot),
             Deed::Fail { service, .. } => {
                 containers.service(service, |record| !std::mem::replace(&mut record.failed, true))
             }

@@ -1,10 +1,10 @@
-//! Changes to the containers of a ledger, as commands that enter the log.
+//! Changes to the containers and the shard map of a ledger, as commands that enter the log.
 
 use crate::ids::{ContainerId, NodeId, ServiceId};
 use crate::trace::{Displaced, StopReason};
 use crate::view::ContainerStatus;
 
-/// A change to the containers of a ledger.
+/// A change to the containers or the shard map of a ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Deed {
     /// Records a new container of a service.
@@ -118,6 +118,17 @@ pub enum Deed {
         /// How many failures there were.
         failures: u32,
     },
+    /// Names a node as a holder of a shard, in the place of another.
+    MoveShard {
+        /// Which shard.
+        shard: u32,
+        /// The holder that it replaces, or [`super::ShardMap::VACANT`].
+        from: NodeId,
+        /// The new holder.
+        to: NodeId,
+        /// How many times that was started when it got its copy.
+        boot: u32,
+    },
 }
 
 impl Deed {
@@ -156,6 +167,7 @@ impl Deed {
             | Self::Report { node, .. }
             | Self::Displace { node, .. }
             | Self::Cordon { node, .. }
+            | Self::MoveShard { to: node, .. }
             | Self::Drained { node } => Some(node),
             _ => None,
         }

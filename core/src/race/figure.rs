@@ -46,10 +46,13 @@ pub enum Better {
 }
 
 impl Figure {
-    /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy.
+    /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy, of
+    /// autoscalers and data.
     #[must_use]
     pub fn is_optional(&self) -> bool {
-        ["probe_", "clients_", "detector_", "availability_"].iter().any(|prefix| self.key.starts_with(prefix))
+        ["probe_", "clients_", "detector_", "availability_", "elastic_"]
+            .iter()
+            .any(|prefix| self.key.starts_with(prefix))
     }
 
     /// Its value in a run with these figures; `None` when the run has none, as when no task was done.
@@ -162,6 +165,15 @@ pub const FIGURES: &[Figure] = &[
     figure("availability_mttr", "time to recover", Unit::Seconds, Better::Neither, |m, _| Some(m.availability()?.mttr)),
     figure("availability_rpo", "data lost", Unit::Seconds, Better::Less, |m, _| Some(m.availability()?.rpo)),
     figure("availability_price", "price/hour", Unit::Money, Better::Less, |m, _| Some(m.availability()?.price)),
+    figure("elastic_reversals", "scaling reversals", Unit::Count, Better::Less, |m, _| {
+        m.elastic.as_ref()?.autoscalers.iter().map(|it| f64::from(it.reversals)).reduce(|a, b| a + b)
+    }),
+    figure("elastic_moved", "data moved", Unit::Share, Better::Less, |m, _| {
+        Some(m.elastic.as_ref()?.data?.moved_share)
+    }),
+    figure("elastic_imbalance", "fullest node/mean", Unit::Ratio, Better::Less, |m, _| {
+        Some(m.elastic.as_ref()?.data?.imbalance)
+    }),
 ];
 
 #[cfg(test)]

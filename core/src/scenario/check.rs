@@ -4,12 +4,14 @@
 //! to the same rules as one from a file. Only the first problem is told: people mend one at a time.
 
 mod compare;
+mod elastic;
 mod parts;
 mod placement;
 mod resilience;
 mod script;
 mod services;
 
+pub use elastic::DATA_NODES;
 pub(crate) use resilience::Setting;
 
 use super::{Binding, Policies, Scenario, VERSION};
@@ -101,6 +103,9 @@ impl Scenario {
         self.check_sizes()?;
         let names = self.check_nodes()?;
         let controls = self.check_control(&names)?;
+        if self.is_elastic() {
+            elastic::check(self, names.len())?;
+        }
         self.check_logs(&controls)?;
         compare::check(self)?;
         let regions = Regions::of(self);

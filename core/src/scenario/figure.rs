@@ -86,6 +86,27 @@ pub const RESILIENCE_FIGURES: [(&str, &[&str]); 4] = [
     ),
     ("availability", &["measured", "formula", "nines", "downtime", "outages", "mttr", "failovers", "rpo", "price"]),
 ];
+/// Figures of runs with autoscalers or data: each after its prefix and a dot.
+pub const ELASTIC_FIGURES: [(&str, &[&str]); 3] = [
+    ("bill", &["total", "node_hours"]),
+    ("pools", &["nodes", "peak", "added", "removed", "replaced", "reclaimed"]),
+    (
+        "data",
+        &[
+            "moved",
+            "moved_share",
+            "pending",
+            "aborted",
+            "under_replicated",
+            "lost",
+            "failed_reads",
+            "misdirected",
+            "imbalance",
+        ],
+    ),
+];
+/// Figures of one horizontal autoscaler: after `autoscalers.SERVICE.`.
+const AUTOSCALER: &[&str] = &["replicas", "peak", "changes", "reversals", "cpu.target", "cpu.lower", "cpu.upper"];
 /// Figures of the clients of one class: after `layers.NAME.`.
 const LAYER: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
 /// Figures of one node: after `workers.NAME.`.
@@ -123,8 +144,16 @@ impl Scenario {
             ["alarms", alarm, "fired"] => {
                 one_of("alarm", alarm, self.alarms.iter().map(|alarm| alarm.name.as_str()).collect())
             }
-            [prefix, figure] if let Some((_, known)) = RESILIENCE_FIGURES.iter().find(|it| it.0 == prefix) => {
+            [prefix, figure]
+                if let Some((_, known)) =
+                    RESILIENCE_FIGURES.iter().chain(&ELASTIC_FIGURES).find(|it| it.0 == prefix) =>
+            {
                 one_of("figure", figure, known.to_vec())
+            }
+            ["autoscalers", service, ref rest @ ..] => {
+                let scalers = self.autoscale.iter().flat_map(|autoscale| &autoscale.services);
+                one_of("service", service, scalers.map(|scaler| scaler.service.as_str()).collect())?;
+                one_of("figure", &rest.join("."), AUTOSCALER.to_vec())
             }
             ["workers", worker, figure] => {
                 let names = self.node_names();

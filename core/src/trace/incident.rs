@@ -1,5 +1,6 @@
 //! The events of clients, detectors, healing, alarms and redundancy.
 
+use super::Adjustment;
 use crate::clock::Duration;
 use crate::failure::Failure;
 use crate::guard::Circuit;
@@ -53,6 +54,9 @@ pub enum Incident {
     OutageEnded { length: Duration },
     /// An input changed this part of the scenario.
     Reconfigured { part: Part },
+    /// An event about autoscalers or data. Files name it as they do the others.
+    #[serde(untagged)]
+    Elastic(Adjustment),
 }
 
 /// What [`Incident::Reconfigured`] is about.
@@ -98,6 +102,7 @@ impl Incident {
             Self::RequestAnswered { task, .. }
             | Self::WorkWasted { task, .. }
             | Self::TaskDropped { task, .. }
+            | Self::Elastic(Adjustment::ReadMisdirected { task, .. })
             | Self::Healed { remedy: Remedy::Quarantine { task, .. }, .. } => Some(task),
             _ => None,
         }

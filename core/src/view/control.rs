@@ -155,4 +155,5 @@ pub enum EntryKind {
     ServicesUp,
     FailJob,
     Write,
+    MoveShard,
 }

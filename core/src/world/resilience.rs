@@ -26,6 +26,7 @@ mod redundancy;
 mod availability;
 mod inputs;
 
+use super::elastic::Elastic;
 use super::{Timer, World};
 use crate::clock::Time;
 use crate::heal::Signal;
@@ -57,6 +58,10 @@ pub(super) struct Resilience {
     units: Option<redundancy::Units>,
     /// What [`Timer::Action`] stands for, with its cause.
     actions: BTreeMap<u32, (inputs::Action, Option<Seq>)>,
+    /// Autoscalers and data, which share these hooks.
+    pub elastic: Option<Box<Elastic>>,
+    /// True while `elastic` is all that the run uses.
+    is_unused: bool,
 }
 
 /// The state, which is there wherever this folder's code runs. A macro borrows this field alone.
@@ -71,8 +76,8 @@ impl World {
     /// `seed` is that of the tasks.
     #[inline(never)]
     pub(super) fn found_resilience(&mut self, scenario: &Scenario, seed: u64) -> Result<(), String> {
-        self.resilience =
-            Some(Box::new(Resilience { errors: scenario.errors.clone().unwrap_or_default(), ..Resilience::default() }));
+        let state = self.resilience.get_or_insert_default();
+        (state.errors, state.is_unused) = (scenario.errors.clone().unwrap_or_default(), false);
         if scenario.has_clients() {
             self.found_clients(scenario, seed)?;
         }
@@ -83,6 +88,11 @@ impl World {
             self.found_units(redundancy);
         }
         Ok(())
+    }
+
+    pub(super) fn host_elastic(&mut self, elastic: Elastic) {
+        let state = self.resilience.get_or_insert_default();
+        (state.elastic, state.is_unused) = (Some(Box::new(elastic)), true);
     }
 
     #[inline(never)]
@@ -105,13 +115,16 @@ impl World {
             Timer::Takeover(node) => self.on_takeover(node, sink),
             Timer::Domain(domain) => self.on_domain(domain, sink),
             Timer::Action(number) => self.on_action(number, sink),
-            _ => unreachable!("the world handles its own timers"),
+            _ => self.on_elastic_timer(due, sink),
         }
     }
 
     /// A command was applied for the first time, and told as the event `cause`.
     #[inline(never)]
     pub(super) fn on_recorded(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if self.is_elastic() {
+            self.note_elastic(command);
+        }
         match command {
             Command::Finish { task, node, .. } => self.on_task_ended(task, Some(node), cause, sink),
             Command::Reject { task } => self.on_task_ended(task, None, cause, sink),
@@ -134,13 +147,19 @@ impl World {
         if self.resilience.is_some() {
             self.note_health(node);
             self.assign_units(cause, sink);
+            if self.is_elastic() {
+                self.on_holder_changed(node, cause, sink);
+            }
         }
     }
 
     #[inline(never)]
-    pub(super) fn resilience_view(&self, state: &Resilience) -> Box<ResilienceView> {
+    pub(super) fn resilience_view(&self, state: &Resilience) -> Option<Box<ResilienceView>> {
+        if state.is_unused {
+            return None;
+        }
         let healing = &state.healing;
-        Box::new(ResilienceView {
+        Some(Box::new(ResilienceView {
             clients: (!state.groups.is_empty()).then(|| state.client_figures(self.now)),
             detector: state.detection.as_ref().map(|detection| detection.figures(self.now)),
             healing: healing.figures,
@@ -150,21 +169,27 @@ impl World {
             spares: state.spares().filter(|node| self.workers[node.index()].is_well()).collect(),
             policies: self.regime.policies.clone(),
             errors: state.errors.clone(),
-        })
+        }))
     }
 
-    fn incident(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, incident: Incident) -> Option<Seq> {
+    pub(super) fn incident(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        site: Site,
+        cause: Option<Seq>,
+        incident: Incident,
+    ) -> Option<Seq> {
         if sink.on { self.emit(sink, site, cause, EventKind::Resilience(Box::new(incident))) } else { None }
     }
 
     /// Sets a timer, unless its moment is never. At one instant answers come before timeouts.
-    fn due(&mut self, at: Time, due: Timer) -> TimerId {
+    pub(super) fn due(&mut self, at: Time, due: Timer) -> TimerId {
         let rank = if matches!(due, Timer::Answer(_) | Timer::Call(_)) { Rank::Completion } else { Rank::Timer };
         if at.0 >= crate::clock::LONGEST { TimerId::NONE } else { self.pending.set(at.max(self.now), rank, due) }
     }
 
     /// The control node whose dispatcher is at work.
-    fn serving_control(&self) -> Option<ReplicaId> {
+    pub(super) fn serving_control(&self) -> Option<ReplicaId> {
         let control = if self.plane.is_some() { self.leader()? } else { ReplicaId(0) };
         let node = &self.controls[control.index()];
         node.replica.as_ref().is_none_or(|replica| node.serving && replica.is_well()).then_some(control)
@@ -182,7 +207,9 @@ impl Resilience {
     pub fn weight(&self, workers: usize) -> usize {
         let clients: usize = self.groups.iter().map(|group| group.clients.len()).sum();
         let tables = self.detection.as_ref().map_or(0, |_| workers * workers.clamp(500, 1_000) * 16);
-        (self.requests.len() + self.attempts.len() + clients) * 256 + tables
+        (self.requests.len() + self.attempts.len() + clients) * 256
+            + tables
+            + self.elastic.as_deref().map_or(0, Elastic::weight)
     }
 
     fn spares(&self) -> impl Iterator<Item = NodeId> {

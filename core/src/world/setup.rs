@@ -192,6 +192,9 @@ impl Setup {
         for name in network.region.iter().chain(named).chain(nodes) {
             intern(&mut self.regions, name);
         }
+        for name in scenario.pools().iter().filter_map(|pool| pool.node.region.as_ref()) {
+            intern(&mut self.regions, name);
+        }
         let place = |name: &String| network.places.get(name).map(|place| [place.latitude, place.longitude]);
         self.places = self.regions.iter().map(place).collect();
         let count = self.regions.len();

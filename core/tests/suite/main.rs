@@ -16,6 +16,7 @@ mod compose;
 mod containers;
 mod depend;
 mod disciplines;
+mod elastic;
 mod exercise;
 mod funnel;
 mod graphs;

@@ -217,10 +217,10 @@ pub(super) fn check_traits(traits: &TaskTraits, regions: &Regions) -> Checked {
 pub(super) struct Room(Vec<[f64; 3]>);
 
 impl Room {
-    /// The room of all nodes, those that the script adds included.
+    /// The room of all nodes, those that the script and the pools add included.
     pub fn of(scenario: &Scenario) -> Self {
         let mut sizes: Vec<[f64; 3]> = Vec::new();
-        for node in scenario.nodes.iter().chain(scenario.script.iter().filter_map(added)) {
+        for node in all_nodes(scenario) {
             let size = [node.cpu, node.memory, node.disk];
             if !sizes.iter().any(|other| holds(other, &size)) {
                 sizes.retain(|other| !holds(&size, other));
@@ -252,6 +252,11 @@ fn holds(size: &[f64; 3], need: &[f64; 3]) -> bool {
     size.iter().zip(need).all(|(size, need)| size >= need)
 }
 
+fn all_nodes(scenario: &Scenario) -> impl Iterator<Item = &NodeSpec> {
+    let pools = scenario.pools().iter().map(|pool| &pool.node);
+    scenario.nodes.iter().chain(scenario.script.iter().filter_map(added)).chain(pools)
+}
+
 fn added(step: &Step) -> Option<&NodeSpec> {
     match &step.input {
         Input::AddNode(spec) => Some(spec),
@@ -277,7 +282,7 @@ pub(super) enum Region {
 
 impl Regions {
     pub fn of(scenario: &Scenario) -> Self {
-        let nodes = scenario.nodes.iter().chain(scenario.script.iter().filter_map(added));
+        let nodes = all_nodes(scenario);
         let places = nodes.filter_map(|node| node.region.clone()).chain(scenario.network.region.clone());
         let places = places.chain(scenario.network.control.iter().cloned());
         let mut used = BTreeSet::new();

@@ -50,6 +50,7 @@ impl World {
             Deed::Power { up, .. } => EventKind::ServicesSwitched { up },
             Deed::Fit { service, replicas } => EventKind::ServiceScaled { service, replicas },
             Deed::Fail { service, failures } => EventKind::ServiceFailed { service, failures },
+            Deed::MoveShard { shard, from, to, .. } => return self.note_moved(shard, [from, to], cause, sink),
         };
         let told = self.emit(sink, site, cause, kind).or(cause);
         match *deed {
@@ -143,6 +144,7 @@ impl World {
             Deed::Place { container, .. } | Deed::Stop { container, .. } => {
                 self.order_container(control, container, cause, sink);
             }
+            Deed::MoveShard { .. } => self.controls[control.index()].dispatcher.may_have_room(),
             Deed::Cordon { node, .. } => {
                 let node_control = &mut self.controls[control.index()];
                 let accepts = node_control.ledger.node(node).accepts();

@@ -8,8 +8,8 @@ use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use crate::kube::{self, PodTemplate};
 use crate::ledger::{Command, Deed, ServiceRecord};
 use crate::scenario::{
-    CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout, Scenario, ServiceKind,
-    ServiceSpec,
+    CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout, STEPS, Scenario,
+    ServiceKind, ServiceSpec,
 };
 use crate::trace::AnySink;
 use crate::view::ContainerStatus;
@@ -132,7 +132,7 @@ pub(in crate::world) struct Services {
     /// The nodes that each daemon goes to by their names, labels and taints, among the first so many.
     pub daemons: BTreeMap<ServiceId, Vec<NodeId>>,
     sorted: usize,
-    /// The number of the latest order of a person.
+    /// The number of the latest order of a person or an autoscaler.
     orders: u16,
     /// How much data a node fetches in a second; `None` when fetching takes no time.
     bandwidth: Option<f64>,
@@ -152,6 +152,17 @@ impl Services {
 
     pub fn is_empty(&self) -> bool {
         self.versions.is_empty()
+    }
+
+    /// False once autoscalers have to stop: the numbers that are left are for scripts and people.
+    pub fn has_orders_left(&self) -> bool {
+        usize::from(self.orders) + 2 * STEPS < usize::from(u16::MAX)
+    }
+
+    /// The number of a new order.
+    pub fn next_order(&mut self) -> u16 {
+        self.orders += 1;
+        self.orders
     }
 
     /// The number of an image.
@@ -191,7 +202,7 @@ impl Services {
 
 impl World {
     /// The service with this name.
-    fn service(&self, name: &str) -> Result<ServiceId, String> {
+    pub(in crate::world) fn service(&self, name: &str) -> Result<ServiceId, String> {
         let place = self.setup.services.iter().position(|service| service.spec.name == name);
         place.map(|place| ServiceId(place as u16)).ok_or_else(|| format!("there is no service {name:?}"))
     }

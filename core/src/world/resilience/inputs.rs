@@ -61,7 +61,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        self.resilience.get_or_insert_default();
+        self.resilience.get_or_insert_default().is_unused &= input.resilience_key().is_none();
         match input {
             Input::SetBalance(policy) => return self.tries(policy, sink),
             Input::Stall(Spell { node, length }) => {

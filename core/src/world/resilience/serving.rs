@@ -17,6 +17,7 @@ use crate::scenario::Input;
 use crate::trace::{AnySink, Incident, RejectReason, Rule, Site};
 use crate::view::TaskStatus;
 use crate::world::World;
+use crate::world::elastic::Read;
 use crate::world::network::message::{Body, Stopped};
 use std::sync::Arc;
 
@@ -192,6 +193,9 @@ impl World {
     /// out those that have a copy of the task or that it migrates from.
     #[inline(never)]
     pub(in crate::world) fn narrow_for(&mut self, control: ReplicaId, task: TaskId) -> bool {
+        if self.is_elastic() {
+            self.narrow_elastic(control, task);
+        }
         let (state, control) = (state!(self), &mut self.controls[control.index()]);
         let (nodes, attempt) = (&mut control.dispatcher.nodes, state.attempts.get(&task));
         if let Some(own) =
@@ -215,6 +219,17 @@ impl World {
     pub(in crate::world) fn declines(&mut self, node: NodeId, item: &Item, sink: &mut AnySink<'_>) -> bool {
         // What the queue compared belongs to the start, not to the events of a drop.
         let (task, compared) = (item.task, std::mem::take(&mut self.why));
+        let back = |stopped| Body::Returned { task, attempt: item.attempt, remaining: item.left.get(), stopped };
+        if self.is_elastic() && self.dropped(task).is_none() {
+            match self.read_shard(node, task, sink) {
+                Read::Served => {}
+                Read::Failed => drop(self.drop_task(Site::Worker(node), task, (Failure::Error, None), None, sink)),
+                Read::Misdirected(cause) => {
+                    self.tell(node, back(Stopped::Dropped), cause, sink);
+                    return true;
+                }
+            }
+        }
         if let Some(&attempt) = state!(self).attempts.get(&task).filter(|attempt| attempt.stage == Stage::Open)
             && self.dropped(task).is_none()
             && let Err(refusal) = self.examine(node, item, &attempt)
@@ -225,12 +240,7 @@ impl World {
             self.why = compared;
             return false;
         };
-        self.tell(
-            node,
-            Body::Returned { task, attempt: item.attempt, remaining: item.left.get(), stopped: Stopped::Dropped },
-            cause,
-            sink,
-        );
+        self.tell(node, back(Stopped::Dropped), cause, sink);
         true
     }
 

@@ -154,6 +154,7 @@ fn entry(index: Index, entry: &crate::consensus::Entry<Command>) -> EntryView {
                     Deed::Update { .. } => EntryKind::UpdateService,
                     Deed::Settle { .. } => EntryKind::SettleService,
                     Deed::Fail { .. } => EntryKind::FailJob,
+                    Deed::MoveShard { .. } => EntryKind::MoveShard,
                     Deed::Cordon { drain: true, .. } => EntryKind::DrainNode,
                     Deed::Cordon { drain: false, .. } => EntryKind::UncordonNode,
                     Deed::Drained { .. } => EntryKind::NodeDrained,

@@ -106,7 +106,8 @@ impl World {
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref())
                 .map(|probe| probe.figures(self.now, self.broken.is_some())),
-            resilience: self.resilience.as_ref().map(|state| self.resilience_view(state)),
+            resilience: self.resilience.as_ref().and_then(|state| self.resilience_view(state)),
+            elastic: self.resilience.as_ref().and_then(|_| self.elastic_view()),
             series: self.series(),
             all,
         }

@@ -104,7 +104,7 @@ impl World {
         }
         let priority = |service: ServiceId| census.setup[service.index()].spec.priority;
         sort_by_key(&mut waiting, |(container, record)| (unsigned(-i64::from(priority(record.service))), container.0));
-        let mut spots = Spots::of(self, control, census);
+        let mut spots = Spots::of(self, control, census, &[]);
         // While somebody makes way, nobody less important gets in between.
         let leaving = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
         let (mut victims, mut bar) = (Vec::new(), i32::MIN);
@@ -139,6 +139,22 @@ impl World {
         plan.steps.extend(Plan::of(victims.into_iter().map(stop).collect()).steps);
         plan.round = Some(Arc::new(spots.into_round()));
         plan
+    }
+
+    /// The services of the containers on these nodes that the scheduler would find no other node for, one for each container.
+    pub(in crate::world) fn homeless(&self, control: ReplicaId, nodes: &[NodeId]) -> Vec<ServiceId> {
+        let census = Census::of(self.controls[control.index()].ledger.containers(), &self.setup.services);
+        let (mut spots, mut homeless) = (Spots::of(self, control, &census, nodes), Vec::new());
+        for (_, record) in census.containers.iter() {
+            let moves = record.is_wanted() && !census.setup[record.service.index()].is_daemon();
+            if moves
+                && record.holds().is_some_and(|node| nodes.contains(&node))
+                && spots.choose(&census, (record.service, record.version, 0)).0.is_none()
+            {
+                homeless.push(record.service);
+            }
+        }
+        homeless
     }
 
     /// Services that came to where they are to be, and nodes that are empty as they are to be.

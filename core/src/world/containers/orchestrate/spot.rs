@@ -49,9 +49,16 @@ pub(super) struct Spots<'a> {
 }
 
 impl<'a> Spots<'a> {
-    pub fn of(world: &'a World, control: ReplicaId, census: &Census) -> Self {
+    /// The cluster without some nodes and what is on them.
+    pub fn of(world: &'a World, control: ReplicaId, census: &Census, without: &[NodeId]) -> Self {
         let dispatcher = &world.controls[control.index()].dispatcher;
-        let there = || dispatcher.nodes.iter().zip(&dispatcher.members).filter(|(_, member)| !member.removed);
+        let there = || {
+            dispatcher
+                .nodes
+                .iter()
+                .zip(&dispatcher.members)
+                .filter(|(state, member)| !member.removed && !without.contains(&state.id))
+        };
         let marks = |node: NodeId| &world.workers[node.index()].marks;
         let mut taints: Vec<&str> =
             there().flat_map(|(state, _)| &marks(state.id).taints).map(|taint| taint.key.as_str()).collect();

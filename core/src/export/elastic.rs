@@ -1,0 +1,43 @@
+//! Autoscalers, data and the bill in a summary.
+
+use super::summary::seconds;
+use crate::view::{AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View};
+use std::fmt::{Result, Write as _};
+
+pub(super) fn elastic(out: &mut String, view: &View) -> Result {
+    let Some(all) = &view.metrics.elastic else { return Ok(()) };
+    for AutoscalerView { name, replicas, peak, changes, reversals, cpu } in &all.autoscalers {
+        writeln!(
+            out,
+            "autoscaler {name:.20}: replicas {replicas}, peak {peak}; changes {changes}, reversals {reversals}"
+        )?;
+        if let Some(RequestAdvice { target, lower, upper }) = cpu {
+            writeln!(out, "  a container should request {target:.3} cpu (bounds {lower:.3} to {upper:.3})")?;
+        }
+    }
+    if let Some(PoolFigures { nodes, peak, added, removed, replaced, reclaimed }) = all.pools {
+        writeln!(
+            out,
+            "pools: nodes {nodes}, peak {peak}; added {added}, removed {removed}, replaced {replaced}, reclaimed {reclaimed}"
+        )?;
+    }
+    if let Some(data @ DataFigures { moved, pending, aborted, under_replicated, lost, .. }) = all.data {
+        let percent = data.moved_share * 100.0;
+        writeln!(out, "data moved: {moved:.1} ({percent:.2} % of all); copies pending {pending}, aborted {aborted}")?;
+        let DataFigures { failed_reads, misdirected, .. } = data;
+        writeln!(
+            out,
+            "  shards under-replicated {under_replicated}, lost {lost}; reads failed {failed_reads}, misdirected {misdirected}"
+        )?;
+    }
+    writeln!(out, "\n{:<20}{:>12}{:>15}{:>12}", "bill", "node hours", "price an hour", "amount")?;
+    for BillLine { pool, hours, price } in &all.bill.lines {
+        let name = if pool.is_empty() { "fixed nodes" } else { pool };
+        writeln!(out, "{name:<20.19}{hours:>12.4}{price:>15.4}{:>12.2}", hours * price)?;
+    }
+    write!(out, "{:<20}{:>12.4}{:>27.2}", "total", all.bill.node_hours, all.bill.total)?;
+    if let Some(p99) = view.metrics.p99() {
+        write!(out, "  at a p99 of {}", seconds(p99))?;
+    }
+    writeln!(out, "\n")
+}

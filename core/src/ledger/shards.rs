@@ -1,0 +1,86 @@
+//! The shard map: which nodes the dispatcher sends the reads of each shard to.
+//!
+//! A node enters the map only after it has the whole shard, and in the place of a holder that the change names. So two
+//! leaders cannot both replace one holder, and a change that comes late is refused. A node that is removed or comes back
+//! empty leaves the map.
+
+use super::{Ledger, Outcome};
+use crate::ids::NodeId;
+
+/// By shard, a slot for each replica.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct ShardMap {
+    replicas: usize,
+    slots: Vec<NodeId>,
+}
+
+impl ShardMap {
+    /// What stands in a slot whose copy is gone.
+    pub const VACANT: NodeId = NodeId(u16::MAX);
+
+    /// The slots of a shard; none for a shard that does not exist.
+    #[must_use]
+    pub fn holders(&self, shard: u32) -> &[NodeId] {
+        let first = shard as usize * self.replicas;
+        self.slots.get(first..first + self.replicas).unwrap_or_default()
+    }
+
+    #[inline(never)]
+    pub(super) fn vacate(&mut self, node: NodeId) {
+        self.slots.iter_mut().filter(|slot| **slot == node).for_each(|slot| *slot = Self::VACANT);
+    }
+
+    pub(super) fn bytes(&self) -> u64 {
+        self.slots.len() as u64 * 2
+    }
+}
+
+impl Ledger {
+    /// The shard map; empty in a run without data.
+    #[must_use]
+    pub fn shards(&self) -> &ShardMap {
+        &self.shards
+    }
+
+    /// Takes the holders at the start of a run: so many for each shard, one shard after the other.
+    pub fn found_shards(&mut self, replicas: usize, slots: Vec<NodeId>) {
+        self.shards = ShardMap { replicas, slots };
+    }
+
+    /// `boot` is the start of `to` in which it got the copy.
+    #[inline(never)]
+    pub(super) fn move_shard(&mut self, shard: u32, [from, to]: [NodeId; 2], boot: u32) -> Outcome {
+        let (holders, target) = (self.shards.holders(shard), self.node(to));
+        match holders.iter().position(|holder| *holder == from) {
+            Some(slot) if target.serves() && target.boot == boot && !holders.contains(&to) => {
+                self.shards.slots[shard as usize * self.shards.replicas + slot] = to;
+                Outcome::Applied { attempt: 0 }
+            }
+            _ => Outcome::Ignored,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ledger::Command;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_move_that_comes_late_is_refused() {
+        let [a, b, c, d] = [0, 1, 2, 3].map(NodeId);
+        let mut ledger = Ledger::default();
+        for node in [a, b, c, d] {
+            ledger.apply(&Command::Join { node, boot: 1 });
+        }
+        ledger.found_shards(2, vec![a, b]);
+        assert_eq!(ledger.move_shard(0, [a, b], 1), Outcome::Ignored, "b holds it already");
+        assert_eq!(ledger.move_shard(0, [a, c], 1), Outcome::Applied { attempt: 0 });
+        assert_eq!(ledger.move_shard(0, [a, d], 1), Outcome::Ignored, "a is replaced already");
+        ledger.apply(&Command::Join { node: c, boot: 2 });
+        assert_eq!(ledger.move_shard(0, [b, c], 1), Outcome::Ignored, "c has lost that copy");
+        assert_eq!(ledger.shards().holders(0), [ShardMap::VACANT, b]);
+    }
+}

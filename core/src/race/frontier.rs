@@ -1,0 +1,37 @@
+//! The frontier of price against p99: the lanes that no other lane beats in both.
+
+use super::{FIGURES, Table};
+
+/// For each pair of a price and a p99, whether it is on the frontier: no other is as good in both and better in one.
+#[must_use]
+pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
+    let is_beaten =
+        |own: &[f64; 2]| points.iter().flatten().any(|other| other[0] <= own[0] && other[1] <= own[1] && other != own);
+    points.iter().map(|point| point.as_ref().is_some_and(|own| !is_beaten(own))).collect()
+}
+
+impl Table {
+    /// The mean cost and p99 of each lane: that of the clients' answers where clients wait, else of the turnaround. `None`
+    /// for a lane that has completed nothing.
+    #[must_use]
+    pub fn cost_and_p99(&self) -> Vec<Option<[f64; 2]>> {
+        let point = |lane: &super::Row| {
+            let mean = |key| Some(lane.figures[FIGURES.iter().position(|figure| figure.key == key)?]?.mean);
+            Some([mean("cost")?, mean("clients_p99").or(mean("turnaround_p99"))?])
+        };
+        self.lanes.iter().map(point).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn what_is_dearer_and_no_faster_is_off_the_frontier() {
+        let points = [Some([1.0, 9.0]), Some([2.0, 3.0]), Some([3.0, 3.0]), Some([2.0, 3.0]), Some([4.0, 1.0]), None];
+        assert_eq!(frontier(&points), [true, true, false, true, true, false]);
+    }
+}

@@ -1,0 +1,153 @@
+//! A cluster that grows and shrinks: autoscalers, the bill, and data that follows the nodes.
+//!
+//! The state lives within that of `resilience` and is reached from its hooks, so a run that uses neither tests one pointer
+//! for both. Controllers act only while a control node serves, and through the ledger. What they measure and remember is known
+//! everywhere at once, and outlives a change of leader.
+//!
+//! | module | holds |
+//! | --- | --- |
+//! | `replicas` | the containers that serve a class: their slots and meters |
+//! | `horizontal` | from meters to a number of containers |
+//! | `pools` | nodes that are ordered, join, and are taken back |
+//! | `shrink` | nodes that are unneeded or too dear |
+//! | `store` | the copies of shards, and reads |
+//! | `migration` | from the copies that there are to those that there are to be |
+//! | `figures` | the bill, the trend and the view |
+
+mod replicas;
+mod horizontal;
+mod pools;
+mod shrink;
+mod store;
+mod migration;
+mod figures;
+
+use super::{Timer, World};
+use crate::clock::{Duration, Time};
+use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
+use crate::ledger::{Command, Deed};
+use crate::scenario::{Autoscale, Scenario, Shared};
+use crate::trace::{Adjustment, AnySink, Incident, Site};
+use crate::view::Trend;
+pub(super) use store::Read;
+
+/// The state of all parts.
+#[derive(Clone)]
+pub(super) struct Elastic {
+    spec: Shared<Autoscale>,
+    /// In the order of `spec.services`.
+    scalers: Vec<horizontal::Scaler>,
+    /// By node: the tasks that the ledger has as given to it.
+    assigned: Vec<u32>,
+    pools: pools::Pools,
+    store: Option<store::Store>,
+    trend: Trend,
+}
+
+/// The state, which is there wherever this folder's code runs. A macro borrows this field alone.
+macro_rules! state {
+    ($world:ident) => {
+        $world.resilience.as_mut().and_then(|host| host.elastic.as_deref_mut()).expect("hooks test for it")
+    };
+}
+use state;
+
+impl World {
+    /// Comes before the control plane is founded, whose ledgers all begin with the shard map.
+    #[inline(never)]
+    pub(super) fn found_elastic(&mut self, scenario: &Scenario) {
+        let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
+        let elastic = Elastic {
+            scalers: spec.services.iter().filter_map(|scaler| self.scaler(scaler)).collect(),
+            assigned: Vec::new(),
+            pools: pools::Pools::new(scenario.seed),
+            store: scenario.data.clone().map(|data| self.found_store(data, scenario)),
+            trend: figures::trend(self.setup.until),
+            spec: spec.clone(),
+        };
+        self.host_elastic(elastic);
+        self.sync_replicas();
+        for (place, scaler) in (0..).zip(&spec.services) {
+            self.after(scaler.every, Timer::ScaleService(place));
+        }
+        if !spec.pools.is_empty() {
+            self.due(Time::ZERO, Timer::ScaleNodes);
+        }
+        self.due(Time::ZERO, Timer::Sample);
+    }
+
+    fn elastic(&self) -> &Elastic {
+        self.resilience.as_ref().and_then(|host| host.elastic.as_deref()).expect("hooks test for it")
+    }
+
+    /// True in a run with autoscalers or data.
+    pub(super) fn is_elastic(&self) -> bool {
+        self.resilience.as_ref().is_some_and(|host| host.elastic.is_some())
+    }
+
+    #[inline(never)]
+    pub(super) fn on_elastic_timer(&mut self, due: Timer, sink: &mut AnySink<'_>) {
+        match due {
+            Timer::ScaleService(place) => self.scale_service(place, sink),
+            Timer::ScaleNodes => self.scale_nodes(sink),
+            Timer::Provisioned => self.on_provisioned(sink),
+            Timer::SpotNotice(node) => self.on_spot_notice(node, sink),
+            Timer::SpotEnd(node) => self.remove_member(node, sink),
+            Timer::Rebalance => self.rebalance(sink),
+            Timer::Copied(node) => self.on_copied(node, sink),
+            Timer::Sample => self.sample(),
+            _ => unreachable!("the world and resilience handle their own timers"),
+        }
+    }
+
+    /// A command was applied for the first time.
+    #[inline(never)]
+    pub(super) fn note_elastic(&mut self, command: Command) {
+        match command {
+            Command::Submit { task, .. } => self.on_request(task),
+            Command::Assign { task, node } => self.on_request_given(task, node),
+            Command::Return { task, .. } | Command::Requeue { task, .. } => self.on_request_left(task),
+            Command::Finish { task, .. } => {
+                self.on_request_left(task);
+                self.on_request_ended(task);
+            }
+            Command::Reject { task } => self.on_request_ended(task),
+            Command::Join { boot: 2.., .. } => {
+                state!(self).store.iter_mut().for_each(|store| store.must_plan = true);
+                self.sync_replicas();
+            }
+            Command::Container(Deed::Report { .. } | Deed::Stop { .. } | Deed::Displace { .. })
+            | Command::NodeDown { .. }
+            | Command::NodeUp { .. } => self.sync_replicas(),
+            _ => {}
+        }
+    }
+
+    /// Narrows the eligible workers to those that can serve the task and have its shard.
+    #[inline(never)]
+    pub(super) fn narrow_elastic(&mut self, control: ReplicaId, task: TaskId) {
+        self.narrow_to_replicas(control, task);
+        self.narrow_to_holders(control, task);
+    }
+
+    fn after(&mut self, delay: Duration, timer: Timer) {
+        self.due(self.now + delay, timer);
+    }
+
+    /// Tells what a controller decided.
+    fn decided(&mut self, sink: &mut AnySink<'_>, cause: Option<Seq>, what: Adjustment) -> Option<Seq> {
+        let site = self.serving_control().map_or(Site::Gateway, Site::Control);
+        self.incident(sink, site, cause, Incident::Elastic(what))
+    }
+
+    fn happened(&mut self, sink: &mut AnySink<'_>, node: NodeId, cause: Option<Seq>, what: Adjustment) -> Option<Seq> {
+        self.incident(sink, Site::Worker(node), cause, Incident::Elastic(what))
+    }
+}
+
+impl Elastic {
+    /// About how many bytes a copy takes.
+    pub fn weight(&self) -> usize {
+        self.scalers.len() * 4_096 + self.store.as_ref().map_or(0, store::Store::weight)
+    }
+}

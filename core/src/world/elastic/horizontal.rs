@@ -1,0 +1,195 @@
+//! The horizontal autoscaler in a run: at each look the meters become a recommendation by the rules of [`crate::kube::hpa`].
+//!
+//! A container that became ready since the last look has no metrics yet. A forecast and a schedule can only raise the
+//! recommendation, which then passes windows, policies and bounds. As upstream, a service that was scaled to no containers is
+//! left alone.
+
+use super::replicas::{Gauge, Replica};
+use super::state;
+use crate::clock::{Duration, Time};
+use crate::ids::{ClassId, ContainerId, ServiceId, TaskId};
+use crate::kube::hpa::{self, Autoscaler, Behavior, Measured, Policy, PolicyKind, Select, Step, Tolerance, Usage};
+use crate::ledger::{Command, Deed};
+use crate::scale::forecast::Forecast;
+use crate::scale::vertical::History;
+use crate::scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
+use crate::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
+use crate::view::AutoscalerView;
+use crate::world::setup::milli;
+use crate::world::{Timer, World};
+
+/// The autoscaler of one service.
+#[derive(Clone)]
+pub(super) struct Scaler {
+    pub service: ServiceId,
+    pub class: ClassId,
+    /// How many requests a container serves at once.
+    pub slots: u32,
+    /// In the order of their containers.
+    pub replicas: Vec<Replica>,
+    pub serving: Vec<(TaskId, ContainerId)>,
+    /// Requests that are recorded and have not ended.
+    pub backlog: Gauge,
+    pub history: History,
+    pub view: AutoscalerView,
+    /// Thousandths of a processor: what a task uses, what a container requests, and the most that it uses.
+    cpu: [u32; 3],
+    rule: Autoscaler,
+    forecast: Option<Forecast>,
+    /// The number of its last order, and whether that went up.
+    last: Option<(u16, bool)>,
+    limit: Option<ScaleLimit>,
+}
+
+impl World {
+    pub(super) fn scaler(&self, spec: &Horizontal) -> Option<Scaler> {
+        let (service, class) = (self.service(&spec.service).ok()?, self.class(&spec.class)?);
+        let setup = &self.setup.services[service.index()];
+        let (task, request) = (self.setup.class_traits(class).demand.cpu, setup.demand.cpu);
+        let most = setup.spec.limits.cpu.map_or(request, milli);
+        let behaviors = [behavior(&spec.up, Behavior::up()), behavior(&spec.down, Behavior::down())];
+        let looks = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
+        Some(Scaler {
+            service,
+            class,
+            slots: (most / task.max(1)).max(1),
+            replicas: Vec::new(),
+            serving: Vec::new(),
+            backlog: Gauge::default(),
+            history: History::default(),
+            view: AutoscalerView { name: spec.service.clone(), peak: setup.spec.replicas, ..AutoscalerView::default() },
+            cpu: [task, request, most],
+            rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
+            forecast: spec.predict.map(|predict| Forecast::new(looks(predict.lead), predict.season.map(looks))),
+            last: None,
+            limit: None,
+        })
+    }
+
+    pub(super) fn scale_service(&mut self, place: u16, sink: &mut AnySink<'_>) {
+        let (all, now) = (self.elastic().spec.clone(), self.now);
+        let (spec, service) = (&all.services[usize::from(place)], self.elastic().scalers[usize::from(place)].service);
+        self.after(spec.every, Timer::ScaleService(place));
+        let containers = self.ledger().containers();
+        let record = containers.services()[service.index()];
+        let wanted = containers.iter().filter(|(_, record)| record.service == service && record.stop.is_none());
+        let unready = wanted.filter(|(_, record)| !record.is_ready()).count();
+        let may_act = self.serving_control().is_some() && self.services.has_orders_left() && record.replicas > 0;
+        let scaler = &mut state!(self).scalers[usize::from(place)];
+        let from = record.replicas;
+        let (recommended, demand) = scaler.measure(spec, now, from.into(), unready);
+        let (recommended, basis) = scaler.raise(spec, now, recommended, demand);
+        if !may_act || scaler.last.is_some_and(|(order, _)| order > record.scaled) {
+            return; // a second order would count from a number that is about to change
+        }
+        let step = scaler.rule.step(now, from.into(), recommended);
+        let (to, limit) = (step.desired as u16, limit_of(step, spec));
+        let is_news = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
+        if to == from && !is_news {
+            return;
+        }
+        let sharing = if spec.metric == ScaleMetric::Backlog { from.into() } else { scaler.replicas.len().max(1) };
+        let load = (demand / sharing as f64 * 100.0).round() as u32;
+        let decision = Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit };
+        let cause = self.decided(sink, None, decision);
+        if to != from {
+            let order = self.services.next_order();
+            state!(self).scalers[usize::from(place)].count_change(order, from, to);
+            self.operate(Command::Container(Deed::Scale { service, replicas: to, order }), cause, sink);
+        }
+    }
+}
+
+impl Scaler {
+    /// Reads the meters: the containers that the metric asks for, and the load in containers at their target.
+    fn measure(&mut self, spec: &Horizontal, now: Time, current: u32, unready: usize) -> (u32, f64) {
+        let [task, request, most] = self.cpu;
+        let period = spec.every.0 as f64;
+        let mut pods = vec![Measured { request: request.into(), usage: Usage::Unready }; unready];
+        let mut sum = 0.0;
+        for replica in &mut self.replicas {
+            let is_younger = |length| replica.ready_since.is_some_and(|since| now.since(since) < length);
+            let (is_new, is_warming) = (is_younger(spec.every), is_younger(spec.warm_up));
+            let is_believed = !is_younger(spec.initialization);
+            let busy = replica.busy.read(now) / period;
+            let used = (busy * f64::from(task)).max(if is_warming { most.into() } else { 0.0 }).round();
+            if is_believed && !is_new {
+                self.history.add(now, used as u32);
+            }
+            let value = if spec.metric == ScaleMetric::Cpu { used } else { (busy * 1e3).round() };
+            let usage = match () {
+                () if spec.metric == ScaleMetric::Cpu && !is_believed => Usage::Unready,
+                () => Usage::Ready((!is_new).then_some(value as i64)),
+            };
+            // A forecast goes by the requests served, which neither a warm-up nor a young container distorts.
+            sum += busy;
+            pods.push(Measured { request: request.into(), usage });
+        }
+        let (backlog, ready) = (self.backlog.read(now) / period, self.replicas.len() as u32);
+        let [value, target] = [backlog, spec.target].map(|amount| (amount * 1e3).round() as u64);
+        let tolerance = Tolerance { up: spec.tolerance, down: spec.tolerance };
+        let (recommended, amount) = match spec.metric {
+            ScaleMetric::Cpu => {
+                let found = hpa::by_utilization(current, spec.target.round() as u32, &pods, tolerance);
+                (found.ok(), sum * f64::from(task) * 100.0 / f64::from(request))
+            }
+            ScaleMetric::Concurrency => {
+                let values: Vec<_> = pods.iter().map(|pod| pod.usage).collect();
+                (hpa::by_pod_value(current, target, &values, tolerance).ok(), sum)
+            }
+            ScaleMetric::Backlog => (Some(hpa::by_value_per_pod(current, value, target, tolerance)), backlog),
+            ScaleMetric::TotalBacklog => (
+                (ready > 0).then(|| hpa::by_value(current, ready, value, target, tolerance)),
+                backlog * f64::from(ready),
+            ),
+        };
+        (recommended.unwrap_or(current), amount / spec.target)
+    }
+
+    /// The largest of what the metric, the forecast and the schedule ask for.
+    fn raise(&mut self, spec: &Horizontal, now: Time, by_metric: u32, demand: f64) -> (u32, ScaleBasis) {
+        let by_forecast = self.forecast.as_mut().map_or(0, |forecast| forecast.next(demand).ceil() as u32);
+        let is_on = |entry: &&Scheduled| {
+            now >= entry.at && now.since(entry.at).0 % entry.every.map_or(u64::MAX, |every| every.0) < entry.length.0
+        };
+        let by_schedule = spec.schedule.iter().filter(is_on).map(|entry| entry.min.into()).max().unwrap_or(0);
+        match by_metric.max(by_forecast).max(by_schedule) {
+            most if most == by_metric => (most, ScaleBasis::Metric),
+            most if most == by_forecast => (most, ScaleBasis::Forecast),
+            most => (most, ScaleBasis::Schedule),
+        }
+    }
+
+    fn count_change(&mut self, order: u16, from: u16, to: u16) {
+        let before = self.last.replace((order, to > from));
+        self.view.changes += 1;
+        self.view.reversals += u32::from(before.is_some_and(|(_, went_up)| went_up != (to > from)));
+        self.view.peak = self.view.peak.max(to);
+    }
+}
+
+fn limit_of(Step { recommended, stabilized, desired }: Step, spec: &Horizontal) -> Option<ScaleLimit> {
+    let bounded = |replicas: u32| replicas.clamp(spec.min.into(), spec.max.into());
+    match () {
+        () if desired == recommended => None,
+        () if desired == bounded(recommended) => Some(ScaleLimit::Bounds),
+        () if desired == bounded(stabilized) => Some(ScaleLimit::Window),
+        () => Some(ScaleLimit::Policy),
+    }
+}
+
+fn behavior(pace: &Pace, usual: Behavior) -> Behavior {
+    let policy = |policy: &PacePolicy| match policy.by {
+        Portion::Count(pods) => Policy { kind: PolicyKind::Pods, value: pods.into(), period: policy.per },
+        Portion::Percent(percent) => Policy { kind: PolicyKind::Percent, value: percent.into(), period: policy.per },
+    };
+    Behavior {
+        stabilization: pace.window.unwrap_or(usual.stabilization),
+        select: match pace.select {
+            PaceSelect::Max => Select::Max,
+            PaceSelect::Min => Select::Min,
+            PaceSelect::Disabled => Select::Disabled,
+        },
+        policies: if pace.policies.is_empty() { usual.policies } else { pace.policies.iter().map(policy).collect() },
+    }
+}

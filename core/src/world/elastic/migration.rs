@@ -1,0 +1,275 @@
+//! Migration: shards are copied to the nodes that the partitioner wants them on.
+//!
+//! A move has three steps. The shard is copied while its old holders go on serving; the ledger records the new holder in the
+//! place of an old one; the old copy is dropped once no read of it is under way there. So a move never lowers the number of
+//! copies, whenever it is broken off. Members are the nodes that the ledger has as accepting work: a drained node hands its
+//! shards over, and those of a node believed to be down are copied from their other holders. Left out: writes during a copy.
+
+use super::state;
+use super::store::Store;
+use crate::clock::Duration;
+use crate::ids::{NodeId, ReplicaId, Seq, Speed};
+use crate::ledger::{Command, Deed, ShardMap};
+use crate::pending::TimerId;
+use crate::scenario::DATA_NODES;
+use crate::trace::{Adjustment, AnySink, Site};
+use crate::world::control::propose::Grounds;
+use crate::world::{Timer, World};
+use std::collections::VecDeque;
+
+/// The time between two rounds of the controller.
+const ROUND: Duration = Duration::from_secs(1);
+/// How many shards without a free source a node passes over before it waits.
+const LOOKAHEAD: usize = 32;
+/// The least share of its speed that transfers leave a node.
+const LEFT: f64 = 0.05;
+
+/// What a node receives and sends.
+#[derive(Clone, Default)]
+pub(super) struct Transfers {
+    todo: VecDeque<u32>,
+    receives: Option<Transfer>,
+    sends: bool,
+    /// While transfers slow it down: its speed without them, and with them.
+    speeds: Option<[Speed; 2]>,
+}
+
+#[derive(Clone, Copy)]
+struct Transfer {
+    shard: u32,
+    from: NodeId,
+    timer: TimerId,
+    cause: Option<Seq>,
+}
+
+impl Transfers {
+    /// The copies that the node is still to get.
+    pub fn pending(&self) -> u32 {
+        self.todo.len() as u32 + u32::from(self.receives.is_some())
+    }
+}
+
+macro_rules! store {
+    ($world:ident) => {
+        state!($world).store.as_mut().expect("a run without data moves none")
+    };
+}
+
+impl World {
+    fn store(&self) -> &Store {
+        self.elastic().store.as_ref().expect("a run without data moves none")
+    }
+
+    pub(super) fn rebalance(&mut self, sink: &mut AnySink<'_>) {
+        self.after(ROUND, Timer::Rebalance);
+        store!(self).make_room(self.workers.len());
+        let Some(control) = self.serving_control() else { return };
+        if !std::mem::take(&mut store!(self).missed).is_empty() {
+            self.controls[control.index()].dispatcher.may_have_room();
+        }
+        if self.update_members() | std::mem::take(&mut store!(self).must_plan) {
+            self.plan_moves(sink);
+        }
+        self.settle_unmapped(control, sink);
+        self.start_transfers(sink);
+    }
+
+    /// True when the members have changed.
+    fn update_members(&mut self) -> bool {
+        let mut changed = false;
+        for node in (0..self.workers.len() as u16).map(NodeId) {
+            let (record, layout) = (self.ledger().node(node), &mut store!(self).layout);
+            // The scenario's own nodes are members before a replicated ledger has heard of them.
+            if layout.members().contains(&node) {
+                if record.down || record.removed || record.cordoned {
+                    layout.leave(node);
+                    changed = true;
+                }
+            } else if record.accepts() && layout.members().len() < DATA_NODES {
+                layout.join(node);
+                changed = true;
+            }
+        }
+        changed
+    }
+
+    fn plan_moves(&mut self, sink: &mut AnySink<'_>) {
+        let mut unmapped = Vec::new();
+        for (node, held) in (0..).map(NodeId).zip(&self.store().held) {
+            let is_unmapped = |shard: &u32| !self.ledger().shards().holders(*shard).contains(&node);
+            unmapped.extend(held.iter().filter(is_unmapped).map(|shard| (shard, node)));
+        }
+        let store = store!(self);
+        store.unmapped = unmapped;
+        store.transfers.iter_mut().for_each(|transfers| transfers.todo.clear());
+        let mut copies = 0;
+        for shard in 0..store.spec.shards {
+            for node in store.wanted(shard) {
+                let is_coming = store.transfers[node.index()].receives.is_some_and(|transfer| transfer.shard == shard);
+                if !is_coming && !store.has(node, shard) {
+                    store.transfers[node.index()].todo.push_back(shard);
+                    copies += 1;
+                }
+            }
+        }
+        let nodes = store.layout.members().len() as u16;
+        store!(self).plan = self.decided(sink, None, Adjustment::RebalancePlanned { nodes, copies });
+    }
+
+    /// Has each copy outside the map recorded if it is wanted, else drops it when that is safe. A proposal that went down with
+    /// its leader is made again here.
+    fn settle_unmapped(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let unmapped = std::mem::take(&mut store!(self).unmapped);
+        if unmapped.is_empty() {
+            return;
+        }
+        let open = self.ledger().open().filter_map(|(task, record)| Some((self.shard_read_by(task)?, record.node?)));
+        let reads: Vec<_> = open.collect();
+        for (shard, node) in unmapped {
+            let (store, holders) = (self.store(), self.ledger().shards().holders(shard));
+            if !store.has(node, shard) || holders.contains(&node) {
+                continue;
+            }
+            let is_spare = holders.iter().all(|holder| store.has(*holder, shard))
+                && !reads.contains(&(shard, node))
+                && !store.transfers.iter().any(|it| it.receives.is_some_and(|it| (it.shard, it.from) == (shard, node)));
+            if store.wanted(shard).contains(&node) {
+                self.propose_holder(control, (shard, node), store.plan, sink);
+            } else if is_spare && self.workers[node.index()].is_well() {
+                store!(self).drop_copy(node, shard);
+                continue;
+            }
+            store!(self).unmapped.push((shard, node));
+        }
+    }
+
+    /// Proposes a wanted node in the place of a holder that is not wanted; a vacant slot goes first, then a node that is down.
+    fn propose_holder(
+        &mut self,
+        control: ReplicaId,
+        (shard, to): (u32, NodeId),
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let (wanted, ledger) = (self.store().wanted(shard), &self.controls[control.index()].ledger);
+        let unwanted = ledger.shards().holders(shard).iter().copied().filter(|holder| !wanted.contains(holder));
+        let from = unwanted.min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
+        if let Some(from) = from.filter(|_| wanted.contains(&to)) {
+            let deed = Deed::MoveShard { shard, from, to, boot: self.workers[to.index()].boot };
+            self.propose(control, Command::Container(deed), Grounds::of(cause), sink);
+        }
+    }
+
+    /// The shard map has changed.
+    #[inline(never)]
+    pub(in crate::world) fn note_moved(
+        &mut self,
+        shard: u32,
+        [from, to]: [NodeId; 2],
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let from = Some(from).filter(|from| *from != ShardMap::VACANT);
+        store!(self).unmapped.extend(from.map(|from| (shard, from)));
+        self.decided(sink, cause, Adjustment::ShardMoved { shard, from, to })
+    }
+
+    fn is_connected(&self, from: NodeId, to: NodeId) -> bool {
+        [from, to].iter().all(|node| self.workers[node.index()].is_well())
+            && !self.network.is_dead(Site::Worker(from), Site::Worker(to))
+    }
+
+    fn start_transfers(&mut self, sink: &mut AnySink<'_>) {
+        let nodes = (0..self.store().transfers.len() as u16).map(NodeId);
+        for to in nodes.clone() {
+            let mut passed = 0;
+            while passed < LOOKAHEAD
+                && self.workers[to.index()].is_well()
+                && self.store().transfers[to.index()].receives.is_none()
+                && let Some(shard) = store!(self).transfers[to.index()].todo.pop_front()
+            {
+                if !self.start_transfer(shard, to, sink) {
+                    store!(self).transfers[to.index()].todo.push_back(shard);
+                    passed += 1;
+                }
+            }
+        }
+        nodes.for_each(|node| self.feel_transfers(node));
+    }
+
+    /// False when the shard has no source that is free.
+    fn start_transfer(&mut self, shard: u32, to: NodeId, sink: &mut AnySink<'_>) -> bool {
+        let store = self.store();
+        if store.has(to, shard) || !store.wanted(shard).contains(&to) {
+            return true;
+        }
+        if store.lost.contains(shard) {
+            self.take_copy(shard, to, store.plan, sink);
+            return true;
+        }
+        let is_source = |from: &NodeId| {
+            store.has(*from, shard) && !store.transfers[from.index()].sends && self.is_connected(*from, to)
+        };
+        let Some(from) = (0..store.held.len() as u16).map(NodeId).find(is_source) else { return false };
+        let takes = Duration(((store.spec.size / store.spec.rate * 1e6).round() as u64).max(1));
+        let cause = self.happened(sink, to, store.plan, Adjustment::ShardCopying { shard, from, to });
+        let timer = self.due(self.now + takes, Timer::Copied(to));
+        let transfers = &mut store!(self).transfers;
+        transfers[to.index()].receives = Some(Transfer { shard, from, timer, cause });
+        transfers[from.index()].sends = true;
+        true
+    }
+
+    pub(super) fn on_copied(&mut self, to: NodeId, sink: &mut AnySink<'_>) {
+        self.abort_transfers(None, sink);
+        let store = store!(self);
+        if let Some(Transfer { shard, from, cause, .. }) = store.transfers[to.index()].receives.take() {
+            store.transfers[from.index()].sends = false;
+            store.figures.moved += store.spec.size;
+            self.take_copy(shard, to, cause, sink);
+        }
+        self.start_transfers(sink);
+    }
+
+    fn take_copy(&mut self, shard: u32, to: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let store = store!(self);
+        store.add_copy(to, shard);
+        store.unmapped.push((shard, to));
+        if let Some(control) = self.serving_control() {
+            self.propose_holder(control, (shard, to), cause, sink);
+        }
+    }
+
+    /// Breaks off each transfer whose ends have lost each other.
+    pub(super) fn abort_transfers(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        for to in (0..self.store().transfers.len() as u16).map(NodeId) {
+            let broken = self.store().transfers[to.index()].receives.filter(|it| !self.is_connected(it.from, to));
+            let Some(Transfer { shard, from, timer, cause: begun }) = broken else { continue };
+            self.pending.cancel(timer);
+            let store = store!(self);
+            (store.transfers[to.index()].receives, store.transfers[from.index()].sends) = (None, false);
+            store.transfers[to.index()].todo.push_back(shard);
+            store.figures.aborted += 1;
+            self.happened(sink, to, cause.or(begun), Adjustment::ShardCopyAborted { shard, from, to });
+        }
+    }
+
+    /// Gives a node the speed that its transfers leave it. A speed that an input or a restart has set since is its new own.
+    fn feel_transfers(&mut self, node: NodeId) {
+        let (worker, store) = (&self.workers[node.index()], store!(self));
+        if !worker.is_well() {
+            return;
+        }
+        let transfers = &mut store.transfers[node.index()];
+        let own = transfers.speeds.filter(|[_, set]| *set == worker.speed).map_or(worker.speed, |[own, _]| own);
+        let count = u8::from(transfers.sends) + u8::from(transfers.receives.is_some());
+        let left = (1.0 - store.burden * f64::from(count)).max(LEFT);
+        let speed = Speed(((f64::from(own.0) * left).round() as u32).max(1));
+        transfers.speeds = (speed != own).then_some([own, speed]);
+        if speed != worker.speed {
+            self.hold(node);
+            self.workers[node.index()].speed = speed;
+            self.go_on(node);
+        }
+    }
+}

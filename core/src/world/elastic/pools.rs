@@ -1,0 +1,231 @@
+//! The node autoscaler on the way up: nodes are ordered for what fits nowhere, join after their start-up, and may be taken back.
+//!
+//! Pending are the containers that the scheduler found no node for, and the tasks that wait at the dispatcher for room. Nodes
+//! that are starting or still empty count as there, or every look would order them again. One pool grows at each look. The
+//! estimate goes by resources, selectors, node affinity and taints; what rules between containers leave pending is seen at a
+//! later look.
+
+use super::state;
+use crate::clock::{Duration, Time};
+use crate::ids::{NodeId, ReplicaId, Resources, Seq, ServiceId, TaskId};
+use crate::kube;
+use crate::queue::Item;
+use crate::rng::Rng;
+use crate::scale::expander::{Offer, Packing, Size};
+use crate::scale::unneeded::Unneeded;
+use crate::scenario::{Input, NODES, NodeSpec, Pool};
+use crate::trace::{Adjustment, AnySink, Retirement};
+use crate::view::PoolFigures;
+use crate::world::containers::orchestrate::pod;
+use crate::world::containers::services::ServiceSetup;
+use crate::world::scheduler::dispatch::capacity;
+use crate::world::workers::worker::Marks;
+use crate::world::{Timer, World};
+
+#[derive(Clone)]
+pub(super) struct Pools {
+    /// Every node that a pool has had.
+    pub members: Vec<Member>,
+    pub orders: Vec<Order>,
+    pub last_add: Option<Time>,
+    pub figures: PoolFigures,
+    rng: Rng,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Member {
+    pub node: NodeId,
+    pub pool: usize,
+    pub unneeded: Unneeded,
+    /// Since when and why it is drained, and the event that told so.
+    pub retiring: Option<(Time, Retirement, Option<Seq>)>,
+}
+
+/// A node that is starting.
+#[derive(Clone)]
+pub(super) struct Order {
+    pool: usize,
+    due: Time,
+    /// The nodes that retire when it has joined.
+    replaces: Vec<NodeId>,
+    cause: Option<Seq>,
+}
+
+/// So many equal containers of a service, or tasks.
+#[derive(Clone, Copy)]
+pub(super) struct Pending {
+    pub service: Option<ServiceId>,
+    pub demand: Resources,
+    pub count: u64,
+}
+
+impl Pools {
+    pub fn new(seed: u64) -> Self {
+        let (figures, rng) = (PoolFigures::default(), Rng::stream(seed, "pools"));
+        Self { members: Vec::new(), orders: Vec::new(), last_add: None, figures, rng }
+    }
+}
+
+impl World {
+    pub(super) fn scale_nodes(&mut self, sink: &mut AnySink<'_>) {
+        let spec = self.elastic().spec.clone();
+        self.after(spec.nodes.every, Timer::ScaleNodes);
+        let Some(control) = self.serving_control().filter(|_| self.services.has_orders_left()) else { return };
+        self.finish_retirements(control, sink);
+        for (place, pool) in spec.pools.iter().enumerate() {
+            let missing = usize::from(pool.min).saturating_sub(self.pool_size(place));
+            self.order_nodes(place, missing, 0, sink);
+        }
+        self.grow(control, sink);
+        self.shrink(control, sink);
+    }
+
+    /// The members in service.
+    pub(super) fn pool_members(&self) -> impl Iterator<Item = &Member> {
+        self.elastic().pools.members.iter().filter(|member| !self.workers[member.node.index()].removed)
+    }
+
+    /// The nodes of a pool that are starting, or in service and not on their way out.
+    pub(super) fn pool_size(&self, pool: usize) -> usize {
+        self.pool_members().filter(|member| member.pool == pool && member.retiring.is_none()).count()
+            + self.starting(pool)
+    }
+
+    fn starting(&self, pool: usize) -> usize {
+        self.elastic().pools.orders.iter().filter(|order| order.pool == pool).count()
+    }
+
+    /// How many more nodes a pool may have. Those on their way out count until they are gone.
+    pub(super) fn pool_room(&self, pool: usize) -> usize {
+        let there = self.pool_members().filter(|member| member.pool == pool).count() + self.starting(pool);
+        usize::from(self.elastic().spec.pools[pool].max).saturating_sub(there)
+    }
+
+    fn grow(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let (spec, mut pending) = (self.elastic().spec.clone(), self.pending_at(control));
+        if pending.is_empty() {
+            return;
+        }
+        for (place, pool) in spec.pools.iter().enumerate() {
+            let is_spare = |member: &&Member| {
+                let record = self.ledger().node(member.node);
+                let is_open = member.retiring.is_none() && !record.down && !record.cordoned;
+                member.pool == place
+                    && is_open
+                    && !self.has_containers(member.node)
+                    && !self.has_given(control, member.node)
+            };
+            self.pack(pool, self.starting(place) + self.pool_members().filter(is_spare).count(), &mut pending);
+        }
+        let offer = |(place, pool): (usize, &Pool)| Offer {
+            packing: self.pack(pool, self.pool_room(place), &mut pending.clone()),
+            priority: pool.priority,
+            price: price(pool),
+        };
+        let offers: Vec<_> = spec.pools.iter().enumerate().map(offer).collect();
+        if let Some(place) = spec.nodes.expander.pick(&offers, &mut state!(self).pools.rng) {
+            let packing = &offers[place].packing;
+            self.order_nodes(place, packing.nodes(), packing.pods() as u32, sink);
+        }
+    }
+
+    fn pending_at(&self, control: ReplicaId) -> Vec<Pending> {
+        let node = &self.controls[control.index()];
+        let mut pending: Vec<Pending> = Vec::new();
+        let mut add = |service, demand| match pending.last_mut() {
+            Some(last) if (last.service, last.demand) == (service, demand) => last.count += 1,
+            _ => pending.push(Pending { service, demand, count: 1 }),
+        };
+        for container in node.dispatcher.orchestrator.unplaced.keys() {
+            let Some(record) = node.ledger.containers().get(*container) else { continue };
+            let setup = &self.setup.services[record.service.index()];
+            if !setup.is_daemon() {
+                add(Some(record.service), setup.demand);
+            }
+        }
+        // A request waits for a container and a read for its shard: another node helps neither.
+        let needs_room = |task: &TaskId| self.shard_read_by(*task).is_none();
+        let parked = node.dispatcher.parked().filter(needs_room).filter_map(|task| self.tasks.get(task));
+        parked.filter(|task| task.traits.demand != Resources::default()).for_each(|task| add(None, task.traits.demand));
+        node.dispatcher.central.for_each(&mut |item: &Item| add(None, item.demand));
+        pending
+    }
+
+    /// Packs what is pending into at most so many empty nodes of a pool, beside their daemons, and leaves the rest.
+    pub(super) fn pack(&self, pool: &Pool, room: usize, pending: &mut [Pending]) -> Packing {
+        let Marks { labels, taints, extended, .. } = Marks::of(&pool.name, &pool.node);
+        let taints = taints.iter().map(pod::taint).collect();
+        let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
+        let suits = |setup: &ServiceSetup| {
+            let has = |(name, amount)| extended.get(name).unwrap_or(&0) >= amount;
+            node.suits(&setup.pod) && setup.spec.extended().iter().all(has)
+        };
+        let mut free = size(capacity(&pool.node));
+        for daemon in self.setup.services.iter().filter(|setup| setup.is_daemon() && suits(setup)) {
+            (0..3).for_each(|kind| free[kind] = free[kind].saturating_sub(size(daemon.demand)[kind]));
+        }
+        let mut packing = Packing::new(free, room);
+        for group in pending {
+            if group.service.is_none_or(|service| suits(&self.setup.services[service.index()])) {
+                group.count = packing.add(size(group.demand), group.count);
+            }
+        }
+        packing
+    }
+
+    /// Ids of nodes are never used again, so the pools stop growing when a run has had [`NODES`] of them.
+    fn order_nodes(&mut self, pool: usize, nodes: usize, pending: u32, sink: &mut AnySink<'_>) {
+        let left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
+        let nodes = nodes.min(self.pool_room(pool)).min(left) as u16;
+        if nodes > 0 {
+            let cause = self.decided(sink, None, Adjustment::NodesOrdered { pool: pool as u8, nodes, pending });
+            (0..nodes).for_each(|_| self.provision(pool, Vec::new(), cause));
+        }
+    }
+
+    pub(super) fn provision(&mut self, pool: usize, replaces: Vec<NodeId>, cause: Option<Seq>) {
+        let state = state!(self);
+        let due = self.now + state.spec.pools[pool].startup;
+        state.pools.orders.push(Order { pool, due, replaces, cause });
+        self.due(due, Timer::Provisioned);
+    }
+
+    pub(super) fn on_provisioned(&mut self, sink: &mut AnySink<'_>) {
+        let (spec, node) = (self.elastic().spec.clone(), NodeId(self.workers.len() as u16));
+        let pools = &mut state!(self).pools;
+        let Some(place) = pools.orders.iter().position(|order| order.due <= self.now) else { return };
+        let Order { pool, replaces, cause, .. } = pools.orders.remove(place);
+        let before = pools.members.iter().filter(|member| member.pool == pool).count();
+        let mut names = (before + 1..=before + 1 + NODES).map(|number| format!("{}-{number}", spec.pools[pool].name));
+        let name = names.find(|name| self.node(name).is_err());
+        self.on_input(&Input::AddNode(NodeSpec { name, ..spec.pools[pool].node.clone() }), cause, sink);
+        if self.workers.len() == node.index() {
+            return;
+        }
+        let (in_service, pools) = (self.pool_members().count() as u32 + 1, &mut state!(self).pools);
+        pools.members.push(Member { node, pool, unneeded: Unneeded::default(), retiring: None });
+        pools.last_add = Some(self.now);
+        (pools.figures.added, pools.figures.peak) = (pools.figures.added + 1, pools.figures.peak.max(in_service));
+        if let Some(spot) = spec.pools[pool].spot {
+            let life = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.unit());
+            self.after(Duration(life as u64), Timer::SpotNotice(node));
+        }
+        replaces.into_iter().for_each(|old| self.retire(old, Retirement::Replaced, cause, sink));
+    }
+
+    pub(super) fn on_spot_notice(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let pool = self.pool_members().find(|member| member.node == node).map(|member| member.pool);
+        let Some(spot) = pool.and_then(|pool| self.elastic().spec.pools[pool].spot) else { return };
+        self.retire(node, Retirement::SpotNotice, None, sink);
+        self.after(spot.notice, Timer::SpotEnd(node));
+    }
+}
+
+/// What an hour of a pool's node costs.
+pub(super) fn price(pool: &Pool) -> f64 {
+    pool.node.price.unwrap_or(pool.node.cpu)
+}
+
+fn size(resources: Resources) -> Size {
+    [resources.cpu, resources.memory, resources.disk].map(u64::from)
+}

@@ -1,0 +1,208 @@
+//! The copies of shards that nodes really have, and the reads that look for them.
+//!
+//! The dispatcher routes a read by the shard map in its ledger. A worker that lacks the shard sends the read back; that takes a
+//! node which came back empty and is not yet recorded so. A shard whose last copy is gone is made anew without its content, and
+//! every read of it fails.
+
+use super::migration::Transfers;
+use super::state;
+use crate::clock::Time;
+use crate::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
+use crate::partition::{Layout, shard_of};
+use crate::scenario::{Data, Scenario, Shared};
+use crate::trace::{Adjustment, AnySink};
+use crate::view::DataFigures;
+use crate::world::{Timer, World};
+
+/// A set of shards.
+#[derive(Clone, Default)]
+pub(super) struct Shards(Vec<u64>);
+
+impl Shards {
+    pub fn contains(&self, shard: u32) -> bool {
+        self.0.get(shard as usize / 64).is_some_and(|word| word >> (shard % 64) & 1 == 1)
+    }
+
+    /// Adds a shard that it lacks, or takes out one that it has.
+    fn flip(&mut self, shard: u32) {
+        let word = shard as usize / 64;
+        self.0.resize(self.0.len().max(word + 1), 0);
+        self.0[word] ^= 1 << (shard % 64);
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = u32> {
+        (0..self.0.len() as u32 * 64).filter(|shard| self.contains(*shard))
+    }
+
+    pub fn count(&self) -> u32 {
+        self.0.iter().map(|word| word.count_ones()).sum()
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct Store {
+    pub spec: Shared<Data>,
+    pub layout: Layout,
+    /// The share of a node's speed that one transfer takes.
+    pub burden: f64,
+    /// By node.
+    pub held: Vec<Shards>,
+    /// By node.
+    pub transfers: Vec<Transfers>,
+    /// By shard. Invariant: the number of nodes whose `held` has it.
+    pub copies: Vec<u16>,
+    pub lost: Shards,
+    /// Copies that the shard map does not name: new ones, and those that were replaced.
+    pub unmapped: Vec<(u32, NodeId)>,
+    /// Holders that have sent a read of a shard back since the last round.
+    pub missed: Vec<(u32, NodeId)>,
+    /// True when copies may be missing although the members are the same.
+    pub must_plan: bool,
+    /// The event of the last plan.
+    pub plan: Option<Seq>,
+    pub figures: DataFigures,
+    readers: Vec<ClassId>,
+}
+
+/// What a worker makes of a task that is about to run.
+pub(in crate::world) enum Read {
+    /// It needs no shard, or finds it.
+    Served,
+    /// Its shard is elsewhere; the event that told so.
+    Misdirected(Option<Seq>),
+    /// Its shard is lost.
+    Failed,
+}
+
+impl Store {
+    pub fn has(&self, node: NodeId, shard: u32) -> bool {
+        self.held.get(node.index()).is_some_and(|held| held.contains(shard))
+    }
+
+    pub fn add_copy(&mut self, node: NodeId, shard: u32) {
+        if !self.has(node, shard) {
+            self.held[node.index()].flip(shard);
+            self.copies[shard as usize] += 1;
+        }
+    }
+
+    /// The node has the copy.
+    pub fn drop_copy(&mut self, node: NodeId, shard: u32) {
+        self.held[node.index()].flip(shard);
+        self.copies[shard as usize] -= 1;
+    }
+
+    /// The nodes that are to hold a shard.
+    pub fn wanted(&self, shard: u32) -> Vec<NodeId> {
+        self.layout.holders(shard, self.spec.replicas.into())
+    }
+
+    /// True when every shard keeps its replicas without so many members.
+    pub fn spares(&self, nodes: usize) -> bool {
+        self.layout.members().len() >= nodes + usize::from(self.spec.replicas)
+    }
+
+    pub fn make_room(&mut self, nodes: usize) {
+        self.held.resize(nodes, Shards::default());
+        self.transfers.resize(nodes, Transfers::default());
+    }
+
+    pub fn weight(&self) -> usize {
+        self.copies.len() * (self.layout.members().len() / 8 + 16 * usize::from(self.spec.replicas))
+    }
+}
+
+impl World {
+    pub(super) fn found_store(&mut self, spec: Shared<Data>, scenario: &Scenario) -> Store {
+        let members = (0..self.workers.len() as u16).map(NodeId).collect();
+        let mut store = Store {
+            layout: Layout::new(spec.partitioner, [spec.shards, spec.points], scenario.seed, members),
+            burden: scenario.network.bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
+            held: Vec::new(),
+            transfers: Vec::new(),
+            copies: vec![0; spec.shards as usize],
+            lost: Shards::default(),
+            unmapped: Vec::new(),
+            missed: Vec::new(),
+            must_plan: false,
+            plan: None,
+            figures: DataFigures::default(),
+            readers: spec.read_by.iter().filter_map(|class| self.class(class)).collect(),
+            spec,
+        };
+        store.make_room(self.workers.len());
+        let mut slots = Vec::new();
+        for shard in 0..store.spec.shards {
+            for node in store.wanted(shard) {
+                store.add_copy(node, shard);
+                slots.push(node);
+            }
+        }
+        self.controls[0].ledger.found_shards(store.spec.replicas.into(), slots);
+        self.due(Time::ZERO, Timer::Rebalance);
+        store
+    }
+
+    pub(super) fn shard_read_by(&self, id: TaskId) -> Option<u32> {
+        let (store, task) = (self.elastic().store.as_ref()?, self.tasks.get(id)?);
+        let shard = || shard_of(&self.keys.key(id, task.traits.key).to_string(), store.spec.shards);
+        store.readers.contains(&task.class).then(shard)
+    }
+
+    /// True while a node has a copy.
+    pub(super) fn has_shards(&self, node: NodeId) -> bool {
+        self.elastic()
+            .store
+            .as_ref()
+            .and_then(|store| store.held.get(node.index()))
+            .is_some_and(|held| held.count() > 0)
+    }
+
+    pub(super) fn narrow_to_holders(&mut self, control: ReplicaId, task: TaskId) {
+        let (Some(shard), Some(store)) = (self.shard_read_by(task), &state!(self).store) else { return };
+        let control = &mut self.controls[control.index()];
+        let holders = control.ledger.shards().holders(shard);
+        for node in &mut control.dispatcher.nodes {
+            node.eligible &= holders.contains(&node.id) && !store.missed.contains(&(shard, node.id));
+        }
+    }
+
+    /// A worker is about to run a task.
+    #[inline(never)]
+    pub(in crate::world) fn read_shard(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) -> Read {
+        let (Some(shard), Some(store)) = (self.shard_read_by(task), &mut state!(self).store) else {
+            return Read::Served;
+        };
+        if store.lost.contains(shard) {
+            store.figures.failed_reads += 1;
+            return Read::Failed;
+        }
+        if store.has(node, shard) {
+            return Read::Served;
+        }
+        store.figures.misdirected += 1;
+        store.missed.push((shard, node));
+        Read::Misdirected(self.happened(sink, node, None, Adjustment::ReadMisdirected { task, shard }))
+    }
+
+    /// A worker crashed, froze, left or came back.
+    #[inline(never)]
+    pub(in crate::world) fn on_holder_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let Some(store) = &mut state!(self).store else { return };
+        store.make_room(self.workers.len());
+        let mut shards = 0;
+        if !self.workers[node.index()].is_reachable() {
+            for shard in store.held[node.index()].clone().iter() {
+                store.drop_copy(node, shard);
+                if store.copies[shard as usize] == 0 && !store.lost.contains(shard) {
+                    store.lost.flip(shard);
+                    shards += 1;
+                }
+            }
+        }
+        self.abort_transfers(cause, sink);
+        if shards > 0 {
+            self.happened(sink, node, cause, Adjustment::ShardsLost { node, shards });
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! Autoscalers, node pools, the bill and data in whole runs.
+
+mod data;
+mod horizontal;
+mod nodes;
+
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::trace::{Adjustment, Incident, Trace};
+use switchyard::view::View;
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn parse(text: &str) -> Scenario {
+    Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
+    builtin::scenario(key).unwrap().with(sets).unwrap()
+}
+
+/// A run at its end.
+struct Run {
+    view: View,
+    trace: Trace,
+}
+
+impl Run {
+    fn of(scenario: &Scenario) -> Self {
+        let (mut world, mut trace) = (World::new(scenario).unwrap(), Trace::new(1_000_000));
+        world.run(Time::NEVER, &mut trace);
+        assert_eq!(world.broken(), None);
+        Self { view: world.view(), trace }
+    }
+
+    fn figure(&self, name: &str) -> f64 {
+        switchyard::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
+    }
+
+    /// With their whole seconds.
+    fn adjustments(&self) -> impl Iterator<Item = (u64, Adjustment)> {
+        self.trace.iter().filter_map(|event| match event.kind.incident()? {
+            Incident::Elastic(what) => Some((event.at.0 / 1_000_000, what)),
+            _ => None,
+        })
+    }
+}
+
+#[test]
+fn a_scenario_that_cannot_run_is_refused_with_the_place() {
+    for (key, path, value, place) in [
+        ("node-pools", "until", "null", "until"),
+        ("node-pools", "autoscale.services.0.service", "api", "autoscale.services.0.service"),
+        ("node-pools", "autoscale.services.0.class", "none", "autoscale.services.0.class"),
+        ("node-pools", "policies.binding", "late", "autoscale.services.0.class"),
+        ("node-pools", "autoscale.services.0.min", "25", "autoscale.services.0.min"),
+        ("node-pools", "autoscale.services.0.every", "0", "autoscale.services.0.every"),
+        ("node-pools", "services.0.requests", "{}", "autoscale.services.0.metric"),
+        ("node-pools", "autoscale.pools.1.name", "small", "autoscale.pools.1.name"),
+        ("node-pools", "autoscale.pools.0.node.count", "2", "autoscale.pools.0.node"),
+        ("node-pools", "autoscale.pools.0.node.cpu", "0", "autoscale.pools.0.node.cpu"),
+        ("node-pools", "autoscale.nodes.every", "0", "autoscale.nodes.every"),
+        ("shard-join", "data.shards", "0", "data.shards"),
+        ("shard-join", "data.replicas", "5", "data.replicas"),
+        ("shard-join", "data.rate", "2000", "data.rate"),
+        ("shard-join", "data.read_by", "[writes]", "data.read_by.0"),
+    ] {
+        let error = builtin::scenario(key).unwrap().with(&[(path, value)]).expect_err(path);
+        assert_eq!(error.path, place, "{error}");
+    }
+}
+
+#[test]
+fn a_run_shows_only_the_parts_that_it_uses() {
+    let parts = |scenario: &Scenario| {
+        let metrics = World::new(scenario).unwrap().metrics();
+        (metrics.elastic.is_some(), metrics.resilience.is_some())
+    };
+    assert_eq!(parts(&built_in("metastable", &[])), (false, true));
+    assert_eq!(parts(&built_in("shard-join", &[])), (true, false));
+    assert_eq!(parts(&built_in("shard-join", &[("policies.client", "{timeout: 1s}")])), (true, true));
+}

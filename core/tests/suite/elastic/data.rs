@@ -1,0 +1,165 @@
+//! Shards that follow the nodes.
+
+use super::{Run, built_in, parse};
+use switchyard::ids::NodeId;
+use switchyard::partition::{Layout, Partitioner, shard_of};
+use switchyard::rng::Rng;
+use switchyard::trace::{Adjustment, EventKind};
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+#[test]
+fn a_node_that_joins_four_gets_a_fifth() {
+    // Of 40,000 shards the share has a standard deviation of 1 %; that of a ring, of one over the root of its points.
+    for (partitioner, expected, within) in [
+        ("rendezvous", 0.2, 0.02),
+        ("jump", 0.2, 0.02),
+        ("ring", 0.2, 0.16),
+        ("ranges", 0.125, 1e-9),
+        ("modulo", 0.8, 0.02),
+    ] {
+        let mut world = World::new(&parse(&format!(
+            "until: 10s
+nodes: [{{count: 4}}]
+data: {{shards: 40000, size: 1, rate: 10000, partitioner: {partitioner}}}
+script: [{{at: 1s, add_node: {{}}}}]"
+        )))
+        .unwrap();
+        world.run(world.until(), &mut ());
+        let data = world.metrics().elastic.unwrap().data.unwrap();
+        println!("{partitioner}: {:.4} moved, imbalance {:.3}", data.moved_share, data.imbalance);
+        assert!((data.moved_share / expected - 1.0).abs() <= within && data.pending == 0, "{partitioner}: {data:?}");
+    }
+}
+
+#[test]
+fn a_consistent_layout_moves_only_what_the_node_takes_or_had() {
+    for partitioner in [Partitioner::Ring, Partitioner::Rendezvous, Partitioner::Jump, Partitioner::Ranges] {
+        let (mut layout, mut rng) = (Layout::new(partitioner, [200, 16], 1, vec![NodeId(0)]), Rng::stream(1, "layout"));
+        let firsts = |layout: &Layout| (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>();
+        for new in (1..40).map(NodeId) {
+            let (before, members) = (firsts(&layout), layout.members().to_vec());
+            let leaves = members.len() > 1 && rng.below(3) == 0;
+            let place = if partitioner == Partitioner::Jump {
+                members.len() - 1
+            } else {
+                rng.below(members.len() as u64) as usize
+            };
+            if leaves {
+                layout.leave(members[place])
+            } else {
+                layout.join(new)
+            }
+            for (before, after) in before.into_iter().zip(firsts(&layout)).filter(|(before, after)| before != after) {
+                assert!(if leaves { before == members[place] } else { after == new }, "{partitioner:?}");
+            }
+            let mut holders = layout.holders(7, 3);
+            holders.sort();
+            holders.dedup();
+            assert_eq!(holders.len(), layout.members().len().min(3), "{partitioner:?}");
+        }
+    }
+}
+
+#[test]
+fn reads_follow_their_shard_and_none_fails_during_a_planned_move() {
+    let key = (0..).map(|number| format!("k{number}")).find(|key| shard_of(key, 2) == 1).unwrap();
+    let run = Run::of(&parse(&format!(
+        "until: 10s
+nodes: [{{}}]
+workload: [{{class: reads, key: {key}, arrivals: {{deterministic: {{every: 1s}}}}, service: {{fixed: 100ms}}, limit: 8}}]
+network: {{bandwidth: 2}}
+data: {{shards: 2, size: 2.5, rate: 1, partitioner: ranges, read_by: [reads]}}
+script: [{{at: 3s, add_node: {{}}}}]"
+    )));
+    let served = run.trace.iter().filter_map(|event| match event.kind {
+        EventKind::TaskCompleted { node, turnaround, .. } => Some((node.0, turnaround.0 / 1_000)),
+        _ => None,
+    });
+    // Before the move, during it at half the speed, and after it.
+    let mut phases: Vec<_> = served.collect();
+    assert_eq!(phases.len(), 8);
+    phases.dedup();
+    assert_eq!(phases, [(0, 100), (0, 200), (1, 100)]);
+}
+
+/// Reads on four nodes with a detector, while a fifth joins at 1 s.
+fn joining(seed: u64, control: &str, replicas: u16, script: &str) -> Run {
+    let partitioner = ["ring", "rendezvous", "jump", "modulo", "ranges"][seed as usize % 5];
+    Run::of(&parse(&format!(
+        "seed: {seed}
+until: 16s
+control: {control}
+nodes: [{{count: 4}}]
+workload: [{{class: reads, arrivals: {{poisson: {{rate: 10}}}}, service: {{exponential: {{mean: 150ms}}}}, limit: 60}}]
+policies: {{detect: {{heartbeat: 500ms, timeout: 1500ms}}}}
+network: {{bandwidth: 20, latency: {{uniform: {{low: 1ms, high: 9ms}}}}}}
+data: {{shards: 40, size: 1, replicas: {replicas}, rate: 6, partitioner: {partitioner}, read_by: [reads]}}
+script: [{{at: 1s, add_node: {{}}}}, {script}]"
+    )))
+}
+
+#[track_caller]
+fn assert_whole(run: &Run, seed: u64) {
+    let names = ["tally.completed", "data.failed_reads", "data.lost", "data.under_replicated", "data.pending"];
+    assert_eq!(names.map(|name| run.figure(name)), [60.0, 0.0, 0.0, 0.0, 0.0], "seed {seed}");
+}
+
+#[test]
+fn a_join_and_a_drain_fail_no_read_even_with_one_copy() {
+    for seed in 0..20 {
+        let run = joining(seed, "none", 1, "{at: 2s, drain: w2}, {at: 14s, remove_node: w2}");
+        assert_whole(&run, seed);
+        assert_eq!(run.figure("data.misdirected"), 0.0, "seed {seed}");
+    }
+}
+
+#[test]
+fn a_crash_during_a_move_loses_nothing_that_has_a_second_copy() {
+    let (mut aborted, mut lost) = (0.0, 0.0);
+    for seed in 0..50 {
+        let mut rng = Rng::stream(seed, "crash");
+        let (at, node) = (1_050 + rng.below(1_500), 1 + rng.below(5));
+        let back = format!("{{at: {}ms, restart: w{node}}}", at + 1 + rng.below(4_000));
+        let script = format!("{{at: {at}ms, crash: w{node}}}, {}", if seed % 2 == 0 { &back } else { "" });
+        let run = joining(seed, "none", 2, &script);
+        assert_whole(&run, seed);
+        aborted += run.figure("data.aborted");
+        lost += if seed < 5 { joining(seed, "none", 1, &script).figure("data.lost") } else { 0.0 };
+    }
+    assert!(aborted >= 10.0 && lost >= 10.0, "{aborted} aborted, {lost} lost with one copy");
+}
+
+#[test]
+fn the_shard_map_outlives_its_leader() {
+    for (seed, control) in [(1, "raft"), (2, "multi_paxos"), (3, "zab")] {
+        let run = joining(seed, control, 2, "{at: 2400ms, crash: leader}, {at: 2500ms, crash: w3}");
+        assert_whole(&run, seed);
+        let recorded = run.adjustments().filter(|(_, what)| matches!(what, Adjustment::ShardMoved { .. })).count();
+        assert!(recorded >= 16 && run.figure("control.offices") >= 2.0, "{control}: {recorded}");
+    }
+}
+
+#[test]
+fn every_read_of_a_lost_shard_fails_and_is_counted() {
+    let run = Run::of(&built_in("shard-crash", &[("data.replicas", "1")]));
+    assert!(run.figure("data.lost") >= 10.0 && run.figure("data.failed_reads") >= 50.0);
+    assert_eq!(run.figure("data.failed_reads"), run.figure("tally.rejected"));
+}
+
+#[test]
+fn a_node_of_a_pool_hands_its_shards_over_before_it_goes() {
+    let run = Run::of(&parse(
+        "until: 2m
+nodes: [{}]
+services: [{name: web, replicas: 3, requests: {cpu: 1}}]
+data: {shards: 30, size: 1, rate: 1}
+script: [{at: 1m, scale: {service: web, replicas: 1}}]
+autoscale:
+  pools: [{name: more, node: {}, max: 2}]
+  nodes: {every: 1s, unneeded: 1s, delay_after_add: 1s}",
+    ));
+    assert_eq!(["pools.removed", "data.lost", "data.under_replicated"].map(|name| run.figure(name)), [2.0, 0.0, 0.0]);
+    assert!(run.figure("data.moved") >= 30.0);
+}

@@ -1,0 +1,180 @@
+//! The node autoscaler and the bill.
+
+use super::{Run, built_in, parse};
+use switchyard::race::{self, Race};
+use switchyard::trace::{Adjustment, EventKind, Retirement};
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// So many containers of one processor, none of which fits on the scenario's own node.
+fn cluster(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {
+    Run::of(&parse(&format!(
+        "until: 15m
+nodes: [{{cpu: 0.5, price: 0}}]
+services: [{{name: web, replicas: {replicas}, requests: {{cpu: 1}}, {service}}}]
+script: [{script}]
+autoscale:
+  pools:
+    - {{name: small, node: {{cpu: 2, price: 3}}, max: 9, startup: 1m, priority: 1}}
+    - {{name: large, node: {{cpu: 8, price: 7}}, max: 9, startup: 1m, priority: 2}}
+  nodes: {{unneeded: 1m, delay_after_add: 2m, {nodes}}}"
+    )))
+}
+
+fn orders(run: &Run) -> Vec<(u8, u16)> {
+    let order = |(_, what)| match what {
+        Adjustment::NodesOrdered { pool, nodes, .. } => Some((pool, nodes)),
+        _ => None,
+    };
+    run.adjustments().filter_map(order).collect()
+}
+
+fn retirements(run: &Run) -> Vec<(u64, Retirement)> {
+    let retirement = |(second, what)| match what {
+        Adjustment::NodeRetiring { reason, .. } => Some((second, reason)),
+        _ => None,
+    };
+    run.adjustments().filter_map(retirement).collect()
+}
+
+#[test]
+fn the_expander_chooses_and_starting_nodes_are_not_ordered_again() {
+    for (expander, replicas, order) in [
+        ("least_waste", 6, (0, 3)),
+        ("least_nodes", 6, (1, 1)),
+        ("priority", 4, (1, 1)),
+        ("price", 4, (0, 2)),
+        ("price", 6, (1, 1)),
+        ("most_pods", 24, (1, 3)),
+    ] {
+        let run = cluster(replicas, "", &format!("expander: {expander}"), "");
+        assert_eq!(orders(&run), [order], "{expander}");
+        assert_eq!(
+            [run.figure("services.web.ready"), run.figure("services.web.time_to_ready")],
+            [replicas.into(), 70.0]
+        );
+    }
+}
+
+#[test]
+fn no_node_is_ordered_for_a_container_that_it_would_not_take() {
+    assert_eq!(orders(&cluster(2, "node_selector: {disk: ssd}", "", "")), []);
+}
+
+#[test]
+fn an_unneeded_node_goes_after_its_time_and_one_at_a_time() {
+    let run = cluster(6, "", "", "{at: 295s, scale: {service: web, replicas: 0}}");
+    assert_eq!(retirements(&run), [360, 370, 380].map(|second| (second, Retirement::Unneeded)));
+    assert_eq!(run.figure("pools.nodes"), 0.0);
+}
+
+#[test]
+fn a_budget_or_a_rule_between_containers_keeps_a_node() {
+    let nodes = |service| {
+        let script = "{at: 2m, scale: {service: web, replicas: 2}}";
+        cluster(16, service, "expander: priority", script).figure("pools.nodes")
+    };
+    assert_eq!(nodes(""), 1.0);
+    assert_eq!(nodes("budget: {max_unavailable: 0}"), 2.0);
+    let apart = "affinity: {anti: {required: [{labels: [{key: service, operator: In, values: [web]}], topology: kubernetes.io/hostname}]}}";
+    assert_eq!(nodes(apart), 2.0);
+}
+
+#[test]
+fn consolidation_replaces_several_nodes_by_one_that_costs_less() {
+    let run = cluster(6, "", "consolidate: true, at_once: 1", "");
+    assert_eq!(["pools.replaced", "pools.nodes", "services.web.ready"].map(|name| run.figure(name)), [3.0, 1.0, 6.0]);
+    assert_eq!(cluster(4, "", "consolidate: true, at_once: 1", "").figure("pools.replaced"), 0.0, "6 is less than 7");
+}
+
+#[test]
+fn spot_nodes_and_consolidation_keep_the_budget() {
+    let mut reclaimed = 0.0;
+    for seed in 0..6 {
+        let mut world = World::new(&built_in("spot-and-consolidation", &[("seed", &seed.to_string())])).unwrap();
+        let mut was_whole = false;
+        while world.step(&mut ()) {
+            let ready = world.view().container_tally.ready;
+            was_whole |= ready == 10;
+            assert!(!was_whole || ready >= 8, "seed {seed}: {ready} at {}", world.now());
+        }
+        assert!(was_whole);
+        reclaimed += f64::from(world.metrics().elastic.unwrap().pools.unwrap().reclaimed);
+    }
+    assert!(reclaimed >= 6.0, "{reclaimed}");
+}
+
+#[test]
+fn waiting_tasks_get_nodes_and_none_is_cut_short() {
+    for control in ["none", "raft"] {
+        let run = Run::of(&parse(&format!(
+            "until: 20s
+control: {control}
+nodes: [{{}}]
+workload: [{{cpu: 2, tasks: [{}]}}]
+policies: {{binding: late}}
+autoscale:
+  pools: [{{name: batch, node: {{cpu: 4}}, max: 2, startup: 2s}}]
+  nodes: {{every: 1s, threshold: 0.6, unneeded: 1s, delay_after_add: 1s}}",
+            "{work: 4s},".repeat(7)
+        )));
+        let figures = ["tally.completed", "tally.requeued", "pools.added", "pools.nodes"].map(|name| run.figure(name));
+        assert_eq!(figures, [7.0, 0.0, 2.0, 0.0], "{control}");
+    }
+}
+
+#[test]
+fn a_spot_node_may_go_before_the_ledger_has_heard_of_it() {
+    let run = Run::of(&parse(
+        "until: 3s
+control: raft
+nodes: [{}]
+autoscale: {pools: [{name: spot, node: {}, min: 1, max: 1, spot: {lifetime: 1us, notice: 0}}], nodes: {every: 1s}}
+script: [{at: 0, add_node: {}}, {at: 0, remove_node: w2}]",
+    ));
+    assert!(run.figure("pools.reclaimed") >= 2.0);
+}
+
+/// Counted in whole numbers from the events, at prices that make a cent a small part of the bill.
+#[test]
+fn the_bill_is_node_hours_times_price_to_the_cent() {
+    for seed in 0..6 {
+        let (seed, paths) =
+            (seed.to_string(), ["nodes.0.price", "autoscale.pools.0.node.price", "autoscale.pools.1.node.price"]);
+        let sets = [("seed", &*seed), (paths[0], "1000.01"), (paths[1], "2345.67"), (paths[2], "612.34")];
+        let run = Run::of(&built_in("spot-and-consolidation", &sets));
+        let mut lives = vec![[0, run.view.now.0]; run.view.workers.len()];
+        for event in run.trace.iter() {
+            match event.kind {
+                EventKind::NodeAdded { node } => lives[node.index()][0] = event.at.0,
+                EventKind::NodeRemoved { node } => lives[node.index()][1] = event.at.0,
+                _ => {}
+            }
+        }
+        let cents = |name: &str| match name.split('-').next() {
+            Some("steady") => 234_567,
+            Some("spot") => 61_234,
+            _ => 100_001,
+        };
+        let sum: u64 =
+            run.view.workers.iter().zip(lives).map(|(node, [from, to])| (to - from) * cents(&node.name)).sum();
+        let expected = (sum + 1_800_000_000) / 3_600_000_000;
+        let bill = &run.view.metrics.elastic.as_ref().unwrap().bill;
+        let of_lines = bill.lines.iter().map(|line| line.hours * line.price).sum();
+        assert_eq!(
+            [bill.total, of_lines, run.view.metrics.cost].map(|total| (total * 100.0).round() as u64),
+            [expected; 3]
+        );
+    }
+}
+
+#[test]
+fn a_race_tells_the_frontier_of_price_against_p99() {
+    let scenario = built_in("node-pools", &[]);
+    let lanes = ["as-is", "autoscale.services.0.target=85", "autoscale.nodes.unneeded=10m"];
+    let mut race = Race::new(&scenario, &lanes.map(|lane| race::setting(lane).unwrap()), 1).unwrap();
+    while !race.advance(10_000).unwrap() {}
+    let json = switchyard::export::race::json(&scenario, &race.table());
+    assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85"]));
+}
