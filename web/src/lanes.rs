@@ -33,7 +33,9 @@ impl Choice {
         let lane = |text: &String| {
             let setting = race::setting(text).ok()?;
             let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-            Some(Self::of(&scenario.with(&sets).ok()?))
+            // A lane of the page carries policies alone.
+            let is_alike = |lane: &Scenario| lane.autoscale == scenario.autoscale && lane.data == scenario.data;
+            Some(Self::of(&scenario.with(&sets).ok().filter(is_alike)?))
         };
         scenario.lanes.iter().filter_map(lane).collect()
     }

@@ -1,5 +1,6 @@
 //! The panels under the stage, behind one strip of tabs. On a phone the strip also leads to the stage and the inspector.
 
+pub(crate) mod elastic;
 mod events;
 pub(crate) mod gantt;
 mod graph;
@@ -146,6 +147,7 @@ pub fn fitting(open: Tab, session: &Session) -> Tab {
     let tab = match open {
         Tab::Events => Tab::Events,
         _ if view.metrics.resilience.is_some() => Tab::Resilience,
+        _ if view.metrics.elastic.is_some() => Tab::Metrics,
         _ if hosting && view.classes.is_empty() => Tab::Services,
         _ if session.has_graph() => Tab::Graph,
         Tab::Services if !hosting => Tab::Gantt,

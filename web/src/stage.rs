@@ -53,6 +53,7 @@ pub fn stage(scene: &Scene) -> Html {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
             { yard(scene) }
             { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
+            if scene.frame.view.metrics.elastic.is_some() { { crate::panels::elastic::board(scene) } }
             <Caption ..scene.clone() />
             if scene.ui.closer() || scene.ui.embed.is_some() { { legend(scene) } }
         </section>

@@ -1,5 +1,6 @@
 //! Events as sentences: one for each kind, used by the event list, the task's history and the narration.
 
+mod adjustment;
 pub mod container;
 pub mod incident;
 mod promise;

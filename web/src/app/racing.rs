@@ -200,7 +200,7 @@ mod tests {
         for (key, _) in SCENARIOS {
             let scenario = builtin::scenario(key).unwrap();
             let choices = first_choices(&scenario, Some(key));
-            let own = scenario.lanes.len().max(LEAST);
+            let own = if scenario.is_elastic() { LEAST } else { scenario.lanes.len().max(LEAST) };
             let named = WORTH_RACING.iter().find(|(known, _)| known == key).map_or(own, |(_, lanes)| lanes.len());
             assert_eq!(choices.len(), named, "{key}");
             for (place, choice) in choices.iter().enumerate() {

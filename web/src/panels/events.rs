@@ -11,7 +11,7 @@ use crate::ui::{Scene, Selection, about_event};
 use crate::wording;
 use crate::wording::container::service_of;
 use switchyard::ids::Seq;
-use switchyard::trace::{Event, EventKind, Site};
+use switchyard::trace::{Adjustment, Event, EventKind, Incident, Site};
 use web_sys::{Element, HtmlInputElement};
 use yew::{Component, Context, Html, InputEvent, NodeRef, TargetCast, classes, html};
 
@@ -53,6 +53,11 @@ impl Kind {
             EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. } | EventKind::MessageDropped { .. } => {
                 Self::Messages
             }
+            EventKind::Resilience(what) if let Incident::Elastic(what) = **what => match what {
+                Adjustment::ReplicasDecided { .. } => Self::Containers,
+                Adjustment::ReadMisdirected { .. } => Self::Tasks,
+                _ => Self::Nodes,
+            },
             EventKind::Resilience(_) => Self::Resilience,
             EventKind::PolicyChanged { .. } => Self::Policies,
             EventKind::NodeCrashed { .. }

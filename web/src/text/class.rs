@@ -42,6 +42,7 @@ const LINES: &[(&str, &str)] = &[
     ("patient", "非紧急"),
     ("poison", "有毒任务"),
     ("processors", "处理器密集型"),
+    ("reads", "读取"),
     ("requests", "请求"),
     ("running", "运行中的作业"),
     ("second", "第二位"),

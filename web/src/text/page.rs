@@ -84,10 +84,12 @@ mod present;
 mod protocols;
 #[macro_use]
 mod resilience;
+#[macro_use]
+mod elastic;
 
 /// The last of the chain: it has them all.
 macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience gathered] }
+frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience elastic gathered] }

@@ -1,6 +1,7 @@
 //! The built-in scenarios in the chooser: their groups, and their titles and summaries in Chinese. English stands in the
 //! scenarios themselves.
 
+mod elastic;
 mod resilience;
 
 use super::{Lang, Text};
@@ -690,7 +691,7 @@ const LINES: &[Line] = &[
 ];
 
 /// The groups of the chooser, in their order.
-pub const GROUPS: [Text; 17] = [
+pub const GROUPS: [Text; 18] = [
     Text::GroupStart,
     Text::GroupConsensus,
     Text::GroupProtocols,
@@ -700,6 +701,7 @@ pub const GROUPS: [Text; 17] = [
     Text::GroupHealing,
     Text::GroupAvailability,
     Text::GroupContainers,
+    Text::GroupScaling,
     Text::Textbook,
     Text::GroupOrder,
     Text::GroupDeadlines,
@@ -710,14 +712,20 @@ pub const GROUPS: [Text; 17] = [
     Text::GroupFaults,
 ];
 
-const COUNT: usize = LINES.len() + resilience::LINES.len();
+const TABLES: [&[Line]; 3] = [LINES, resilience::LINES, elastic::LINES];
+const COUNT: usize = LINES.len() + resilience::LINES.len() + elastic::LINES.len();
 
 /// The groups alone, in the order of [`LINES`]: a page in English does not fetch the Chinese beside them.
 const GROUP_OF: [(&str, Text); COUNT] = {
     let mut groups = [("", Text::GroupStart); COUNT];
     let mut place = 0;
     while place < COUNT {
-        let line = if place < LINES.len() { LINES[place] } else { resilience::LINES[place - LINES.len()] };
+        let (mut table, mut row) = (0, place);
+        while row >= TABLES[table].len() {
+            row -= TABLES[table].len();
+            table += 1;
+        }
+        let line = TABLES[table][row];
         groups[place] = (line.0, line.1);
         place += 1;
     }
@@ -745,7 +753,7 @@ pub fn scenario_summary(lang: Lang, key: &str) -> Option<&'static str> {
 
 #[inline(never)]
 fn line(key: &str) -> Option<&'static Line> {
-    LINES.iter().chain(resilience::LINES).find(|line| line.0 == key)
+    TABLES.into_iter().flatten().find(|line| line.0 == key)
 }
 
 #[cfg(test)]

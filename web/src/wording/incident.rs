@@ -1,6 +1,6 @@
 //! Events about resilience as sentences, with the rule behind each and its mark on the timeline.
 
-use super::site;
+use super::{adjustment, site};
 use crate::figures::{length, short};
 use crate::frame::Frame;
 use crate::text::{Lang, Text, policy_name};
@@ -50,10 +50,11 @@ pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> Stri
         Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
         Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&length(span)]),
         Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.say(part_text(part))]),
+        Incident::Elastic(what) => adjustment::sentence(frame, lang, &here, what),
     }
 }
 
-fn filled(lang: Lang, text: Text, values: &[&dyn ToString]) -> String {
+pub(super) fn filled(lang: Lang, text: Text, values: &[&dyn ToString]) -> String {
     let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
     lang.fill(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }
@@ -104,6 +105,7 @@ pub fn mark(incident: &Incident) -> Option<Mark> {
         | Incident::TookOver { .. } => Some(Mark::Back),
         Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => None,
         Incident::Healed { .. } | Incident::Reconfigured { .. } => Some(Mark::Change),
+        Incident::Elastic(what) => adjustment::mark(what),
         _ => None,
     }
 }

@@ -9,6 +9,13 @@ macro_rules! lines {
 
 lines! {
     "detectors, healing, alarms and redundancy never rest: say when the run ends", "检测器、自愈、告警和冗余不会自行停止：请写明运行何时结束";
+    "autoscalers and data never rest: say when the run ends", "自动伸缩和数据迁移不会自行停止：请写明运行何时结束";
+    "jobs and daemons are not scaled", "作业和守护进程不能自动伸缩";
+    "a service has one autoscaler, and a class one service", "一个服务只能有一个伸缩器，一个类别只能由一个服务处理";
+    "the service requests no cpu, so it has no utilisation", "这个服务没有请求 cpu，无法计算利用率";
+    "tasks are routed to containers and shards only with binding: early", "只有 binding: early 时，任务才能按容器和分片路由";
+    "another pool has this name", "已有同名的节点池";
+    "a pool names and counts its nodes: leave name and count out", "节点的名称和数量由节点池决定：请去掉 name 和 count";
     "clients cannot repeat tasks that wait for each other", "相互依赖的任务不能由客户端重试";
     "there are no spares without redundancy", "没有 redundancy 就没有备机";
     "a source has workers of its own only with binding: early", "只有 binding: early 时，任务来源才能指定自己的节点";
