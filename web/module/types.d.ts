@@ -11,7 +11,7 @@ export type Duration = number | string;
 export type ScenarioSource = string | Scenario;
 
 /** Kinds of exercises. */
-export type ExerciseKind = "cpu_sched/cases" | "cpu_sched/parallel_makespan" | "balance/smooth_weighted_round_robin" | "balance/lvs_weighted_round_robin" | "balance/least_connections" | "placement/job_shop" | "placement/bin_packing_1d" | "placement/vector_bin_packing_2d" | "placement/heterogeneous_min_cost" | "placement/generalized_assignment" | "placement/knapsack" | "placement/linear_programs" | "placement/heft" | "placement/dependency_start_order" | "balance/ketama" | "balance/modulo_hash" | "balance/ring_hash" | "balance/maglev" | "balance/jump_hash" | "balance/rendezvous" | "balance/priority_failover" | "balance/locality_weighted" | "balance/geo" | "kube/noderesources" | "kube/node_affinity" | "kube/taints" | "kube/interpod_affinity" | "kube/topology_spread" | "kube/preemption" | "kube/hpa" | "queueing/points" | "fairness/drf" | "fairness/mesos" | "fairness/yarn" | "fairness/max_min" | "fairness/jain" | "prediction/exponential_average" | "prediction/rfc6298" | "prediction/linear_regression" | "prediction/ucb1" | "prediction/percentiles" | "fairness/stride" | "raft/vectors" | "raft/pairs" | "quorum/commit" | "quorum/vote" | "paxos/vectors" | "multi_paxos/vectors" | "zab/vectors" | "zab/election" | "vr/vectors" | "primary_backup/vectors" | "primary_backup/lease" | "consensus/scripts" | "retry/schedule" | "retry/budget" | "retry/hedge" | "retry/amplification" | "deadline/chain" | "breaker/script" | "outlier/script" | "outlier/success_rate" | "limit/token_bucket" | "limit/leaky_bucket" | "limit/gcra" | "limit/red" | "limit/codel" | "limit/concurrency" | "queueing/closed" | "detect/chen" | "detect/swim" | "detect/gossip" | "availability/repair" | "failure_detection/phi" | "failure_detection/scripts" | "failure_detection/swim" | "failure_detection/circuit_breaker" | "failure_detection/k_of_n" | "failure_detection/n_plus_m";
+export type ExerciseKind = "cpu_sched/cases" | "cpu_sched/parallel_makespan" | "balance/smooth_weighted_round_robin" | "balance/lvs_weighted_round_robin" | "balance/least_connections" | "placement/job_shop" | "placement/bin_packing_1d" | "placement/vector_bin_packing_2d" | "placement/heterogeneous_min_cost" | "placement/generalized_assignment" | "placement/knapsack" | "placement/linear_programs" | "placement/heft" | "placement/dependency_start_order" | "balance/ketama" | "balance/modulo_hash" | "balance/ring_hash" | "balance/maglev" | "balance/jump_hash" | "balance/rendezvous" | "balance/priority_failover" | "balance/locality_weighted" | "balance/geo" | "kube/noderesources" | "kube/node_affinity" | "kube/taints" | "kube/interpod_affinity" | "kube/topology_spread" | "kube/preemption" | "kube/hpa" | "queueing/points" | "fairness/drf" | "fairness/mesos" | "fairness/yarn" | "fairness/max_min" | "fairness/jain" | "prediction/exponential_average" | "prediction/rfc6298" | "prediction/linear_regression" | "prediction/ucb1" | "prediction/percentiles" | "fairness/stride" | "raft/vectors" | "raft/pairs" | "quorum/commit" | "quorum/vote" | "paxos/vectors" | "multi_paxos/vectors" | "zab/vectors" | "zab/election" | "vr/vectors" | "primary_backup/vectors" | "primary_backup/lease" | "consensus/scripts" | "retry/schedule" | "retry/budget" | "retry/hedge" | "retry/amplification" | "deadline/chain" | "breaker/script" | "outlier/script" | "outlier/success_rate" | "limit/token_bucket" | "limit/leaky_bucket" | "limit/gcra" | "limit/red" | "limit/codel" | "limit/concurrency" | "queueing/closed" | "detect/chen" | "detect/swim" | "detect/gossip" | "availability/repair" | "failure_detection/phi" | "failure_detection/scripts" | "failure_detection/swim" | "failure_detection/circuit_breaker" | "failure_detection/k_of_n" | "failure_detection/n_plus_m" | "scale/hpa_over_time" | "scale/vpa" | "scale/nodes_up" | "scale/nodes_down" | "data/moved" | "gang/admit" | "share/reclaim" | "speculate/late";
 
 /** Textbook exercises of one kind, as `switchyard solve` takes them. */
 export interface Exercise {
@@ -56,6 +56,49 @@ export interface BrokenError extends Error {
   /** What was called last. */
   calls?: string[];
 }
+
+/**
+ * An event about the size of the cluster or the place of its data. `pool` is a place among the
+ * scenario's pools.
+ */
+export type Adjustment =
+  /**
+   * A horizontal autoscaler changes the number of containers, or begins to hold a recommendation back.
+   * `load` is the metric in percent of its target.
+   */
+  | {
+    basis: ScaleBasis;
+    event: "replicas_decided";
+    from: number;
+    limit: ScaleLimit | null;
+    load: number;
+    recommended: number;
+    service: ServiceId;
+    to: number;
+  }
+  /**
+   * Nodes are ordered for so many containers and tasks that fit nowhere; for none, to keep the pool's
+   * minimum.
+   */
+  | { event: "nodes_ordered"; nodes: number; pending: number; pool: number }
+  /** One node is ordered that costs less than so many others. */
+  | { event: "replacement_ordered"; pool: number; replaces: number }
+  /** A node of a pool is drained, and then removed. */
+  | { event: "node_retiring"; node: NodeId; reason: Retirement }
+  /** Its drain took too long: it stays. */
+  | { event: "node_kept"; node: NodeId }
+  /** The nodes that are to hold data have changed; so many copies are to be made. */
+  | { copies: number; event: "rebalance_planned"; nodes: number }
+  /** A shard is being copied. */
+  | { event: "shard_copying"; from: NodeId; shard: number; to: NodeId }
+  /** One end of the copy failed; it is begun anew. */
+  | { event: "shard_copy_aborted"; from: NodeId; shard: number; to: NodeId }
+  /** The shard map names a new holder, in the place of another or of a copy that was lost. */
+  | { event: "shard_moved"; from: NodeId | null; shard: number; to: NodeId }
+  /** The last copies of so many shards went with a node. */
+  | { event: "shards_lost"; node: NodeId; shards: number }
+  /** A read came to a node that does not have its shard, and goes back to the dispatcher. */
+  | { event: "read_misdirected"; shard: number; task: TaskId };
 
 /** One policy, a list of them, or none. */
 export type AdmitPolicies = AdmitPolicy | AdmitPolicy[] | "none";
@@ -288,6 +331,35 @@ export type Arrivals =
       swing: number;
     };
   };
+
+/** How services and nodes grow and shrink by themselves. */
+export interface Autoscale {
+  /** When nodes of the pools are added and removed. */
+  nodes?: NodeScaling;
+  /** Where more nodes come from. The scenario's own nodes always stay. */
+  pools?: Pool[];
+  /** A horizontal autoscaler for each of these services. */
+  services?: Horizontal[];
+}
+
+/** One horizontal autoscaler. */
+export interface AutoscalerView {
+  /** How often it changed their number. */
+  changes: number;
+  /**
+   * The processors that a container should request by its use so far, with the lower and the upper
+   * bound.
+   */
+  cpu: RequestAdvice | null;
+  /** Its service. */
+  name: string;
+  /** The most that there were to be. */
+  peak: number;
+  /** Containers that there are to be. */
+  replicas: number;
+  /** How often a change went the other way than the one before. */
+  reversals: number;
+}
 
 /** The availability of a redundant service. */
 export interface AvailabilityFigures {
@@ -547,6 +619,26 @@ export type BalancePolicy =
  * below all ballots.
  */
 export type Ballot = string;
+
+/** Node hours times price. */
+export interface Bill {
+  /** One for each pool that had a node, and for each price of the other nodes. */
+  lines: BillLine[];
+  /** The hours of all nodes. */
+  node_hours: number;
+  /** The sum of its lines. */
+  total: number;
+}
+
+/** The nodes of one type. */
+export interface BillLine {
+  /** How long they were in service, together. */
+  hours: number;
+  /** Their pool; empty for nodes of no pool. */
+  pool: string;
+  /** What an hour of one costs. */
+  price: number;
+}
 
 /** When a task is bound to a node. */
 export type Binding =
@@ -1227,6 +1319,52 @@ export interface ControlView {
   unsynced: number;
 }
 
+/**
+ * State on the nodes, in shards of one size. A node that crashes or is removed loses its copies; one
+ * that is drained hands them over.
+ */
+export interface Data {
+  /** Which nodes those are. */
+  partitioner?: Partitioner;
+  /** The points of each node on a ring. Default 160. */
+  points?: number;
+  /**
+   * How much one copy moves in a second. A node sends one and receives one at a time; each takes
+   * `rate` over the network's `bandwidth` of its speed.
+   */
+  rate: number;
+  /** The classes whose tasks read the shard of their key, and run only on a node that holds it. */
+  read_by?: string[];
+  /** How many nodes hold each. Default 1. */
+  replicas?: number;
+  /** How many shards. */
+  shards: number;
+  /** The size of each, in the unit of the network's `bandwidth`. */
+  size: number;
+}
+
+/** Figures of the shards. */
+export interface DataFigures {
+  /** Copies that were begun and broken off. */
+  aborted: number;
+  /** Reads that were refused because their shard is lost. */
+  failed_reads: number;
+  /** The copies on the fullest node over the mean. */
+  imbalance: number;
+  /** Shards whose last copy is gone. */
+  lost: number;
+  /** Reads that came to a node without their shard, and were routed again. */
+  misdirected: number;
+  /** How much data was copied in full. */
+  moved: number;
+  /** That over all data, replicas included. */
+  moved_share: number;
+  /** Copies that are still to be made. */
+  pending: number;
+  /** Shards with fewer copies than they are to have. */
+  under_replicated: number;
+}
+
 /** The value of a named field of a replica or a reason. */
 export type Datum =
   /** The same in every language. */
@@ -1443,8 +1581,25 @@ export type Effect =
   /** They are not placed there, and those that are there have to go. */
   | "NoExecute";
 
+/** The size, the bill and the data of a cluster. A part that the run does not use is absent. */
+export interface ElasticView {
+  /** The horizontal autoscalers, in the order of the scenario. */
+  autoscalers: AutoscalerView[];
+  /** What the nodes cost. */
+  bill: Bill;
+  /** What became of the data. */
+  data: DataFigures | null;
+  /** What the node autoscaler did. */
+  pools: PoolFigures | null;
+  /**
+   * At the start of each bucket: containers wanted and ready, nodes in service, the bill, data moved,
+   * copies to make.
+   */
+  trend: Trend;
+}
+
 /** What an entry of a log says. */
-export type EntryKind = "noop" | "membership" | "submit" | "reject" | "assign" | "finish" | "return" | "requeue" | "join" | "node_down" | "node_up" | "remove_node" | "register" | "set_policy" | "create_container" | "place_container" | "report_container" | "displace_container" | "stop_container" | "scale_service" | "update_service" | "settle_service" | "drain_node" | "uncordon_node" | "node_drained" | "services_down" | "services_up" | "fail_job" | "write";
+export type EntryKind = "noop" | "membership" | "submit" | "reject" | "assign" | "finish" | "return" | "requeue" | "join" | "node_down" | "node_up" | "remove_node" | "register" | "set_policy" | "create_container" | "place_container" | "report_container" | "displace_container" | "stop_container" | "scale_service" | "update_service" | "settle_service" | "drain_node" | "uncordon_node" | "node_drained" | "services_down" | "services_up" | "fail_job" | "write" | "move_shard";
 
 /** An entry of a log. */
 export interface EntryView {
@@ -1749,6 +1904,21 @@ export type Exit =
   | "unhealthy"
   /** It was told to. */
   | "told";
+
+/** How a pool is chosen. */
+export type Expander =
+  /** The smallest sum of the unused shares of processors and of memory. */
+  | "least_waste"
+  /** The most pods helped. */
+  | "most_pods"
+  /** The fewest nodes. */
+  | "least_nodes"
+  /** The highest priority. */
+  | "priority"
+  /** The lowest price for each pod helped. */
+  | "price"
+  /** Any. */
+  | "random";
 
 /** Something that one label must be. */
 export interface Expression {
@@ -2294,6 +2464,42 @@ export interface Health {
   unhealthy?: Unhealthy;
 }
 
+/**
+ * A service whose containers serve the tasks of a class, and whose number follows the load. A ready
+ * container serves as many tasks at once as its processors hold (its limit, else its request), and at
+ * least one.
+ */
+export interface Horizontal {
+  /** The class that it serves. */
+  class: string;
+  /** How fast it goes down. Default: after a window of 5 minutes, by any number. */
+  down?: Pace;
+  /** The time between two looks. Default 15 s. */
+  every?: Duration;
+  /** For so long after it is ready, a container's use of processors is not believed. */
+  initialization?: Duration;
+  /** The most containers. */
+  max: number;
+  /** What is measured, as a mean over the time since the last look. */
+  metric?: ScaleMetric;
+  /** The fewest containers. Default 1. */
+  min?: number;
+  /** Containers are also asked for by a forecast of the load. */
+  predict?: Predictive | null;
+  /** Times in which more containers are asked for, whatever the metric says. */
+  schedule?: Scheduled[];
+  /** The service's name. */
+  service: string;
+  /** What the metric is to be. */
+  target: number;
+  /** By what share the metric may miss its target without a change. Default 0.1. */
+  tolerance?: number;
+  /** How fast it goes up. Default: at once, by 4 containers or 100 % in 15 s, whichever is more. */
+  up?: Pace;
+  /** For so long after it is ready, a container's processors read as fully used. */
+  warm_up?: Duration;
+}
+
 /** How an event follows from the one that stands next in its chain. */
 export type How =
   /** It came of it. */
@@ -2387,7 +2593,9 @@ export type Incident =
   /** Enough units serve again. */
   | { event: "outage_ended"; length: Seconds }
   /** An input changed this part of the scenario. */
-  | { event: "reconfigured"; part: ReconfiguredPart };
+  | { event: "reconfigured"; part: ReconfiguredPart }
+  /** An event about autoscalers or data. Files name it as they do the others. */
+  | Adjustment;
 
 /** A place in the log, counted from 1; 0 is before the first entry. */
 export type Index = number;
@@ -2771,6 +2979,8 @@ export interface Metrics {
   cost: number;
   /** The part of `cost` that went into busy processors. */
   cost_used: number;
+  /** Autoscalers, the bill and data, where the run has autoscalers or data. */
+  elastic?: ElasticView | null;
   /**
    * Jain's fairness index of the tenants' mean slowdowns: 1 when all tenants were slowed down alike.
    * With fewer than two tenants, that of the tasks' slowdowns.
@@ -2885,6 +3095,30 @@ export interface NodePreference {
   labels: Expression[];
   /** By how much: 1 to 100. */
   weight: number;
+}
+
+/** The settings of the node autoscaler. */
+export interface NodeScaling {
+  /** The share of the pools' nodes that may be drained at once, rounded up. Default 0.1. */
+  at_once?: number;
+  /**
+   * Nodes that hold only containers also go above the threshold, or are replaced by one that costs
+   * less.
+   */
+  consolidate?: boolean;
+  /** How long after an addition no node is drained. Default 10 minutes. */
+  delay_after_add?: Duration;
+  /** The time between two looks. Default 10 s. */
+  every?: Duration;
+  /** Which pool is taken for what fits nowhere. */
+  expander?: Expander;
+  /**
+   * A node is unneeded while less than this share of it is requested and its containers fit elsewhere.
+   * Default 0.5.
+   */
+  threshold?: number;
+  /** How long it has to be unneeded before it is drained. Default 10 minutes. */
+  unneeded?: Duration;
 }
 
 /** One worker node, or `count` alike. */
@@ -3011,6 +3245,36 @@ export interface Outcome {
   workers: WorkerView[];
 }
 
+/**
+ * How fast the number of containers changes in one direction. What is not said has the direction's
+ * default.
+ */
+export interface Pace {
+  /** The largest changes. */
+  policies?: PacePolicy[];
+  /** Which of the policies decides. */
+  select?: PaceSelect;
+  /** It goes only as far as every recommendation of so long asked for. */
+  window?: Duration | null;
+}
+
+/** The largest change within a period. */
+export interface PacePolicy {
+  /** A number of containers, or up to 100 % of those at the period's start. */
+  by: Portion;
+  /** The period. */
+  per: Duration;
+}
+
+/** Which policy of a direction decides. */
+export type PaceSelect =
+  /** The one that allows the largest change. */
+  | "max"
+  /** The one that allows the smallest. */
+  | "min"
+  /** None: there is no change in this direction. */
+  | "disabled";
+
 /** A parameter of a policy. */
 export interface ParamEntry {
   /** The value that it has when nobody says otherwise; of a choice its place among the options. */
@@ -3022,6 +3286,19 @@ export interface ParamEntry {
   /** What it takes, in words. */
   takes: string;
 }
+
+/** How shards are spread over nodes. */
+export type Partitioner =
+  /** A hash ring with several points for each node. */
+  | "ring"
+  /** Highest random weight. */
+  | "rendezvous"
+  /** Jump consistent hash. */
+  | "jump"
+  /** The hash modulo the number of nodes. */
+  | "modulo"
+  /** A run of shards for each node; a new node takes half of the widest. */
+  | "ranges";
 
 /** The reason of a decision. */
 export type PaxosWhy =
@@ -3384,6 +3661,40 @@ export interface PolicyView {
   params: [string, PolicyValue][];
 }
 
+/** Nodes alike that can be ordered. Each is paid for from when it joins until it is removed. */
+export interface Pool {
+  /** The most nodes. */
+  max: number;
+  /** The fewest nodes; they are ordered at the start. */
+  min?: number;
+  /** Its name; its nodes are called after it, `small-1`, `small-2`, ... */
+  name: string;
+  /** What one of its nodes is and costs, without a name and a count. */
+  node: NodeSpec;
+  /** For the expander `priority`: the larger number goes first. */
+  priority?: number;
+  /** Its nodes are taken back by their provider. */
+  spot?: Spot | null;
+  /** The time from an order until the node joins. */
+  startup?: Duration;
+}
+
+/** Counts of the nodes of all pools. */
+export interface PoolFigures {
+  /** That have joined. */
+  added: number;
+  /** In service. */
+  nodes: number;
+  /** The most in service at a time. */
+  peak: number;
+  /** Taken back by their provider. */
+  reclaimed: number;
+  /** Removed as unneeded. */
+  removed: number;
+  /** Removed for a cheaper one. */
+  replaced: number;
+}
+
 /** A number of containers, or a part of them such as 25%. */
 export type Portion = number | string;
 
@@ -3453,6 +3764,17 @@ export type PredictPolicy =
       per?: "class" | "tenant" | "all";
     } | null;
   };
+
+/** A forecast of the load. */
+export interface Predictive {
+  /** How far it looks ahead: about the time that a container takes to start. */
+  lead: Duration;
+  /**
+   * After how long the load repeats. Without it, and until then, the trend of the last eight looks is
+   * carried forward.
+   */
+  season?: Duration | null;
+}
 
 /** The reason of a decision. */
 export type PrimaryBackupWhy =
@@ -4081,6 +4403,16 @@ export interface ReplicaView {
   votes: Votes;
 }
 
+/** A vertical recommendation, in processors. */
+export interface RequestAdvice {
+  /** A request below this is too small. */
+  lower: number;
+  /** What to request. */
+  target: number;
+  /** A request above this is too large. */
+  upper: number;
+}
+
 /** The reason of a failure. */
 export type RequestFailure =
   /** The client's own circuit breaker is open: nothing was sent. */
@@ -4191,6 +4523,15 @@ export type RestartPolicy =
   | "on_failure"
   /** Never. */
   | "never";
+
+/** Why a node of a pool goes. */
+export type Retirement =
+  /** What it holds fits elsewhere. */
+  | "unneeded"
+  /** A cheaper node has joined. */
+  | "replaced"
+  /** Its provider takes it back. */
+  | "spot_notice";
 
 /** A retry policy: its key, or a map from its key to its parameters. */
 export type RetryPolicy =
@@ -4323,14 +4664,41 @@ export type Rule =
    */
   | "kube";
 
+/** What a recommendation comes from. */
+export type ScaleBasis = "metric" | "forecast" | "schedule";
+
+/** What keeps an autoscaler from following a recommendation. */
+export type ScaleLimit =
+  /** An earlier recommendation within the window. */
+  | "window"
+  /** The largest change of a period. */
+  | "policy"
+  /** `min` or `max`. */
+  | "bounds";
+
+/** What a horizontal autoscaler measures. */
+export type ScaleMetric =
+  /** Processors in use, in whole percent of those requested. */
+  | "cpu"
+  /** Tasks that one container serves. */
+  | "concurrency"
+  /** Tasks that wait or are served, for each container. */
+  | "backlog"
+  /** Tasks that wait or are served, in all. */
+  | "total_backlog";
+
 /** A whole experiment. The default is the empty one, of version 0, which no world takes. */
 export interface Scenario {
   /** Rules over metrics. */
   alarms?: AlarmRule[];
+  /** How services and nodes grow and shrink by themselves. */
+  autoscale?: Autoscale | null;
   /** Other protocols under the same faults, and a probe that measures each. */
   compare?: Compare | null;
   /** The control plane; without it one control node that never fails. */
   control?: ConsensusPolicy | null;
+  /** State on the nodes, which moves when they come and go. */
+  data?: Data | null;
   /** Which attempts of clients are answered with an error. */
   errors?: Errors | null;
   /**
@@ -4373,6 +4741,18 @@ export interface Scenario {
   version: number;
   /** The tasks. */
   workload?: Source[];
+}
+
+/** A time with a least number of containers. */
+export interface Scheduled {
+  /** When it begins. */
+  at: Time;
+  /** After how long it begins again. Default: never. */
+  every?: Duration | null;
+  /** How long it lasts. */
+  for: Duration;
+  /** The containers that are asked for at least. */
+  min: number;
 }
 
 /**
@@ -4696,6 +5076,14 @@ export interface Spell {
   for: Duration;
   /** The worker's name. */
   node: string;
+}
+
+/** How spot nodes are taken back. */
+export interface Spot {
+  /** The mean of the exponential time until a node gets its notice. */
+  lifetime: Duration;
+  /** How long it is drained after that, before it goes with whatever is left on it. */
+  notice: Duration;
 }
 
 /** How evenly containers lie over places. */
