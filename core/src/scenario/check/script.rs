@@ -34,7 +34,8 @@ pub(super) fn check(
     tasks: usize,
 ) -> Checked {
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
-    let mut cast = Cast { names, controls, classes, lives: BTreeMap::new() };
+    let stems = open_stems(scenario);
+    let mut cast = Cast { names, controls, classes, lives: BTreeMap::new(), stems: stems.clone() };
     for name in &cast.names {
         cast.lives.insert(name.clone(), Life { joined: Time::ZERO, removed: None });
     }
@@ -56,7 +57,7 @@ pub(super) fn check(
     }
     let mut tasks = tasks;
     let workers: BTreeSet<_> = cast.names.iter().cloned().collect();
-    let is_worker = |name: &str| workers.contains(name);
+    let is_worker = |name: &str| workers.contains(name) || has_stem(name, &stems);
     let setting = scenario.setting(workers.len(), &is_worker);
     for (place, step) in order {
         match &step.input {
@@ -131,6 +132,21 @@ pub(super) fn check(
     Ok(())
 }
 
+/// The beginnings of the names that only a run can tell: those of the pools' nodes, and `w` where nodes are added without a
+/// name, whose numbers then depend on how far the pools have grown.
+fn open_stems(scenario: &Scenario) -> Vec<String> {
+    let mut stems: Vec<_> = scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
+    let is_unnamed = |step: &Step| matches!(&step.input, Input::AddNode(NodeSpec { name: None, .. }));
+    if !stems.is_empty() && scenario.script.iter().any(is_unnamed) {
+        stems.push("w".to_owned());
+    }
+    stems
+}
+
+fn has_stem(name: &str, stems: &[String]) -> bool {
+    stems.iter().any(|stem| name.strip_prefix(stem.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
+}
+
 struct Cast {
     /// Every node there ever was, in the order in which they joined.
     names: Vec<String>,
@@ -138,6 +154,8 @@ struct Cast {
     controls: Vec<String>,
     classes: Vec<String>,
     lives: BTreeMap<String, Life>,
+    /// A step about a node with one of these stems is taken; the run skips it if the node is not there.
+    stems: Vec<String>,
 }
 
 impl Cast {
@@ -149,6 +167,7 @@ impl Cast {
     /// Whether `name` is a node at that time.
     fn check(&self, path: &str, name: &str, at: Time) -> Checked {
         let message = match self.lives.get(name) {
+            _ if has_stem(name, &self.stems) => return Ok(()),
             Some(Life { removed: Some(removed), .. }) => format!("{name} was taken out of service at {removed}"),
             Some(Life { joined, .. }) if *joined > at => format!("{name} joins only at {joined}"),
             Some(_) => return Ok(()),
@@ -284,8 +303,9 @@ impl Cast {
 
     fn remove(&mut self, name: &str, at: Time) -> Checked {
         self.check("remove_node", name, at)?;
-        let life = self.lives.get_mut(name).expect("checked above");
-        life.removed = Some(at);
+        if let Some(life) = self.lives.get_mut(name) {
+            life.removed = Some(at);
+        }
         Ok(())
     }
 }

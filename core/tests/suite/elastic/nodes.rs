@@ -3,6 +3,7 @@
 use super::{Run, built_in, parse};
 use switchyard::race::{self, Race};
 use switchyard::trace::{Adjustment, EventKind, Retirement};
+use switchyard::view::Health;
 use switchyard::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
@@ -122,6 +123,16 @@ autoscale:
         let figures = ["tally.completed", "tally.requeued", "pools.added", "pools.nodes"].map(|name| run.figure(name));
         assert_eq!(figures, [7.0, 0.0, 2.0, 0.0], "{control}");
     }
+}
+
+#[test]
+fn a_script_may_name_a_node_of_a_pool() {
+    let script = "{at: 1s, crash: small-1}, {at: 2m, add_node: {cpu: 0.1}}, {at: 3m, remove_node: w3}, {at: 4m, remove_node: small-1}";
+    let run = cluster(2, "", "", script);
+    let in_service = run.view.workers.iter().filter(|worker| worker.health != Health::Removed);
+    assert_eq!(in_service.map(|worker| worker.name.as_str()).collect::<Vec<_>>(), ["w1", "small-2"]);
+    let mistyped = switchyard::builtin::scenario("node-pools").unwrap().with(&[("script", "[{at: 0, crash: smal-1}]")]);
+    assert_eq!(mistyped.unwrap_err().path, "script.0.crash");
 }
 
 #[test]
