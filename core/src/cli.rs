@@ -1,6 +1,7 @@
 //! What the command line takes, and how it ends: 0 when all went well, 1 for a bad file or an unmet claim, 2 for a
-//! call that makes no sense. A reader that goes away (`| head`) is no error.
+//! call that makes no sense, 3 for the answer no about a cluster. A reader that goes away (`| head`) is no error.
 
+mod cluster;
 mod input;
 mod list;
 mod output;
@@ -30,6 +31,8 @@ enum Command {
     Run(run::Options),
     /// Run the same tasks under several policies and compare
     Race(race::Options),
+    /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits
+    Cluster(cluster::Options),
     /// Turn a workload of another format into a scenario
     Import(Import),
     /// Solve textbook exercises: JSON in, JSON out
@@ -87,6 +90,7 @@ pub fn main() -> ExitCode {
     let done = match command {
         Command::Run(options) => run::run(&options),
         Command::Race(options) => race::race(&options),
+        Command::Cluster(options) => cluster::cluster(&options),
         Command::Import(import) => import.run(),
         Command::Solve { file } => solve(&file),
         Command::VerifyCode(options) => verify::verify(&options),

@@ -11,12 +11,12 @@ mod dot;
 mod encoding;
 mod gzip;
 mod incoming;
-mod kubernetes;
+pub(crate) mod kubernetes;
 mod placed;
-mod quantity;
+pub(crate) mod quantity;
 mod swf;
 pub mod table;
-mod tree;
+pub(crate) mod tree;
 mod wfcommons;
 
 use crate::scenario::{Scenario, ScenarioError, TEXT_LIMIT, mended, unfenced, yaml};
@@ -189,7 +189,7 @@ pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
 }
 
 /// The text of a file, or of some whole lines of it.
-fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
+pub(crate) fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if let Some(what) = no_text(bytes) {
         return Err(ScenarioError::whole(format!("the file is {what}")));
     }

@@ -44,7 +44,7 @@ mod affinity;
 mod topology;
 mod spread;
 mod interpod;
-mod image;
+pub(crate) mod image;
 mod profile;
 mod attempt;
 mod leaders;

@@ -46,6 +46,7 @@
 //! | [`world`] | one clock, one network, clients, control plane, workers |
 //! | [`session`] | a world that goes forward and back, takes input, and branches |
 //! | [`link`] | shared runs, as text |
+//! | [`cluster`] | a Kubernetes cluster as `kubectl` printed it: why a pod is pending, what if, how much more fits |
 //! | [`causality`] | what led to what: light cones, and why something happened, back to an input |
 //! | [`race`] | the same tasks under several policies, side by side, and at rising load |
 //! | [`cost`] | the same system with more or fewer workers, and what it costs in messages |
@@ -98,6 +99,7 @@ pub mod stats;
 pub mod world;
 pub mod session;
 pub mod link;
+pub mod cluster;
 pub mod causality;
 pub mod race;
 pub mod cost;

@@ -20,12 +20,12 @@ mod container;
 mod job;
 mod live;
 mod node;
-mod object;
+pub(crate) mod object;
 mod parameters;
 mod placement;
 mod pod;
 mod rules;
-mod source;
+pub(crate) mod source;
 mod workload;
 
 use super::tree::{Ignored, each, misfit, read};
@@ -248,7 +248,7 @@ fn forget_absent(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     }
 }
 
-fn priority(node: &Node) -> Result<i32, Flaw> {
+pub(crate) fn priority(node: &Node) -> Result<i32, Flaw> {
     let value = match node.value {
         Value::Unsigned(value) => i32::try_from(value).ok(),
         Value::Negative(value) => i32::try_from(value).ok(),
@@ -258,6 +258,10 @@ fn priority(node: &Node) -> Result<i32, Flaw> {
 }
 
 /// Reads a list of objects.
-fn objects<'a, T>(node: &Node<'a>, key: &str, reader: impl Fn(&Node<'a>) -> Result<T, Flaw>) -> Result<Vec<T>, Flaw> {
+pub(crate) fn objects<'a, T>(
+    node: &Node<'a>,
+    key: &str,
+    reader: impl Fn(&Node<'a>) -> Result<T, Flaw>,
+) -> Result<Vec<T>, Flaw> {
     Ok(read(node, key, |list| each(list, reader))?.unwrap_or_default())
 }

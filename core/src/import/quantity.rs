@@ -30,7 +30,7 @@ const SUFFIXES: [(&str, f64); 16] = [
 ];
 
 /// A quantity of Kubernetes, from 0 up.
-pub(super) fn quantity(node: &Node) -> Result<f64, Flaw> {
+pub(crate) fn quantity(node: &Node) -> Result<f64, Flaw> {
     let value = match &node.value {
         Value::Unsigned(value) => *value as f64,
         Value::Negative(value) => *value as f64,

@@ -26,7 +26,7 @@ impl Ignored {
     }
 }
 
-pub(super) fn misfit(node: &Node, expected: &str) -> Flaw {
+pub(crate) fn misfit(node: &Node, expected: &str) -> Flaw {
     let found = match &node.value {
         Value::Null => "nothing".to_owned(),
         Value::Bool(value) => value.to_string(),
@@ -41,7 +41,7 @@ pub(super) fn misfit(node: &Node, expected: &str) -> Flaw {
 }
 
 /// The entries of a map; nothing counts as an empty one.
-pub(super) fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], Flaw> {
+pub(crate) fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], Flaw> {
     match &node.value {
         Value::Map(pairs) => Ok(pairs),
         Value::Null => Ok(&[]),
@@ -50,7 +50,7 @@ pub(super) fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], Flaw
 }
 
 /// The items of a list; nothing counts as an empty one.
-pub(super) fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], Flaw> {
+pub(crate) fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], Flaw> {
     match &node.value {
         Value::List(items) => Ok(items),
         Value::Null => Ok(&[]),
@@ -59,13 +59,13 @@ pub(super) fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], Flaw> 
 }
 
 /// Reads every item of a list, with the place of an error.
-pub(super) fn each<'a, T>(node: &Node<'a>, read: impl Fn(&Node<'a>) -> Result<T, Flaw>) -> Result<Vec<T>, Flaw> {
+pub(crate) fn each<'a, T>(node: &Node<'a>, read: impl Fn(&Node<'a>) -> Result<T, Flaw>) -> Result<Vec<T>, Flaw> {
     let numbered = items(node)?.iter().enumerate();
     numbered.map(|(place, item)| read(item).map_err(|flaw| flaw.within_list(place))).collect()
 }
 
 /// A text; numbers and words such as `true` are texts to most programs.
-pub(super) fn text(node: &Node) -> Result<String, Flaw> {
+pub(crate) fn text(node: &Node) -> Result<String, Flaw> {
     match &node.value {
         Value::Text(text) => Ok(text.to_string()),
         Value::Bool(value) => Ok(value.to_string()),
@@ -77,7 +77,7 @@ pub(super) fn text(node: &Node) -> Result<String, Flaw> {
 }
 
 /// A whole number from 0 to `most`.
-pub(super) fn whole(node: &Node, most: u32) -> Result<u32, Flaw> {
+pub(crate) fn whole(node: &Node, most: u32) -> Result<u32, Flaw> {
     let expected = || misfit(node, &format!("a whole number from 0 to {most}"));
     let value = match &node.value {
         Value::Unsigned(value) => *value,
@@ -88,7 +88,7 @@ pub(super) fn whole(node: &Node, most: u32) -> Result<u32, Flaw> {
 }
 
 /// Yes or no.
-pub(super) fn flag(node: &Node) -> Result<bool, Flaw> {
+pub(crate) fn flag(node: &Node) -> Result<bool, Flaw> {
     match node.value {
         Value::Bool(value) => Ok(value),
         _ => Err(misfit(node, "true or false")),
@@ -96,12 +96,12 @@ pub(super) fn flag(node: &Node) -> Result<bool, Flaw> {
 }
 
 /// The value of `key`; nothing counts as not being there.
-pub(super) fn field<'n, 'a>(node: &'n Node<'a>, key: &str) -> Option<&'n Node<'a>> {
+pub(crate) fn field<'n, 'a>(node: &'n Node<'a>, key: &str) -> Option<&'n Node<'a>> {
     node.get(key).filter(|value| !matches!(value.value, Value::Null))
 }
 
 /// Reads the value of `key`, when it is there.
-pub(super) fn read<'a, T>(
+pub(crate) fn read<'a, T>(
     node: &Node<'a>,
     key: &str,
     read: impl FnOnce(&Node<'a>) -> Result<T, Flaw>,
@@ -110,7 +110,7 @@ pub(super) fn read<'a, T>(
 }
 
 /// Reads the value of `key`, which has to be there.
-pub(super) fn need<'a, T>(
+pub(crate) fn need<'a, T>(
     node: &Node<'a>,
     key: &str,
     reader: impl FnOnce(&Node<'a>) -> Result<T, Flaw>,
@@ -119,7 +119,7 @@ pub(super) fn need<'a, T>(
 }
 
 /// One of some words.
-pub(super) fn one_of<T: Copy>(node: &Node, known: &[(&str, T)]) -> Result<T, Flaw> {
+pub(crate) fn one_of<T: Copy>(node: &Node, known: &[(&str, T)]) -> Result<T, Flaw> {
     let word = text(node)?;
     let found = known.iter().find(|(name, _)| *name == word);
     found.map(|(_, value)| *value).ok_or_else(|| {
@@ -130,7 +130,7 @@ pub(super) fn one_of<T: Copy>(node: &Node, known: &[(&str, T)]) -> Result<T, Fla
 }
 
 /// Labels: a map of texts, or a list of `key=value`.
-pub(super) fn labels(node: &Node) -> Result<BTreeMap<String, String>, Flaw> {
+pub(crate) fn labels(node: &Node) -> Result<BTreeMap<String, String>, Flaw> {
     match &node.value {
         Value::List(_) => Ok(each(node, text)?
             .into_iter()

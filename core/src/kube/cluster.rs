@@ -159,6 +159,13 @@ impl Cluster {
         id.map_or(0, |id| self.share(id, node).requested)
     }
 
+    /// What a pod of a template takes of a node: the resources of which it requests more than nothing.
+    pub fn requests(&self, template: TemplateId) -> impl Iterator<Item = (&str, i64)> {
+        let demand = &self.template(template).demand;
+        let all = [CPU, MEMORY].map(|id| (id, demand.real[id])).into_iter().chain(demand.others.iter().copied());
+        all.filter(|(_, amount)| *amount > 0).map(|(id, amount)| (self.resource_name(id), amount))
+    }
+
     /// Adds a node.
     ///
     /// # Errors

@@ -11,7 +11,7 @@ const BYTES_MIN: i64 = 23 << 20;
 const BYTES_MAX: i64 = 1_000 << 20;
 
 /// The name of an image with its tag, `latest` when it has none.
-pub(super) fn with_tag(image: &str) -> String {
+pub(crate) fn with_tag(image: &str) -> String {
     // A colon before the last slash is that of a port.
     let tagged = image.rsplit('/').next().is_some_and(|name| name.contains(':'));
     if tagged { image.to_owned() } else { format!("{image}:latest") }

@@ -51,9 +51,10 @@ impl Scheduler {
         if cluster.pod_template(template).never_preempts {
             return None;
         }
+        let mut guards = Guards { budgets, selecting: vec![None; cluster.templates().len()] };
         let candidates = cluster.nodes().filter_map(|(node, _)| {
             let might = funnel::status(&attempt.rejections(node)) == Status::Unschedulable;
-            might.then(|| victims(cluster, &attempt, template, node, budgets)).flatten()
+            might.then(|| victims(cluster, &attempt, template, node, &mut guards)).flatten()
         });
         let keyed = candidates.map(|candidate| (cost(cluster, &candidate), candidate));
         let best = keyed.reduce(|best, next| if next.0 < best.0 { next } else { best });
@@ -79,7 +80,7 @@ fn victims(
     attempt: &Attempt,
     template: TemplateId,
     node: NodeId,
-    budgets: &[Budget],
+    guards: &mut Guards,
 ) -> Option<Preemption> {
     let priority = |bound: &Bound| cluster.pod_template(bound.template).priority;
     let own = cluster.pod_template(template).priority;
@@ -99,7 +100,7 @@ fn victims(
     if !trial.fits() {
         return None;
     }
-    let violating = violating(cluster, &lower, budgets);
+    let violating = guards.violating(cluster, &lower);
     let (mut is_victim, mut violations) = (vec![false; lower.len()], 0);
     for of_budget in [true, false] {
         for place in (0..lower.len()).filter(|place| violating[*place] == of_budget) {
@@ -115,22 +116,34 @@ fn victims(
     Some(Preemption { node, victims, violations })
 }
 
-/// Which pods break a budget when all go, the most important first.
-fn violating(cluster: &Cluster, pods: &[(PodId, Bound)], budgets: &[Budget]) -> Vec<bool> {
-    let mut allowed: Vec<i64> = budgets.iter().map(|budget| budget.allowed).collect();
-    let mut violates = |(_, bound): &(PodId, Bound)| {
-        let pod = cluster.pod_template(bound.template);
-        let mut any = false;
-        for (budget, allowed) in budgets.iter().zip(&mut allowed) {
-            let selector = budget.selector.as_ref().filter(|selector| !selector.is_empty() && !pod.labels.is_empty());
-            if budget.namespace == pod.namespace && selector.is_some_and(|selector| selector.matches(&pod.labels)) {
-                *allowed -= 1;
-                any |= *allowed < 0;
+/// The budgets, and those that select each template: matching them anew on every node would cost pods times budgets.
+struct Guards<'a> {
+    budgets: &'a [Budget],
+    selecting: Vec<Option<Vec<usize>>>,
+}
+
+impl Guards<'_> {
+    /// Which pods break a budget when all go, the most important first.
+    fn violating(&mut self, cluster: &Cluster, pods: &[(PodId, Bound)]) -> Vec<bool> {
+        let budgets = self.budgets;
+        let mut allowed: Vec<i64> = budgets.iter().map(|budget| budget.allowed).collect();
+        let violates = |(_, bound): &(PodId, Bound)| {
+            let pod = cluster.pod_template(bound.template);
+            let selects = |place: &usize| {
+                let Budget { namespace, selector, .. } = &budgets[*place];
+                let selector = selector.as_ref().filter(|selector| !selector.is_empty() && !pod.labels.is_empty());
+                *namespace == pod.namespace && selector.is_some_and(|selector| selector.matches(&pod.labels))
+            };
+            let known = &mut self.selecting[bound.template.0 as usize];
+            let mut any = false;
+            for place in known.get_or_insert_with(|| (0..budgets.len()).filter(selects).collect()) {
+                allowed[*place] -= 1;
+                any |= allowed[*place] < 0;
             }
-        }
-        any
-    };
-    pods.iter().map(&mut violates).collect()
+            any
+        };
+        pods.iter().map(violates).collect()
+    }
 }
 
 /// A node from which pods are taken and to which they are given back, for trial.

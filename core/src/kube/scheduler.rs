@@ -76,6 +76,15 @@ impl Scheduler {
         Ok(Self { cluster, profile, index, history, rng, start: 0, scratch })
     }
 
+    /// A scheduler that is set up otherwise, with a copy of this one's cluster.
+    ///
+    /// # Errors
+    ///
+    /// When a weight is out of its range.
+    pub fn with_profile(&self, profile: Profile) -> Result<Self, Invalid> {
+        Ok(Self { cluster: self.cluster.clone(), ..Self::new(profile)? })
+    }
+
     /// What there is.
     #[must_use]
     pub fn cluster(&self) -> &Cluster {
@@ -162,6 +171,12 @@ impl Scheduler {
         let scorer =
             Scorer { cluster: &self.cluster, template: self.cluster.template(template), profile: &self.profile };
         scorer.column(plugin, self.profile.weight(plugin), nodes)
+    }
+
+    /// Every node with all that keeps a pod away from it.
+    pub fn filter(&self, template: TemplateId) -> impl Iterator<Item = (NodeId, Vec<Rejection>)> {
+        let attempt = Attempt::new(&self.cluster, template);
+        self.cluster.nodes().map(move |(node, _)| (node, attempt.rejections(node)))
     }
 
     /// Everything that keeps a pod away from a node that is there, in the order of the filters.

@@ -188,7 +188,7 @@ impl<'a> Builder<'a> {
                 Event::StreamStart { .. } | Event::DocumentEnd { .. } => {}
                 event => documents.push(self.node(event, &span, 0)?),
             }
-            documents.retain(|document: &Node| !matches!(document.value, Value::Null));
+            documents.pop_if(|document: &mut Node| matches!(document.value, Value::Null));
         }
     }
 

@@ -12,6 +12,8 @@ mod catalogue;
 mod causality;
 mod cli;
 mod cluster;
+mod cluster_cli;
+mod cluster_dump;
 mod compose;
 mod containers;
 mod depend;

@@ -1,0 +1,181 @@
+//! `switchyard cluster`: questions about a Kubernetes cluster, from what `kubectl get` printed of it.
+
+mod tables;
+
+use super::{input, output};
+use anyhow::{Context as _, Result, ensure};
+use clap::{Args, Subcommand, ValueEnum};
+use serde::Serialize;
+use std::fs;
+use std::io::{self, Read, Write};
+use std::path::Path;
+use std::process::ExitCode;
+use switchyard::cluster::{self, Change, DUMP_LIMIT, File, LINK_PREFIX, Names, Snapshot};
+
+/// The exit code of the answer no. A script can tell it from 1, a bad file, and 2, a bad call.
+const NO: u8 = 3;
+/// How deep folders are searched: links may lead in circles.
+const DEPTH_MAX: usize = 6;
+
+const HELP: &str = "\
+Examples:
+  kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc -A -o yaml > dump.yaml
+  switchyard cluster dump.yaml why
+  switchyard cluster dump.yaml drain zone=eu-west-1a
+  switchyard cluster example fits checkout --at-least 2
+
+Exit codes: 0 yes, 3 no (a pod cannot run, a drain does not end well, too few fit), 1 a bad file or name, 2 a bad call.";
+
+#[derive(Args)]
+#[command(subcommand_precedence_over_arg = true, after_help = HELP)]
+pub struct Options {
+    /// Files or folders in YAML or JSON, a cluster's link, `-` for standard input, or `example`
+    #[arg(required = true, value_name = "FILE")]
+    files: Vec<String>,
+    /// How the answer is written
+    #[arg(long, global = true, value_enum, default_value = "text")]
+    format: Format,
+    #[command(subcommand)]
+    question: Option<Question>,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Format {
+    /// Sentences and tables
+    #[value(alias = "table")]
+    Text,
+    /// One JSON document
+    Json,
+}
+
+#[derive(Subcommand)]
+enum Question {
+    /// Why a pod is pending, and the smallest changes that let it run
+    Why {
+        /// A pod or a workload, with its namespace where that is needed; all pending pods without it
+        pod: Option<String>,
+    },
+    /// What follows when nodes are drained
+    Drain(Nodes),
+    /// What follows when nodes stop answering
+    Lose(Nodes),
+    /// What follows when nodes are drained and restarted one by one
+    Upgrade(Nodes),
+    /// What follows when a workload gets other replicas
+    Scale {
+        /// Such as web, deployment/web or shop/deployment/web
+        workload: String,
+        /// Twice as many without it
+        replicas: Option<u32>,
+    },
+    /// How many more of a pod fit, and where room is stranded
+    Fits {
+        /// A manifest of a pod or a workload, or the name of one in the cluster
+        pod: String,
+        /// The answer is no when fewer fit
+        #[arg(long, default_value_t = 1, value_name = "COUNT")]
+        at_least: usize,
+    },
+    /// Which nodes can be emptied within the disruption budgets, move by move
+    Repack,
+    /// Print the cluster with anonymous names, and only the fields that answers depend on
+    Anonymize,
+}
+
+#[derive(Args)]
+struct Nodes {
+    /// Names, zone=NAME, pool=NAME or LABEL=VALUE
+    #[arg(required = true, value_name = "NODE")]
+    nodes: Vec<String>,
+}
+
+pub fn cluster(options: &Options) -> Result<ExitCode> {
+    let mut files = Vec::new();
+    options.files.iter().try_for_each(|source| gather(source, 0, &mut files))?;
+    let snapshot = Snapshot::read(&files)?;
+    snapshot.notes().iter().try_for_each(|note| writeln!(io::stderr(), "note: {note}"))?;
+    let format = options.format;
+    let what_if =
+        |change| snapshot.what_if(&change).map(|it| (format.write(&it, tables::what_if), it.setbacks.is_empty()));
+    let (text, is_yes) = match &options.question {
+        None => (format.write(&snapshot.overview(), tables::overview), true),
+        Some(Question::Why { pod: Some(pod) }) => {
+            snapshot.why(pod).map(|it| (format.write(&it, tables::why), it.schedulable))?
+        }
+        Some(Question::Why { pod: None }) => {
+            let all = snapshot
+                .overview()
+                .pending
+                .iter()
+                .map(|group| snapshot.why(&group.pod))
+                .collect::<Result<Vec<_>, _>>()?;
+            (format.write(&all[..], tables::all_whys), all.iter().all(|why| why.schedulable))
+        }
+        Some(Question::Drain(Nodes { nodes })) => what_if(Change::Drain(nodes.join(",")))?,
+        Some(Question::Lose(Nodes { nodes })) => what_if(Change::Lose(nodes.join(",")))?,
+        Some(Question::Upgrade(Nodes { nodes })) => what_if(Change::Upgrade(nodes.join(",")))?,
+        Some(Question::Scale { workload, replicas }) => what_if(Change::Scale(workload.clone(), *replicas))?,
+        Some(Question::Fits { pod, at_least }) => {
+            let is_file =
+                pod == "-" || cluster::is_manifest_name(pod) || fs::metadata(pod).is_ok_and(|it| !it.is_dir());
+            let fits = if is_file { snapshot.fits(&file(pod)?) } else { snapshot.fits_like(pod) }?;
+            (format.write(&fits, tables::fits), fits.count >= *at_least)
+        }
+        Some(Question::Repack) => (format.write(&snapshot.repack(), tables::repack), true),
+        Some(Question::Anonymize) => (cluster::shared(&files, Names::Anonymous)?, true),
+    };
+    let mut out = output::open(None)?;
+    match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
+        _ => Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(NO) }),
+    }
+}
+
+impl Format {
+    fn write<T: Serialize + ?Sized>(self, answer: &T, table: fn(&T) -> String) -> String {
+        match self {
+            // Names and messages come from files, and a terminal obeys control characters.
+            Self::Text => table(answer).replace(|letter: char| letter.is_control() && letter != '\n', "\u{fffd}"),
+            Self::Json => serde_json::to_string_pretty(answer).expect("answers have text keys") + "\n",
+        }
+    }
+}
+
+fn gather(source: &str, depth: usize, files: &mut Vec<File>) -> Result<()> {
+    let path = Path::new(source);
+    if path.is_dir() {
+        let entries = fs::read_dir(path)
+            .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>());
+        let mut entries = entries.with_context(|| format!("{source} cannot be read"))?;
+        entries.sort();
+        for entry in entries {
+            let name = entry.file_name().unwrap_or_default().to_string_lossy();
+            if !name.starts_with('.')
+                && if entry.is_dir() { depth < DEPTH_MAX } else { cluster::is_manifest_name(&name) }
+            {
+                gather(&entry.to_string_lossy(), depth + 1, files)?;
+            }
+        }
+        return Ok(());
+    }
+    files.push(match source {
+        _ if path.exists() => file(source)?,
+        "example" => File { name: source.to_owned(), bytes: cluster::EXAMPLE.into() },
+        _ if source.rsplit('#').next().is_some_and(|it| it.starts_with(LINK_PREFIX)) => cluster::from_link(source)?,
+        _ => file(source)?,
+    });
+    let size: usize = files.iter().map(|file| file.bytes.len()).sum();
+    ensure!(size <= DUMP_LIMIT, "the files have more than {} MB", DUMP_LIMIT / 1_000_000);
+    Ok(())
+}
+
+fn file(source: &str) -> Result<File> {
+    let (name, mut bytes) = (input::name(source), Vec::new());
+    let most = DUMP_LIMIT as u64 + 1;
+    let read = match source {
+        "-" => io::stdin().lock().take(most).read_to_end(&mut bytes),
+        _ => fs::File::open(source).and_then(|file| file.take(most).read_to_end(&mut bytes)),
+    };
+    read.with_context(|| format!("{name} cannot be read"))?;
+    Ok(File { name, bytes })
+}

@@ -1,0 +1,94 @@
+//! Nodes by what their labels and taints mean: zones, pools, cordons.
+
+use crate::kube::{Cluster, Effect, Node, NodeId, Scheduler, Taint, TemplateId};
+
+pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
+pub(super) const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
+/// The labels by which providers name a node's pool. Without one, the nodes of a type count as a pool.
+pub(super) const POOLS: [&str; 8] = [
+    "karpenter.sh/nodepool",
+    "cloud.google.com/gke-nodepool",
+    "eks.amazonaws.com/nodegroup",
+    "kubernetes.azure.com/agentpool",
+    "agentpool",
+    "doks.digitalocean.com/node-pool",
+    "kops.k8s.io/instancegroup",
+    "node.kubernetes.io/instance-type",
+];
+pub(super) const CONTROL_PLANE: [&str; 2] = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
+pub(super) const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
+pub(super) const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
+
+pub(super) fn zone(node: &Node) -> Option<&str> {
+    ZONES.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
+}
+
+pub(super) fn pool(node: &Node) -> Option<&str> {
+    POOLS.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
+}
+
+pub(super) fn is_control_plane(node: &Node) -> bool {
+    CONTROL_PLANE.iter().any(|key| node.labels.contains_key(*key))
+}
+
+/// True for the taints by which Kubernetes reports a node's condition: tolerating one cures nothing.
+pub(super) fn is_condition(taint: &Taint) -> bool {
+    taint.key.starts_with("node.kubernetes.io/")
+}
+
+/// A label without its prefix: `zone` of `topology.kubernetes.io/zone`.
+pub(super) fn short_key(key: &str) -> &str {
+    key.rsplit('/').next().unwrap_or(key)
+}
+
+pub(super) fn taint(key: &str, effect: Effect) -> Taint {
+    Taint { key: key.to_owned(), value: String::new(), effect }
+}
+
+pub(super) fn get(cluster: &Cluster, id: NodeId) -> &Node {
+    cluster.node(id).expect("the nodes of a snapshot are never removed")
+}
+
+pub(super) fn allocatable(node: &Node, resource: &str) -> i64 {
+    node.allocatable.get(resource).copied().unwrap_or(0)
+}
+
+pub(super) fn free(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
+    (allocatable(get(cluster, id), resource) - cluster.requested(id, resource)).max(0)
+}
+
+/// For how many pods of a template a node has room.
+pub(super) fn room(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize {
+    let slots = (get(cluster, id).pods_max.unwrap_or(u32::MAX) as usize).saturating_sub(cluster.pods_on(id).len());
+    cluster.requests(template).map(|(name, asked)| free(cluster, id, name) / asked).fold(slots as i64, i64::min)
+        as usize
+}
+
+/// A new and healthy node of the same kind, in the same zone.
+pub(super) fn twin(model: &Node) -> Node {
+    let mut twin = Node { name: format!("like {}", model.name), unschedulable: false, ..model.clone() };
+    twin.taints.retain(|taint| !is_condition(taint));
+    // Drivers of local volumes have labels of their own for the node's name.
+    let own = twin.labels.iter_mut().filter(|(key, value)| *key == HOSTNAME || **value == model.name);
+    own.for_each(|(_, value)| value.clone_from(&twin.name));
+    twin
+}
+
+/// Changes the taints or the cordon of a node.
+pub(super) fn edit(scheduler: &mut Scheduler, id: NodeId, change: fn(&mut Node)) {
+    let mut node = get(scheduler.cluster(), id).clone();
+    change(&mut node);
+    scheduler.update_node(id, node).expect("its name and its amounts are the same");
+}
+
+/// The node controller mirrors a cordon in a taint, which spread constraints may honour.
+pub(super) fn cordon(node: &mut Node) {
+    uncordon(node);
+    node.unschedulable = true;
+    node.taints.push(taint(UNSCHEDULABLE, Effect::NoSchedule));
+}
+
+pub(super) fn uncordon(node: &mut Node) {
+    node.unschedulable = false;
+    node.taints.retain(|taint| taint.key != UNSCHEDULABLE);
+}

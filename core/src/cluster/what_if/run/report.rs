@@ -1,0 +1,108 @@
+//! What a run came to: ready pods over time, outages of workloads, and the causes of what is left.
+
+use super::Run;
+use crate::cluster::pod::{Controller, Phase, Pod};
+use crate::cluster::sentence::{Phrase, Sentence, span};
+use crate::cluster::snapshot::Snapshot;
+use crate::cluster::what_if::{Setback, SetbackKind, WhatIf};
+use crate::cluster::{budget, gate, quota};
+use std::collections::BTreeMap;
+
+/// The ready pods, daemons aside.
+pub struct Availability {
+    curve: Vec<(u64, usize)>,
+    workloads: Vec<Serving>,
+    /// The workload whose replicas the change sets.
+    pub scaled: Option<usize>,
+}
+
+#[derive(Clone, Default)]
+struct Serving {
+    ready: usize,
+    /// When it lost its last ready pod, while it has none.
+    down_since: Option<u64>,
+    downtime: u64,
+}
+
+impl Availability {
+    pub fn of(snapshot: &Snapshot) -> Self {
+        let mut all =
+            Self { curve: vec![(0, 0)], workloads: vec![Serving::default(); snapshot.workloads.len()], scaled: None };
+        snapshot.pods.iter().filter(|pod| pod.phase == Phase::Ready).for_each(|pod| all.count(0, pod, 1));
+        all.curve.drain(..all.curve.len() - 1);
+        all
+    }
+
+    /// Counts a pod that became ready (1) or ceased to be (-1).
+    pub fn count(&mut self, now: u64, pod: &Pod, change: isize) {
+        if change == 0 || pod.controller == Controller::Daemon {
+            return;
+        }
+        let (since, ready) = self.curve[self.curve.len() - 1];
+        if since == now && self.curve.len() > 1 {
+            self.curve.pop();
+        }
+        self.curve.push((now, ready.wrapping_add_signed(change)));
+        if let Some(serving) = pod.workload.map(|place| &mut self.workloads[place]) {
+            serving.ready = serving.ready.wrapping_add_signed(change);
+            serving.downtime += serving.down_since.map_or(0, |since| now - since);
+            serving.down_since = (serving.ready == 0).then_some(now);
+        }
+    }
+
+    fn outages(&self, snapshot: &Snapshot) -> Vec<Sentence> {
+        let all = || self.workloads.iter().zip(&snapshot.workloads);
+        let lasting = all()
+            .filter(|(it, _)| it.down_since.is_some())
+            .map(|(_, workload)| Phrase::DownForGood.with(&[&workload.name]));
+        let passing = all().filter(|(it, _)| it.down_since.is_none() && it.downtime > 0);
+        lasting
+            .chain(passing.map(|(it, workload)| Phrase::DownFor.with(&[&workload.name, &span(it.downtime)])))
+            .collect()
+    }
+}
+
+impl Run<'_> {
+    /// Runs to the end.
+    pub fn finish(mut self) -> WhatIf {
+        let changed = self.now;
+        self.advance(&|_| false);
+        WhatIf {
+            summary: Vec::new(),
+            seconds: self.moves.iter().map(|it| it.ready).fold(changed, u64::max),
+            setbacks: self.setbacks(),
+            outages: self.availability.outages(self.snapshot),
+            moves: self.moves,
+            ready: self.availability.curve,
+        }
+    }
+
+    fn setbacks(&self) -> Vec<Setback> {
+        let pod = |place: &usize| &self.pods[*place].pod;
+        let mut all: Vec<_> = self
+            .evicting
+            .iter()
+            .map(|place| (SetbackKind::Blocked, *place, budget::refusal(&self.budgets, pod(place))))
+            .collect();
+        let refused = |place| Some(quota::refusing(&self.quotas, pod(place))?.refusal(pod(place)));
+        all.extend(self.uncreated.iter().filter_map(|place| Some((SetbackKind::Pending, *place, refused(place)?))));
+        // A pod that was pending before is no setback, unless the change asks for it.
+        let is_wanted = |place: &&usize| {
+            let is_scaled = self.availability.scaled.is_some() && pod(place).workload == self.availability.scaled;
+            pod(place).is_unscheduled() && (**place >= self.snapshot.pods.len() || is_scaled)
+        };
+        for (template, line) in self.queue.lines().filter(|(_, line)| line.iter().any(|place| is_wanted(&place))) {
+            let cause = gate::cause(&self.scheduler, *template);
+            all.extend(line.iter().filter(is_wanted).map(|place| (SetbackKind::Pending, *place, cause.clone())));
+        }
+        let (mut setbacks, mut known) = (Vec::<Setback>::new(), BTreeMap::new());
+        for (kind, place, cause) in all.iter().chain(&self.setbacks) {
+            let at = *known.entry(cause.text.as_str()).or_insert(setbacks.len() as u32) as usize;
+            if at == setbacks.len() {
+                setbacks.push(Setback { kind: *kind, pods: Vec::new(), cause: cause.clone() });
+            }
+            setbacks[at].pods.push(pod(place).name.clone());
+        }
+        setbacks
+    }
+}

@@ -1,0 +1,76 @@
+//! `switchyard cluster`: what it reads, what it prints, and how it ends.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use serde_json::Value;
+use std::fs;
+use std::io::Write;
+use std::path::Path;
+use std::process::{Command, Stdio};
+
+const NODE: &str = "kind: Node\nmetadata: {name: n1}\nstatus: {allocatable: {cpu: 4}}\n";
+const POD: &str = "kind: Pod\nmetadata: {name: web}\nspec: {containers: [{resources: {requests: {cpu: 1500m}}}]}\n";
+
+/// The exit code, the output and the complaints of `switchyard cluster`.
+fn ask(words: &[&str], stdin: &str) -> (i32, String, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
+    command.arg("cluster").args(words).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().unwrap();
+    // A call that is refused does not read its input.
+    let _ = child.stdin.take().unwrap().write_all(stdin.as_bytes());
+    let output = child.wait_with_output().unwrap();
+    (
+        output.status.code().unwrap(),
+        String::from_utf8(output.stdout).unwrap(),
+        String::from_utf8(output.stderr).unwrap(),
+    )
+}
+
+#[test]
+fn the_exit_code_is_the_answer() {
+    for (call, code, said) in [
+        ("example", 0, "12 nodes with 47 pods; 2 pending"),
+        ("example why checkout-6", 3, "the next replica has to go to zone c"),
+        ("example why web", 0, "Its next pod would run on"),
+        ("example why", 3, "models/ranker-3"),
+        ("example drain a1", 0, "3 pods move."),
+        ("example lose pool=gpu", 3, "2 pods stay pending."),
+        ("example upgrade a1", 0, "All is well after"),
+        ("example scale cart 4", 0, "1 new pod starts."),
+        ("example fits ranker", 3, "No more fit."),
+        ("example fits web --at-least 1000", 3, "more fit"),
+        ("example repack", 0, "FREED"),
+        ("example drain a9", 1, "there is no node \"a9\""),
+        ("missing.yaml repack", 1, "missing.yaml cannot be read"),
+        ("example drain", 2, "<NODE>"),
+    ] {
+        let (ended, out, error) = ask(&call.split(' ').collect::<Vec<_>>(), "");
+        assert_eq!(ended, code, "{call}: {out}{error}");
+        assert!(if matches!(code, 0 | 3) { &out } else { &error }.contains(said), "{call}: {out}{error}");
+    }
+}
+
+#[test]
+fn a_folder_is_read_and_the_answer_is_json() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("cluster-folder");
+    fs::create_dir_all(folder.join("nodes")).unwrap();
+    for (name, text) in [("nodes/n1.yml", NODE), ("pod.yaml", POD), ("notes.txt", "{"), (".hidden.yaml", "{")] {
+        fs::write(folder.join(name), text).unwrap();
+    }
+    let (code, out, _) = ask(&[folder.to_str().unwrap(), "fits", "-", "--format", "json"], POD);
+    assert_eq!((code, &serde_json::from_str::<Value>(&out).unwrap()["count"]), (0, &Value::from(2)));
+}
+
+#[test]
+fn an_anonymous_dump_is_read_again() {
+    let (_, dump, _) = ask(&["example", "anonymize"], "");
+    assert!(!dump.contains("checkout") && ask(&["-"], &dump).1.starts_with("12 nodes with 47 pods; 2 pending"));
+}
+
+#[test]
+fn a_name_cannot_steer_the_terminal() {
+    let (code, out, error) = ask(&["-", "drain", "n"], &NODE.replace("n1", "\"n\\e\""));
+    assert!(code == 1 && !(out + &error).contains('\u{1b}'), "{error:?}");
+    assert!(ask(&["-"], &NODE.replace("n1", "\"n\\e\"")).1.contains("n\u{fffd}"));
+}

@@ -1,0 +1,94 @@
+//! Questions about a dump of a Kubernetes cluster. This file builds the objects; the claims are in the modules.
+//!
+//! Unless a case says otherwise a pod takes 10 s to become ready and 30 s to end, and ties go to the first node.
+
+mod reading;
+mod rules;
+mod why;
+mod what_if;
+mod room;
+mod sharing;
+
+use serde_json::{Value, json};
+use switchyard::cluster::{EXAMPLE, File, Sentence, Snapshot};
+
+const ZONE: &str = "topology.kubernetes.io/zone";
+const HOSTNAME: &str = "kubernetes.io/hostname";
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+
+trait Edit: Sized {
+    /// The object with a value at a path of keys.
+    fn at(self, path: &[&str], value: Value) -> Self;
+
+    fn spec(self, key: &str, value: Value) -> Self {
+        self.at(&["spec", key], value)
+    }
+
+    fn label(self, key: &str, value: &str) -> Self {
+        self.at(&["metadata", "labels", key], json!(value))
+    }
+
+    fn owned_by(self, kind: &str, name: &str) -> Self {
+        self.at(&["metadata", "ownerReferences"], json!([{"kind": kind, "name": name, "controller": true}]))
+    }
+
+    /// Keeps the pod from the nodes that have a pod of `app`.
+    fn avoiding(self, app: &str) -> Self {
+        let term = json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": app}}}]);
+        self.at(&["spec", "affinity", "podAntiAffinity", REQUIRED], term)
+    }
+
+    fn spread_by_zone(self, app: &str) -> Self {
+        let spread = json!([{"maxSkew": 1, "topologyKey": ZONE, "labelSelector": {"matchLabels": {"app": app}}}]);
+        self.spec("topologySpreadConstraints", spread)
+    }
+}
+
+impl Edit for Value {
+    fn at(mut self, path: &[&str], value: Value) -> Self {
+        *path.iter().fold(&mut self, |object, key| &mut object[key]) = value;
+        self
+    }
+}
+
+fn object(kind: &str, name: &str) -> Value {
+    json!({"kind": kind, "metadata": {"name": name}})
+}
+
+fn node(name: &str, cores: u64, gibibytes: u64) -> Value {
+    object("Node", name).at(&["status", "allocatable"], json!({"cpu": cores, "memory": format!("{gibibytes}Gi")}))
+}
+
+/// `web-1` is a pod of the ReplicaSet `web`, with the label `app: web`. It is pending when `on` is empty.
+fn pod(name: &str, on: &str, millicores: u64, mebibytes: u64) -> Value {
+    let app = name.split('-').next().unwrap();
+    let requests = json!({"cpu": format!("{millicores}m"), "memory": format!("{mebibytes}Mi")});
+    let pod = object("Pod", name).label("app", app).owned_by("ReplicaSet", app);
+    let pod = pod.spec("containers", json!([{"resources": {"requests": requests}}]));
+    if on.is_empty() { pod } else { pod.spec("nodeName", json!(on)) }
+}
+
+fn budget(app: &str, rule: &str, count: Value) -> Value {
+    object("PodDisruptionBudget", app).spec("selector", json!({"matchLabels": {"app": app}})).spec(rule, count)
+}
+
+fn file(text: impl ToString) -> File {
+    File { name: "dump".to_owned(), bytes: text.to_string().into_bytes() }
+}
+
+fn list(items: &[Value]) -> File {
+    file(json!({"apiVersion": "v1", "kind": "List", "items": items}))
+}
+
+#[track_caller]
+fn cluster(items: &[Value]) -> Snapshot {
+    Snapshot::read(&[list(items)]).unwrap()
+}
+
+fn example() -> Snapshot {
+    Snapshot::read(&[file(EXAMPLE)]).unwrap()
+}
+
+fn said(sentences: &[Sentence]) -> String {
+    sentences.iter().map(|sentence| sentence.text.as_str()).collect::<Vec<_>>().join(" ")
+}

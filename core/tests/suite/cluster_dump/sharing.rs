@@ -1,0 +1,105 @@
+//! What leaves the machine when a cluster is shared.
+
+use super::{Edit, REQUIRED, ZONE, budget, file, list, node, object, pod};
+use serde_json::{Value, json};
+use switchyard::cluster::{Change, EXAMPLE, File, Names, Phrase, Snapshot, from_link, is_dump, shared, to_link};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// A cluster in which every word that its owners chose has `acme` in it.
+fn private() -> File {
+    let host = |name| {
+        let node = node(name, 4, 8).label(ZONE, "acme-east").label("acme.com/tier", "acme-gold");
+        node.label("account", "123456789012").at(&["status", "allocatable", "acme.com/dongle"], json!(1))
+    };
+    let container = json!({
+        "name": "acme", "image": "acme.com/shop", "env": [{"name": "TOKEN", "value": "acme"}], "args": ["acme"],
+        "resources": {"requests": {"cpu": 1, "acme.com/dongle": 1}},
+    });
+    let terms = json!([{"matchExpressions": [{"key": "acme.com/tier", "operator": "In", "values": ["acme-gold"]}]}]);
+    let pending = pod("acmeshop-1", "", 0, 0)
+        .spec("containers", json!([container]))
+        .spec("tolerations", json!([{"key": "acme-only", "value": "acme"}]))
+        .spec("priorityClassName", json!("acme-high"))
+        .spec("serviceAccountName", json!("acme"))
+        .spec(
+            "volumes",
+            json!([{"hostPath": {"path": "/acme"}}, {"persistentVolumeClaim": {"claimName": "acme-data"}}]),
+        )
+        .at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms)
+        .at(&["metadata", "annotations", "acme.com/owner"], json!("acme"))
+        .at(&["status", "conditions"], json!([{"type": "PodScheduled", "status": "False", "message": "no acme"}]));
+    let inside = |object: Value| object.at(&["metadata", "namespace"], json!("acme-prod"));
+    list(&[
+        host("acme-1").at(&["status", "addresses"], json!([{"address": "acme.internal"}])),
+        host("acme-2")
+            .spec("taints", json!([{"key": "acme-only", "value": "acme", "effect": "NoSchedule"}]))
+            .at(&["status", "images"], json!([{"names": ["acme.com/shop:latest"], "sizeBytes": 900_000_000}])),
+        object("PriorityClass", "acme-high").at(&["value"], json!(5)).at(&["description"], json!("acme")),
+        inside(pending.owned_by("AcmeRollout", "acmeshop")),
+        inside(budget("acmeshop", "minAvailable", json!(1))),
+        inside(object("ResourceQuota", "acme").spec("hard", json!({"requests.acme.com/dongle": 2}))),
+        inside(object("Secret", "acme").at(&["data"], json!({"password": "hunter2"}))),
+    ])
+}
+
+fn anonymous(original: &File) -> File {
+    file(shared(std::slice::from_ref(original), Names::Anonymous).unwrap())
+}
+
+/// The answers about every pod, node and workload, with nodes by their places and sentences by their phrases.
+fn answers(dump: &File) -> Vec<String> {
+    let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
+    let (overview, mut all) = (snapshot.overview(), Vec::new());
+    let place = |name: &String| overview.nodes.iter().position(|node| node.name == *name);
+    for pending in &overview.pending {
+        let why = snapshot.why(&pending.pod).unwrap();
+        let remedies: Vec<_> = why.remedies.iter().map(|it| (it.change.phrase, it.node.as_ref().map(place))).collect();
+        let left: Vec<_> = why.rows.iter().map(|row| row.left).collect();
+        all.push(format!("{:?} {:?} {left:?} {remedies:?}", why.cause.phrase, why.node.as_ref().map(place)));
+    }
+    for change in overview.nodes.iter().flat_map(|it| [Change::Drain(it.name.clone()), Change::Lose(it.name.clone())]) {
+        let result = snapshot.what_if(&change).unwrap();
+        let moves: Vec<_> = result.moves.iter().map(|it| (place(&it.to), it.ready)).collect();
+        let setbacks: Vec<(Phrase, usize)> =
+            result.setbacks.iter().map(|it| (it.cause.phrase, it.pods.len())).collect();
+        all.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
+    }
+    all.extend(overview.workloads.iter().map(|it| snapshot.fits_like(&it.name).unwrap().summary.text));
+    all.push(snapshot.repack().summary.text);
+    all
+}
+
+#[test]
+fn an_anonymous_dump_has_none_of_the_owners_words() {
+    let text = String::from_utf8(anonymous(&private()).bytes).unwrap().to_lowercase();
+    assert!(["acme", "123456789012", "hunter2"].iter().all(|word| !text.contains(word)), "{text}");
+    assert!(is_dump(&anonymous(&private()).bytes));
+}
+
+#[test]
+fn kept_names_come_without_secrets_environments_and_annotations() {
+    let text = shared(&[private()], Names::Kept).unwrap();
+    assert!(
+        text.contains("acmeshop-1") && ["hunter2", "TOKEN", "acme.com/owner"].iter().all(|it| !text.contains(it)),
+        "{text}"
+    );
+}
+
+#[test]
+fn an_anonymous_dump_gives_the_same_answers() {
+    // The node that has the image wins, although the pod names it without a tag.
+    assert!(answers(&private())[0].starts_with("FitsNow Some(Some(1))"));
+    for dump in [private(), file(EXAMPLE)] {
+        assert_eq!(answers(&anonymous(&dump)), answers(&dump));
+    }
+}
+
+#[test]
+fn a_link_holds_the_cluster_and_a_cut_one_says_so() {
+    let link = to_link(&shared(&[file(EXAMPLE)], Names::Kept).unwrap()).unwrap();
+    assert_eq!(answers(&from_link(&format!("https://example.org/play/#{link}")).unwrap()), answers(&file(EXAMPLE)));
+    for broken in [&link[..link.len() / 2], "k1.", "k1.%%"] {
+        assert_eq!(from_link(broken).unwrap_err().to_string(), "the link was cut or changed: it holds no cluster");
+    }
+}

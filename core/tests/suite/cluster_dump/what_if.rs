@@ -1,0 +1,148 @@
+//! Drains, outages, upgrades and changes of replicas, second by second.
+
+use super::{Edit, ZONE, budget, cluster, node, pod, said};
+use serde_json::{Value, json};
+use switchyard::cluster::{Change, SetbackKind, WhatIf};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// Three nodes of 4 cpu, three pods of 1 cpu on the first, and `more`.
+fn three(more: &[Value], change: &Change) -> WhatIf {
+    let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
+    let pods = ["web-1", "web-2", "web-3"].map(|name| pod(name, "n1", 1_000, 2_048));
+    cluster(&[&nodes, &pods, more].concat()).what_if(change).unwrap()
+}
+
+fn drain(nodes: &str) -> Change {
+    Change::Drain(nodes.to_owned())
+}
+
+/// Each move's node, when the pod stops serving, and when it serves again.
+fn moves(result: &WhatIf) -> Vec<(&str, u64, u64)> {
+    result.moves.iter().map(|it| (it.to.as_str(), it.down, it.ready)).collect()
+}
+
+#[test]
+fn a_drain_without_a_budget_evicts_all_at_once() {
+    let result = three(&[], &drain("n1"));
+    assert_eq!(moves(&result), [("n2", 0, 10), ("n3", 0, 10), ("n2", 0, 10)]);
+    assert_eq!(said(&result.summary), "3 pods move. All is well after 30 s.");
+    assert_eq!(said(&result.outages), "default/replicaset/web has no ready pod for 10 s.");
+    assert_eq!(result.ready, [(0, 3), (0, 0), (10, 3)]);
+}
+
+#[test]
+fn a_budget_lets_one_go_when_the_last_is_ready() {
+    let result = three(&[budget("web", "maxUnavailable", json!(1))], &drain("n1"));
+    assert_eq!(moves(&result), [("n2", 0, 10), ("n3", 10, 20), ("n2", 20, 30)]);
+    assert_eq!((result.seconds, result.outages.len()), (50, 0));
+    assert_eq!(result.ready.iter().map(|(_, ready)| *ready).min(), Some(2));
+}
+
+#[test]
+fn percentages_of_budgets_are_rounded_up() {
+    let at_once =
+        |rule| moves(&three(&[budget("web", rule, json!("34%"))], &drain("n1"))).iter().filter(|it| it.1 == 0).count();
+    // 34 % of 3 are 2.
+    assert_eq!((at_once("maxUnavailable"), at_once("minAvailable")), (2, 1));
+}
+
+#[test]
+fn a_budget_without_slack_blocks_the_drain() {
+    let result = three(&[budget("web", "minAvailable", json!(3))], &drain("n1"));
+    assert_eq!((said(&result.summary).as_str(), result.moves.len()), ("3 evictions are blocked.", 0));
+    assert_eq!(result.setbacks[0].cause.text, "The disruption budget web needs 3 ready pods, and has 3.");
+}
+
+#[test]
+fn a_replacement_without_room_blocks_the_next_eviction() {
+    let more = [pod("db-1", "n2", 3_000, 64), pod("db-2", "n3", 3_500, 64), budget("web", "minAvailable", json!(2))];
+    let result = three(&more, &drain("n1"));
+    assert_eq!(said(&result.summary), "1 pod moves. 1 eviction is blocked. 1 pod stays pending.");
+    let failed: Vec<_> = result.setbacks.iter().map(|it| (it.kind, it.pods.concat())).collect();
+    assert_eq!(
+        failed,
+        [(SetbackKind::Blocked, "default/web-3".into()), (SetbackKind::Pending, "default/web-2".into())]
+    );
+}
+
+#[test]
+fn daemons_stay_bare_pods_are_lost_and_stateful_ones_wait_for_their_end() {
+    let more = [
+        pod("logs-1", "n2", 100, 64).owned_by("DaemonSet", "logs"),
+        pod("shell", "n2", 100, 64).at(&["metadata", "ownerReferences"], json!([])),
+        pod("db-0", "n2", 100, 64).owned_by("StatefulSet", "db").spec("terminationGracePeriodSeconds", json!(60)),
+    ];
+    let result = three(&more, &drain("n2"));
+    assert_eq!(moves(&result), [("n3", 0, 70)]);
+    assert_eq!((result.setbacks[0].kind, &result.setbacks[0].pods), (SetbackKind::Lost, &vec!["default/shell".into()]));
+}
+
+#[test]
+fn the_pods_of_a_lost_zone_move_when_their_tolerations_run_out() {
+    let items = [
+        node("a1", 4, 8).label(ZONE, "a"),
+        node("a2", 4, 8).label(ZONE, "a"),
+        node("b1", 4, 8).label(ZONE, "b"),
+        pod("web-1", "a1", 100, 64),
+        pod("web-2", "a2", 100, 64),
+        pod("db-0", "a1", 100, 64).owned_by("StatefulSet", "db"),
+        budget("web", "minAvailable", json!(2)),
+    ];
+    let result = cluster(&items).what_if(&Change::Lose("zone=a".into())).unwrap();
+    // 50 s until a node is unreachable, 10 s more for the second, 300 s of toleration, 10 s to start. No budget applies.
+    assert_eq!(moves(&result), [("b1", 0, 360), ("b1", 0, 370)]);
+    let outages =
+        "default/statefulset/db is left without a ready pod. default/replicaset/web has no ready pod for 6 min.";
+    assert_eq!(said(&result.outages), outages);
+}
+
+#[test]
+fn an_upgrade_takes_one_node_after_the_other() {
+    let of_pool = |name| node(name, 4, 8).label("karpenter.sh/nodepool", "main");
+    let mut items = vec![of_pool("n1"), of_pool("n2"), pod("web-1", "n1", 100, 64), pod("web-2", "n2", 100, 64)];
+    let upgrade = Change::Upgrade("pool=main".into());
+    let result = cluster(&items).what_if(&upgrade).unwrap();
+    // Each node drains in 30 s and restarts in 120 s.
+    assert_eq!((moves(&result), result.seconds), (vec![("n2", 0, 10), ("n1", 150, 160), ("n1", 150, 160)], 300));
+    items.extend([pod("db-0", "n2", 100, 64), budget("db", "minAvailable", json!(1))]);
+    assert_eq!(
+        cluster(&items).what_if(&upgrade).unwrap().summary[0].text,
+        "The upgrade stops at n2, after 1 of 2 nodes."
+    );
+}
+
+#[test]
+fn replicas_are_added_while_there_is_room() {
+    assert_eq!(
+        said(&three(&[], &Change::Scale("web".into(), None)).summary),
+        "3 new pods start. All is well after 10 s."
+    );
+    // The three nodes have room for twelve.
+    assert_eq!(
+        said(&three(&[], &Change::Scale("web".into(), Some(14))).summary),
+        "9 new pods start. 2 pods stay pending."
+    );
+}
+
+#[test]
+fn a_moved_pod_preempts_one_of_lower_priority() {
+    let items = [
+        node("n1", 2, 8),
+        node("n2", 2, 8),
+        pod("pay-1", "n1", 2_000, 64).spec("priority", json!(10)),
+        pod("batch-1", "n2", 2_000, 64),
+    ];
+    let result = cluster(&items).what_if(&drain("n1")).unwrap();
+    // It starts when its victim has ended.
+    assert_eq!(moves(&result), [("n2", 0, 40)]);
+    assert_eq!(result.setbacks[0].pods, ["default/batch-1"]);
+}
+
+#[test]
+fn unknown_nodes_and_too_many_replicas_are_refused() {
+    let snapshot = cluster(&[node("n1", 4, 8), pod("web-1", "n1", 100, 64)]);
+    let refused = |change| snapshot.what_if(&change).unwrap_err().to_string();
+    assert!(refused(drain("n1,zone=x")).starts_with("there is no node \"zone=x\""));
+    assert_eq!(refused(Change::Scale("web".into(), Some(u32::MAX))), "at most 10000 pods can be added");
+}

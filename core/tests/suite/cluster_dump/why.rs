@@ -1,0 +1,170 @@
+//! Why a pod is pending, and what would let it run.
+
+use super::{Edit, ZONE, cluster, example, node, object, pod, said};
+use serde_json::{Value, json};
+use switchyard::cluster::Why;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// Each remedy as `change → node`.
+fn remedies(why: &Why) -> Vec<String> {
+    why.remedies.iter().map(|it| format!("{} → {}", it.change, it.node.as_deref().unwrap_or("new"))).collect()
+}
+
+#[track_caller]
+fn explains(items: &[Value], name: &str, cause: &str, changes: &[&str]) {
+    let why = cluster(items).why(name).unwrap();
+    assert_eq!((why.cause.text.as_str(), why.schedulable), (cause, false));
+    assert_eq!(remedies(&why), changes);
+}
+
+#[test]
+fn the_nodes_with_room_are_in_the_wrong_zone() {
+    let why = example().why("checkout-6").unwrap();
+    assert_eq!(why.cause.text, "It fits on 3 nodes, but all are in zone a, and the next replica has to go to zone c.");
+    assert_eq!(said(&why.about), "Pending for at least 14 min. checkout has 5 of 6 replicas on nodes.");
+    // One is cordoned, two have a taint, six lack cpu, none of the other three lacks memory.
+    assert_eq!(why.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [11, 9, 3, 3, 0]);
+    let c: Vec<_> = why.zones[2].bars.iter().map(|bar| (bar.passed, bar.found.as_str(), bar.replicas)).collect();
+    assert_eq!(c, [(2, "1.6", 0), (2, "1.4", 1), (1, "gpu", 0), (0, "", 0)]);
+    let expected = [
+        "Ask for 1.6 cpu instead of 2 cpu → c1",
+        "Uncordon c4 → c4",
+        "Tolerate the taint gpu → c3",
+        "Raise the maxSkew of its zone spread to 2 → a1",
+        "Raise its priority above 0, to preempt report-1 → c1",
+        "Add a node like c1 (general, c) → new",
+    ];
+    assert_eq!(remedies(&why), expected);
+}
+
+#[test]
+fn a_pod_larger_than_every_node_needs_a_larger_one() {
+    explains(
+        &[node("n1", 4, 8), node("n2", 2, 8), pod("big-1", "", 6_000, 1_024)],
+        "big-1",
+        "It asks for 6 cpu, but the largest node that it may use has 4 in all.",
+        &["Ask for 4 cpu instead of 6 cpu → n1", "Add a node like n2, but larger → new"],
+    );
+}
+
+#[test]
+fn cpu_on_one_node_and_memory_on_another_are_no_room() {
+    let full = [pod("a-1", "n1", 3_500, 1_024), pod("b-1", "n2", 500, 7_168)];
+    let why = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8), pod("web-1", "", 2_000, 2_048)], &full[..]].concat());
+    let why = why.why("web").unwrap();
+    let cause = "It asks for 2Gi memory, but the 1 node that passes the earlier filters has at most 1Gi free (n2).";
+    assert_eq!(why.cause.text, cause);
+    assert_eq!(remedies(&why)[0], "Ask for 1Gi memory instead of 2Gi memory → n2");
+}
+
+#[test]
+fn the_only_node_with_the_label_has_a_taint() {
+    let fast = node("n2", 4, 8).label("disk", "ssd").spec("taints", json!([{"key": "db", "effect": "NoSchedule"}]));
+    explains(
+        &[node("n1", 4, 8), fast, pod("web-1", "", 100, 64).spec("nodeSelector", json!({"disk": "ssd"}))],
+        "web-1",
+        "Only 1 node has the labels that it asks for, and it does not tolerate db there.",
+        &["Tolerate the taint db → n2", "Drop the node selector disk=ssd → n1"],
+    );
+}
+
+#[test]
+fn three_replicas_that_avoid_each_other_need_three_nodes() {
+    let pods =
+        [("web-1", "n1"), ("web-2", "n2"), ("web-3", "")].map(|(name, on)| pod(name, on, 100, 64).avoiding("web"));
+    let why = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..]].concat()).why("web").unwrap();
+    assert_eq!(why.cause.text, "It fits on 2 nodes, but would share a node with a pod that its anti-affinity avoids.");
+    let changes = remedies(&why);
+    assert_eq!(changes[0], "Drop the required anti-affinity from all replicas → n1");
+    assert_eq!(changes.last().unwrap(), "Add a node like n1 → new");
+}
+
+#[test]
+fn a_volume_ties_a_pod_to_its_zone() {
+    let terms = json!([{"matchExpressions": [{"key": ZONE, "operator": "In", "values": ["b"]}]}]);
+    let items = [
+        node("a1", 4, 8).label(ZONE, "a"),
+        node("b1", 4, 8).label(ZONE, "b").spec("unschedulable", json!(true)),
+        object("PersistentVolume", "disk").spec("nodeAffinity", json!({"required": {"nodeSelectorTerms": terms}})),
+        object("PersistentVolumeClaim", "data").spec("volumeName", json!("disk")),
+        pod("db-0", "", 100, 64).spec("volumes", json!([{"persistentVolumeClaim": {"claimName": "data"}}])),
+    ];
+    let cause = "Its volume ties it to 1 node, where a cordon, a taint or a label keeps it out.";
+    explains(&items, "db-0", cause, &["Uncordon b1 → b1", "Add a node like b1 (b) → new"]);
+}
+
+#[test]
+fn a_host_port_is_taken_once_on_a_node() {
+    let listening = |name, on| pod(name, on, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 443}]}]));
+    let why = cluster(&[node("n1", 4, 8), listening("edge-1", "n1"), listening("edge-2", "")]).why("edge-2").unwrap();
+    assert_eq!(why.cause.text, "It may go to 1 node, but the host port 443/TCP is taken there.");
+}
+
+#[test]
+fn a_quota_keeps_a_replica_from_being_created() {
+    let items = [
+        node("n1", 8, 8),
+        pod("web-1", "n1", 1_500, 64),
+        object("ReplicaSet", "web").spec("replicas", json!(2)),
+        object("ResourceQuota", "team").spec("hard", json!({"cpu": 2})),
+    ];
+    let cause = "It is not created: the quota team limits requests.cpu to 2, of which 1.5 are used, and it needs 1.5.";
+    explains(&items, "web", cause, &["Raise requests.cpu of the quota team to 3 → n1"]);
+}
+
+#[test]
+fn a_priority_class_lets_a_pod_preempt_the_lowest() {
+    let items = [
+        node("n1", 4, 8),
+        object("PriorityClass", "high").at(&["value"], json!(1_000)),
+        pod("api-1", "n1", 2_000, 64).spec("priority", json!(500)),
+        pod("batch-1", "n1", 2_000, 64),
+        pod("pay-1", "", 2_000, 64).spec("priorityClassName", json!("high")),
+    ];
+    let cause = "It asks for 2 cpu, but the 1 node that it may use has at most 0 free (n1).";
+    explains(&items, "pay-1", cause, &["Let it preempt batch-1 → n1", "Add a node like n1 → new"]);
+}
+
+#[test]
+fn a_replica_is_not_told_to_preempt_its_sibling() {
+    let items = [node("n1", 2, 8), pod("web-1", "n1", 2_000, 64), pod("web-2", "", 2_000, 64)];
+    assert_eq!(remedies(&cluster(&items).why("web-2").unwrap()), ["Add a node like n1 → new"]);
+}
+
+#[test]
+fn a_sidecar_counts_beside_later_init_containers() {
+    // The larger of 1 + 0.5 and 2 + 0.5.
+    let inits = json!([
+        {"restartPolicy": "Always", "resources": {"requests": {"cpu": "500m"}}},
+        {"resources": {"limits": {"cpu": 2}}},
+    ]);
+    let why = cluster(&[node("n1", 2, 8), pod("web-1", "", 1_000, 64).spec("initContainers", inits)]).why("web-1");
+    assert_eq!(why.unwrap().cause.text, "It asks for 2.5 cpu, but the largest node that it may use has 2 in all.");
+}
+
+#[test]
+fn a_pod_that_has_succeeded_holds_no_room() {
+    let done = pod("job-1", "n1", 3_000, 64).at(&["status", "phase"], json!("Succeeded"));
+    let why = cluster(&[node("n1", 4, 8), done, pod("web-1", "", 3_000, 64)]).why("web-1").unwrap();
+    assert_eq!((why.schedulable, why.node.as_deref()), (true, Some("n1")));
+}
+
+#[test]
+fn many_nodes_that_fail_alike_are_one_bar() {
+    let one = |n: u64| node(&format!("n{n}"), 1 + n % 2, 8).spec("unschedulable", json!(n < 10));
+    let items: Vec<_> = (0..100).map(one).chain([pod("web-1", "", 3_000, 64)]).collect();
+    let why = cluster(&items).why("web-1").unwrap();
+    let bars: Vec<_> = why.zones[0].bars.iter().map(|bar| (bar.nodes.len(), bar.passed, bar.found.as_str())).collect();
+    assert_eq!(bars, [(90, 1, "≤2"), (10, 0, "")]);
+    assert_eq!(why.rows.iter().map(|row| row.left).collect::<Vec<_>>(), [90, 0]);
+}
+
+#[test]
+fn a_name_means_one_pod_or_is_refused() {
+    let of = |namespace| pod("web-1", "", 100, 64).at(&["metadata", "namespace"], json!(namespace));
+    let snapshot = cluster(&[node("n1", 4, 8), of("red"), of("blue")]);
+    assert_eq!(snapshot.why("blue/web-1").unwrap().pod, "blue/web-1");
+    assert_eq!(snapshot.why("web-1").unwrap_err().to_string(), "\"web-1\" means several: red/web-1, blue/web-1");
+    assert!(snapshot.why("mail").unwrap_err().to_string().starts_with("there is no pod or workload \"mail\""));
+}
