@@ -178,6 +178,7 @@ pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
     let axis = Axis::to(end);
     html! {
         <section class="jobs" id="stage" data-testid="jobs-view" aria-label={scene.say(Text::JobsTitle)} tabindex="-1">
+            <crate::rules::Rules text={include_str!("../../static/jobs.css")} />
             <div class="jobs-given">
                 <h2>{ scene.say(Text::JobsTitle) }</h2>
                 { grid::grid(scene, jobs) }
