@@ -11,6 +11,7 @@ mod service;
 pub use command::{Command, LaneWish, SweepWish, Way};
 pub use node::doing;
 
+use crate::cluster::{Dump, Source};
 use crate::frame::Frame;
 use crate::jobs::JobsWish;
 use crate::present::PresentWish;
@@ -348,6 +349,7 @@ pub const ACTIONS: &[Action] = &[
     },
     Action { key: "race-truth", label: Text::RaceTruth, keys: &[], group: Group::Page, rule: race_truth },
     Action { key: "jobs", label: Text::JobsTitle, keys: &["y"], group: Group::Page, rule: jobs },
+    Action { key: "cluster", label: Text::ClusterTitle, keys: &[], group: Group::Page, rule: cluster },
     Action { key: "present", label: Text::PresentAction, keys: &["z"], group: Group::Page, rule: present },
     Action {
         key: "room",
@@ -481,6 +483,11 @@ fn faster(s: &Situation) -> Result<Command, String> {
 /// Shows the table in which jobs are typed, where the page is not a figure.
 fn jobs(s: &Situation) -> Result<Command, String> {
     if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Jobs(JobsWish::Open)) }
+}
+
+/// Shows the example, which says how to open a cluster of one's own.
+fn cluster(s: &Situation) -> Result<Command, String> {
+    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Cluster(Some(Dump::new(Source::Example)))) }
 }
 
 /// Writes what puts the run into another page, where it is not in one.

@@ -18,11 +18,13 @@
 //! `breach`, `members`, `messages`, `editor`, `editor-text`, `editor-error`, `apply`, `help-sheet`, `crash-box`;
 //! `saved` lays `saved-sheet` with `save-name`, `save-now`, `saved-said`, `saved-list` and `left-list` of `saved-run`, each with `run-name`, `open-run`, `export-run`, `delete-run`,
 //! `exercise` with `goal` (`data-mark`), `task-node`, `do-{input}`, `task-{queue,balance,place}-policy`, `task-apply`, `task-again`, `code`;
+//! `open-cluster` shows `cluster-view`, whose parts all begin with `cluster-`;
 //! while a run is presented `said`, `said-more`, `cue-back`, `cue-on`, `room`, `present`, `blank`;
 //! then `restore`, `import-runs`, `export-runs`; `offer` with `take-offer` and `decline-offer`; where there is room for less, `tab-details` and
 //! `tab-stage`. The `.page` element carries `data-playing`.
 
 mod change;
+mod cluster;
 mod embedding;
 mod jobs;
 mod keeping;
@@ -37,6 +39,7 @@ pub use change::place_of;
 use crate::action::{Action, Command, Situation};
 use crate::background::{Background, News};
 use crate::branches::Branches;
+use crate::cluster::{cluster, leaves_key_to};
 use crate::compare::compare;
 use crate::editor::Editor;
 use crate::embed::dialog::Dialog;
@@ -298,7 +301,8 @@ impl Component for App {
         let (frame, ui, emit, tiles) = (self.frame.clone(), Rc::clone(&self.ui), self.emit.clone(), self.tiles.clone());
         let scene = Scene { frame, ui, emit, tiles };
         let sheet = match self.ui.sheet {
-            Sheet::None => html! {},
+            // The view of a cluster lays its own.
+            Sheet::None | Sheet::Cluster => html! {},
             Sheet::Help => help(&scene),
             Sheet::Menu => menu(&scene),
             Sheet::Editor => html! { <Editor ..scene.clone() /> },
@@ -336,7 +340,9 @@ impl Component for App {
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
                     if embed.is_some() { { embedding::heading(&scene) } }
-                    if let Some(table) = &self.ui.jobs {
+                    if let Some(dump) = &self.ui.cluster {
+                        { cluster(&scene, dump) }
+                    } else if let Some(table) = &self.ui.jobs {
                         { jobs(&scene, table) }
                     } else if let Some(contest) = &self.ui.race {
                         { race(&scene, contest) }
@@ -353,7 +359,7 @@ impl Component for App {
                         if embed.map_or(closer, |embed| embed.panel.is_some()) { { panels(&scene) } }
                     }
                 </main>
-                if self.ui.jobs.is_none() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
+                if self.ui.jobs.is_none() && self.ui.cluster.is_none() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
                 if embed.is_some() { { embedding::foot(&scene) } }
                 <p class="unseen" role="status" data-testid="aloud">{ &self.herald.said }</p>
                 <Peek ..scene.clone() />
@@ -379,7 +385,7 @@ impl Component for App {
         let stages = match () {
             () if presents && self.frame.protocols.is_empty() => Stages::One,
             () if presents => Stages::Protocols,
-            () if self.ui.race.is_some() || self.ui.jobs.is_some() => Stages::None,
+            () if self.ui.race.is_some() || self.ui.jobs.is_some() || self.ui.cluster.is_some() => Stages::None,
             () if self.shows_protocols() => Stages::Protocols,
             () if self.frame.beside.is_some() => Stages::Two,
             () => Stages::One,
@@ -514,7 +520,7 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
         EventListenerOptions::enable_prevent_default(),
         move |event| {
             let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-            if let Some(action) = keyboard::action_for(event) {
+            if let Some(action) = keyboard::action_for(event).filter(|action| leaves_key_to(action)) {
                 event.prevent_default();
                 link.send_message(Msg::Do(action));
             }
@@ -549,9 +555,7 @@ fn drop_file(scene: &Scene) -> Callback<DragEvent> {
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
         emit.emit(Command::Hover(false));
-        if let Some(file) = files::dropped(&event) {
-            files::read(file, emit.clone());
-        }
+        files::open_dropped(&event, emit.clone());
     })
 }
 

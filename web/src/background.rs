@@ -2,13 +2,16 @@
 //! what it tells, and both ends of the line.
 //!
 //! The worker is a program of its own with the simulation in it (`src/worker.rs`), and is fetched when it is first needed.
-//! Both ends speak JSON texts, which the core reads anyway. A worker does one job after the other and keeps nothing, and is
+//! Both ends speak JSON texts, which the core reads anyway. Questions about a cluster and their answers travel in arrays
+//! instead, with files beside them: they may be longer than the core's texts. A worker does one job after the other, and is
 //! ended at any moment: so there is nothing to be tidied up, and cancelling never waits. That, and hearing of it when the worker cannot be loaded, is why this stands on
 //! the browser's own interface and not on `gloo-worker`.
 
+use crate::cluster::line::{self, Question};
 use crate::lanes::{Choice, settings};
 use crate::page;
 use crate::still::Order;
+use js_sys::Array;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -16,7 +19,8 @@ use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{Scenario, from_text};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{DedicatedWorkerGlobalScope, Event, MessageEvent, Worker};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{DedicatedWorkerGlobalScope, Event, File, MessageEvent, Worker};
 use yew::Callback;
 
 /// What a sweep would do: the loads between two, and how often each is run.
@@ -115,7 +119,7 @@ pub enum News {
     Progress(f64, Curves),
     /// All is done.
     Done(Curves),
-    /// This was to be written.
+    /// This was to be written, or is the answer about a cluster.
     Written(String),
     /// It came to nothing.
     Failed(String),
@@ -125,7 +129,7 @@ pub enum News {
 pub struct Background {
     worker: Worker,
     /// Jobs that wait for it to be there; `None` once it is.
-    waiting: Rc<RefCell<Option<Vec<String>>>>,
+    waiting: Rc<RefCell<Option<Vec<JsValue>>>>,
     _on_message: Closure<dyn FnMut(MessageEvent)>,
     _on_error: Closure<dyn FnMut(Event)>,
 }
@@ -136,19 +140,27 @@ impl Background {
     /// # Errors
     /// Why there is no worker, in the browser's words.
     pub fn start(job: &Job, tell: &Callback<News>) -> Result<Self, String> {
-        let job = serde_json::to_string(job).map_err(|error| error.to_string())?;
-        let waiting = Rc::new(RefCell::new(Some(vec![job])));
+        let started = Self::new(tell)?;
+        started.ask(job).map(|()| started)
+    }
+
+    fn new(tell: &Callback<News>) -> Result<Self, String> {
+        let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let jobs = Rc::clone(&waiting);
         let worker = Worker::new(&page::worker_address()).map_err(|error| said(&error))?;
         let (heard, line) = (tell.clone(), worker.clone());
         let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-            let text = event.data().as_string().unwrap_or_default();
+            let Some(text) = event.data().as_string() else {
+                return heard.emit(News::Written(
+                    event.data().unchecked_into::<Array>().get(0).as_string().unwrap_or_default(),
+                ));
+            };
             match from_text(&text) {
                 // It listens from now on.
                 Ok(News::Ready) => {
                     for job in jobs.borrow_mut().take().unwrap_or_default() {
                         // What cannot be sent is not answered, as when the worker is gone.
-                        let _ = line.post_message(&JsValue::from_str(&job));
+                        let _ = line.post_message(&job);
                     }
                 }
                 Ok(news) => heard.emit(news),
@@ -181,10 +193,32 @@ impl Background {
     /// # Errors
     /// Why it does not take it, in the browser's words.
     pub fn ask(&self, job: &Job) -> Result<(), String> {
-        let job = serde_json::to_string(job).map_err(|error| error.to_string())?;
+        self.post(serde_json::to_string(job).map_err(|error| error.to_string())?.into())
+    }
+
+    /// Asks the worker in `place` about a cluster, and starts it when it is not there yet.
+    ///
+    /// # Errors
+    /// Why there is no worker, or why it does not take it, in the browser's words.
+    pub fn ask_about_cluster(
+        place: &mut Option<Self>,
+        question: &Question,
+        files: &[File],
+        tell: &Callback<News>,
+    ) -> Result<(), String> {
+        let question = JsValue::from(serde_json::to_string(question).map_err(|error| error.to_string())?);
+        let message: Array = [question].into_iter().chain(files.iter().map(JsValue::from)).collect();
+        match place {
+            Some(there) => there,
+            None => place.insert(Self::new(tell)?),
+        }
+        .post(message.into())
+    }
+
+    fn post(&self, job: JsValue) -> Result<(), String> {
         match &mut *self.waiting.borrow_mut() {
             Some(waiting) => waiting.push(job),
-            None => self.worker.post_message(&JsValue::from_str(&job)).map_err(|error| said(&error))?,
+            None => self.worker.post_message(&job).map_err(|error| said(&error))?,
         }
         Ok(())
     }
@@ -209,7 +243,7 @@ const TELL_EVERY_MS: f64 = 80.0;
 pub fn serve() {
     std::panic::set_hook(Box::new(|info| tell(&News::Failed(info.to_string()))));
     let on_message = Closure::<dyn FnMut(MessageEvent)>::new(|event: MessageEvent| {
-        let text = event.data().as_string().unwrap_or_default();
+        let Some(text) = event.data().as_string() else { return spawn_local(answer(event.data().unchecked_into())) };
         let outcome = from_text(&text).map_err(|error| error.to_string()).and_then(work);
         tell(&outcome.unwrap_or_else(News::Failed));
     });
@@ -226,10 +260,22 @@ fn scope() -> Option<DedicatedWorkerGlobalScope> {
 }
 
 fn tell(news: &News) {
-    let text = serde_json::to_string(news).unwrap_or_default();
+    post(&serde_json::to_string(news).unwrap_or_default().into());
+}
+
+fn post(message: &JsValue) {
     if let Some(scope) = scope() {
         // Nobody listens to a worker that is being ended.
-        let _ = scope.post_message(&JsValue::from_str(&text));
+        let _ = scope.post_message(message);
+    }
+}
+
+/// Answers a question about a cluster, which files may follow.
+async fn answer(message: Array) {
+    let files = message.iter().skip(1).map(JsCast::unchecked_into).collect();
+    match line::reply(&message.get(0).as_string().unwrap_or_default(), files).await {
+        Ok(answer) => post(&Array::of1(&answer.into())),
+        Err(why) => tell(&News::Failed(why)),
     }
 }
 

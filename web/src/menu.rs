@@ -12,6 +12,7 @@ use yew::{Callback, Html, html};
 const GROUPS: [&[(&str, &str)]; 4] = [
     &[
         ("jobs", "jobs"),
+        ("cluster", "open-cluster"),
         ("race", "open-race"),
         ("protocols", "open-protocols"),
         ("edit", "edit"),

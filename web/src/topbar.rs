@@ -9,8 +9,7 @@ use crate::menu;
 use crate::page;
 use crate::text::{GROUPS, Text, scenario_group, scenario_title};
 use crate::ui::{Scene, when};
-use web_sys::HtmlInputElement;
-use yew::{Event, Html, TargetCast, html};
+use yew::{Event, Html, html};
 
 /// The value of the chooser's line for a scenario that is not built in.
 const OWN: &str = "own";
@@ -49,7 +48,8 @@ pub fn top_bar(scene: &Scene) -> Html {
 }
 
 fn chooser(scene: &Scene) -> Html {
-    let (chosen, typing) = (scene.ui.builtin, scene.ui.jobs.is_some());
+    let (hidden, typing) = (scene.ui.cluster.is_some(), scene.ui.jobs.is_some());
+    let chosen = scene.ui.builtin.filter(|_| !hidden);
     let onchange = when(&scene.emit, |event: Event| {
         let key = page::choice(&event)?;
         if key == JOBS {
@@ -79,6 +79,9 @@ fn chooser(scene: &Scene) -> Html {
 
 /// What the scenario that runs is called.
 pub fn title(scene: &Scene) -> String {
+    if scene.ui.cluster.is_some() {
+        return scene.say(Text::ClusterTitle).to_owned();
+    }
     if let Some(title) = scene.ui.task.as_ref().and_then(|task| task.title(scene.ui.lang)) {
         return title.to_owned();
     }
@@ -92,17 +95,10 @@ pub fn title(scene: &Scene) -> String {
 
 fn opener(scene: &Scene) -> Html {
     let emit = scene.emit.clone();
-    let onchange = move |event: Event| {
-        let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
-        if let Some(file) = input.files().and_then(|files| files.get(0)) {
-            files::read(file, emit.clone());
-        }
-        // The same file may be chosen again after it was changed.
-        input.set_value("");
-    };
+    let onchange = move |event: Event| files::open(files::picked(&event), emit.clone());
     // The menu clicks it: a browser asks for files at a click alone.
     html! {
-        <input type="file" id="open-file" hidden=true accept=".yaml,.yml,.json,.swf,.csv,.dot,.gv,.txt,.switchyard" data-testid="open"
+        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.json,.gz,.swf,.csv,.dot,.gv,.txt,.switchyard" data-testid="open"
             aria-label={scene.say(Text::OpenHint)} {onchange} />
     }
 }

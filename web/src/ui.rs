@@ -8,6 +8,7 @@ pub use selection::{Selection, about, about_entry, about_event, subject_of};
 
 use crate::action::Command;
 use crate::background::{Plan, Sweep};
+use crate::cluster::Dump;
 use crate::embed::Embed;
 use crate::exercise::Task;
 use crate::frame::Frame;
@@ -254,6 +255,8 @@ pub enum Sheet {
     Saved,
     /// The protocols and their mistakes.
     Protocols,
+    /// The cluster that is shown, as a link or a file.
+    Cluster,
 }
 
 /// The race, while the page shows one.
@@ -349,6 +352,8 @@ pub struct Ui {
     pub embed: Option<Embed>,
     /// The table of jobs that stands where the stage and the panels stood.
     pub jobs: Option<Jobs>,
+    /// The Kubernetes cluster that stands there.
+    pub cluster: Option<Dump>,
     /// The exercise that the run is for.
     pub task: Option<Rc<Task>>,
     /// The room, while the run is presented.

@@ -1,6 +1,7 @@
 //! What the page can be asked to do.
 
 use crate::background::Plan;
+use crate::cluster::Dump;
 use crate::jobs::JobsWish;
 use crate::present::PresentWish;
 use crate::saved::offer::Keep;
@@ -120,6 +121,8 @@ pub enum Command {
     Present(PresentWish),
     /// Shows or changes the table of jobs.
     Jobs(JobsWish),
+    /// Shows a Kubernetes cluster, or the run again.
+    Cluster(Option<Dump>),
     /// Saves runs, and opens those that are kept.
     Keep(Keep),
 }

@@ -2,6 +2,7 @@
 
 use super::{App, Msg};
 use crate::action::Command;
+use crate::cluster::Dump;
 use crate::exercise::Task;
 use crate::jobs::{Jobs, JobsWish};
 use crate::library::{self, Refusal};
@@ -44,7 +45,10 @@ pub fn first_run(ui: &mut Ui) -> Player {
     {
         return player;
     }
-    if !fragment.is_empty() && fragment != JOBS {
+    if !fragment.is_empty() {
+        ui.cluster = Dump::of_link(&fragment);
+    }
+    if !fragment.is_empty() && fragment != JOBS && ui.cluster.is_none() {
         match share::follow(&fragment) {
             Ok(shared) => return taken(ui, shared),
             Err(detail) => {
@@ -54,7 +58,10 @@ pub fn first_run(ui: &mut Ui) -> Player {
         }
     }
     let player = library::builtin(0).and_then(|scenario| Player::new(scenario).ok());
-    let player = player.expect("a test begins every built-in scenario");
+    let mut player = player.expect("a test begins every built-in scenario");
+    if ui.cluster.is_some() {
+        player.set_playing(false);
+    }
     (ui.builtin, ui.scale) = known(&player);
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     player
@@ -95,6 +102,9 @@ impl App {
             self.ui_mut().sheet = Sheet::None;
         }
         self.notice(&command);
+        if self.ui.cluster.is_some() {
+            self.leave_cluster_for(&command);
+        }
         match command {
             Command::Play(playing) => self.player.set_playing(playing),
             Command::Step => {
@@ -194,6 +204,8 @@ impl App {
                 let (title, detail) = (self.ui.lang.fill(Text::FileFailed, &[&name]), self.ui.lang.told(&detail));
                 self.ui_mut().banner = Some(Banner::error(title, detail));
             }
+            Command::Cluster(dump) => self.change_cluster(cx, dump),
+            Command::Share if self.ui.cluster.is_some() => self.ui_mut().sheet = Sheet::Cluster,
             Command::Share => self.share(),
             Command::Reset => self.begin_again(),
             Command::Outside(link) => {
@@ -337,7 +349,7 @@ impl App {
         (ui.builtin, ui.scale) = (builtin, scale);
         ui.subject = Subject::System;
         ui.held = [None; 2];
-        ui.jobs = None;
+        (ui.jobs, ui.cluster) = (None, None);
         ui.forget_event();
         ui.banner = None;
         crash_box::remember_seed(self.player.session().borrow().scenario().seed);
@@ -371,7 +383,8 @@ impl App {
     /// Writes where we are into the address bar, and gives it back; a run too long for a link leaves the bar empty, and
     /// tells its length.
     pub(super) fn write_address(&mut self) -> Result<String, usize> {
-        let fragment = share::fragment_of(&self.player, &self.ui);
+        let fragment =
+            self.ui.cluster.as_ref().map_or_else(|| share::fragment_of(&self.player, &self.ui), Dump::fragment);
         let fragment = if fragment.len() > share::LONGEST { Err(fragment.len()) } else { Ok(fragment) };
         // The address of a figure is its author's.
         if self.ui.embed.is_none() {
@@ -388,7 +401,7 @@ impl App {
         // What was about to be written is older than this.
         self.address = None;
         self.written.clone_from(&fragment);
-        if fragment.is_empty() || fragment == share::fragment_of(&self.player, &self.ui) {
+        if fragment.is_empty() || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui) {
             return;
         }
         if fragment == JOBS {
@@ -400,6 +413,10 @@ impl App {
 
     /// Opens a link, or says why not: then the run is left alone. True when it was opened.
     pub(super) fn follow_link(&mut self, fragment: &str) -> bool {
+        if let Some(dump) = Dump::of_link(fragment).filter(|_| self.ui.embed.is_none()) {
+            self.emit.emit(Command::Cluster(Some(dump)));
+            return true;
+        }
         match share::follow(fragment) {
             Ok(shared) => {
                 let player = taken(self.ui_mut(), shared);
@@ -502,6 +519,7 @@ fn told(command: &Command) -> String {
         Command::Race(_) | Command::RaceTruth | Command::Watch(_) | Command::Lanes(_) => "race",
         Command::Sweep(_) => "sweep",
         Command::Jobs(_) => "jobs",
+        Command::Cluster(_) => "cluster",
         Command::Present(_) => "present",
         Command::Keep(_) => "keep",
         _ => "page",

@@ -51,6 +51,6 @@ impl App {
         ui.subject = Subject::System;
         ui.forget_event();
         ui.banner = None;
-        ui.jobs = Some(jobs);
+        (ui.jobs, ui.cluster) = (Some(jobs), None);
     }
 }

@@ -86,10 +86,12 @@ mod protocols;
 mod resilience;
 #[macro_use]
 mod elastic;
+#[macro_use]
+mod cluster;
 
 /// The last of the chain: it has them all.
 macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience elastic gathered] }
+frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience elastic cluster gathered] }

@@ -1,0 +1,56 @@
+//! What wishes change while a cluster is shown. The run stays behind it, paused.
+
+use super::App;
+use crate::action::Command;
+use crate::cluster::Dump;
+use crate::present::PresentWish;
+use crate::ui::Sheet;
+use crate::{files, page};
+use yew::Context;
+
+impl App {
+    /// Shows a cluster, or the run again.
+    #[inline(never)]
+    pub(super) fn change_cluster(&mut self, cx: &Context<Self>, dump: Option<Dump>) {
+        if self.ui.embed.is_some() {
+            // A figure in another page shows runs only.
+            return dump
+                .iter()
+                .filter_map(Dump::only_file)
+                .for_each(|file| files::read(file.clone(), self.emit.clone()));
+        }
+        self.change_present(cx, PresentWish::End);
+        self.open_race(false);
+        self.player.compare(None);
+        self.player.set_playing(false);
+        let ui = self.ui_mut();
+        (ui.cluster, ui.jobs, ui.banner, ui.sheet) = (dump, None, None, Sheet::None);
+        page::focus_soon("stage".to_owned());
+    }
+
+    /// A wish about the run brings the run back. What opens another run does so when it succeeds.
+    #[inline(never)]
+    pub(super) fn leave_cluster_for(&mut self, command: &Command) {
+        let stays = matches!(
+            command,
+            Command::Cluster(_)
+                | Command::Lay(Sheet::None | Sheet::Menu | Sheet::Help | Sheet::Palette | Sheet::Saved)
+                | Command::Share
+                | Command::Shared(_)
+                | Command::Translate
+                | Command::Dress(_)
+                | Command::Browse
+                | Command::Hover(_)
+                | Command::Open(..)
+                | Command::Unread(..)
+                | Command::Keep(_)
+                | Command::Tell(_)
+                | Command::Dismiss
+                | Command::Forget
+                | Command::Back
+        );
+        if !stays {
+            self.ui_mut().cluster = None;
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! What answers about a cluster say, in Chinese.
+
+use switchyard::cluster::{Phrase, Sentence, fill};
+
+/// The phrases that name a topology, each with the place of that value.
+const TOPOLOGIES: [(Phrase, usize); 8] = [
+    (Phrase::WrongDomain, 1),
+    (Phrase::Skewed, 1),
+    (Phrase::NoCompanion, 1),
+    (Phrase::AvoidsOthers, 1),
+    (Phrase::AvoidedByOthers, 1),
+    (Phrase::RowSpread, 0),
+    (Phrase::AllowSkew, 0),
+    (Phrase::LessEven, 0),
+];
+
+/// A sentence. The topologies of Kubernetes have Chinese names; a label of the cluster's own stands between blanks.
+pub fn said(sentence: &Sentence) -> String {
+    let mut values = sentence.values.clone();
+    let place = TOPOLOGIES.iter().find(|(phrase, _)| *phrase == sentence.phrase).map(|(_, place)| *place);
+    if let Some(topology) = place.and_then(|place| values.get_mut(place)) {
+        *topology = match topology.as_str() {
+            "node" => "节点".to_owned(),
+            "zone" => "可用区".to_owned(),
+            "region" => "地域".to_owned(),
+            own => format!(" {own} "),
+        };
+    }
+    fill(template(sentence.phrase), &values)
+}
+
+fn template(phrase: Phrase) -> &'static str {
+    match phrase {
+        Phrase::NoNodes => "文件里没有节点：请一并提供 kubectl get nodes -o yaml 的输出",
+        Phrase::TooLarge => "文件总大小超过 {0} MB",
+        Phrase::TooManyNodes => "节点数超过 {0}",
+        Phrase::TooManyResources => "资源、主机端口和存储卷拓扑合计超过 {0} 种",
+        Phrase::BrokenLink => "链接不完整或被改动过，读不出集群",
+        Phrase::NoPod => "找不到名为“{0}”的 Pod 或工作负载",
+        Phrase::NoWorkload => "找不到工作负载“{0}”",
+        Phrase::NoNode => "找不到节点“{0}”：可填节点名、zone=名称、pool=名称或 标签=值",
+        Phrase::Ambiguous => "有多个对象叫“{0}”：{1}",
+        Phrase::NoPodInManifest => "{0} 没有描述任何 Pod：应为 Pod、Deployment、StatefulSet 或 Job",
+        Phrase::DaemonHasNoReplicas => "{0} 在每个节点上各运行一个 Pod，没有副本数可调",
+        Phrase::TooManyReplicas => "一次最多新增 {0} 个 Pod",
+        Phrase::AbsentPods => "有 {0} 个副本在文件里没有对应的 Pod，不计入占用。",
+        Phrase::StrayPods => "有 {0} 个 Pod 所在的节点不在文件里，已略去。",
+        Phrase::UnknownClaims => "有 {0} 个 PVC 的存储卷不在文件里，相关 Pod 按不限可用区处理。",
+        Phrase::ScopedQuotas => "有 {0} 个带作用域的配额未参与计算。",
+        Phrase::NoBudgets => "文件里没有中断预算（PDB），所有驱逐都按允许处理。",
+        Phrase::PendingFor => "已等待至少 {0}。",
+        Phrase::Replicas => "{0} 需要 {2} 个副本，已调度 {1} 个。",
+        Phrase::Bound => "它已经在 {0} 上，没有在等待。",
+        Phrase::BoundNotStarted => "它已调度到 {0}，正在那里等待镜像、存储卷或初始化容器。",
+        Phrase::WouldRun => "下一个 Pod 会调度到 {0}。",
+        Phrase::FitsNow => "有 {0} 个节点放得下它。它要么即将被调度，要么受阻于这些文件看不出的原因。",
+        Phrase::Gated => "调度门控 {0} 尚未解除，调度器还不会处理它。",
+        Phrase::OtherScheduler => "它由调度器 {0} 负责，规则可能与这里不同。",
+        Phrase::ClaimUnbound => "PVC {0} 还没有绑定存储卷，绑定之后才能调度。",
+        Phrase::QuotaExceeded => "它无法创建：配额 {0} 规定 {1} 不超过 {2}，已用 {3}，而它还要 {4}。",
+        Phrase::QuotaNeedsAmount => "它无法创建：配额 {0} 要求每个 Pod 都声明 {1}。",
+        Phrase::AllCordoned => "所有节点都已封锁。",
+        Phrase::AllTainted => "未封锁的节点都带有它不容忍的污点：{0}。",
+        Phrase::NoNodeMatches => "没有节点符合它的节点选择器或节点亲和性。",
+        Phrase::MatchesCordoned => "标签符合要求的节点只有 {0} 个，且已封锁。",
+        Phrase::MatchesTainted => "标签符合要求的节点只有 {0} 个，而它不容忍那里的污点 {1}。",
+        Phrase::VolumeUnreachable => "没有节点能挂载它的存储卷。",
+        Phrase::VolumeConfines => "它的存储卷只能挂到 {0} 个节点上，而那里因封锁、污点或标签不能用。",
+        Phrase::PortTaken => "它可以去的 {0} 个节点上，主机端口 {1} 已被占用。",
+        Phrase::NodesFull => "它可以去的 {0} 个节点，Pod 数已到上限。",
+        Phrase::LargerThanNodes => "它请求 {0}，可它能用的节点中最大的总共也只有 {1}。",
+        Phrase::NoRoom => "它请求 {0}，可它能用的 {1} 个节点最多只剩 {2}（{3}）。",
+        Phrase::NoRoomTogether => "它请求 {0}，可通过前几项过滤的 {1} 个节点最多只剩 {2}（{3}）。",
+        Phrase::NoTopology => "有 {0} 个节点放得下它，但都缺少约束所需的标签 {1}。",
+        Phrase::WrongDomain => "有 {0} 个节点放得下它，但都在{1} {2}，而下一个副本必须去{1} {3}。",
+        Phrase::Skewed => "有 {0} 个节点放得下它，但再放一个副本就会违反按{1}的分布约束（maxSkew {2}）。",
+        Phrase::NoCompanion => "有 {0} 个节点放得下它，但同一{1}里没有亲和性要求的 Pod。",
+        Phrase::AvoidsOthers => "有 {0} 个节点放得下它，但同一{1}里已有它的反亲和性要避开的 Pod。",
+        Phrase::AvoidedByOthers => "有 {0} 个节点放得下它，但同一{1}里其他 Pod 的反亲和性排斥它。",
+        Phrase::RowCordon => "未封锁",
+        Phrase::RowTaints => "污点可容忍",
+        Phrase::RowLabels => "标签匹配",
+        Phrase::RowVolume => "能挂载存储卷",
+        Phrase::RowPorts => "主机端口空闲",
+        Phrase::RowPods => "Pod 数未满",
+        Phrase::RowResource => "{0} 够用",
+        Phrase::RowSpread => "按{0}均匀分布",
+        Phrase::RowAffinity => "满足 Pod 间亲和性",
+        Phrase::AsksFor => "需要 {0}",
+        Phrase::AtMostApart => "最多相差 {0}",
+        Phrase::RequestLess => "把请求从 {1} 降到 {0}",
+        Phrase::TouchesNothing => "不影响其他 Pod",
+        Phrase::Uncordon => "解除 {0} 的封锁",
+        Phrase::OpensToAll => "其他 Pod 也可能调度过去",
+        Phrase::Tolerate => "容忍污点 {0}",
+        Phrase::TakesReservedRoom => "会占用留给其他 Pod 的资源",
+        Phrase::DropSelector => "去掉节点选择器 {0}={1}",
+        Phrase::DropNodeAffinity => "去掉硬性的节点亲和性",
+        Phrase::OtherNodes => "它会运行在另一类节点上",
+        Phrase::AllowSkew => "把按{0}分布的 maxSkew 放宽到 {1}",
+        Phrase::LessEven => "届时一个{0}有 {1} 个副本，最少的只有 {2} 个",
+        Phrase::DropAffinity => "去掉硬性的 Pod 亲和性",
+        Phrase::FartherApart => "它将不再与指定的 Pod 相邻",
+        Phrase::DropAntiAffinity => "去掉所有副本的硬性反亲和性",
+        Phrase::FailTogether => "原本分开的 Pod 可能同时故障",
+        Phrase::Preempt => "让它抢占 {0}",
+        Phrase::RaisePriority => "把优先级提到 {1} 以上，抢占 {0}",
+        Phrase::StopsPods => "会停掉 {0} 个 Pod",
+        Phrase::BreaksBudget => "会停掉 {0} 个 Pod，并突破中断预算",
+        Phrase::AddNode => "加一个与 {0} 相同的节点",
+        Phrase::AddLargerNode => "加一个与 {0} 同类、规格更大的节点",
+        Phrase::NodeNeeds => "算上守护进程需要 {0}",
+        Phrase::RaiseQuota => "把配额 {1} 的 {0} 提高到 {2}",
+        Phrase::OneMorePod => "可再创建一个这样的 Pod",
+        Phrase::PodsMove => "{0} 个 Pod 迁移。",
+        Phrase::PodsStart => "{0} 个新 Pod 启动。",
+        Phrase::PodsBlocked => "{0} 个 Pod 无法驱逐。",
+        Phrase::PodsPending => "{0} 个 Pod 一直等待。",
+        Phrase::PodsLost => "{0} 个 Pod 不会重建。",
+        Phrase::NothingMoves => "没有 Pod 需要迁移。",
+        Phrase::WellAfter => "{0} 后全部就绪。",
+        Phrase::UpgradeStops => "升级卡在 {0}，{2} 个节点只完成 {1} 个。",
+        Phrase::BudgetBlocks => "中断预算 {0} 要求 {1} 个 Pod 就绪，目前只有 {2} 个。",
+        Phrase::BudgetsOverlap => "它同时被多个中断预算选中（{0}），这样的 Pod 一律不能驱逐。",
+        Phrase::NoController => "Pod 没有控制器，删除后不会重建。",
+        Phrase::StatefulWaits => {
+            "StatefulSet 要等旧 Pod 确认终止才会重建：请删除 Node 对象，或给它加上 out-of-service 污点。"
+        }
+        Phrase::ToleratesLoss => "它无限期容忍节点失联。",
+        Phrase::WaitedForBudget => "等待过中断预算 {0}",
+        Phrase::PreemptedBy => "被 {0} 抢占",
+        Phrase::LosesLocalData => "本地数据不会带走",
+        Phrase::DownFor => "{0} 有 {1} 没有就绪的 Pod。",
+        Phrase::DownForGood => "{0} 最终没有就绪的 Pod。",
+        Phrase::Fit => "还能放 {0} 个，分布在 {1} 个节点上。",
+        Phrase::FitNone => "一个也放不下了。",
+        Phrase::FitAtLeast => "至少还能放 {0} 个，再多就不数了。",
+        Phrase::FitByQuota => "配额内还能放 {0} 个；节点本身放得下 {1} 个。",
+        Phrase::Stranded => "{1} 个节点因 {2} 不足而闲置 {0}",
+        Phrase::StrandedByPods => "{1} 个节点因 Pod 数已满而闲置 {0}",
+        Phrase::Frees => "迁移 {4} 次，可从 {1} 个节点中腾出 {0} 个，共 {2}、{3}。逐个迁移需要 {5}。",
+        Phrase::EmptyAlready => "{1} 个节点中有 {0} 个只跑着守护进程，共 {2}、{3}。迁移腾不出更多节点。",
+        Phrase::FreesNothing => "没有找到能腾空的节点。",
+        Phrase::ControlPlane => "节点上运行着控制平面。",
+        Phrase::Annotated => "注解要求自动扩缩容不要动它。",
+        Phrase::HasLocalData => "Pod 在节点上存有数据。",
+        Phrase::FitsNowhereElse => "其余节点都放不下这个 Pod。",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn both_languages_say_the_same_values() {
+        // The second value of these is a hint in English.
+        let hinted = [Phrase::NoPod, Phrase::NoWorkload, Phrase::NoNode];
+        for phrase in Phrase::ALL.iter().filter(|phrase| !hinted.contains(phrase)) {
+            for hole in (0..8).map(|place| format!("{{{place}}}")) {
+                assert_eq!(template(*phrase).contains(&hole), phrase.english().contains(&hole), "{phrase:?} {hole}");
+            }
+        }
+    }
+}

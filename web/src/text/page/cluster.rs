@@ -1,0 +1,91 @@
+//! The view of a Kubernetes cluster. The sentences of its answers are the core's; their Chinese is in `cluster/chinese.rs`.
+
+sections! { $ cluster:
+    {
+    // The way there.
+    ClusterTitle: "Your Kubernetes cluster", "你的 Kubernetes 集群";
+    }
+    {
+    // Around the answers.
+    ClusterSize: "{0}, {1}, {2} pending", "{0}，{1}，{2} 个待调度";
+    ClusterOneNode: "{0} node", "{0} 个节点";
+    ClusterNodes: "{0} nodes", "{0} 个节点";
+    ClusterOnePod: "{0} pod", "{0} 个 Pod";
+    ClusterPods: "{0} pods", "{0} 个 Pod";
+    ClusterExample: "A made-up example. Your own files never leave this machine.", "这是虚构的示例。你自己的文件不会离开本机。";
+    ClusterFromLink: "Read from the link, in this browser. Nothing leaves this machine.", "集群来自链接，在浏览器里解析，数据不离开本机。";
+    ClusterPrivate: "Read in this browser. Nothing leaves this machine.", "文件只在浏览器里解析，数据不离开本机。";
+    ClusterHowTo: "For a cluster of your own, drop what this prints on the page, as YAML or JSON, in one file or several:", "想看自己的集群，运行下面的命令，把输出拖到页面上即可（YAML、JSON、多个文件都行）：";
+    ClusterOpenFiles: "Open files", "打开文件";
+    ClusterOpenFolder: "Open a folder", "打开文件夹";
+    ClusterSimulate: "Run as a simulation", "作为仿真运行";
+    ClusterReading: "Reading the cluster…", "正在读取集群…";
+    ClusterWorking: "Working it out…", "正在计算…";
+    ClusterUnread: "The cluster could not be read.", "读不出这个集群。";
+    ClusterNoAnswer: "That has no answer.", "这个问题算不出结果。";
+    ClusterShown: "{0} of {1} are shown.", "共 {1} 项，已显示 {0} 项。";
+    ClusterMore: "Show more", "显示更多";
+    ClusterWhy: "Why pending", "为何等待";
+    ClusterWhatIf: "What if", "变更推演";
+    ClusterFits: "How much more", "剩余容量";
+    ClusterRepack: "Repack", "腾出节点";
+    // Why a pod is pending.
+    ClusterPod: "Pod", "Pod";
+    ClusterPending: "Pending", "待调度";
+    ClusterNextPod: "The next pod of", "工作负载的下一个 Pod";
+    ClusterAlike: "{0} and {1} like it", "{0}（另有 {1} 个同类）";
+    ClusterNonePending: "No pod is pending.", "没有待调度的 Pod。";
+    ClusterZone: "Zone {0}", "可用区 {0}";
+    ClusterOneReplica: "{0} replica", "{0} 个副本";
+    ClusterReplicas: "{0} replicas", "{0} 个副本";
+    ClusterLeft: "Nodes left: ", "剩余节点：";
+    ClusterRuledOut: "Ruled out: {0}", "排除：{0}";
+    ClusterInZone: "{0} in {1}", "{1} 的 {0} 个";
+    ClusterRemedies: "Each alone would help, the smallest first", "任选一项即可，改动小的在前";
+    ClusterNewNode: "new node", "新节点";
+    ClusterDescribe: "kubectl describe says:", "kubectl describe 的说法：";
+    // What if.
+    ClusterChange: "Change", "变更";
+    ClusterDrain: "Drain", "排空";
+    ClusterLose: "Outage", "宕机";
+    ClusterUpgrade: "Rolling upgrade", "逐个升级";
+    ClusterScale: "Scale", "扩缩容";
+    ClusterWhich: "Nodes", "节点";
+    ClusterZones: "Zones", "可用区";
+    ClusterPools: "Node pools", "节点池";
+    ClusterWorkload: "Workload", "工作负载";
+    ClusterReplicasNow: "Replicas, now {0}", "副本数（现为 {0}）";
+    ClusterReady: "Ready pods", "就绪的 Pod";
+    ClusterReadyTold: "{0} before, {1} at the least, {2} in the end; daemons aside", "变更前 {0} 个，最少 {1} 个，最终 {2} 个（不含守护进程）";
+    ClusterSetbacks: "What goes wrong", "会出的问题";
+    ClusterBlocked: "Eviction blocked", "驱逐受阻";
+    ClusterStaysPending: "Stays pending", "无处调度";
+    ClusterLost: "Not replaced", "不会重建";
+    ClusterMoves: "What goes where", "Pod 的去向";
+    ClusterFrom: "From", "原节点";
+    ClusterTo: "To", "新节点";
+    ClusterNew: "new", "新建";
+    ClusterReadyAfter: "Ready after", "就绪时刻";
+    ClusterWaits: "waits", "等待";
+    ClusterStarts: "starts", "启动";
+    // Room.
+    ClusterOwnPod: "A manifest of your own", "自己写一份清单";
+    ClusterRoomFor: "Room on each node", "各节点还能放几个";
+    ClusterLimit: "Why the next one does not fit", "为什么不能再多";
+    ClusterStranded: "Stranded then", "放满后用不上的资源";
+    ClusterUsage: "Requested today, of all that nodes have", "目前的请求量与可分配总量";
+    ClusterRepackHow: "The least used nodes first, one pod at a time, within the disruption budgets.", "从最空的节点开始，每次迁移一个 Pod，不突破中断预算。";
+    ClusterFreed: "Nodes that become empty", "能腾空的节点";
+    ClusterKept: "Nodes that a pod or a rule holds", "腾不空的节点";
+    // Sharing.
+    ClusterShare: "Share this cluster", "分享这个集群";
+    ClusterShareWhat: "The link holds the cluster itself, with only the fields that the answers depend on: no secrets, environments or commands. Nothing is uploaded.", "集群数据就在链接里，不经过任何服务器。其中只有计算用到的字段，不含 Secret、环境变量和启动命令。";
+    ClusterAnonymous: "Make names anonymous", "隐去名称";
+    ClusterAnonymousHow: "Names, labels, taints and images become node-1, label-2 and so on. Sizes, counts, times and short numbers stay.", "名称、标签、污点和镜像会换成 node-1、label-2 这样的编号；规格、数量、时间和较短的数字保持原样。";
+    ClusterNamesStay: "Names, labels, taints and images can be read from the link and from the file.", "拿到链接或文件的人能看到名称、标签、污点和镜像。";
+    ClusterLink: "Link", "链接";
+    ClusterCopy: "Copy the link", "复制链接";
+    ClusterSave: "Save as a file", "存为文件";
+    ClusterNoLink: "This cluster is too large for a link. The file opens here in the same way.", "集群太大，链接装不下。可以存为文件，同样能在这里打开。";
+    }
+}
