@@ -32,6 +32,7 @@ mod words;
 mod module;
 mod files;
 mod containers;
+mod cluster;
 mod funnel;
 mod graph;
 mod focus;

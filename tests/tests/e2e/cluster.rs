@@ -1,0 +1,132 @@
+//! A Kubernetes cluster on the page: the example with its four questions, the reader's own files, and what is shared of them.
+
+use std::fs;
+
+use anyhow::{Context, Result, ensure};
+use fantoccini::key::Key;
+use serde_json::json;
+use switchyard::cluster::from_link;
+
+use crate::{
+    access::{axe, look},
+    files::open_file,
+    harness::{Page, scratch, visit},
+};
+
+const NODES: &str = "\
+kind: List
+items:
+- {kind: Node, metadata: {name: acme-1}, status: {allocatable: {cpu: 4, memory: 8Gi}}}
+- {kind: Node, metadata: {name: acme-2}, status: {allocatable: {cpu: 2, memory: 8Gi}}}
+";
+const PODS: &str = r#"{"apiVersion": "v1", "kind": "PodList", "items": [
+  {"metadata": {"name": "acme-web", "resourceVersion": "1"}, "spec": {"nodeName": "acme-1", "containers": [{"image": "acme", "resources": {"requests": {"cpu": 3}}}]}},
+  {"metadata": {"name": "acme-<b>"}, "spec": {"containers": [{"image": "acme", "resources": {"requests": {"cpu": 3}}}]}}]}"#;
+
+const DROP: &str = "
+const data = new DataTransfer();
+for (const [name, text] of arguments) data.items.add(new File([text], name));
+document.querySelector('.page').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";
+
+const SCROLLS_SIDEWAYS: &str =
+    "const view = document.querySelector('.kube'); return view.scrollWidth > view.clientWidth";
+
+/// Waits for an answer, in which axe-core finds nothing and which needs no scrolling sideways.
+async fn answers(page: &Page, words: &str) -> Result<()> {
+    page.says("cluster-answer", &[words]).await?;
+    ensure!(!page.ask::<bool>(SCROLLS_SIDEWAYS, Vec::new()).await?, "{words}: it scrolls sideways");
+    match axe()? {
+        Some(axe) => look(page, &axe, words).await,
+        None => Ok(()),
+    }
+}
+
+#[tokio::test]
+async fn the_example_answers_its_four_questions() -> Result<()> {
+    visit("the_example_answers_its_four_questions", async |page| {
+        page.open("").await?;
+        page.click("menu").await?;
+        page.click("open-cluster").await?;
+        answers(page, "the next replica has to go to zone c").await?;
+        page.says("cluster-remedies", &["Ask for 1.6 cpu instead of 2 cpu", "Uncordon c4"]).await?;
+        page.click("cluster-why").await?;
+        page.press(&[Key::Right]).await?;
+        page.focused("cluster-what-if").await?;
+        page.choose("cluster-nodes", "pool=gpu").await?;
+        answers(page, "2 pods stay pending.").await?;
+
+        page.size(320, 640).await?;
+        page.click("theme").await?;
+        page.click("theme").await?;
+        page.click("language").await?;
+        page.choose("cluster-nodes", "a1").await?;
+        answers(page, "3 个 Pod 迁移。").await?;
+        page.click("cluster-fits").await?;
+        page.choose("cluster-like", "").await?;
+        page.fill(
+            "cluster-manifest",
+            "kind: Pod\nmetadata: {name: x}\nspec: {containers: [{resources: {requests: {cpu: 5}}}]}",
+        )
+        .await?;
+        answers(page, "还能放 1 个").await?;
+        page.click("cluster-repack").await?;
+        answers(page, "12 个节点").await?;
+        page.click("cluster-why").await?;
+        answers(page, "必须去可用区 c").await?;
+        page.click("cluster-close").await?;
+        page.find("worker-w1").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn dropped_files_stay_here_and_are_shared_without_their_names() -> Result<()> {
+    visit("dropped_files_stay_here", async |page| {
+        page.open("").await?;
+        page.ask::<()>(DROP, vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])]).await?;
+        page.says("cluster-origin", &["2 nodes, 1 pod, 1 pending", "Nothing leaves this machine"]).await?;
+        page.says("cluster-view", &["acme-<b>", "have at most 2 free (acme-2)"]).await?;
+        page.click("share").await?;
+        let link = page.find("cluster-link").await?.prop("value").await?.context("a link")?;
+        answers(page, "acme-2").await?;
+        ensure!(!String::from_utf8(from_link(&link)?.bytes)?.contains("acme"), "a name is in the link");
+        ensure!(page.client.current_url().await?.fragment().is_none(), "the address holds something");
+
+        page.client.goto("about:blank").await?;
+        page.client.goto(&link).await?;
+        page.says("cluster-answer", &["have at most 2 free (node-2)"]).await?;
+        page.client.goto(&link[..link.len() - 20]).await?;
+        page.says("cluster-error", &["the link was cut or changed"]).await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Result<()> {
+    visit("a_folder_is_read", async |page| {
+        page.open("").await?;
+        open_file(page, "bad-dump.yaml", NODES.replace("cpu: 2", "cpu: 2x").as_bytes()).await?;
+        page.says("cluster-error", &["bad-dump.yaml", "line 4", "status.allocatable.cpu"]).await?;
+
+        let folder = scratch()?.join("cluster-folder");
+        fs::create_dir_all(folder.join("inner"))?;
+        for (name, text) in [("nodes.yaml", NODES), ("inner/pods.json", PODS), ("notes.txt", "{")] {
+            fs::write(folder.join(name), text)?;
+        }
+        let path = folder.to_str().context("a path in Unicode")?;
+        for kind in ["dragEnter", "dragOver", "drop"] {
+            let data = json!({ "items": [], "files": [path], "dragOperationsMask": 1 });
+            page.chromium("Input.dispatchDragEvent", json!({ "type": kind, "x": 400, "y": 400, "data": data })).await?;
+        }
+        page.says("cluster-origin", &["2 nodes, 1 pod, 1 pending"]).await?;
+
+        let pods = PODS.replace("<b>", "big");
+        open_file(page, "dump.yaml", format!("{NODES}---\n{pods}").as_bytes()).await?;
+        page.click("cluster-simulate").await?;
+        page.find("worker-acme-2").await?;
+        // Without nodes there is no cluster to ask about, and the pods run on nodes that are made up.
+        open_file(page, "pods.json", pods.replace("acme-big", "alone").as_bytes()).await?;
+        page.find("service-alone").await.map(drop)
+    })
+    .await
+}
