@@ -5,7 +5,7 @@
 //!
 //! | module | what it is |
 //! | --- | --- |
-//! | [`line`] | questions and answers, and the worker's end |
+//! | [`mod@line`] | questions and answers, and the worker's end |
 //! | `choices` | what the reader has chosen, and the question that follows from it |
 //! | `view`, `head` | the component that asks and waits; its tabs and its buttons |
 //! | `why`, `what_if`, `room`, `share` | the answers |
