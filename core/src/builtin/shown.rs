@@ -10,6 +10,7 @@ use crate::detect::Detection;
 use crate::expect::{Claim, claims};
 use crate::guard::Guard;
 use crate::heal::Heal;
+use crate::order::Sort as _;
 use crate::place::Place;
 use crate::policy::{Entry, Family, Policy};
 use crate::predict::Predict;
@@ -145,7 +146,7 @@ pub fn shown<F: Slot>(place: usize, names: impl IntoIterator<Item = &'static str
     let others: Vec<_> = beside::<F>(place).map(|entry| entry.key).collect();
     let found = names.into_iter().filter_map(|name| Some((name, having::<F>(name, key)?)));
     let mut found: Vec<_> = found.map(|(name, (own, length))| (unusual(&own), own, length, name)).collect();
-    found.sort_by_key(|candidate| candidate.0);
+    found.order_by_key(|candidate| candidate.0);
     // The plainest are run first, and the others only if none of those shows it.
     found.chunk_by(|a, b| a.0 == b.0).find_map(|alike| {
         let ranks =

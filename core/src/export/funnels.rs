@@ -5,6 +5,7 @@
 
 use crate::ids::{NodeId, Seq};
 use crate::kube::{Outcome, Reason, Rejection};
+use crate::order::Sort as _;
 use crate::trace::{Candidate, Event, EventKind, Sink};
 use crate::view::{FunnelNode, FunnelView};
 use crate::world::World;
@@ -129,7 +130,7 @@ fn scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io::Resul
     if rows.is_empty() {
         return Ok(());
     }
-    rows.sort_by_key(|(node, _, total)| (Some(*node) != funnel.chosen, -total));
+    rows.order_by_key(|(node, _, total)| (Some(*node) != funnel.chosen, -total));
     let heads: Vec<String> = funnel.plugins.iter().map(|(plugin, weight)| format!("{plugin:?} x{weight}")).collect();
     let head: String = heads.iter().map(|head| format!("  {head:>16}")).collect();
     writeln!(out, "  {:<20}{:>6}{head}", "scored", "total")?;

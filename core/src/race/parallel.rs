@@ -1,5 +1,6 @@
 //! Independent runs on all cores. Results come in the order of the runs, so nothing depends on how many cores there are.
 
+use crate::order::Sort as _;
 use std::num::NonZero;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -43,7 +44,7 @@ pub(super) fn all<T: Send, E: Send>(
         }
         all
     });
-    all.sort_by_key(|(place, _)| *place);
+    all.order_by_key(|(place, _)| *place);
     all.into_iter().map(|(_, result)| result).collect()
 }
 

@@ -12,6 +12,7 @@ use super::answer::Answer;
 use super::given::{Given, short};
 use super::setting;
 use crate::clock::{Duration, LONGEST, Time};
+use crate::order::Sort as _;
 use crate::policy::{ParamKind, Value};
 use crate::queue::QueuePolicy;
 use crate::scenario::{Io, Source, TaskSpec};
@@ -88,7 +89,7 @@ pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
     let scale = timeshare::scale(&policy, &jobs);
     // Ties go to the lower id, and the world numbers tasks in the order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
-    order.sort_by(|&a, &b| jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id)));
+    order.order_by(|&a, &b| jobs[a].arrival.cmp(&jobs[b].arrival).then_with(|| compare_ids(&jobs[a].id, &jobs[b].id)));
     // Every deadline is moved by as much, so that all are after their arrivals; no order tells the difference.
     let ahead = |job: &Job| Some(job.arrival.since(job.deadline?).0 + 1);
     let ahead = Duration(jobs.iter().filter_map(ahead).max().unwrap_or(0));
@@ -227,7 +228,7 @@ fn read_jobs(case: &Given, policy: &QueuePolicy) -> Result<Vec<Job>, Problem> {
         read_weights(&given, &mut jobs)?;
     }
     let mut by_id: Vec<usize> = (0..jobs.len()).collect();
-    by_id.sort_by(|&a, &b| compare_ids(&jobs[a].id, &jobs[b].id).then(a.cmp(&b)));
+    by_id.order_by(|&a, &b| compare_ids(&jobs[a].id, &jobs[b].id).then(a.cmp(&b)));
     match by_id.windows(2).find(|pair| compare_ids(&jobs[pair[0]].id, &jobs[pair[1]].id).is_eq()) {
         Some(pair) => Err(given[pair[1]].problem_at("id", format!("another job has the id {}", jobs[pair[1]].id))),
         None => Ok(jobs),

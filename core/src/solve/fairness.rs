@@ -12,6 +12,7 @@ use super::Problem;
 use super::answer::Answer;
 use super::exact::{Fraction, fraction, number, positive};
 use super::given::Given;
+use crate::order::Sort as _;
 use crate::stats;
 
 /// The most users, queues or demands of one case.
@@ -37,7 +38,7 @@ pub(super) fn mesos(case: &Given) -> Result<Answer, Problem> {
     };
     let mut shares = clients.iter().map(share).collect::<Result<Vec<(Fraction, String)>, _>>()?;
     let by_name = shares.iter().map(|(share, name)| (name.clone(), Answer::Number(number(share)))).collect();
-    shares.sort();
+    shares.order_by(Ord::cmp);
     let order = shares.into_iter().map(|(_, name)| Answer::Text(name)).collect();
     Ok(Answer::Record(vec![("shares", Answer::Map(by_name)), ("order", Answer::List(order))]))
 }
@@ -51,7 +52,7 @@ pub(super) fn max_min(case: &Given) -> Result<Answer, Problem> {
     let demands = fractions(&case.field("demands", "a list")?, fraction)?;
     let weights = weights(case, demands.len())?;
     let mut order: Vec<usize> = (0..demands.len()).collect();
-    order.sort_by_key(|&user| demands[user] / weights[user]);
+    order.order_by_key(|&user| demands[user] / weights[user]);
     let overflow = || case.problem("the numbers of this case have too many digits together");
     let add = |a: Fraction, b: &Fraction| num_traits::CheckedAdd::checked_add(&a, b).ok_or_else(overflow);
     let mut weight = weights.iter().try_fold(Fraction::default(), add)?;

@@ -9,6 +9,7 @@ use super::balance::Bench;
 use super::given::Given;
 use crate::clock::{Duration, LONGEST};
 use crate::optimize::{Budget, makespan};
+use crate::order::Sort as _;
 
 const MACHINES_MAX: i64 = 1_000;
 const JOBS_MAX: usize = 1_000;
@@ -22,7 +23,7 @@ pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
     }
     let lengths = given.iter().map(length).collect::<Result<Vec<_>, _>>()?;
     let mut longest_first = lengths.clone();
-    longest_first.sort_unstable_by(|a, b| b.cmp(a));
+    longest_first.order_by(|a, b| b.cmp(a));
     let lpt = greedy(machines, &longest_first);
     let found = makespan::search(machines, &lengths, Budget::SECONDS);
     let optimal = found.optimum().map(|best| best.value as u64);

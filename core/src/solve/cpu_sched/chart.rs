@@ -6,6 +6,7 @@
 
 use crate::clock::{Duration, Time};
 use crate::ids::TaskId;
+use crate::order::Sort as _;
 use crate::queue::level_of;
 use crate::trace::{Candidate, Event, EventKind, Sink, Verdict};
 
@@ -92,7 +93,7 @@ impl Chart {
     /// The bars in the order of their starts; those of one task on one level that follow each other without a gap are one.
     pub fn merged(&self) -> Vec<Bar> {
         let mut bars = self.bars.clone();
-        bars.sort_by_key(|bar| (bar.start, bar.end, bar.task));
+        bars.order_by_key(|bar| (bar.start, bar.end, bar.task));
         let mut merged: Vec<Bar> = Vec::new();
         let mut last: Vec<Option<usize>> = vec![None; self.left.len()];
         for bar in bars {

@@ -8,6 +8,7 @@ use super::bounds::check_slices;
 use super::chart::{Bar, Chart};
 use super::{JOBS_MAX, STEPS_MAX, number, ticks};
 use crate::clock::{Duration, LONGEST, Time};
+use crate::order::Sort as _;
 use crate::queue::QueuePolicy;
 use crate::scenario::{Source, TaskSpec};
 use crate::solve::Problem;
@@ -129,7 +130,7 @@ fn answer(tasks: &[Task], jobs: &[Job], bars: &[Bar], horizon: Time) -> Answer {
         ])
     };
     let mut order: Vec<usize> = (0..jobs.len()).collect();
-    order.sort_by_key(|place| (jobs[*place].task, jobs[*place].number));
+    order.order_by_key(|place| (jobs[*place].task, jobs[*place].number));
     Answer::Record(vec![
         ("trace_start_end_task_job", Answer::List(bars.iter().filter(|bar| bar.start < horizon).map(row).collect())),
         ("jobs", Answer::List(order.iter().map(told).collect())),
