@@ -66,7 +66,7 @@ pub(super) fn room(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize
 
 /// A new and healthy node of the same kind, in the same zone.
 pub(super) fn twin(model: &Node) -> Node {
-    let mut twin = Node { name: format!("like {}", model.name), unschedulable: false, ..model.clone() };
+    let mut twin = Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
     twin.taints.retain(|taint| !is_condition(taint));
     // Drivers of local volumes have labels of their own for the node's name.
     let own = twin.labels.iter_mut().filter(|(key, value)| *key == HOSTNAME || **value == model.name);

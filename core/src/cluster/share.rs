@@ -25,12 +25,45 @@ pub const LINK_PREFIX: &str = "k1.";
 const UNPACKED_LIMIT: usize = 64_000_000;
 
 /// Words that have a meaning to Kubernetes, besides kinds and the labels of zones and pools.
-const KNOWN: &str = "true false default kube-system default-scheduler system-cluster-critical system-node-critical Ready \
-    PodScheduled metadata.name pod-template-hash cpu memory pods count/pods ephemeral-storage hugepages-2Mi hugepages-1Gi \
-    nvidia.com/gpu amd.com/gpu linux windows amd64 arm64 kubernetes.io/hostname kubernetes.io/os kubernetes.io/arch \
-    kubernetes.io/metadata.name topology.kubernetes.io/region node.kubernetes.io/unschedulable node.kubernetes.io/not-ready \
-    node.kubernetes.io/unreachable node.kubernetes.io/memory-pressure node.kubernetes.io/disk-pressure \
-    node.kubernetes.io/pid-pressure node.kubernetes.io/network-unavailable node.kubernetes.io/out-of-service";
+const KNOWN: &[&str] = &[
+    "true",
+    "false",
+    "default",
+    "kube-system",
+    "default-scheduler",
+    "system-cluster-critical",
+    "system-node-critical",
+    "Ready",
+    "PodScheduled",
+    "metadata.name",
+    "pod-template-hash",
+    "cpu",
+    "memory",
+    "pods",
+    "count/pods",
+    "ephemeral-storage",
+    "hugepages-2Mi",
+    "hugepages-1Gi",
+    "nvidia.com/gpu",
+    "amd.com/gpu",
+    "linux",
+    "windows",
+    "amd64",
+    "arm64",
+    "kubernetes.io/hostname",
+    "kubernetes.io/os",
+    "kubernetes.io/arch",
+    "kubernetes.io/metadata.name",
+    "topology.kubernetes.io/region",
+    "node.kubernetes.io/unschedulable",
+    "node.kubernetes.io/not-ready",
+    "node.kubernetes.io/unreachable",
+    "node.kubernetes.io/memory-pressure",
+    "node.kubernetes.io/disk-pressure",
+    "node.kubernetes.io/pid-pressure",
+    "node.kubernetes.io/network-unavailable",
+    "node.kubernetes.io/out-of-service",
+];
 /// Numbers of up to so many digits stay, for `Gt` and `Lt`. Longer ones are accounts and projects.
 const DIGITS: usize = 7;
 
@@ -91,7 +124,8 @@ struct Aliases {
 impl Aliases {
     /// Names what answers mention after what it is: `node-3`, `zone-1`, `deployment-12`.
     fn of(items: &[Item]) -> Self {
-        let known = KNOWN.split(' ').chain(KINDS.map(|(kind, _)| kind)).chain(ZONES).chain(POOLS).chain(CONTROL_PLANE);
+        let known =
+            KNOWN.iter().copied().chain(KINDS.map(|(kind, _)| kind)).chain(ZONES).chain(POOLS).chain(CONTROL_PLANE);
         let mut aliases =
             Self { of: known.map(|word| (word.to_owned(), word.to_owned())).collect(), counts: BTreeMap::new() };
         let label = |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
