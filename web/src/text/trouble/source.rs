@@ -7,9 +7,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Files and folders of the core whose texts are for the command line, for tables, or for the library alone.
-const ELSEWHERE: [&str; 17] = [
+const ELSEWHERE: [&str; 19] = [
     "balance",
     "cli",
+    "cluster/sentence.rs",
     "consensus/effect.rs",
     "expect.rs",
     "export",
@@ -19,6 +20,7 @@ const ELSEWHERE: [&str; 17] = [
     "main.rs",
     "optimize",
     "place",
+    "policy/growth.rs",
     "predicate/happening.rs",
     "queue",
     "race/figure.rs",
