@@ -95,13 +95,11 @@ impl Checks {
             let browser = self.step("the browser", Browser::find_or_install)?;
             let site = scope.spawn(|| {
                 drop(wasm.join());
-                site::build(&root, Profile::Release, &Books::Compiled(compiled(&root, "switchyard-site")))
+                site::build(&root, Profile::Release, &Books::Compiled(compiled(&root, "switchyard-site")))?;
+                site::report(&root)
             });
             self.wasm(&browser);
-            self.step("the site", || {
-                site.join().expect("a build ends without a panic")?;
-                site::report(&root)
-            })?;
+            self.step("the site", || site.join().expect("a build ends without a panic"))?;
             Some(browser)
         });
         if let Some(browser) = ready {
