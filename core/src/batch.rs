@@ -1,11 +1,15 @@
-//! Rules for large jobs in a shared cluster, over plain values. Exercises use them; a run does not.
+//! Rules for large jobs in a shared cluster, over plain values.
 //!
-//! | module | decides |
-//! | --- | --- |
-//! | [`gang`] | when jobs start whose members run together or not at all |
-//! | [`reclaim`] | which workloads give borrowed quota back |
-//! | [`speculate`] | which slow task gets a second copy |
+//! | module | decides | used by |
+//! | --- | --- | --- |
+//! | [`hierarchy`] | which queue is served next, and which gives a borrowed share back | runs |
+//! | [`room`] | where tasks fit, and what may pass a gang that waits | runs |
+//! | [`speculate`] | which slow task gets a second copy | runs and exercises |
+//! | [`gang`] | when gangs start on slots that are alike | exercises |
+//! | [`reclaim`] | which workloads give borrowed quota back in Kueue | exercises |
 
 pub mod gang;
+pub mod hierarchy;
 pub mod reclaim;
+pub mod room;
 pub mod speculate;

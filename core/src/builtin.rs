@@ -195,6 +195,11 @@ table! {
     "spot-and-consolidation",
     "shard-join",
     "shard-crash",
+    "mapreduce",
+    "gang-deadlock",
+    "gang-backfill",
+    "team-queues",
+    "share-taken-back",
 }
 
 /// What stands behind `title:` in a scenario's text, without quotes.

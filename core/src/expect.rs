@@ -72,6 +72,9 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
         "workers" => named(rest, view.workers.iter().map(|worker| (worker.name.as_str(), worker))),
         "clients" | "detector" | "healing" | "availability" => walk(&view.metrics.resilience, name),
         "bill" | "pools" | "data" => walk(&view.metrics.elastic, name),
+        "batch" => walk(&view.metrics.batch, rest),
+        "jobs" => named(rest, view.metrics.batch.as_ref()?.jobs.iter().map(|job| (job.name.as_str(), job))),
+        "queues" => named(rest, view.metrics.batch.as_ref()?.queues.iter().map(|queue| (queue.name.as_str(), queue))),
         "autoscalers" => {
             named(rest, view.metrics.elastic.as_ref()?.autoscalers.iter().map(|it| (it.name.as_str(), it)))
         }

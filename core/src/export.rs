@@ -4,6 +4,7 @@
 //! Formats that follow a run are sinks: they take the events as they come and keep no more than they need.
 
 pub mod alert_rules;
+mod batch;
 mod control;
 pub mod funnels;
 pub mod gantt;
@@ -102,21 +103,28 @@ fn seconds(at: Option<Time>) -> String {
 /// A time as the shortest number of seconds that means it.
 struct Seconds(Time);
 
+impl Seconds {
+    /// Its letters, written into `room`; `None` beyond 15 digits. Up to those the number with the fewest is the exact one, and
+    /// a float has it too.
+    fn digits<'a>(&self, room: &'a mut [u8; 16]) -> Option<&'a [u8]> {
+        const POINT: usize = 9;
+        let mut rest = Some(self.0.0).filter(|micros| *micros < 1_000_000_000_000_000)?;
+        let mut start = room.len();
+        while rest > 0 || start >= POINT {
+            start -= 1;
+            (room[start], rest) = if start == POINT { (b'.', rest) } else { (b'0' + (rest % 10) as u8, rest / 10) };
+        }
+        let last = room[POINT + 1..].iter().rposition(|digit| *digit != b'0');
+        Some(&room[start..last.map_or(POINT, |last| POINT + 2 + last)])
+    }
+}
+
 impl fmt::Display for Seconds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self(Time(micros)) = *self;
-        // Up to 15 digits the number with the fewest is the exact one, and a float has it too.
-        if micros >= 1_000_000_000_000_000 {
-            return self.0.as_secs_f64().fmt(f);
+        match self.digits(&mut [0; 16]).and_then(|digits| str::from_utf8(digits).ok()) {
+            Some(digits) => f.write_str(digits),
+            None => self.0.as_secs_f64().fmt(f),
         }
-        let (seconds, mut rest, mut digits) = (micros / 1_000_000, micros % 1_000_000, 6);
-        if rest == 0 {
-            return seconds.fmt(f);
-        }
-        while rest % 10 == 0 {
-            (rest, digits) = (rest / 10, digits - 1);
-        }
-        write!(f, "{seconds}.{rest:0digits$}")
     }
 }
 

@@ -73,6 +73,7 @@ pub use profile::{Filter, Plugin, Profile, Sampling, Search, Tie};
 pub use scheduler::{Decision, Scheduler};
 pub use spread::{NodePolicy, SpreadConstraint, WhenUnsatisfiable};
 pub use taint::{Effect, Taint, Toleration, TolerationOperator};
+pub(crate) use topology::HOSTNAME;
 
 use std::fmt;
 

@@ -35,7 +35,7 @@
 //! | [`trace`] | the vocabulary of events with their reasons, sinks, the fingerprint |
 //! | [`kube`] | the kube-scheduler's rules, and the horizontal autoscaler's |
 //! | [`queue`], [`balance`], [`place`], [`predict`] | families of scheduling: a trait, a table, and a leaf file for each policy |
-//! | [`scale`], [`partition`], [`batch`] | rules for autoscalers, for shards on nodes, and for gangs, quotas and speculative copies |
+//! | [`scale`], [`partition`], [`batch`] | rules for autoscalers, for shards on nodes, and for gangs, queues of teams and speculative copies |
 //! | [`predicate`] | sentences about one moment that are true or false, for breakpoints and claims |
 //! | [`scenario`] | everything that decides a run, read from YAML with errors that have a place |
 //! | [`import`], [`builtin`] | scenarios from other files, those that come with the program |

@@ -30,6 +30,9 @@ pub const LINK_LIMIT: usize = 4_000_000;
 /// The most words about the view, and the longest of them in bytes.
 const VIEW_MAX: (usize, usize) = (16, 64);
 
+/// The most paths that one lane sets: each has the scenario read anew.
+const SETS_MAX: usize = 32;
+
 /// What a link carries.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Link {
@@ -46,6 +49,8 @@ pub struct Link {
     pub marks: Vec<Mark>,
     /// The policies of the lanes that raced; none when there was no race.
     pub lanes: Vec<Policies>,
+    /// By lane, the paths and values that it sets beside its policies; empty when no lane does.
+    pub lane_sets: Vec<Vec<(String, String)>>,
     /// What was shown of it, in the page's own words.
     pub view: BTreeMap<String, String>,
     /// The version of the program that made the link.
@@ -63,6 +68,7 @@ impl Link {
             fingerprint: None,
             marks: Vec::new(),
             lanes: Vec::new(),
+            lane_sets: Vec::new(),
             view: BTreeMap::new(),
             engine: env!("CARGO_PKG_VERSION").to_owned(),
         }
@@ -146,6 +152,8 @@ struct Packed {
     marks: Vec<(u64, u32)>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lanes: Vec<Policies>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    lane_sets: Vec<Vec<(String, String)>>,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     view: BTreeMap<String, String>,
 }
@@ -196,6 +204,7 @@ impl Packed {
             fingerprint: link.fingerprint.map(|hash| format!("{hash:016x}")),
             marks: link.marks.iter().map(|mark| (mark.seq.0, mark.hash)).collect(),
             lanes: link.lanes.clone(),
+            lane_sets: link.lane_sets.clone(),
             view: link.view.clone(),
         }
     }
@@ -305,6 +314,9 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
     if packed.marks.len() > MARKS_MAX {
         return Err(wrong(format!("marks: there are at most {MARKS_MAX}")));
     }
+    if packed.lane_sets.iter().any(|sets| sets.len() > SETS_MAX) {
+        return Err(wrong(format!("lane_sets: there are at most {SETS_MAX}")));
+    }
     let (words, length) = VIEW_MAX;
     let long = packed.view.iter().any(|(key, word)| key.len() > length || word.len() > length);
     if packed.view.len() > words || long {
@@ -317,6 +329,7 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
         fingerprint,
         marks: packed.marks.into_iter().map(|(seq, hash)| Mark { seq: Seq(seq), hash }).collect(),
         lanes: packed.lanes,
+        lane_sets: packed.lane_sets,
         view: packed.view,
         engine: packed.engine,
     })

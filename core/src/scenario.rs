@@ -4,6 +4,7 @@
 //! and telling a person where an error is, is `scenario/read.rs` and `scenario/check.rs`. Quantities here are in the scenario's units
 //! (seconds, whole processors); the world turns them into its integers when it is made.
 
+mod batch;
 mod bounds;
 mod check;
 mod compare;
@@ -26,6 +27,7 @@ mod write;
 pub(crate) mod yaml;
 mod workload;
 
+pub use batch::{Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, GangAdmission, Speculation, Stragglers};
 pub(crate) use check::Setting;
 pub use check::{CONTAINERS, DATA_NODES, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
 pub use compare::Compare;
@@ -34,7 +36,7 @@ pub use elastic::{
     Spot,
 };
 pub use faults::{FaultRates, Faults};
-pub use figure::{ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
+pub use figure::{BATCH_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 pub use input::{
     ALL, All, CLIENT, CONTROL, ChangeWay, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay, Rollout, Slow,
     Step, Way,
@@ -201,6 +203,10 @@ pub struct Scenario {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Data>"))]
     pub data: Option<Shared<Data>>,
+    /// Jobs of many tasks: stages, gangs, queues with guaranteed shares.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<Batch>"))]
+    pub batch: Option<Shared<Batch>>,
     /// The lanes of its race, each as `switchyard race --lane` takes it: `as-is`, `queue=lifo`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lanes: Vec<String>,

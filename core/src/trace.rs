@@ -9,6 +9,7 @@ mod adjustment;
 mod container;
 mod fingerprint;
 mod incident;
+mod job;
 mod record;
 
 pub use crate::consensus::{Invariant, Violation};
@@ -16,6 +17,7 @@ pub use adjustment::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
 pub use container::{Displaced, Exit, StopReason};
 pub use fingerprint::Fingerprint;
 pub use incident::{Incident, Part, ResilienceMessage};
+pub use job::JobEvent;
 pub use record::Trace;
 
 use crate::clock::{Duration, Time};
@@ -259,6 +261,8 @@ pub enum Rule {
     Inherited,
     /// The kube-scheduler's: of the nodes that pass all filters, the one with the largest weighted sum of scores.
     Kube,
+    /// The batch scheduler's: a node that holds the task's input, else the one with the most free processors.
+    Batch,
 }
 
 /// Which table a policy stands in.

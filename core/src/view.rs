@@ -3,6 +3,7 @@
 //! The page, the command line and the tests read these types; nothing here has behaviour, and nothing of the world
 //! shows through. Colours, words and layout are the reader's business.
 
+mod batch;
 mod container;
 mod control;
 mod elastic;
@@ -10,6 +11,7 @@ mod funnel;
 mod probe;
 mod resilience;
 
+pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 pub use container::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
 pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView};
 pub use elastic::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice};
@@ -357,6 +359,8 @@ pub struct Tally {
     pub fenced: u64,
     /// Times a task was given to another node than the task before it with the same key.
     pub moved: u64,
+    /// Times a running task was stopped for another, or called back. The end of a slice does not count.
+    pub preempted: u64,
 }
 
 /// Figures of a run so far.
@@ -400,6 +404,10 @@ pub struct Metrics {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<ElasticView>"))]
     pub elastic: Option<crate::scenario::Shared<ElasticView>>,
+    /// Batch jobs and their queues, where the run has jobs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<BatchView>"))]
+    pub batch: Option<crate::scenario::Shared<BatchView>>,
 }
 
 /// Figures of completed tasks. Times in seconds. Percentiles by nearest rank: the smallest observed value such that at

@@ -9,6 +9,7 @@
 //! | folder | holds |
 //! | --- | --- |
 //! | `setup` | what a scenario comes to before the first step, shared by all clones |
+//! | `timer` | what can be due, and which part handles it |
 //! | `clients` | where tasks come from, and the gateway, by which clients find the leader |
 //! | `network` | links, reliable streams, datagrams |
 //! | `control` | control nodes, the host of their consensus protocol, the way into the ledger |
@@ -18,6 +19,7 @@
 //! | `faults` | what scripts, people and chance do to a run |
 //! | `resilience` | clients that wait and retry, admission, detectors, healing, alarms, spares |
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
+//! | `batch` | jobs in stages, gangs, queues with guaranteed shares, checkpoints, speculative copies |
 //! | `view` | what pages and reports read |
 //!
 //! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes
@@ -25,6 +27,7 @@
 //! the ledger, and what follows from a command happens where it is applied.
 
 mod setup;
+mod timer;
 mod clients;
 mod network;
 mod control;
@@ -34,13 +37,13 @@ mod workers;
 mod faults;
 mod resilience;
 mod elastic;
+mod batch;
 mod view;
 
 use crate::builtin;
 use crate::clock::Time;
-use crate::failure::Failure;
 use crate::graph::Graph;
-use crate::ids::{ContainerId, NodeId, ReplicaId, RequestId, Seq, TaskId};
+use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::pending::{Pending, Rank};
 use crate::rng::Rng;
 use crate::scenario::{Input, Problem, Scenario, Step};
@@ -59,121 +62,8 @@ use scheduler::explain::{Attempt, Funnels};
 use scheduler::policies::{Choice, Regime};
 use setup::Setup;
 use std::sync::Arc;
+use timer::Timer;
 use workers::worker::Worker;
-
-/// Something that is due at a moment.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Timer {
-    /// A source's next task arrives.
-    Arrival(u16),
-    /// A timer of a control node's protocol is due.
-    Replica {
-        control: ReplicaId,
-        place: u16,
-    },
-    /// A message between control nodes arrives, or is lost.
-    Packet(u32),
-    /// A slow control node is done with what it is at.
-    Attend(ReplicaId),
-    /// A control node's disk has made something durable.
-    Synced(ReplicaId),
-    /// A leader is offered again what it refused.
-    Offer(ReplicaId),
-    /// The operator looks how far a change of members has come.
-    Operator,
-    /// The gateway has no answer yet to what it asked for.
-    Patience(u8, u32),
-    /// Nobody acknowledged what a worker reported.
-    Insist(NodeId),
-    /// An input of the script happens.
-    Script(u32),
-    /// A message arrives, or is lost.
-    Deliver(u32),
-    /// A lost message is sent again.
-    Resend(u32),
-    /// A running task ends or leaves for an I/O, or its slice is over.
-    Run {
-        node: NodeId,
-        task: TaskId,
-        /// Its low byte: a timer has eight bytes.
-        attempt: u8,
-    },
-    /// The I/O of a task that is bound to a worker is done.
-    Unblock {
-        node: NodeId,
-        task: TaskId,
-    },
-    /// The I/O of a task that returns to the central queue is done.
-    Wake {
-        control: ReplicaId,
-        task: TaskId,
-    },
-    /// A worker's queue changes its order by itself.
-    Boost(NodeId),
-    /// So does the central queue.
-    BoostCentral(ReplicaId),
-    /// Something happens to a container on a worker.
-    Container {
-        node: NodeId,
-        container: ContainerId,
-    },
-    /// A worker says that it is alive.
-    Heartbeat(NodeId),
-    /// The detector of a control node looks at how long a worker has been silent.
-    Suspect {
-        control: ReplicaId,
-        node: NodeId,
-    },
-    /// Containers have been bound to a lost worker for long enough.
-    Evict {
-        control: ReplicaId,
-        node: NodeId,
-    },
-    /// The probe writes.
-    Probe,
-    // Those of `resilience`. An enum within this one would make every timer larger.
-    /// A client of a closed loop has thought enough.
-    Think(u16, u32),
-    /// The next attempt at a request.
-    Attempt(RequestId),
-    GiveUp(RequestId, Failure),
-    Timeout(TaskId),
-    /// A reply has reached its client.
-    Answer(TaskId),
-    /// The gateway has held a task back for long enough.
-    Release(TaskId),
-    /// A task's work is done, and it calls the next layer.
-    Call(TaskId),
-    /// The deadline of a running task.
-    Expire(NodeId, TaskId),
-    /// Half a period of the detector is over.
-    Detect,
-    /// A message between members arrives.
-    Datagram(u32),
-    Heal,
-    Alarm(u16),
-    /// A unit may fail.
-    Wear(NodeId),
-    Repaired(NodeId),
-    Takeover(NodeId),
-    /// A failure domain fails, or is mended.
-    Domain(u16),
-    Action(u32),
-    // Those of `elastic`.
-    /// The horizontal autoscaler at this place looks.
-    ScaleService(u16),
-    ScaleNodes,
-    /// A node that was ordered has started.
-    Provisioned,
-    SpotNotice(NodeId),
-    SpotEnd(NodeId),
-    Rebalance,
-    /// A node has received the whole of a shard.
-    Copied(NodeId),
-    Sample,
-}
-
-const _: () = assert!(size_of::<Timer>() == 8);
 
 /// Counts that only grow.
 #[derive(Clone, Copy, Debug, Default)]
@@ -183,6 +73,7 @@ struct Counts {
     completed: u64,
     rejected: u64,
     requeued: u64,
+    preempted: u64,
     fenced: u64,
     moved: u64,
     offices: u64,
@@ -222,6 +113,8 @@ pub struct World {
     plane: Option<Box<Plane>>,
     /// `None` in a run that uses nothing of `resilience` and `elastic`.
     resilience: Option<Box<resilience::Resilience>>,
+    /// `None` in a run without jobs. Clones share it until one changes it.
+    batch: Option<Arc<batch::Batch>>,
     network: Network,
     services: Services,
     workers: Vec<Worker>,
@@ -319,6 +212,7 @@ impl World {
             ))],
             plane: None,
             resilience: None,
+            batch: None,
             network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
             services: Services::new(scenario)?,
             workers: Vec::new(),
@@ -353,6 +247,9 @@ impl World {
         }
         if scenario.has_clients() || scenario.is_supervised() {
             world.found_resilience(scenario, seed)?;
+        }
+        if let Some(batch) = &scenario.batch {
+            world.found_batch(batch, seed)?;
         }
         world.start_sources();
         for step in &scenario.script {
@@ -445,6 +342,7 @@ impl World {
             + self.tasks.len() * size_of::<clients::source::Task>()
             + books
             + self.resilience.as_ref().map_or(0, |state| state.weight(self.workers.len()))
+            + self.batch.as_deref().map_or(0, batch::Batch::weight)
             + logs.sum::<usize>() * ENTRY
             + self.pending.len() * 48
     }
@@ -520,38 +418,6 @@ impl World {
         true
     }
 
-    #[inline(always)] // the loop and its one switch
-    fn on_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
-        match timer {
-            Timer::Arrival(source) => self.on_arrival(source, sink),
-            Timer::Run { node, task, attempt } => self.on_run_end(node, task, attempt, sink),
-            Timer::Unblock { node, task } => self.on_unblock(node, task, sink),
-            Timer::Wake { control, task } => self.on_wake(control, task, sink),
-            Timer::Boost(node) => self.on_boost(node, sink),
-            Timer::BoostCentral(control) => self.on_boost_central(control, sink),
-            Timer::Container { node, container } => self.on_container_due(node, container, sink),
-            Timer::Deliver(slot) => self.on_due(slot, sink),
-            Timer::Resend(slot) => self.on_resend(slot, sink),
-            Timer::Heartbeat(node) => self.on_heartbeat_due(node, sink),
-            Timer::Suspect { control, node } => self.on_suspect(control, node, sink),
-            Timer::Evict { control, node } => self.on_evict(control, node, sink),
-            Timer::Replica { control, place } => self.on_replica_timer(control, place, sink),
-            Timer::Packet(slot) => self.on_packet(slot, sink),
-            Timer::Attend(control) => self.on_attended(control, sink),
-            Timer::Synced(control) => self.on_synced(control, sink),
-            Timer::Probe => self.on_probe(sink),
-            Timer::Operator => self.on_operator(sink),
-            Timer::Offer(control) => self.on_offer(control),
-            Timer::Patience(kind, number) => self.on_patience((kind, number), sink),
-            Timer::Insist(node) => self.on_insist(node, sink),
-            Timer::Script(place) => {
-                let input = self.script[place as usize].input.clone();
-                self.on_input(&input, None, sink);
-            }
-            _ => self.on_resilience_timer(timer, sink),
-        }
-    }
-
     #[inline]
     fn must_decide(&self) -> bool {
         !self.undecided.is_empty() || self.undecided_control().is_some()
@@ -562,6 +428,10 @@ impl World {
         if let Some(control) = self.undecided_control() {
             self.controls[control.index()].dispatcher.undecided = false;
             self.dispatch(control, sink);
+            // Jobs come once the central queue has nothing more to decide.
+            if self.batch.is_some() && !self.controls[control.index()].dispatcher.undecided {
+                self.schedule_jobs(control, sink);
+            }
             if self.plane.is_some() {
                 self.flush(control, sink);
             }

@@ -22,9 +22,17 @@ const BATCH: u64 = 2_000;
 /// Events that a lane keeps: more than a batch makes, so that none is missed.
 const EVENTS: usize = 60_000;
 
-/// The policies of one lane.
+/// The parts of a scenario beside its policies in which the page's lanes may differ. The page has no forms for them.
+const OTHER_PARTS: [&str; 3] = ["autoscale", "data", "batch"];
+
+/// What one lane runs under.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Choice(pub Policies);
+pub struct Choice {
+    /// All its policies.
+    pub policies: Policies,
+    /// Paths into [`OTHER_PARTS`], with their values.
+    pub sets: Vec<(String, String)>,
+}
 
 impl Choice {
     /// The lanes that a scenario names, as far as they fit it.
@@ -33,24 +41,32 @@ impl Choice {
         let lane = |text: &String| {
             let setting = race::setting(text).ok()?;
             let sets: Vec<_> = setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-            // A lane of the page carries policies alone.
-            let is_alike = |lane: &Scenario| lane.autoscale == scenario.autoscale && lane.data == scenario.data;
-            Some(Self::of(&scenario.with(&sets).ok().filter(is_alike)?))
+            Some(Self::new(scenario.with(&sets).ok()?.policies, setting.sets))
         };
         scenario.lanes.iter().filter_map(lane).collect()
+    }
+
+    /// A lane with these policies, and those of `sets` that the page takes.
+    #[must_use]
+    pub fn new(policies: Policies, mut sets: Vec<(String, String)>) -> Self {
+        sets.retain(|(path, _)| path.split('.').next().is_some_and(|part| OTHER_PARTS.contains(&part)));
+        Self { policies, sets }
     }
 
     /// The policies of a scenario.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
-        Self(scenario.policies.clone())
+        Self::new(scenario.policies.clone(), Vec::new())
     }
 
-    /// What a lane with these policies sets in a scenario, by the name of its place: A, B, ...
+    /// What this lane sets in a scenario, by the name of its place: A, B, ...
     #[must_use]
     pub fn setting(&self, place: usize) -> Setting {
-        let policies = serde_json::to_string(&self.0).ok().map(|json| ("policies".to_owned(), json));
-        Setting { name: letter(place).to_string(), sets: policies.into_iter().collect() }
+        let policies = serde_json::to_string(&self.policies).ok().map(|json| ("policies".to_owned(), json));
+        Setting {
+            name: letter(place).to_string(),
+            sets: policies.into_iter().chain(self.sets.iter().cloned()).collect(),
+        }
     }
 }
 
@@ -204,7 +220,9 @@ mod tests {
     fn convoy(queues: &[&str]) -> Lanes {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
         let own = Choice::of(&scenario);
-        let choice = |key: &&str| Choice(Policies { queue: QueuePolicy::new(key).unwrap(), ..own.0.clone() });
+        let choice = |key: &&str| {
+            Choice::new(Policies { queue: QueuePolicy::new(key).unwrap(), ..own.policies.clone() }, Vec::new())
+        };
         Lanes::new(&scenario, &queues.iter().map(choice).collect::<Vec<_>>()).unwrap()
     }
 

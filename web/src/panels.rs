@@ -1,5 +1,6 @@
 //! The panels under the stage, behind one strip of tabs. On a phone the strip also leads to the stage and the inspector.
 
+pub(crate) mod batch;
 pub(crate) mod elastic;
 mod events;
 pub(crate) mod gantt;

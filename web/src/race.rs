@@ -5,6 +5,7 @@
 mod bars;
 mod curves;
 mod figures;
+mod frontier;
 mod lane;
 mod sweep;
 
@@ -98,7 +99,11 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
     html! {
         <>
             { resilience::styles() }
-            <p class="verdict" data-testid="race-verdict">{ figures::verdict(scene, &table) }</p>
+            if let Some(chart) = frontier::chart(scene, &lanes) {
+                { chart }
+            } else {
+                <p class="verdict" data-testid="race-verdict">{ figures::verdict(scene, &table) }</p>
+            }
             <ol class="racers">
                 { for (0..race.choices.len()).map(|place| html! {
                     <li key={place} class="racer" data-testid={format!("lane-{place}")}>

@@ -48,7 +48,10 @@ pub fn until(sentence: &str, speed: Speed) -> BTreeMap<String, String> {
 pub fn link_of(session: &Session, ui: &Ui) -> Link {
     let mut link = Link::of(session);
     if let Some(race) = &ui.race {
-        link.lanes = race.choices.iter().map(|choice| choice.0.clone()).collect();
+        link.lanes = race.choices.iter().map(|choice| choice.policies.clone()).collect();
+        if race.choices.iter().any(|choice| !choice.sets.is_empty()) {
+            link.lane_sets = race.choices.iter().map(|choice| choice.sets.clone()).collect();
+        }
     }
     let words = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
@@ -90,12 +93,13 @@ impl Shared {
 pub fn follow(fragment: &str) -> Result<Shared, String> {
     let mut link = link::decode(fragment).map_err(|error| error.to_string())?;
     let view = std::mem::take(&mut link.view);
-    let lanes = std::mem::take(&mut link.lanes);
+    let (lanes, mut sets) = (std::mem::take(&mut link.lanes), std::mem::take(&mut link.lane_sets).into_iter());
     let engine = switchyard::hint::short(&link.engine);
     let (session, departure) = link.open().map_err(|problem| problem.to_string())?;
     let mut player = Player::with(session);
     player.set_playing(false);
-    let race = (!lanes.is_empty()).then(|| Race::of(lanes.into_iter().map(Choice).collect()));
+    let choice = |policies| Choice::new(policies, sets.next().unwrap_or_default());
+    let race = (!lanes.is_empty()).then(|| Race::of(lanes.into_iter().map(choice).collect()));
     if let Some(race) = &race {
         player.race(&race.choices).map_err(|refused| refused.to_string())?;
     }
@@ -169,13 +173,27 @@ mod tests {
         let player = Player::new(library::builtin(0).unwrap()).unwrap();
         let own = Choice::of(player.session().borrow().scenario());
         let mut other = own.clone();
-        other.0.queue = switchyard::policy::Policy::new("sjf").unwrap();
+        other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
         let race = Race::of(vec![own, other]);
         let racing = |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
         assert_eq!(follow(&racing(&race)).unwrap().shown.race, Some(race));
         let alone = Race::of(vec![Choice::of(player.session().borrow().scenario())]);
         let refused = follow(&racing(&alone)).err();
         assert_eq!(refused.as_deref(), Some("a race has 2 to 6 lanes, not 1"));
+    }
+
+    #[test]
+    fn a_link_keeps_what_lanes_set_beside_policies() {
+        let scenario = switchyard::builtin::scenario("node-pools").unwrap();
+        let mut choices = Choice::named(&scenario);
+        choices.remove(1);
+        let (player, race) = (Player::new(scenario).unwrap(), Some(Race::of(choices)));
+        let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
+        assert_eq!(follow(&fragment).unwrap().shown.race, race);
+        let link = link::decode(&fragment).unwrap();
+        let names: Vec<_> =
+            switchyard::race::of_link(&link.lanes, &link.lane_sets).into_iter().map(|it| it.name).collect();
+        assert_eq!(names, ["as-is", "target=55", "target=85", "unneeded=10m"]);
     }
 
     #[test]

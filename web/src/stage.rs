@@ -54,6 +54,7 @@ pub fn stage(scene: &Scene) -> Html {
             { yard(scene) }
             { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
             if scene.frame.view.metrics.elastic.is_some() { { crate::panels::elastic::board(scene) } }
+            if scene.frame.view.metrics.batch.is_some() { { crate::panels::batch::board(scene) } }
             <Caption ..scene.clone() />
             if scene.ui.closer() || scene.ui.embed.is_some() { { legend(scene) } }
         </section>

@@ -1,6 +1,7 @@
 //! Events as sentences: one for each kind, used by the event list, the task's history and the narration.
 
 mod adjustment;
+mod job;
 pub mod container;
 pub mod incident;
 mod promise;
@@ -222,6 +223,9 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
         let tally = &view.container_tally;
         let [ready, desired] = [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
         return calm(lang.fill(Text::NarrateContainers, &[&ready, &desired]));
+    }
+    if let Some(story) = view.metrics.batch.as_ref().and_then(|_| job::stuck(frame, lang)) {
+        return calm(story);
     }
     if view.over {
         return calm(lang.fill(Text::NarrateOver, &[&tally.completed.to_string(), &tally.rejected.to_string()]));

@@ -5,7 +5,7 @@
 //! queue that has ceased to borrow loses no more. Then, backwards, each candidate stays that need not have gone. Left out:
 //! limits on borrowing, preemption in order to borrow, several resources, and fair sharing.
 
-use crate::order::{sort_by_key, unsigned};
+use crate::order::Sort as _;
 
 /// What asks for quota.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,10 +85,7 @@ impl Cohort<'_> {
             Preempts::Any => true,
         };
         let mut places: Vec<_> = (0..self.running.len()).filter(may_go).collect();
-        // Stable sorts, the weakest criterion first.
-        sort_by_key(&mut places, |place| (!self.running[*place].admitted, 0));
-        sort_by_key(&mut places, |place| (unsigned(self.running[*place].priority.into()), 0));
-        sort_by_key(&mut places, |place| (is_own(place).into(), 0));
+        places.order_by_key(|place| (is_own(place), self.running[*place].priority, !self.running[*place].admitted));
         places
     }
 }

@@ -156,11 +156,11 @@ pub fn shown<F: Slot>(place: usize, names: impl IntoIterator<Item = &'static str
 }
 
 /// The built-in scenario `name` and the length of its text, if it has the policy `key`. The claims of a scenario with
-/// autoscalers or data are about those, not about its policies.
+/// autoscalers, data or jobs are about those, not about its policies.
 fn having<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) = SCENARIOS.iter().find(|(known, text)| *known == name && may_have(text))?;
-    Some((scenario(name).filter(|own| F::key_in(own) == key && !own.is_elastic())?, text.len()))
+    Some((scenario(name).filter(|own| F::key_in(own) == key && !own.is_elastic() && own.batch.is_none())?, text.len()))
 }
 
 #[cfg(test)]

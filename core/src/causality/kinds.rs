@@ -2,7 +2,7 @@
 
 use crate::consensus::{Milestone, Role};
 use crate::scenario::Input;
-use crate::trace::{Event, EventKind, Incident, MessageKind};
+use crate::trace::{Event, EventKind, Incident, JobEvent, MessageKind};
 
 /// A message on its way is nothing that happened to its task, unless it arrived.
 pub(super) fn sent_by_nobody(event: &Event) -> bool {
@@ -81,5 +81,9 @@ pub(super) fn wants_to_lead(kind: &EventKind) -> bool {
 
 /// True when a client has something new to be done.
 pub(super) fn is_arrival(kind: &EventKind) -> bool {
-    matches!(kind, EventKind::TaskArrived { .. }) || matches!(kind.incident(), Some(Incident::RequestStarted { .. }))
+    matches!(kind, EventKind::TaskArrived { .. })
+        || matches!(
+            kind.incident(),
+            Some(Incident::RequestStarted { .. } | Incident::Batch(JobEvent::StageBegan { stage: 0, .. }))
+        )
 }

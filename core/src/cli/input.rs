@@ -9,7 +9,8 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::import::{self, Format, Imported, Incoming};
 use switchyard::link::{self, Link};
-use switchyard::scenario::{Policies, Scenario, TEXT_LIMIT};
+use switchyard::race;
+use switchyard::scenario::{Scenario, TEXT_LIMIT};
 
 /// What errors call a file.
 pub fn name(file: &str) -> String {
@@ -103,8 +104,8 @@ pub struct Found {
     pub notes: Vec<String>,
     /// When it was shared in a link with the fingerprint that the run had.
     pub shared: Option<Shared>,
-    /// The policies of the lanes that raced, when it was shared as a race.
-    pub lanes: Vec<Policies>,
+    /// The lanes that raced, when it was shared as a race.
+    pub lanes: Vec<race::Setting>,
 }
 
 /// A run that was shared in a link.
@@ -175,7 +176,12 @@ fn shared(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
             vec![format!("the link was made by version {}, this is {mine}", switchyard::hint::short(&link.engine))]
         }
     };
-    Ok(Found { scenario: with_sets(scenario, sets)?, notes, shared, lanes: link.lanes })
+    Ok(Found {
+        scenario: with_sets(scenario, sets)?,
+        notes,
+        shared,
+        lanes: race::of_link(&link.lanes, &link.lane_sets),
+    })
 }
 
 fn with_sets(scenario: Scenario, sets: &[(&str, &str)]) -> Result<Scenario> {

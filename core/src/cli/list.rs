@@ -19,7 +19,7 @@ use switchyard::policy::{Family, Param};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
-use switchyard::scenario::{ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
+use switchyard::scenario::{BATCH_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 use switchyard::standby::Standby;
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -146,6 +146,7 @@ fn figures() -> Vec<Item> {
     let optional = RESILIENCE_FIGURES
         .iter()
         .chain(&ELASTIC_FIGURES)
+        .chain(&BATCH_FIGURES)
         .flat_map(|(prefix, names)| names.iter().map(move |name| format!("{prefix}.{name}")));
     FIGURES.iter().map(|name| (*name).to_owned()).chain(optional).map(|name| plain(&name, "")).collect()
 }

@@ -71,7 +71,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let name = || input::name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     if settings.is_empty() {
-        settings = race::of_policies(&found.lanes);
+        settings = found.lanes;
     }
     if settings.is_empty() {
         let lane = |(place, text): (usize, &String)| {

@@ -2,7 +2,8 @@
 
 use crate::kube::{Cluster, Effect, Node, NodeId, Scheduler, Taint, TemplateId};
 
-pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
+pub(super) use crate::kube::HOSTNAME;
+
 pub(super) const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
 /// The labels by which providers name a node's pool. Without one, the nodes of a type count as a pool.
 pub(super) const POOLS: [&str; 8] = [

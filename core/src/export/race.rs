@@ -60,10 +60,14 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
         return Ok(());
     }
     let others = || table.lanes.iter().zip(&heads).skip(1);
-    writeln!(out, "\nturnaround of each task less that of the same task with {}", heads[0])?;
-    for (lane, head) in others() {
-        let told = lane.paired.map_or_else(|| "no task was done in both lanes".to_owned(), |paired| against(&paired));
-        writeln!(out, "  {head}: {told}")?;
+    // The tasks of jobs are not paired: later stages and copies differ between lanes.
+    if scenario.batch.is_none() {
+        writeln!(out, "\nturnaround of each task less that of the same task with {}", heads[0])?;
+        for (lane, head) in others() {
+            let told =
+                lane.paired.map_or_else(|| "no task was done in both lanes".to_owned(), |paired| against(&paired));
+            writeln!(out, "  {head}: {told}")?;
+        }
     }
     writeln!(out, "\nfirst difference from {}", heads[0])?;
     for (lane, head) in others() {

@@ -26,6 +26,7 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     let _ = super::control::control(&mut out, scenario, view);
     let _ = super::resilience::resilience(&mut out, view);
     let _ = super::elastic::elastic(&mut out, view);
+    let _ = super::batch::batch(&mut out, view);
     let _ = services(&mut out, view);
     let alone = (!view.services.is_empty() || view.metrics.resilience.is_some() || view.metrics.elastic.is_some())
         && view.classes.is_empty();
@@ -102,13 +103,16 @@ fn tasks(out: &mut String, view: &View) -> std::fmt::Result {
             summary(out, &class.name, &class.metrics)?;
         }
     }
-    let Tally { arrived, submitting, waiting, running, completed, rejected, requeued, fenced, moved } = view.tally;
+    let Tally { arrived, submitting, waiting, running, completed, rejected, requeued, fenced, moved, preempted } =
+        view.tally;
+    let reclaims = view.queue_policy.params.iter().any(|param| *param == ("reclaim", Value::Flag(true)));
     write!(out, "\n{arrived} arrived, {completed} completed")?;
     for (count, what) in [
         (submitting, "on their way"),
         (waiting, "waiting"),
         (running, "running"),
-        (rejected, "rejected"),
+        (rejected, if view.metrics.batch.is_some() { "cancelled or rejected" } else { "rejected" }),
+        (preempted * u64::from(reclaims), "preempted"),
         (requeued, "given out anew"),
         (fenced, "refused as out of date"),
         (moved, "given to another node than the last of their key"),

@@ -9,6 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Write as _};
 use std::io::{self, Write};
 
+/// Bytes that are written at once.
+const BUFFER: usize = 1 << 16;
+
 const HEADER: [&str; 15] = [
     "task",
     "class",
@@ -66,8 +69,9 @@ impl Table {
     /// # Errors
     /// What `out` says.
     pub fn write(&self, world: &World, out: impl Write) -> io::Result<()> {
-        let mut cells = Cells { csv: csv::Writer::from_writer(out), text: String::new() };
-        cells.csv.write_record(HEADER).map_err(io_error)?;
+        let (mut csv, mut cells) =
+            (csv::WriterBuilder::new().buffer_capacity(BUFFER).from_writer(out), Cells::default());
+        csv.write_record(HEADER).map_err(io_error)?;
         let nodes: BTreeSet<_> = self.rows.iter().filter_map(|row| row.node).collect();
         let nodes: BTreeMap<_, _> = nodes.into_iter().map(|node| (node, world.node_name(node))).collect();
         let classes: BTreeSet<_> = self.rows.iter().map(|row| row.class).collect();
@@ -75,9 +79,10 @@ impl Table {
         for (place, row) in self.rows.iter().enumerate() {
             let node = row.node.and_then(|node| nodes.get(&node)).map_or("", String::as_str);
             let class = classes.get(&row.class).map_or("", String::as_str);
-            row.write(TaskId(place as u32), class, node, &mut cells).map_err(io_error)?;
+            row.write(TaskId(place as u32), class, node, &mut cells);
+            csv.write_byte_record(&cells.record).map_err(io_error)?;
         }
-        cells.csv.flush()
+        csv.flush()
     }
 
     fn row(&mut self, task: TaskId) -> Option<&mut Row> {
@@ -169,7 +174,8 @@ impl Row {
         }
     }
 
-    fn write(&self, task: TaskId, class: &str, node: &str, cells: &mut Cells<impl Write>) -> csv::Result<()> {
+    fn write(&self, task: TaskId, class: &str, node: &str, cells: &mut Cells) {
+        cells.record.clear();
         let completed = self.completed.map(|(at, _)| at);
         let turnaround = completed.map(|at| at.since(self.arrival));
         let slowdown =
@@ -181,54 +187,62 @@ impl Row {
             (_, None, None) => "waiting",
         };
         match &self.name {
-            Some(name) => cells.csv.write_field(name)?,
-            None => cells.write(task)?,
+            Some(name) => cells.word(name),
+            None => cells.write(task),
         }
-        cells.csv.write_field(class)?;
-        cells.write(self.priority)?;
-        cells.time(Some(self.arrival))?;
-        cells.length(Some(self.work))?;
-        cells.csv.write_field(outcome)?;
-        cells.csv.write_field(node)?;
-        cells.write(self.attempts)?;
-        cells.time(self.first_run)?;
-        cells.time(completed)?;
-        cells.length(self.first_run.map(|at| at.since(self.arrival)))?;
-        cells.length(turnaround.map(|turnaround| turnaround.saturating_sub(self.ran)))?;
-        cells.length(turnaround)?;
-        cells.any(slowdown)?;
-        cells.any(self.completed.map(|(_, late)| late))?;
-        cells.csv.write_record(None::<&[u8]>)
+        cells.word(class);
+        cells.write(self.priority);
+        cells.time(Some(self.arrival));
+        cells.length(Some(self.work));
+        cells.word(outcome);
+        cells.word(node);
+        cells.write(self.attempts);
+        cells.time(self.first_run);
+        cells.time(completed);
+        cells.length(self.first_run.map(|at| at.since(self.arrival)));
+        cells.length(turnaround.map(|turnaround| turnaround.saturating_sub(self.ran)));
+        cells.length(turnaround);
+        cells.any(slowdown);
+        cells.any(self.completed.map(|(_, late)| late));
     }
 }
 
-/// Writes cell by cell, without a text of its own for each.
-struct Cells<W: Write> {
-    csv: csv::Writer<W>,
+/// One row, filled cell by cell without a text of its own for each. The writer takes a whole record faster than its fields.
+#[derive(Default)]
+struct Cells {
+    record: csv::ByteRecord,
     text: String,
 }
 
-impl<W: Write> Cells<W> {
-    fn write(&mut self, value: impl fmt::Display) -> csv::Result<()> {
+impl Cells {
+    fn word(&mut self, word: &str) {
+        self.record.push_field(word.as_bytes());
+    }
+
+    fn write(&mut self, value: impl fmt::Display) {
         self.text.clear();
         // Writing to a text cannot fail.
         let _ = write!(self.text, "{value}");
-        self.csv.write_field(&self.text)
+        self.record.push_field(self.text.as_bytes());
     }
 
     /// Empty for what is not there.
-    fn any(&mut self, value: Option<impl fmt::Display>) -> csv::Result<()> {
+    fn any(&mut self, value: Option<impl fmt::Display>) {
         match value {
             Some(value) => self.write(value),
-            None => self.csv.write_field(""),
+            None => self.word(""),
         }
     }
 
-    fn time(&mut self, at: Option<Time>) -> csv::Result<()> {
-        self.any(at.map(Seconds))
+    fn time(&mut self, at: Option<Time>) {
+        let mut room = [0; 16];
+        match at.and_then(|at| Seconds(at).digits(&mut room)) {
+            Some(digits) => self.record.push_field(digits),
+            None => self.any(at.map(Seconds)),
+        }
     }
 
-    fn length(&mut self, length: Option<Duration>) -> csv::Result<()> {
-        self.time(length.map(|length| Time(length.0)))
+    fn length(&mut self, length: Option<Duration>) {
+        self.time(length.map(|length| Time(length.0)));
     }
 }

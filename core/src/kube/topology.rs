@@ -4,7 +4,7 @@ use super::cluster::{Cluster, NodeId};
 use std::collections::BTreeMap;
 
 /// The label by which each node is a domain of its own.
-pub(super) const HOSTNAME: &str = "kubernetes.io/hostname";
+pub const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The domains of one topology, numbered in the order of the nodes.
 #[derive(Clone, Debug)]

@@ -47,10 +47,10 @@ pub enum Better {
 
 impl Figure {
     /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy, of
-    /// autoscalers and data.
+    /// autoscalers and data, of batch jobs.
     #[must_use]
     pub fn is_optional(&self) -> bool {
-        ["probe_", "clients_", "detector_", "availability_", "elastic_"]
+        ["probe_", "clients_", "detector_", "availability_", "elastic_", "batch_"]
             .iter()
             .any(|prefix| self.key.starts_with(prefix))
     }
@@ -174,6 +174,16 @@ pub const FIGURES: &[Figure] = &[
     figure("elastic_imbalance", "fullest node/mean", Unit::Ratio, Better::Less, |m, _| {
         Some(m.elastic.as_ref()?.data?.imbalance)
     }),
+    figure("batch_done", "jobs done", Unit::Count, Better::More, |m, _| Some(m.batch.as_ref()?.done.into())),
+    figure("batch_turnaround", "job turnaround", Unit::Seconds, Better::Less, |m, _| m.batch.as_ref()?.turnaround),
+    figure("batch_starved", "wait for a share", Unit::Seconds, Better::Less, |m, _| {
+        m.batch.as_ref()?.queues.iter().map(|queue| queue.starved).reduce(f64::max)
+    }),
+    figure("batch_preempted", "tasks preempted", Unit::Count, Better::Neither, |m, _| {
+        m.batch.as_ref().filter(|it| !it.queues.is_empty()).map(|it| it.preempted as f64)
+    }),
+    figure("batch_wasted", "cpu time wasted", Unit::Seconds, Better::Less, |m, _| Some(m.batch.as_ref()?.wasted)),
+    figure("batch_locality", "local starts", Unit::Share, Better::More, |m, _| m.batch.as_ref()?.locality),
 ];
 
 #[cfg(test)]

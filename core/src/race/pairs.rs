@@ -39,7 +39,7 @@ pub(super) struct Pairs {
     sums: Vec<Sum>,
     /// The first lane and task that is not like in the lane before.
     unlike: Option<(usize, TaskId)>,
-    /// True once a lane has clients. Their tasks are attempts, which differ between lanes by design.
+    /// True once a lane has clients or jobs. Attempts, later stages and copies differ between lanes by design.
     off: bool,
 }
 
@@ -61,7 +61,7 @@ impl Pairs {
     pub fn take(&mut self, lane: usize, event: &Event) {
         match event.kind {
             EventKind::Resilience(ref incident)
-                if matches!(**incident, Incident::RequestStarted { .. }) && !self.off =>
+                if matches!(**incident, Incident::RequestStarted { .. } | Incident::Batch(_)) && !self.off =>
             {
                 *self = Self { off: true, ..Self::new(self.sums.len()) };
             }

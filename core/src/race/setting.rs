@@ -4,7 +4,7 @@
 //! a policy (`queue`, `balance`, `place`, `predict`, `binding`, `detect`, `retry`, ...) need no `policies.` before them.
 
 use crate::consensus::ControlPolicy;
-use crate::scenario::{Input, Policies, Problem, Scenario, Step};
+use crate::scenario::{BatchJob, Input, Policies, Problem, Scenario, Step};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -104,6 +104,7 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused
         };
         let same = [
             ("workload", scenario.workload == base.workload),
+            ("batch.jobs", jobs(&scenario) == jobs(&base)),
             ("seed", scenario.seed == base.seed),
             ("until", scenario.until == base.until),
         ];
@@ -118,6 +119,10 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused
     let mut lanes = settings.iter().map(lane).collect::<Result<Vec<_>, _>>()?;
     keep_policies(&mut lanes);
     Ok(lanes)
+}
+
+fn jobs(scenario: &Scenario) -> Option<&[BatchJob]> {
+    scenario.batch.as_ref().map(|batch| &batch.jobs[..])
 }
 
 /// The policies that inputs replace.
@@ -304,6 +309,22 @@ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
         }
     };
     told.iter().enumerate().map(setting).collect()
+}
+
+/// The same for lanes that also set other things than policies, as paths and values by lane.
+#[must_use]
+pub fn of_link(lanes: &[Policies], others: &[Vec<(String, String)>]) -> Vec<Setting> {
+    let (mut settings, are_alike) = (of_policies(lanes), lanes.iter().all(|lane| *lane == lanes[0]));
+    for (setting, others) in settings.iter_mut().zip(others) {
+        let own = named(others.clone());
+        match are_alike {
+            true => setting.name = own.name,
+            false if others.is_empty() => {}
+            false => setting.name = format!("{} {}", setting.name, own.name),
+        }
+        setting.sets.extend(own.sets);
+    }
+    settings
 }
 
 /// The settings of the lanes that a scenario names under `compare`, each called by its protocol and its broken rule.

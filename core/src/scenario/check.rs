@@ -3,6 +3,7 @@
 //! The reader of a text and the maker of a world ask the same question here, so a scenario built in code is held
 //! to the same rules as one from a file. Only the first problem is told: people mend one at a time.
 
+mod batch;
 mod compare;
 mod elastic;
 mod parts;
@@ -115,6 +116,9 @@ impl Scenario {
         let mut tasks = 0;
         for (place, source) in self.workload.iter().enumerate() {
             source.check(self, &room, &regions, &mut tasks).map_err(|p| p.within(place).within("workload"))?;
+        }
+        if let Some(spec) = &self.batch {
+            batch::check(self, spec, &room, &regions)?;
         }
         let classes = self.classes().len();
         if classes > SOURCES {

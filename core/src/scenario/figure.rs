@@ -26,6 +26,7 @@ pub const FIGURES: &[&str] = &[
     "tally.requeued",
     "tally.fenced",
     "tally.moved",
+    "tally.preempted",
     "containers.desired",
     "containers.present",
     "containers.ready",
@@ -105,6 +106,13 @@ pub const ELASTIC_FIGURES: [(&str, &[&str]); 3] = [
         ],
     ),
 ];
+/// Figures of runs with batch jobs: each after its prefix and a dot.
+pub const BATCH_FIGURES: [(&str, &[&str]); 1] =
+    [("batch", &["done", "turnaround", "preempted", "wasted", "copies", "copies_won", "locality"])];
+/// Figures of one batch job: after `jobs.NAME.`.
+const JOB: &[&str] = &["wait", "turnaround", "held"];
+/// Figures of one queue of jobs: after `queues.NAME.`.
+const QUEUE: &[&str] = &["guaranteed", "share", "starved"];
 /// Figures of one horizontal autoscaler: after `autoscalers.SERVICE.`.
 const AUTOSCALER: &[&str] = &["replicas", "peak", "changes", "reversals", "cpu.target", "cpu.lower", "cpu.upper"];
 /// Figures of the clients of one class: after `layers.NAME.`.
@@ -145,8 +153,11 @@ impl Scenario {
                 one_of("alarm", alarm, self.alarms.iter().map(|alarm| alarm.name.as_str()).collect())
             }
             [prefix, figure]
-                if let Some((_, known)) =
-                    RESILIENCE_FIGURES.iter().chain(&ELASTIC_FIGURES).find(|it| it.0 == prefix) =>
+                if let Some((_, known)) = RESILIENCE_FIGURES
+                    .iter()
+                    .chain(&ELASTIC_FIGURES)
+                    .chain(&BATCH_FIGURES)
+                    .find(|it| it.0 == prefix) =>
             {
                 one_of("figure", figure, known.to_vec())
             }
@@ -154,6 +165,14 @@ impl Scenario {
                 let scalers = self.autoscale.iter().flat_map(|autoscale| &autoscale.services);
                 one_of("service", service, scalers.map(|scaler| scaler.service.as_str()).collect())?;
                 one_of("figure", &rest.join("."), AUTOSCALER.to_vec())
+            }
+            ["jobs", job, figure] if let Some(batch) = &self.batch => {
+                one_of("job", job, batch.jobs.iter().map(|job| job.name.as_str()).collect())?;
+                one_of("figure", figure, JOB.to_vec())
+            }
+            ["queues", queue, figure] if let Some(batch) = &self.batch => {
+                one_of("queue", queue, batch.queues.iter().map(|queue| queue.name.as_str()).collect())?;
+                one_of("figure", figure, QUEUE.to_vec())
             }
             ["workers", worker, figure] => {
                 let names = self.node_names();

@@ -13,7 +13,8 @@ impl Scenario {
             let own = source.tasks.iter().filter_map(|task| task.class.as_deref());
             std::iter::once(source.class.as_str()).chain(own)
         });
-        all.filter(|class| known.insert(*class)).collect()
+        let of_jobs = self.batch.iter().flat_map(|batch| batch.classes());
+        all.chain(of_jobs).filter(|class| known.insert(*class)).collect()
     }
 
     /// What a run begins with, and what its script adds.

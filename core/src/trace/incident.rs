@@ -1,6 +1,6 @@
 //! The events of clients, detectors, healing, alarms and redundancy.
 
-use super::Adjustment;
+use super::{Adjustment, JobEvent};
 use crate::clock::Duration;
 use crate::failure::Failure;
 use crate::guard::Circuit;
@@ -57,6 +57,9 @@ pub enum Incident {
     /// An event about autoscalers or data. Files name it as they do the others.
     #[serde(untagged)]
     Elastic(Adjustment),
+    /// An event about a batch job, named likewise.
+    #[serde(untagged)]
+    Batch(JobEvent),
 }
 
 /// What [`Incident::Reconfigured`] is about.
@@ -99,6 +102,7 @@ impl Incident {
     pub fn task(&self) -> Option<TaskId> {
         match *self {
             Self::AttemptFailed { task, .. } => task,
+            Self::Batch(event) => event.task(),
             Self::RequestAnswered { task, .. }
             | Self::WorkWasted { task, .. }
             | Self::TaskDropped { task, .. }

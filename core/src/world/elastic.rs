@@ -96,7 +96,7 @@ impl World {
             Timer::Rebalance => self.rebalance(sink),
             Timer::Copied(node) => self.on_copied(node, sink),
             Timer::Sample => self.sample(),
-            _ => unreachable!("the world and resilience handle their own timers"),
+            _ => unreachable!("`on_timer` gives the others to their parts"),
         }
     }
 

@@ -115,7 +115,7 @@ impl World {
             Timer::Takeover(node) => self.on_takeover(node, sink),
             Timer::Domain(domain) => self.on_domain(domain, sink),
             Timer::Action(number) => self.on_action(number, sink),
-            _ => self.on_elastic_timer(due, sink),
+            _ => unreachable!("`on_timer` gives the others to their parts"),
         }
     }
 

@@ -8,7 +8,7 @@ use crate::ids::{ClassId, RegionId, Resources, TenantId};
 use crate::order::sort_by_key;
 use crate::place::Outline;
 use crate::predict::Features;
-use crate::scenario::{Arrivals, Io, Policies, Scenario, Source, TaskSpec, TaskTraits};
+use crate::scenario::{Arrivals, Batch, Io, Policies, Scenario, Source, TaskSpec, TaskTraits};
 use crate::world::clients::keys::{KeyNames, TaskKey};
 use crate::world::containers::services::ServiceSetup;
 use std::collections::BTreeMap;
@@ -125,6 +125,9 @@ impl Setup {
             let source = setup.source(source)?;
             setup.sources.push(source);
         }
+        if let Some(batch) = &scenario.batch {
+            setup.add_classes(batch);
+        }
         if setup.graph.is_some() {
             setup.vertices = setup.by_vertex();
             let predictor = scenario.policies.predict.build();
@@ -182,6 +185,13 @@ impl Setup {
             tenant: tenant.unwrap_or(defaults.tenant),
             region: traits.region.map_or(defaults.region, |name| self.region(Some(name))),
             key: traits.key.and_then(|name| self.keys.find(name)).unwrap_or(defaults.key),
+        }
+    }
+
+    #[inline(never)]
+    fn add_classes(&mut self, batch: &Batch) {
+        for class in batch.classes() {
+            intern(&mut self.classes, class);
         }
     }
 

@@ -7,6 +7,7 @@
 #![allow(clippy::unwrap_used)]
 
 mod balancing;
+mod batch;
 mod builtin;
 mod catalogue;
 mod causality;

@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use switchyard::{builtin, clock::Time, link};
 
-async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
+pub async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
     let scenario = builtin::scenario(key).context("it is built in")?;
     page.client.goto("about:blank").await?;
     page.open(&format!("#{}", link::encode(&scenario, &[], Time(seconds * 1_000_000), None))).await
@@ -17,7 +17,7 @@ async fn until_number(page: &Page, id: &str, is: fn(f64) -> bool) -> Result<()> 
         .await
 }
 
-async fn is_accessible(page: &Page, what: &str) -> Result<()> {
+pub async fn is_accessible(page: &Page, what: &str) -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     look(page, &axe, what).await
 }

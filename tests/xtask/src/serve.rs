@@ -34,20 +34,23 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     let server = Server::start(&dist, port)?;
     let address = server.address();
     let state = sources::state(root, sources::SITE)?;
-    let is_made = fs::read_to_string(sources::stamp(root)).is_ok_and(|stamp| stamp == state);
-    if !watch && is_made && dist.join("index.html").is_file() {
+    let made_of = fs::read_to_string(sources::stamp(root)).unwrap_or_default();
+    if !watch && made_of == state && dist.join("index.html").is_file() {
         println!("\nSwitchyard is at {address} (Ctrl-C stops it)");
         show(&address, open);
         park();
     }
-    if dist.exists() {
+    let seen = sources::state(root, sources::PLAYGROUND)?;
+    let is_quick = made_of == quick(&seen) && dist.join("play/index.html").is_file();
+    if !is_quick && dist.exists() {
         fs::remove_dir_all(&dist)?;
     }
     fs::create_dir_all(&dist)?;
     let coming = Coming { file: dist.join(COMING), watch };
     coming.tell(0, true)?;
-    let seen = sources::state(root, sources::PLAYGROUND)?;
-    write_playground(root, &dist)?;
+    if !is_quick {
+        write_playground(root, &dist, &seen)?;
+    }
     coming.tell(1, !watch)?;
     println!("\nThe playground is at {address}play/ (Ctrl-C stops it)");
     show(&format!("{address}play/"), open);
@@ -86,15 +89,21 @@ fn show(address: &str, open: bool) {
     }
 }
 
-/// Makes the playground quickly, beside what is served.
-fn write_playground(root: &Path, dist: &Path) -> Result<()> {
+/// The stamp of a playground that was made quickly of sources in this state.
+fn quick(state: &str) -> String {
+    format!("quick {state}")
+}
+
+/// Makes the playground quickly, beside what is served. `state` is that of its sources.
+fn write_playground(root: &Path, dist: &Path, state: &str) -> Result<()> {
     let folder = root.join("target/site");
     Site::begin(root, &folder, Profile::Quick)?.write_playground()?;
     let page = folder.join("play/index.html");
     let script = "<script type=\"module\" src=\"../coming.js\"></script></head>";
     fs::write(&page, fs::read_to_string(&page)?.replace("</head>", script))?;
     fs::write(folder.join("coming.js"), SCRIPT)?;
-    publish(&folder, dist)
+    publish(&folder, dist)?;
+    Ok(fs::write(sources::stamp(root), quick(state))?)
 }
 
 /// Makes the site as `cargo xtask build` does, beside what is served; the books are published when they are written.
@@ -120,7 +129,7 @@ fn follow(root: &Path, dist: &Path, coming: &Coming, mut seen: String) -> ! {
         }
         seen = now;
         version += 1;
-        if let Err(error) = write_playground(root, dist).and_then(|()| coming.tell(version, false)) {
+        if let Err(error) = write_playground(root, dist, &seen).and_then(|()| coming.tell(version, false)) {
             println!("{error:#}");
         }
     }

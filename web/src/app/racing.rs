@@ -58,10 +58,10 @@ pub fn first_choices(scenario: &Scenario, key: Option<&str>) -> Vec<Choice> {
 
 /// A lane unlike these: the first one's policies with the first discipline of the table that none of them has.
 fn another(choices: &[Choice]) -> Choice {
-    let taken = |key: &str| choices.iter().any(|choice| choice.0.queue.key() == key);
+    let taken = |key: &str| choices.iter().any(|choice| choice.policies.queue.key() == key);
     let free = Queue::TABLE.iter().find(|entry| !taken(entry.key)).and_then(|entry| Policy::new(entry.key));
-    let first = choices[0].0.clone();
-    Choice(Policies { queue: free.unwrap_or_else(|| first.queue.clone()), ..first })
+    let first = choices[0].policies.clone();
+    Choice::new(Policies { queue: free.unwrap_or_else(|| first.queue.clone()), ..first }, choices[0].sets.clone())
 }
 
 impl App {
@@ -83,7 +83,7 @@ impl App {
         self.open_race(false);
         let own = Choice::of(self.player.session().borrow().scenario());
         let predict = Policies::default().predict;
-        self.race_of(vec![Choice(Policies { predict, ..own.0.clone() }), own]);
+        self.race_of(vec![Choice::new(Policies { predict, ..own.policies.clone() }, Vec::new()), own]);
     }
 
     fn race_of(&mut self, choices: Vec<Choice>) {
@@ -122,7 +122,7 @@ impl App {
                 race.choices.remove(place);
             }
             LaneWish::Bind(place, binding) => {
-                if let Some(Choice(policies)) = race.choices.get_mut(place) {
+                if let Some(Choice { policies, .. }) = race.choices.get_mut(place) {
                     policies.binding = binding;
                     if binding == Binding::Early {
                         // Placement rules choose among nodes with room, which only late binding looks for.
@@ -132,7 +132,7 @@ impl App {
             }
             LaneWish::Set(place, input) => {
                 if let Some(choice) = race.choices.get_mut(place) {
-                    choice.0.set(&input);
+                    choice.policies.set(&input);
                 }
             }
             LaneWish::Add | LaneWish::Remove(_) => return,
@@ -200,13 +200,13 @@ mod tests {
         for (key, _) in SCENARIOS {
             let scenario = builtin::scenario(key).unwrap();
             let choices = first_choices(&scenario, Some(key));
-            let own = if scenario.is_elastic() { LEAST } else { scenario.lanes.len().max(LEAST) };
+            let own = scenario.lanes.len().max(LEAST);
             let named = WORTH_RACING.iter().find(|(known, _)| known == key).map_or(own, |(_, lanes)| lanes.len());
             assert_eq!(choices.len(), named, "{key}");
             for (place, choice) in choices.iter().enumerate() {
                 assert!(!choices[..place].contains(choice), "{key}: lane {place}");
             }
-            if !scenario.workload.is_empty() {
+            if !scenario.classes().is_empty() {
                 assert!(Lanes::new(&scenario, &choices).is_ok(), "{key}");
             }
         }

@@ -153,6 +153,7 @@ impl Ruling {
             Rule::Slice => plain(Text::RuleSlice),
             Rule::Order => plain(Text::RuleOrder),
             Rule::Inherited => plain(Text::RuleInherited),
+            Rule::Batch => plain(Text::RuleBatch),
             Rule::Kube => Self {
                 name: lang.say(Text::RuleKube),
                 source: "kubernetes/kubernetes 1.33, pkg/scheduler",

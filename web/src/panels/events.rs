@@ -58,6 +58,7 @@ impl Kind {
                 Adjustment::ReadMisdirected { .. } => Self::Tasks,
                 _ => Self::Nodes,
             },
+            EventKind::Resilience(what) if matches!(**what, Incident::Batch(_)) => Self::Tasks,
             EventKind::Resilience(_) => Self::Resilience,
             EventKind::PolicyChanged { .. } => Self::Policies,
             EventKind::NodeCrashed { .. }

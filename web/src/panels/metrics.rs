@@ -62,6 +62,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let big = |name: Text, value: String| html! { <div><dt>{ term(scene, name) }</dt><dd>{ value }</dd></div> };
     html! {
         <div class="metrics" tabindex="0">
+            { super::batch::section(scene) }
             { super::elastic::section(scene) }
             <dl class="bigs">
                 { big(Text::Throughput, rate(metrics.throughput)) }

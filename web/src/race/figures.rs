@@ -38,12 +38,36 @@ const RESILIENCE: [(&str, Text); 14] = [
     ("availability_rpo", Text::Rpo),
     ("availability_price", Text::PriceHour),
 ];
+/// ... in runs with autoscalers or data,
+const ELASTIC: [(&str, Text); 6] = [
+    ("completed", Text::DoneShort),
+    ("cost", Text::ScalingBill),
+    ("turnaround_p99", Text::P99),
+    ("elastic_reversals", Text::ScalingReversals),
+    ("elastic_moved", Text::ScalingMoved),
+    ("elastic_imbalance", Text::ScalingImbalance),
+];
+/// ... and in runs with batch jobs.
+const BATCH: [(&str, Text); 7] = [
+    ("batch_done", Text::BatchDone),
+    ("batch_turnaround", Text::BatchTurnaround),
+    ("utilisation", Text::BusyShort),
+    ("batch_wasted", Text::BatchWasted),
+    ("batch_starved", Text::BatchStarved),
+    ("batch_preempted", Text::BatchPreempted),
+    ("batch_locality", Text::BatchLocal),
+];
 /// The first of these in which the lanes differ gives the verdict there.
-const VERDICTS: [(&str, Text); 4] = [
+const VERDICTS: [(&str, Text); 9] = [
     ("clients_failed", Text::VerdictFewest),
     ("detector_time", Text::VerdictQuickest),
     ("availability_downtime", Text::VerdictDowntime),
     ("clients_p99", Text::VerdictTail),
+    ("elastic_moved", Text::VerdictMoved),
+    ("elastic_reversals", Text::VerdictReversals),
+    ("batch_starved", Text::VerdictStarved),
+    ("batch_done", Text::VerdictJobsDone),
+    ("batch_turnaround", Text::VerdictJobs),
 ];
 /// What the verdict is about.
 const MEAN: &str = "turnaround_mean";
@@ -77,8 +101,23 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneMoment]) -> Vec<Line> {
         true => ("utilisation", Text::BusyShort),
         false => shown,
     };
-    let own: Vec<_> = RESILIENCE.into_iter().map(line).filter(|line| line.values.iter().any(Option::is_some)).collect();
-    if own.is_empty() { SHOWN.map(swapped).map(line).into() } else { own }
+    let known = |figures: &[(&'static str, Text)]| -> Vec<Line> {
+        // The lanes' figures keep their places while a run has no value for them yet.
+        let is_due = |line: &Line| ["turnaround_p99", "batch_turnaround"].contains(&line.key);
+        figures
+            .iter()
+            .copied()
+            .map(line)
+            .filter(|line| is_due(line) || line.values.iter().any(Option::is_some))
+            .collect()
+    };
+    let (own, metrics) = (known(&RESILIENCE), &scene.frame.view.metrics);
+    match () {
+        () if !own.is_empty() => own,
+        () if metrics.batch.is_some() => known(&BATCH),
+        () if metrics.elastic.is_some() => known(&ELASTIC),
+        () => SHOWN.map(swapped).map(line).into(),
+    }
 }
 
 fn has_deadlines(scene: &Scene) -> bool {
@@ -89,8 +128,9 @@ fn has_deadlines(scene: &Scene) -> bool {
 
 /// The figures of one lane.
 pub(super) fn figures(scene: &Scene, place: usize, table: &[Line]) -> Html {
+    let is_wordy = table.iter().any(|line| line.key.starts_with("batch_") || line.key.starts_with("elastic_"));
     html! {
-        <dl class="racer-figures">
+        <dl class={classes!("racer-figures", is_wordy.then_some("wordy"))}>
             { for table.iter().map(|line| {
                 let best = line.best.get(place).copied().unwrap_or(false);
                 let alike = line.values.iter().all(|value| *value == line.values[0]);
@@ -109,7 +149,7 @@ pub(super) fn figures(scene: &Scene, place: usize, table: &[Line]) -> Html {
     }
 }
 
-fn resilience_verdict(scene: &Scene, table: &[Line]) -> Option<Html> {
+fn first_verdict(scene: &Scene, table: &[Line]) -> Option<Html> {
     let decided = |(key, text)| Some((table.iter().find(|line| line.key == key && line.best.contains(&true))?, text));
     let (line, text) = VERDICTS.into_iter().find_map(decided)?;
     let [least, most] = [f64::min, f64::max]
@@ -148,7 +188,7 @@ fn change(line: &Line, place: usize) -> Option<String> {
 pub(super) fn verdict(scene: &Scene, table: &[Line]) -> Html {
     let mean = table.iter().find(|line| line.key == MEAN);
     if mean.is_none() {
-        return resilience_verdict(scene, table).unwrap_or_else(|| html! { scene.say(Text::VerdictOpen) });
+        return first_verdict(scene, table).unwrap_or_else(|| html! { scene.say(Text::VerdictOpen) });
     }
     let Some(Line { values, best, .. }) = mean.filter(|mean| mean.values.iter().flatten().next().is_some()) else {
         return html! { scene.say(Text::VerdictNone) };

@@ -27,7 +27,8 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
         let late = page::choice(&event)? == "late";
         Some(Command::Lanes(LaneWish::Bind(place, if late { Binding::Late } else { Binding::Early })))
     });
-    let policies = &choices[place].0;
+    let policies = &choices[place].policies;
+    let resilience = scene.frame.view.metrics.resilience.as_ref();
     let late = policies.binding == Binding::Late;
     let chooser = |of: PolicyFamily, policy: PolicyView| {
         html! { <Chooser {of} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
@@ -54,10 +55,10 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
     html! {
         <div class="racer-head" role="group" aria-label={name}>
             <span class={letter_class(place)} aria-hidden="true">{ letter(place) }</span>
-            if let Some(view) = &scene.frame.view.metrics.resilience {
+            if resilience.is_some() || choices.iter().any(|choice| !choice.sets.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ distinction(scene, place, choices) }</strong>
                 <details class="params"><summary>{ scene.say(Text::ChangePolicies) }</summary>
-                    { Form { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some()) }
+                    { resilience.map(|view| Form { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some())) }
                     { scheduling }
                 </details>
             } else {
@@ -137,10 +138,13 @@ pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneMoment]) -> Html 
     }
 }
 
-/// The policies by which a lane differs from the first. For the first, the one by which all others differ, if there is one.
+/// What a lane sets, and the policies by which it differs from the first. For the first, the one by which all others differ, if there is one.
 fn distinction(scene: &Scene, place: usize, choices: &[Choice]) -> String {
     let others = if place == 0 { &choices[1..] } else { &choices[..1] };
-    let own = choices[place].0.inputs().filter(|input| others.iter().all(|other| other.0.is_changed_by(input)));
-    let names: Vec<_> = own.map(|input| name_of(scene.ui.lang, &input)).collect();
+    let own =
+        choices[place].policies.inputs().filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
+    let set = |(path, value): &(String, String)| format!("{}: {value}", path.rsplit('.').next().unwrap_or(path));
+    let names: Vec<_> =
+        own.map(|input| name_of(scene.ui.lang, &input)).chain(choices[place].sets.iter().map(set)).collect();
     if names.is_empty() { scene.say(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }
 }

@@ -24,11 +24,11 @@ struct Cure {
 /// The lanes that differ from the scenario in one policy, if the scenario itself is the first lane.
 fn cures(scenario: &Scenario) -> Vec<Cure> {
     let (own, lanes) = (&scenario.policies, Choice::named(scenario));
-    let cure = |Choice(lane): &Choice| {
+    let cure = |Choice { policies: lane, .. }: &Choice| {
         let [apply] = lane.inputs().filter(|input| own.is_changed_by(input)).collect::<Vec<_>>().try_into().ok()?;
         Some(Cure { apply, undo: own.inputs().find(|input| lane.is_changed_by(input))? })
     };
-    lanes.iter().filter(|_| lanes[0].0 == *own).filter_map(cure).collect()
+    lanes.iter().filter(|_| lanes[0].policies == *own).filter_map(cure).collect()
 }
 
 /// Stalls the last worker that is in service, which in a chain is the innermost.

@@ -18,7 +18,9 @@ const LINES: &[(&str, &str)] = &[
     ("batch", "批处理"),
     ("bursts", "突发任务"),
     ("cautious", "高估时间"),
+    ("count", "词频统计"),
     ("database", "数据库"),
+    ("early", "先到的租户"),
     ("editor", "编辑器"),
     ("every 12 s", "每 12 秒一次"),
     ("every 4 s", "每 4 秒一次"),
@@ -33,7 +35,9 @@ const LINES: &[(&str, &str)] = &[
     ("important", "重要"),
     ("jobs", "作业"),
     ("just so", "估计准确"),
+    ("late", "后到的租户"),
     ("long", "长任务"),
+    ("map", "映射"),
     ("medium", "中等任务"),
     ("memory", "内存密集型"),
     ("middle", "中等租户"),
@@ -42,12 +46,17 @@ const LINES: &[(&str, &str)] = &[
     ("patient", "非紧急"),
     ("poison", "有毒任务"),
     ("processors", "处理器密集型"),
+    ("production", "生产"),
     ("reads", "读取"),
+    ("reduce", "归约"),
+    ("reports", "报表"),
     ("requests", "请求"),
+    ("research", "研究"),
     ("running", "运行中的作业"),
     ("second", "第二位"),
     ("short", "短任务"),
     ("small", "小任务"),
+    ("speech", "语音"),
     ("steps", "步骤"),
     ("tasks", "任务"),
     ("thin", "窄任务"),
@@ -56,8 +65,11 @@ const LINES: &[(&str, &str)] = &[
     ("tickets-700", "700 张彩票"),
     ("too little", "估计偏短"),
     ("too much", "估计偏长"),
+    ("training", "训练"),
+    ("tuning", "微调"),
     ("urgent", "紧急"),
     ("users", "用户请求"),
+    ("vision", "视觉"),
     ("web", "网页请求"),
     ("whole", "大任务"),
     ("wide", "宽任务"),
@@ -90,9 +102,13 @@ mod tests {
     fn every_class_of_every_built_in_scenario_speaks_chinese() {
         for (key, text) in builtin::SCENARIOS {
             let scenario = Scenario::parse(text).expect("a test reads every built-in scenario");
-            for source in &scenario.workload {
-                let known = class_name(Lang::Zh, &scenario.title, &source.class) != source.class;
-                assert!(known || ALIKE.contains(&source.class.as_str()), "{key}: {} has no Chinese", source.class);
+            let of_jobs = scenario.batch.iter().flat_map(|batch| {
+                let names = batch.jobs.iter().map(|job| &job.name).chain(batch.queues.iter().map(|queue| &queue.name));
+                names.map(String::as_str).chain(batch.classes())
+            });
+            for name in scenario.workload.iter().map(|source| source.class.as_str()).chain(of_jobs) {
+                let known = class_name(Lang::Zh, &scenario.title, name) != name;
+                assert!(known || ALIKE.contains(&name), "{key}: {name} has no Chinese");
             }
         }
     }

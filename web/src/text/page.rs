@@ -87,6 +87,8 @@ mod resilience;
 #[macro_use]
 mod elastic;
 #[macro_use]
+mod batch;
+#[macro_use]
 mod cluster;
 
 /// The last of the chain: it has them all.
@@ -94,4 +96,4 @@ macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience elastic cluster gathered] }
+frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience elastic batch cluster gathered] }

@@ -1,6 +1,7 @@
 //! The built-in scenarios in the chooser: their groups, and their titles and summaries in Chinese. English stands in the
 //! scenarios themselves.
 
+mod batch;
 mod elastic;
 mod resilience;
 
@@ -691,7 +692,7 @@ const LINES: &[Line] = &[
 ];
 
 /// The groups of the chooser, in their order.
-pub const GROUPS: [Text; 18] = [
+pub const GROUPS: [Text; 19] = [
     Text::GroupStart,
     Text::GroupConsensus,
     Text::GroupProtocols,
@@ -702,6 +703,7 @@ pub const GROUPS: [Text; 18] = [
     Text::GroupAvailability,
     Text::GroupContainers,
     Text::GroupScaling,
+    Text::GroupBatch,
     Text::Textbook,
     Text::GroupOrder,
     Text::GroupDeadlines,
@@ -712,8 +714,8 @@ pub const GROUPS: [Text; 18] = [
     Text::GroupFaults,
 ];
 
-const TABLES: [&[Line]; 3] = [LINES, resilience::LINES, elastic::LINES];
-const COUNT: usize = LINES.len() + resilience::LINES.len() + elastic::LINES.len();
+const TABLES: [&[Line]; 4] = [LINES, resilience::LINES, elastic::LINES, batch::LINES];
+const COUNT: usize = LINES.len() + resilience::LINES.len() + elastic::LINES.len() + batch::LINES.len();
 
 /// The groups alone, in the order of [`LINES`]: a page in English does not fetch the Chinese beside them.
 const GROUP_OF: [(&str, Text); COUNT] = {

@@ -1,6 +1,6 @@
 //! Events about resilience as sentences, with the rule behind each and its mark on the timeline.
 
-use super::{adjustment, site};
+use super::{adjustment, job, site};
 use crate::figures::{length, short};
 use crate::frame::Frame;
 use crate::text::{Lang, Text, policy_name};
@@ -50,6 +50,7 @@ pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> Stri
         Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
         Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&length(span)]),
         Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.say(part_text(part))]),
+        Incident::Batch(what) => job::sentence(frame, lang, &here, what),
         Incident::Elastic(what) => adjustment::sentence(frame, lang, &here, what),
     }
 }
@@ -106,6 +107,7 @@ pub fn mark(incident: &Incident) -> Option<Mark> {
         Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => None,
         Incident::Healed { .. } | Incident::Reconfigured { .. } => Some(Mark::Change),
         Incident::Elastic(what) => adjustment::mark(what),
+        Incident::Batch(what) => job::mark(what),
         _ => None,
     }
 }

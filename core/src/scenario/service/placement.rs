@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 /// The label of a node's own name, which every node has.
-pub const HOSTNAME: &str = "kubernetes.io/hostname";
+pub const HOSTNAME: &str = crate::kube::HOSTNAME;
 /// The label of a node's region, which every node in a named region has.
 pub const REGION: &str = "topology.kubernetes.io/region";
 

@@ -277,6 +277,6 @@ impl World {
         let listed = self.tasks.get(id).and_then(|task| task.listed);
         let name =
             listed.and_then(|(source, place)| self.setup.sources[source as usize].listed[place as usize].name.clone());
-        name.unwrap_or_else(|| id.to_string())
+        name.or_else(|| self.batch.as_ref().and_then(|_| self.name_of_member(id))).unwrap_or_else(|| id.to_string())
     }
 }

@@ -123,6 +123,9 @@ impl World {
     /// Makes the dispatcher of a node from its ledger.
     fn rebuild(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.controls[control.index()].dispatcher = self.new_dispatcher(control);
+        if self.batch.is_some() {
+            self.open_books(control);
+        }
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let record = self.controls[control.index()].ledger.node(node);
             if record.boot > 0 {

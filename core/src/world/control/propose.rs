@@ -129,6 +129,9 @@ impl World {
         if self.resilience.is_some() {
             self.on_recorded(*command, told, sink);
         }
+        if self.batch.is_some() {
+            self.note_batch(control, *command, told, sink);
+        }
         told
     }
 

@@ -195,7 +195,7 @@ impl World {
     }
 
     fn crash(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let lost = self.lose_all(node);
+        let lost = self.lose_all(node, sink);
         let worker = &mut self.workers[node.index()];
         worker.up = false;
         worker.paused = false;
@@ -263,7 +263,7 @@ impl World {
     }
 
     fn remove(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.lose_all(node);
+        self.lose_all(node, sink);
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         worker.removed = true;

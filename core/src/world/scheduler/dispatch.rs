@@ -46,6 +46,8 @@ pub(in crate::world) struct Dispatcher {
     pub given: Vec<Held>,
     /// Those of them that are recalled.
     pub recalled: Vec<TaskId>,
+    /// True when a recall waits until its task's order is recorded.
+    pub awaits_record: bool,
     /// True when there may be something to decide.
     pub undecided: bool,
     /// Tasks that do I/O and return to the central queue, with the end of it.
@@ -86,6 +88,7 @@ impl Clone for Dispatcher {
             parked: self.parked.clone(),
             given: self.given.clone(),
             recalled: self.recalled.clone(),
+            awaits_record: self.awaits_record,
             undecided: self.undecided,
             blocked: self.blocked.clone(),
             boost: self.boost,
@@ -111,6 +114,7 @@ impl Dispatcher {
             parked: VecDeque::new(),
             given: Vec::new(),
             recalled: Vec::new(),
+            awaits_record: false,
             undecided: false,
             blocked: Vec::new(),
             boost: TimerId::NONE,
@@ -142,7 +146,7 @@ impl Dispatcher {
     }
 
     /// What a task takes of a node in the books: no processor where they are shared.
-    fn need(&self, demand: &Resources) -> Resources {
+    pub fn need(&self, demand: &Resources) -> Resources {
         if self.late && self.central.shares() { demand.without_cpu() } else { *demand }
     }
 
@@ -259,6 +263,9 @@ impl World {
         if !dispatcher.late {
             return self.bind(control, task, cause, sink);
         }
+        if self.is_member(task) {
+            return self.queue_member(control, task, cause, sink);
+        }
         if dispatcher.limit.is_some_and(|limit| dispatcher.central.len() >= limit as usize) {
             return self.reject(control, task, RejectReason::QueueFull, cause, sink);
         }
@@ -282,6 +289,9 @@ impl World {
         }
         if !self.regime.is_late() {
             return self.bind(control, task, cause, sink);
+        }
+        if self.is_member(task) {
+            return self.queue_member(control, task, cause, sink);
         }
         let in_io = self.tasks.get(task).is_some_and(|task| task.io_until > self.now);
         if in_io || reason == RequeueReason::Blocked {
@@ -433,7 +443,8 @@ impl World {
         let Some(item) = self.item(control, task) else { return };
         debug_assert_eq!(item.attempt, attempt, "the ledger counts attempts");
         let dispatcher = &mut self.controls[control.index()].dispatcher;
-        dispatcher.undecided |= !dispatcher.central.reclaimed().is_empty();
+        dispatcher.undecided |= std::mem::take(&mut dispatcher.awaits_record);
+        let item = if self.batch.is_some() { self.resumed(item) } else { item };
         self.order(control, item, node, cause, sink);
     }
 
@@ -510,6 +521,9 @@ impl World {
             dispatcher.recalled.retain(|recalled| *recalled != task);
         }
         dispatcher.may_have_room();
+        if self.batch.is_some() {
+            self.unbook_member(control, task);
+        }
     }
 
     /// Late binding: gives out whatever can be given out. Early binding: tries again what found no node.
@@ -557,6 +571,9 @@ impl World {
         let held = self.controls[control.index()].dispatcher.reserve(&before, node, self.now);
         if let Some(task) = self.tasks.get_mut(task) {
             (task.given, task.given_at, task.held) = (item.remaining, self.now, held);
+        }
+        if self.batch.is_some() {
+            self.book_member(control, task, node, held);
         }
     }
 

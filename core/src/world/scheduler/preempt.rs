@@ -5,6 +5,7 @@ use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::order::last_first;
 use crate::queue::{Held, Item};
 use crate::trace::{AnySink, Site};
+use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::control::node::ControlNode;
 use crate::world::network::message::Body;
@@ -19,11 +20,8 @@ impl World {
         }
         let Some(head) = dispatcher.central.peek(self.now).copied() else { return };
         let victims = dispatcher.victims(&head, self.now);
-        let recalls: Vec<_> = victims.iter().map(|place| dispatcher.given[*place]).collect();
-        dispatcher.recalled.extend(recalls.iter().map(|given| given.item.task));
-        for Held { node, item: Item { task, attempt, .. }, .. } in recalls {
-            self.recall(control, node, task, attempt, None, sink);
-        }
+        let victims: Vec<_> = victims.iter().map(|place| dispatcher.given[*place]).collect();
+        self.recall_all(control, &victims, sink);
     }
 
     /// Recalls the running tasks whose room the central queue claims for a tenant, each once.
@@ -36,15 +34,19 @@ impl World {
 
     #[inline(never)]
     fn recall_reclaimed(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let ControlNode { dispatcher: Dispatcher { central, recalled, .. }, ledger, .. } =
-            &mut self.controls[control.index()];
-        // A recall that left before the order would find nothing.
-        let is_ordered = |item: &Item| ledger.get(item.task).is_some_and(|record| record.attempt == item.attempt);
-        let new =
-            central.reclaimed().iter().filter(|held| is_ordered(&held.item) && !recalled.contains(&held.item.task));
-        let recalls: Vec<Held> = new.copied().collect();
-        recalled.extend(recalls.iter().map(|held| held.item.task));
-        for Held { node, item: Item { task, attempt, .. }, .. } in recalls {
+        let Dispatcher { central, recalled, .. } = &self.controls[control.index()].dispatcher;
+        let new = central.reclaimed().iter().filter(|held| !recalled.contains(&held.item.task));
+        self.recall_all(control, &new.copied().collect::<Vec<_>>(), sink);
+    }
+
+    /// Recalls tasks that make room together: all of them, or none until all orders are recorded.
+    fn recall_all(&mut self, control: ReplicaId, victims: &[Held], sink: &mut AnySink<'_>) {
+        let node = &mut self.controls[control.index()];
+        if !victims.iter().all(|held| node.recallable(held.item.task, held.node).is_some()) {
+            return;
+        }
+        node.dispatcher.recalled.extend(victims.iter().map(|held| held.item.task));
+        for &Held { node, item: Item { task, attempt, .. }, .. } in victims {
             self.recall(control, node, task, attempt, None, sink);
         }
     }
@@ -74,6 +76,17 @@ impl World {
     ) {
         let body = Body::Recall { task, attempt, term: self.office_term(control) };
         self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
+    }
+}
+
+impl ControlNode {
+    /// The attempt under which a task can be recalled from a node. `None` until its order is recorded, since a recall that
+    /// left before the order would find nothing; the dispatcher then looks again at the next record of an order.
+    pub(in crate::world) fn recallable(&mut self, task: TaskId, node: NodeId) -> Option<u32> {
+        let record =
+            self.ledger.get(task).filter(|it| it.status == Some(TaskStatus::Assigned) && it.node == Some(node));
+        self.dispatcher.awaits_record |= record.is_none();
+        record.map(|record| record.attempt)
     }
 }
 

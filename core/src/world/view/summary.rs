@@ -71,6 +71,7 @@ impl World {
             requeued: counts.requeued,
             fenced: counts.fenced,
             moved: counts.moved,
+            preempted: counts.preempted,
         }
     }
 
@@ -108,6 +109,7 @@ impl World {
                 .map(|probe| probe.figures(self.now, self.broken.is_some())),
             resilience: self.resilience.as_ref().and_then(|state| self.resilience_view(state)),
             elastic: self.resilience.as_ref().and_then(|_| self.elastic_view()),
+            batch: self.batch.as_ref().map(|_| self.batch_view()),
             series: self.series(),
             all,
         }
@@ -217,6 +219,9 @@ impl World {
         let parked: Vec<_> = parked.take(SHOWN).collect();
         view.length += parked.len();
         view.tasks.extend(parked);
+        if self.batch.is_some() {
+            self.show_members(&mut view);
+        }
         let blocked = self.dispatcher().blocked.iter();
         let blocked = blocked.filter_map(|(task, until)| Some((self.task_detail(*task)?.task, *until)));
         view.blocked = blocked_views(blocked);

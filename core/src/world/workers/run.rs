@@ -110,15 +110,15 @@ impl World {
         if self.resilience.is_some() && self.declines(node, item, sink) {
             return;
         }
-        let now = self.now;
+        let (now, is_member) = (self.now, self.is_member(item.task));
         let worker = &mut self.workers[node.index()];
         worker.meter(now);
         worker.free.take(&worker.need(&item.demand));
         let discipline = if self.regime.is_late() { &self.regime.discipline } else { &worker.queue };
-        let slice = discipline.slice(item);
+        let slice = discipline.slice(item).filter(|_| !is_member);
         let switches = worker.last_task.is_some_and(|last| last != item.task);
         let switch = if switches { discipline.context_switch() } else { Duration::ZERO };
-        let fetch = if self.depend.is_empty() { Duration::ZERO } else { self.time_to_fetch(item.task, node) };
+        let mut fetch = if self.depend.is_empty() { Duration::ZERO } else { self.time_to_fetch(item.task, node) };
         let worker = &mut self.workers[node.index()];
         worker.last_task = Some(item.task);
         worker.serve(now);
@@ -134,6 +134,9 @@ impl World {
         let kind =
             EventKind::TaskStarted { task: item.task, node, attempt: item.attempt, remaining: item.left.get(), why };
         let started = self.emit(sink, Site::Worker(node), cause, kind);
+        if is_member {
+            fetch = self.fetch_input(item.task, node, started, sink);
+        }
         let item = Item { queued: now, ..*item };
         let delay = switch + fetch;
         let worker = &mut self.workers[node.index()];
@@ -245,6 +248,10 @@ impl World {
         let now = self.now;
         let late = self.regime.is_late();
         let (mut item, started) = self.take_off(node, place);
+        if self.batch.is_some() {
+            item = self.roll_back(node, item, cause.or(started), sink);
+        }
+        self.counts.preempted += u64::from(stopped == Stopped::Recalled);
         let Item { task, attempt, unspent, .. } = item;
         let remaining = item.left.get();
         let why = Why { rule, among: self.why.len() as u32 };
@@ -295,7 +302,10 @@ impl World {
     }
 
     /// A worker loses everything it had: what ran and what waited. Returns how many tasks that were.
-    pub(in crate::world) fn lose_all(&mut self, node: NodeId) -> u32 {
+    pub(in crate::world) fn lose_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> u32 {
+        if self.batch.is_some() {
+            self.roll_back_all(node, sink);
+        }
         let now = self.now;
         self.disarm_shared(node);
         let policy = self.local_queue(node, self.workers[node.index()].boot + 1);
@@ -354,7 +364,7 @@ impl World {
         self.hold(node);
         for place in 0..self.workers[node.index()].running.len() {
             let item = Item { unspent: Duration::ZERO, ..self.workers[node.index()].running[place].item };
-            let slice = self.ruling(node).slice(&item);
+            let slice = self.ruling(node).slice(&item).filter(|_| !self.is_member(item.task));
             self.workers[node.index()].running[place].slice = slice;
         }
         if self.workers[node.index()].is_well() {

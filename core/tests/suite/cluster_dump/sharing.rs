@@ -103,3 +103,13 @@ fn a_link_holds_the_cluster_and_a_cut_one_says_so() {
         assert_eq!(from_link(broken).unwrap_err().to_string(), "the link was cut or changed: it holds no cluster");
     }
 }
+
+/// This text is never changed: links of its format are stored in other people's pages.
+#[test]
+fn a_link_of_format_k1_opens() {
+    let link = "k1.eNqNj71uwzAMhN-Fs4e4o18gSxF46hJkYCXCFmqLrCgVKAy_e0mnPyi6dNN35OmOG6CkJyqaOMMAbz108JJytPdj0mqUKq0Kw\
+        3X70i8cyfS_vpUqRqwIwwYZVzI997B3oBVrU5dxWTjYyvNCjkGaLd29K5d3h3MyFI7qcIJ937vv6JHjf5MXLJPXdFTB4JrOLEcfoXDEc66Ysv1\
+        13PfpRBHzFVJuJdBRu9BrI6360_nBi91-3SYzqvtHyjHlCXz-AS5kcnY";
+    let overview = Snapshot::read(&[from_link(link).unwrap()]).unwrap().overview();
+    assert_eq!((overview.nodes[0].name.as_str(), overview.pending[0].pod.as_str()), ("n1", "shop/large"));
+}

@@ -15,6 +15,10 @@ sections! { $ elastic:
     ScalingMoved: "of the data moved", "已迁移数据占比";
     ScalingLost: "shards lost", "丢失的分片";
     ScalingFailedReads: "reads failed", "失败的读取";
+    ScalingImbalance: "fullest node / mean", "最满节点／平均";
+    VerdictFrontier: "On the frontier: a lower bill costs a longer p99, and a shorter p99 a higher bill.", "位于前沿：账单更低的赛道 p99 更长，p99 更短的账单更高。";
+    VerdictMoved: "Least data moved: {0}, against {1}.", "迁移的数据最少：{0}，最多的是 {1}。";
+    VerdictReversals: "Fewest changes of direction: {0}, against {1}.", "扩缩反转最少：{0} 次，最多的有 {1} 次。";
     ChartContainers: "Containers", "容器数";
     ChartWanted: "wanted", "期望";
     ChartReady: "ready", "就绪";

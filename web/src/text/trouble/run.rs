@@ -10,6 +10,16 @@ macro_rules! lines {
 lines! {
     "detectors, healing, alarms and redundancy never rest: say when the run ends", "检测器、自愈、告警和冗余不会自行停止：请写明运行何时结束";
     "autoscalers and data never rest: say when the run ends", "自动伸缩和数据迁移不会自行停止：请写明运行何时结束";
+    "jobs wait until nodes have room: say binding: late", "作业要等节点有空位才分配：请写 binding: late";
+    "speculation looks for as long as a job is open: say when the run ends", "只要还有作业未完成，推测执行就不会停：请写明运行何时结束";
+    "another queue has this name", "已有同名的队列";
+    "another job has this name", "已有同名的作业";
+    "expected a queue that stands before this one", "应为写在它前面的某个队列";
+    "where there are queues, every job names its queue", "定义了队列之后，每个作业都要写明所属队列";
+    "there is no queue {name:?}{}", "没有名为 {0} 的队列{1}";
+    "this queue is divided: name one of its parts", "这个队列下面还有子队列：请写其中一个";
+    "all nodes together hold {most} of these tasks", "所有节点加起来只放得下 {0} 个这样的任务";
+    "lane_sets: there are at most {SETS_MAX}", "lane_sets：最多 {0} 个";
     "jobs and daemons are not scaled", "作业和守护进程不能自动伸缩";
     "a service has one autoscaler, and a class one service", "一个服务只能有一个伸缩器，一个类别只能由一个服务处理";
     "the service requests no cpu, so it has no utilisation", "这个服务没有请求 cpu，无法计算利用率";

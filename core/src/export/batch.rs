@@ -1,0 +1,45 @@
+//! Batch jobs and their queues in a summary.
+
+use super::summary::seconds;
+use crate::view::{BatchQueueView, BatchStatus, BatchView, View};
+use std::fmt::{Result, Write as _};
+
+/// The most jobs that get a line of their own.
+const JOBS: usize = 32;
+
+pub(super) fn batch(out: &mut String, view: &View) -> Result {
+    let Some(all) = view.metrics.batch.as_deref() else { return Ok(()) };
+    writeln!(out, "{:<20}{:>16}{:>12}{:>12}", "job", "tasks done", "wait", "turnaround")?;
+    for job in all.jobs.iter().take(JOBS) {
+        let [done, tasks] = job.stages.iter().fold([0; 2], |[done, tasks], it| [done + it.done, tasks + it.tasks]);
+        let end = match (job.status, job.turnaround) {
+            (BatchStatus::Failed, _) => "failed".to_owned(),
+            (_, Some(turnaround)) => seconds(turnaround),
+            (BatchStatus::Expected, _) => "not arrived".to_owned(),
+            (BatchStatus::Running, _) => "running".to_owned(),
+            _ => "waiting".to_owned(),
+        };
+        write!(out, "{:<20.19}{:>16}{:>12}{end:>12}", job.name, format!("{done} of {tasks}"), seconds(job.wait))?;
+        if job.held > 0 {
+            write!(out, "  holds room for {}", job.held)?;
+        }
+        writeln!(out)?;
+    }
+    if all.jobs.len() > JOBS {
+        writeln!(out, "and {} more; {} of all are done", all.jobs.len() - JOBS, all.done)?;
+    }
+    if !all.queues.is_empty() {
+        writeln!(out, "\n{:<20}{:>16}{:>12}{:>24}", "queue", "guaranteed", "holds", "longest wait for it")?;
+    }
+    for BatchQueueView { name, depth, guaranteed, share, starved } in &all.queues {
+        let name = "  ".repeat((*depth).min(4) as usize) + name;
+        let [guaranteed, share] = [guaranteed, share].map(|share| format!("{:.1} %", share * 100.0));
+        writeln!(out, "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}", seconds(*starved))?;
+    }
+    let BatchView { preempted, wasted, copies, copies_won, .. } = all;
+    write!(out, "\npreempted {preempted}; copies {copies}, first {copies_won}; wasted {wasted:.0} processor seconds")?;
+    if let Some(local) = all.locality {
+        write!(out, "; {:.0} % local", local * 100.0)?;
+    }
+    writeln!(out, "\n")
+}

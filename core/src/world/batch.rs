@@ -1,0 +1,148 @@
+//! Batch jobs: stages of tasks, gangs, queues with guaranteed shares, checkpoints and speculative copies.
+//!
+//! A job's tasks are ordinary tasks in the ledger and on workers, but wait in the batch scheduler's books instead of the central
+//! queue, and take the room that this queue leaves. A new leader makes its books anew from the ledger. How far jobs are, their
+//! checkpoints and the progress of running tasks are known everywhere at once.
+//!
+//! | module | holds |
+//! | --- | --- |
+//! | `plan` | what the scenario's jobs come to before the first step |
+//! | `stages` | the life of a job: its stages, their tasks, its end |
+//! | `books` | what a leader has waiting and given out, and its recalls |
+//! | `scheduler` | which tasks go where next |
+//! | `reclaim` | which tasks make way for a queue's guaranteed share |
+//! | `execution` | a task on its worker: its input and its checkpoints |
+//! | `speculation` | copies of slow tasks |
+//! | `figures` | the view |
+
+mod plan;
+mod stages;
+mod books;
+mod scheduler;
+mod reclaim;
+mod execution;
+mod speculation;
+mod figures;
+
+use super::{Timer, World};
+use crate::clock::{Duration, Time};
+use crate::ids::{Seq, TaskId};
+use crate::pending::TimerId;
+use crate::scenario::{self, Shared};
+use crate::trace::{AnySink, Incident, JobEvent, Site};
+use plan::Plan;
+use std::sync::Arc;
+
+/// The state of all parts.
+#[derive(Clone)]
+pub(super) struct Batch {
+    plan: Arc<Plan>,
+    /// Every task that a job has submitted, in the order of their numbers.
+    members: Vec<Member>,
+    /// By job.
+    jobs: Vec<stages::Progress>,
+    /// By control node.
+    books: Vec<books::Books>,
+    /// Tasks that are cancelled and have not ended, each with the event that told so.
+    cancelled: Vec<(TaskId, Option<Seq>)>,
+    /// By node, as of the last look for slow tasks.
+    slow: Vec<bool>,
+    /// When the scheduler looks again by itself.
+    wake: TimerId,
+    counts: figures::Counts,
+}
+
+/// A task of a job.
+#[derive(Clone, Copy)]
+struct Member {
+    task: TaskId,
+    job: usize,
+    stage: usize,
+    /// Its place in its stage.
+    index: usize,
+    is_copy: bool,
+    /// The work up to its last checkpoint.
+    saved: Duration,
+}
+
+impl Batch {
+    fn place_of(&self, task: TaskId) -> Option<usize> {
+        self.members.binary_search_by_key(&task, |member| member.task).ok()
+    }
+
+    fn member(&self, task: TaskId) -> Option<Member> {
+        self.place_of(task).map(|place| self.members[place])
+    }
+
+    /// The event that told so, for a task that is cancelled.
+    fn cancellation(&self, task: TaskId) -> Option<Option<Seq>> {
+        self.cancelled.iter().find(|(cancelled, _)| *cancelled == task).map(|(_, cause)| *cause)
+    }
+
+    /// About how many bytes a copy takes.
+    #[inline(never)]
+    pub fn weight(&self) -> usize {
+        self.members.len() * 96 + self.jobs.len() * 256 * (1 + self.books.len())
+    }
+}
+
+impl World {
+    /// Comes after the control plane is founded. `seed` is that of the tasks.
+    #[inline(never)]
+    pub(super) fn found_batch(&mut self, spec: &Shared<scenario::Batch>, seed: u64) -> Result<(), String> {
+        let plan = Plan::new(spec.clone(), &self.setup, self.workers.len(), seed)?;
+        self.batch = Some(Arc::new(Batch {
+            members: Vec::new(),
+            jobs: vec![stages::Progress::default(); spec.jobs.len()],
+            books: Vec::new(),
+            cancelled: Vec::new(),
+            slow: Vec::new(),
+            wake: TimerId::NONE,
+            counts: figures::Counts::new(spec.queues.len()),
+            plan: Arc::new(plan),
+        }));
+        for (place, job) in (0..).zip(&spec.jobs) {
+            self.due(job.arrival, Timer::Stage(place));
+        }
+        if spec.speculate {
+            self.due(Time::ZERO + spec.late.every, Timer::Speculate);
+        }
+        Ok(())
+    }
+
+    fn batch(&self) -> &Batch {
+        self.batch.as_deref().expect("hooks test for it")
+    }
+
+    fn batch_mut(&mut self) -> &mut Batch {
+        Arc::make_mut(self.batch.as_mut().expect("hooks test for it"))
+    }
+
+    /// True for a task of a job.
+    #[inline]
+    pub(super) fn is_member(&self, task: TaskId) -> bool {
+        #[inline(never)]
+        fn has(batch: &Batch, task: TaskId) -> bool {
+            batch.place_of(task).is_some()
+        }
+        self.batch.as_deref().is_some_and(|batch| has(batch, task))
+    }
+
+    #[inline(never)]
+    pub(super) fn on_batch_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
+        match timer {
+            Timer::Stage(job) => self.begin_stage(job.into(), sink),
+            Timer::Speculate => self.speculate(sink),
+            _ => {
+                self.batch_mut().wake = TimerId::NONE;
+                if let Some(control) = self.serving_control() {
+                    self.controls[control.index()].dispatcher.undecided = true;
+                }
+            }
+        }
+    }
+
+    fn tell_job(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, what: JobEvent) -> Option<Seq> {
+        self.incident(sink, site, cause, Incident::Batch(what))
+    }
+}

@@ -1,0 +1,107 @@
+//! A job's task on its worker: it fetches its input first, and when it is stopped it falls back to its last checkpoint.
+//!
+//! Blocks, outputs and checkpoints outlive their nodes, and fetches do not compete for the network. The members of a gang
+//! neither wait for each other nor write their checkpoints together.
+
+use super::{Batch, Member};
+use crate::clock::Duration;
+use crate::ids::{NodeId, Seq, TaskId};
+use crate::queue::Item;
+use crate::trace::{AnySink, JobEvent, Site};
+use crate::world::World;
+
+impl Batch {
+    pub(super) fn waste(&mut self, member: Member, work: Duration) {
+        let cpu = self.plan.stages[member.job][member.stage].traits.demand.cpu;
+        self.counts.wasted += work.as_secs_f64() * f64::from(cpu) / 1_000.0;
+    }
+}
+
+impl World {
+    /// A task of a job has started, as the event `cause` told: for how long it fetches its input.
+    #[inline(never)]
+    pub(in crate::world) fn fetch_input(
+        &mut self,
+        task: TaskId,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Duration {
+        let Some(member) = self.batch().member(task) else { return Duration::ZERO };
+        let (now, batch) = (self.now, self.batch_mut());
+        let (specs, stage) = (&batch.plan.spec.jobs[member.job].stages, &batch.plan.stages[member.job][member.stage]);
+        let (weight, progress) = (stage.tasks[member.index].weight, &mut batch.jobs[member.job]);
+        progress.started.get_or_insert(now);
+        let is_local = stage.holders(member.index).contains(&node);
+        let block = specs[member.stage].input.map_or(0.0, |input| {
+            batch.counts.starts[usize::from(is_local)] += 1;
+            if is_local { 0.0 } else { input.size * weight }
+        });
+        let output = member.stage.checked_sub(1).map_or(0.0, |before| specs[before].output);
+        let shuffled = output * progress.remote(node) * weight / stage.tasks.len() as f64;
+        let time = self.setup.crossing(((block + shuffled) * 1_000.0).min(1e13) as u64).min(Duration::LONGEST);
+        if !time.is_zero() {
+            self.tell_job(
+                sink,
+                Site::Worker(node),
+                cause,
+                JobEvent::InputFetching { task, shuffle: shuffled > 0.0, time },
+            );
+        }
+        time
+    }
+
+    /// A task is stopped or lost as it is now; returns it as it goes on.
+    #[inline(never)]
+    pub(in crate::world) fn roll_back(
+        &mut self,
+        node: NodeId,
+        item: Item,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Item {
+        let Some(member) = self.batch().member(item.task) else { return item };
+        let kept = self.save(&item);
+        let lost = item.done.saturating_sub(kept);
+        self.batch_mut().waste(member, lost);
+        if !lost.is_zero() && self.batch().cancellation(item.task).is_none() {
+            self.tell_job(sink, Site::Worker(node), cause, JobEvent::WorkLost { task: item.task, lost, kept });
+        }
+        self.resumed(item)
+    }
+
+    /// Notes the last checkpoint of a task that has come so far, and returns the work up to it.
+    fn save(&mut self, item: &Item) -> Duration {
+        let batch = self.batch_mut();
+        let Some(member) = batch.place_of(item.task).map(|place| &mut batch.members[place]) else { return item.done };
+        let saved = batch.plan.stages[member.job][member.stage].saved(item.done);
+        member.saved = member.saved.max(saved);
+        saved
+    }
+
+    /// A task as it goes on from its last checkpoint, which a node that was given up may have written.
+    #[inline(never)]
+    pub(in crate::world) fn resumed(&mut self, item: Item) -> Item {
+        if self.tasks.get(item.task).is_some_and(|task| task.runs > 0) {
+            let stray = self.workers.iter().find_map(|worker| {
+                let running = worker.running.iter().find(|running| running.item.task == item.task)?;
+                Some(worker.progress(running, self.now))
+            });
+            stray.map(|stray| self.save(&stray));
+        }
+        let (Some(member), Some(task)) = (self.batch().member(item.task), self.tasks.get(item.task)) else {
+            return item;
+        };
+        Item { queued: item.queued, ..task.item(item.task, task.work.saturating_sub(member.saved), item.attempt) }
+    }
+
+    /// A worker loses what it runs.
+    #[inline(never)]
+    pub(in crate::world) fn roll_back_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let worker = &self.workers[node.index()];
+        let running: Vec<_> = worker.running.iter().map(|it| (worker.progress(it, self.now), it.started)).collect();
+        for (item, started) in running {
+            self.roll_back(node, item, started, sink);
+        }
+    }
+}

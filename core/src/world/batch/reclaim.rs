@@ -1,0 +1,95 @@
+//! Which tasks make way for a queue's guaranteed share.
+//!
+//! The queue that is served last gives first, and of its tasks those that lose the least: copies, then what has done the least
+//! since its last checkpoint. The minimum of a gang goes as one. Then, backwards, whatever need not go stays.
+
+use super::books::{Claim, Given, amounts};
+use super::scheduler::{Ask, Scheduler};
+use crate::clock::Duration;
+use crate::ids::ReplicaId;
+use crate::order::Sort as _;
+use crate::trace::{AnySink, JobEvent, Site};
+use crate::world::World;
+
+/// Tasks that go together, with the processor time that they lose.
+type Victims = (u128, Vec<Given>);
+
+impl Scheduler<'_> {
+    /// The room that a job may take from other queues; `None` when that is not enough.
+    pub fn claim(&mut self, ask: Ask) -> Option<Claim> {
+        let (own, count) = (self.batch.plan.queue_of[ask.job], ask.count as u64);
+        let (mut room, mut usage, mut taken) = (self.room.clone(), self.usage.clone(), Vec::new());
+        let mut candidates: Vec<Option<Vec<Victims>>> = vec![None; self.batch.plan.served.len()];
+        let mut fit = room.count(&ask.need);
+        while fit < count {
+            let mut owing = usage.order().into_iter().rev().filter(|queue| usage.may_take(own, ask.total(), *queue));
+            let (queue, victims) = owing.find_map(|queue| {
+                Some((queue, candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?.1))
+            })?;
+            for given in &victims {
+                fit += room.give(given.node, &given.need, &ask.need);
+                usage.add(queue, amounts(&given.need), -1);
+            }
+            taken.push(victims);
+        }
+        let mut victims = Vec::new();
+        for together in taken.into_iter().rev() {
+            for given in &together {
+                fit -= room.on(given.node, &ask.need);
+                room.take(given.node, &given.need);
+                fit += room.on(given.node, &ask.need);
+            }
+            if fit < count {
+                fit += together.iter().map(|given| room.give(given.node, &given.need, &ask.need)).sum::<u64>();
+                victims.extend(together.iter().map(|given| given.task));
+            }
+        }
+        let nodes = room.nodes().filter(|node| room.on(*node, &ask.need) > 0).collect();
+        Some(Claim { job: ask.job, nodes, victims })
+    }
+
+    /// What a queue can give, the cheapest last.
+    fn candidates(&mut self, queue: usize) -> Vec<Victims> {
+        let mut all = Vec::new();
+        for &job in &self.batch.plan.served[queue] {
+            let (stage, progress) = (self.stage(job), &self.batch.jobs[job]);
+            let mut running: Vec<_> =
+                self.books.jobs[job].given.iter().filter(|it| it.recall.is_none()).copied().collect();
+            // Two queues could take the same room from each other for ever without the clock moving.
+            if running.iter().any(|given| given.since == self.now) {
+                self.wake = self.wake.min(self.now + Duration::SECOND);
+                continue;
+            }
+            let loss = |given: &Given| {
+                let ran = self.now.since(given.since);
+                u128::from(ran.saturating_sub(stage.saved(ran)).0)
+                    * u128::from(given.need.cpu)
+                    * u128::from(!given.is_copy)
+            };
+            running.order_by_key(loss);
+            let whole = running.iter().map(loss).sum::<u128>() + 1;
+            let minimum = stage.gang.saturating_sub(progress.done);
+            let core = if minimum > 1 { running.split_off(running.len().saturating_sub(minimum)) } else { Vec::new() };
+            all.extend(running.iter().map(|given| (loss(given), vec![*given])));
+            all.extend(Some((whole, core)).filter(|(_, core)| !core.is_empty()));
+        }
+        // On ties the job that is served last goes first.
+        all.order_by_key(|(loss, _)| !*loss);
+        all
+    }
+}
+
+impl World {
+    /// Marks the victims of a claim.
+    pub(super) fn stake(&mut self, control: ReplicaId, mut claim: Claim, sink: &mut AnySink<'_>) {
+        let reclaimed = JobEvent::ShareReclaimed { job: claim.job as u16, tasks: claim.victims.len() as u32 };
+        let cause = self.tell_job(sink, Site::Control(control), None, reclaimed);
+        let batch = self.batch_mut();
+        batch.counts.preempted += claim.victims.len() as u64;
+        claim.victims.order_by_key(|task| *task);
+        let books = batch.books_mut(control);
+        let given = books.jobs.iter_mut().flat_map(|job| &mut job.given);
+        given.filter(|given| claim.victims.binary_search(&given.task).is_ok()).for_each(|given| given.stop(cause));
+        books.claim = Some(claim);
+    }
+}

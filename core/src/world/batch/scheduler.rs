@@ -1,0 +1,369 @@
+//! Which tasks of jobs go where next.
+//!
+//! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A job asks for one task, or
+//! for its gang's minimum at once. A task goes to a node that holds its block; for `locality_wait` its job passes up the others
+//! (delay scheduling: Zaharia et al. 2010). Copies get what no job can use.
+//!
+//! Without latency a message is handled within its sending, so [`Scheduler`] decides one step from the books as they are, and
+//! the world takes it before the next is decided.
+
+use super::books::{Books, Claim, amounts};
+use super::plan::Stage;
+use super::{Batch, Member};
+use crate::batch::hierarchy::{Amounts, Usage};
+use crate::batch::room::{Reservation, Room};
+use crate::clock::{Duration, Time};
+use crate::ids::{NodeId, ReplicaId, Resources, TaskId};
+use crate::order::Sort as _;
+use crate::pending::TimerId;
+use crate::scenario::GangAdmission;
+use crate::trace::{AnySink, JobEvent, Rule, Site};
+use crate::world::scheduler::dispatch::Dispatcher;
+use crate::world::{Timer, World};
+
+/// So many of a job's first waiting tasks are searched for one whose block is on a node with room.
+const WINDOW: usize = 4_096;
+
+/// One look at the books.
+pub(super) struct Scheduler<'a> {
+    pub batch: &'a Batch,
+    pub books: &'a Books,
+    dispatcher: &'a Dispatcher,
+    pub now: Time,
+    /// What is free and not held for a gang.
+    pub room: Room,
+    pub usage: Usage<'a>,
+    /// Jobs that pass up nodes without their input.
+    passing: Vec<usize>,
+    /// When another look may decide otherwise, although nothing has happened.
+    pub wake: Time,
+}
+
+/// What a job asks for: so many tasks at once.
+#[derive(Clone, Copy)]
+pub(super) struct Ask {
+    pub job: usize,
+    pub count: usize,
+    /// Of each task.
+    pub need: Resources,
+}
+
+impl Ask {
+    pub fn total(&self) -> Amounts {
+        amounts(&self.need).map(|amount| amount * self.count as i64)
+    }
+}
+
+pub(super) enum Step {
+    /// Tasks of a job get their nodes.
+    Place(usize, Vec<(TaskId, NodeId)>),
+    /// A gang holds room on one more node.
+    Hold(Ask, NodeId),
+    Reclaim(Claim),
+}
+
+impl Batch {
+    /// When a task is expected to end that starts now on a node of this speed.
+    pub(super) fn expected_end(&self, member: Member, speed: u32, now: Time) -> Time {
+        let left = self.plan.stages[member.job][member.stage].tasks[member.index].expected.saturating_sub(member.saved);
+        now + Duration((left.0 as f64 * 1_000.0 / f64::from(speed)).min(Duration::LONGEST.0 as f64) as u64)
+    }
+}
+
+impl<'a> Scheduler<'a> {
+    pub fn new(batch: &'a Batch, books: &'a Books, dispatcher: &'a Dispatcher, now: Time) -> Self {
+        let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| amounts(&node.capacity));
+        let total = up.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|it| sum[it] + node[it]));
+        let room = Room(dispatcher.nodes.iter().map(|node| node.up.then_some(node.free)).collect());
+        let usage = batch.plan.queues.usage(total);
+        let mut scheduler = Self { batch, books, dispatcher, now, room, usage, passing: Vec::new(), wake: Time::NEVER };
+        for (job, books) in books.jobs.iter().enumerate().filter(|(_, it)| it.given.len() + it.holds.len() > 0) {
+            scheduler.usage.add(batch.plan.queue_of[job], books.used, 1);
+            let need = scheduler.need(job);
+            for node in &books.holds {
+                scheduler.room.take(*node, &need);
+            }
+        }
+        scheduler
+    }
+
+    pub fn stage(&self, job: usize) -> &'a Stage {
+        &self.batch.plan.stages[job][self.batch.jobs[job].stage]
+    }
+
+    pub fn need(&self, job: usize) -> Resources {
+        self.dispatcher.need(&self.stage(job).traits.demand)
+    }
+
+    /// `None` for a job that has nothing to start.
+    pub fn ask(&self, job: usize) -> Option<Ask> {
+        let (books, progress) = (&self.books.jobs[job], &self.batch.jobs[job]);
+        books.waiting.front()?;
+        let missing = self.stage(job).gang.saturating_sub(progress.done);
+        let count = match if missing > 1 { books.placed(progress.stage).count() } else { missing } {
+            placed if placed >= missing => 1,
+            0 => missing,
+            _ => return None, // a broken gang, whose members are on their way back
+        };
+        (books.waiting.len() >= count).then(|| Ask { job, count, need: self.need(job) })
+    }
+
+    /// What jobs ask for and their queues may hold, in the order in which they are served. A job that waits for its queue to
+    /// fall below its `max` is not passed within that queue, unless every job may pass.
+    pub fn asks(&self) -> Vec<Ask> {
+        let (plan, mut asks) = (&self.batch.plan, Vec::new());
+        for queue in self.usage.order() {
+            for ask in plan.served[queue].iter().filter_map(|job| self.ask(*job)) {
+                if self.usage.admits(queue, ask.total()) {
+                    asks.push(ask);
+                } else if plan.spec.gangs != GangAdmission::Skip && self.usage.could_admit(queue, ask.total()) {
+                    break;
+                }
+            }
+        }
+        if self.batch.plan.spec.gangs == GangAdmission::OneByOne {
+            asks.order_by_key(|ask| self.books.jobs[ask.job].holds.len());
+        }
+        asks
+    }
+
+    fn next(&mut self) -> Option<Step> {
+        let (spec, asks) = (&self.batch.plan.spec, self.asks());
+        if let Some(claim) = &self.books.claim {
+            let own = asks.iter().find(|ask| ask.job == claim.job);
+            if let Some(places) = own.and_then(|ask| self.choose(*ask, None, false)) {
+                return Some(Step::Place(claim.job, places));
+            }
+            if !claim.victims.is_empty() {
+                claim.nodes.iter().for_each(|node| self.room.0[node.index()] = None);
+            }
+        }
+        let may_claim = spec.reclaim && self.books.claim.as_ref().is_none_or(|claim| claim.victims.is_empty());
+        let (mut blocked, mut reservation, mut claimed) = (Vec::new(), None, Vec::new());
+        // Jobs that are alike are many, and each count goes over all nodes.
+        let mut counted: Option<(Resources, u64)> = None;
+        for ask in asks {
+            if spec.gangs == GangAdmission::OneByOne && ask.count > 1 {
+                match self.hold(ask) {
+                    Some(step) => return Some(step),
+                    None => continue,
+                }
+            }
+            let fit = counted.filter(|it| it.0 == ask.need).map_or_else(|| self.room.count(&ask.need), |it| it.1);
+            counted = Some((ask.need, fit));
+            if fit >= ask.count as u64 {
+                reservation = reservation.or_else(|| self.reserve(&std::mem::take(&mut blocked)));
+                match self.choose(ask, reservation.clone(), true) {
+                    Some(places) => return Some(Step::Place(ask.job, places)),
+                    None => continue,
+                }
+            }
+            let queue = self.batch.plan.queue_of[ask.job];
+            // A claim goes over all running tasks: one for each size that a queue asks for.
+            if may_claim && !claimed.contains(&(queue, ask.total())) {
+                claimed.push((queue, ask.total()));
+                if let Some(claim) = self.claim(ask) {
+                    return Some(Step::Reclaim(claim));
+                }
+            }
+            match spec.gangs {
+                GangAdmission::Strict if self.could_fit(ask) => return None,
+                GangAdmission::Backfill => blocked.push(ask),
+                _ => {}
+            }
+        }
+        self.books.copies.first()?;
+        self.place_copy(reservation.or_else(|| self.reserve(&blocked)).as_ref())
+    }
+
+    /// Whether it would fit if no task of a job ran. One that would not holds no other back.
+    fn could_fit(&self, ask: Ask) -> bool {
+        self.reserve(&[ask]).is_some()
+    }
+
+    /// Room for the first of these that will ever have some.
+    fn reserve(&self, blocked: &[Ask]) -> Option<Reservation> {
+        blocked.iter().find_map(|ask| {
+            let given = self.books.jobs.iter().flat_map(|job| &job.given);
+            let ending = given.map(|given| (given.end.max(self.now), given.node, given.need)).collect();
+            Reservation::new(self.room.clone(), ending, ask.need, ask.count as u64)
+        })
+    }
+
+    fn end_on(&self, task: TaskId, node: NodeId) -> Time {
+        let speed = self.dispatcher.nodes[node.index()].speed;
+        self.batch.member(task).map_or(Time::NEVER, |member| self.batch.expected_end(member, speed, self.now))
+    }
+
+    /// The best of some nodes for a task.
+    fn node_for(
+        &self,
+        (task, need): (TaskId, &Resources),
+        among: &mut dyn Iterator<Item = NodeId>,
+        room: &Room,
+        reservation: Option<&Reservation>,
+    ) -> Option<NodeId> {
+        let is_allowed = |node: &NodeId| {
+            reservation.is_none_or(|it| room.on(*node, need) > 0 && it.allows(*node, need, self.end_on(task, *node)))
+        };
+        room.widest(&mut among.filter(is_allowed), need)
+    }
+
+    /// Nodes for all that a job asks for, or for none.
+    fn choose(
+        &mut self,
+        ask: Ask,
+        mut reservation: Option<Reservation>,
+        may_pass: bool,
+    ) -> Option<Vec<(TaskId, NodeId)>> {
+        let (stage, books, need) = (self.stage(ask.job), &self.books.jobs[ask.job], &ask.need);
+        let local = |(task, index): (TaskId, usize), room: &Room, reservation: Option<&Reservation>| {
+            self.node_for((task, need), &mut stage.holders(index).iter().copied(), room, reservation)
+        };
+        if ask.count == 1 && !stage.holders(0).is_empty() {
+            let found =
+                |waiting: &(TaskId, usize)| Some((waiting.0, local(*waiting, &self.room, reservation.as_ref())?));
+            if let Some(place) = books.waiting.iter().take(WINDOW).find_map(found) {
+                return Some(vec![place]);
+            }
+            let until = books.passing.unwrap_or(self.now) + self.batch.plan.spec.locality_wait;
+            if may_pass && self.now < until {
+                self.passing.push(ask.job);
+                self.wake = self.wake.min(until);
+                return None;
+            }
+        }
+        let (mut room, mut places) = (self.room.clone(), Vec::new());
+        for &(task, index) in books.waiting.iter().take(ask.count) {
+            let anywhere = || self.node_for((task, need), &mut room.nodes(), &room, reservation.as_ref());
+            let node = local((task, index), &room, reservation.as_ref()).or_else(anywhere)?;
+            room.take(node, need);
+            if let Some(reservation) = &mut reservation {
+                reservation.pass(node, need, self.end_on(task, node));
+            }
+            places.push((task, node));
+        }
+        Some(places)
+    }
+
+    /// A gang that is placed one by one holds one more place, or starts on those that it has.
+    fn hold(&self, ask: Ask) -> Option<Step> {
+        let books = &self.books.jobs[ask.job];
+        if books.holds.len() < ask.count {
+            return Some(Step::Hold(ask, self.room.widest(&mut self.room.nodes(), &ask.need)?));
+        }
+        Some(Step::Place(ask.job, books.waiting.iter().map(|(task, _)| *task).zip(books.holds.clone()).collect()))
+    }
+
+    /// A copy goes to a node that is not slow and does not have its original.
+    fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
+        self.books.copies.iter().filter_map(|copy| self.batch.member(*copy)).find_map(|copy| {
+            let need = self.need(copy.job);
+            let is_original =
+                |task| self.batch.member(task).is_some_and(|it| (it.stage, it.index) == (copy.stage, copy.index));
+            let taken =
+                self.books.jobs[copy.job].given.iter().find(|given| is_original(given.task)).map(|given| given.node);
+            let is_fit = |node: &NodeId| Some(*node) != taken && self.batch.slow.get(node.index()) != Some(&true);
+            let holders = self.stage(copy.job).holders(copy.index);
+            let on = |among: &mut dyn Iterator<Item = NodeId>| {
+                self.node_for((copy.task, &need), &mut among.filter(is_fit), &self.room, reservation)
+            };
+            let node = on(&mut holders.iter().copied()).or_else(|| on(&mut self.room.nodes()))?;
+            let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], amounts(&need));
+            is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
+        })
+    }
+}
+
+impl World {
+    pub(super) fn scheduler(&self, control: ReplicaId) -> Scheduler<'_> {
+        let batch = self.batch();
+        Scheduler::new(batch, &batch.books[control.index()], &self.controls[control.index()].dispatcher, self.now)
+    }
+
+    /// Gives out what can be given out of jobs, and recalls what has to stop.
+    #[inline(never)]
+    pub(in crate::world) fn schedule_jobs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        if self.plane.is_some() && !self.controls[control.index()].serving {
+            return;
+        }
+        self.batch_mut().books_mut(control);
+        self.withdraw_cancelled(control, sink);
+        self.stop_broken_gangs(control, sink);
+        self.drop_stale_holds(control);
+        let mut wake = self.send_recalls(control, sink);
+        // The room that the central queue makes is its own.
+        while self.controls[control.index()].dispatcher.recalled.is_empty() {
+            let mut scheduler = self.scheduler(control);
+            let step = scheduler.next();
+            let Scheduler { passing, wake: again, .. } = scheduler;
+            let (now, books) = (self.now, self.batch_mut().books_mut(control));
+            for job in passing {
+                books.jobs[job].passing.get_or_insert(now);
+            }
+            books.claim.take_if(|claim| claim.victims.is_empty());
+            match step {
+                Some(Step::Place(job, places)) => self.place_members(control, job, &places, sink),
+                Some(Step::Hold(ask, node)) => {
+                    let holds = &mut books.jobs[ask.job].holds;
+                    holds.push(node);
+                    let (job, held, needed) = (ask.job as u16, holds.len() as u32, ask.count as u32);
+                    self.tell_job(sink, Site::Control(control), None, JobEvent::GangHolding { job, held, needed });
+                }
+                Some(Step::Reclaim(claim)) => {
+                    self.stake(control, claim, sink);
+                    wake = wake.min(self.send_recalls(control, sink));
+                }
+                None => {
+                    wake = wake.min(again);
+                    break;
+                }
+            }
+        }
+        self.note_starved(control);
+        let last = std::mem::replace(&mut self.batch_mut().wake, TimerId::NONE);
+        self.pending.cancel(last);
+        self.batch_mut().wake = self.due(wake, Timer::Reschedule);
+    }
+
+    /// Room that is held is lost with its node, to a task of the central queue, or with its job.
+    fn drop_stale_holds(&mut self, control: ReplicaId) {
+        if self.batch().plan.spec.gangs != GangAdmission::OneByOne {
+            return;
+        }
+        let nodes = &self.controls[control.index()].dispatcher.nodes;
+        let mut room = Room(nodes.iter().map(|node| node.up.then_some(node.free)).collect());
+        let scheduler = self.scheduler(control);
+        let asks: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.ask(job)).collect();
+        for (books, ask) in self.batch_mut().books_mut(control).jobs.iter_mut().zip(asks) {
+            books.holds.truncate(ask.filter(|ask| ask.count > 1).map_or(0, |ask| ask.count));
+            books.holds.retain(|node| ask.is_some_and(|ask| room.take(*node, &ask.need)));
+        }
+    }
+
+    fn place_members(&mut self, control: ReplicaId, job: usize, places: &[(TaskId, NodeId)], sink: &mut AnySink<'_>) {
+        let admitted = JobEvent::GangAdmitted { job: job as u16, members: places.len() as u32 };
+        let cause = (places.len() > 1).then(|| self.tell_job(sink, Site::Control(control), None, admitted)).flatten();
+        for &(task, node) in places {
+            let batch = self.batch_mut();
+            let is_local =
+                batch.member(task).is_some_and(|it| batch.plan.stages[job][it.stage].holders(it.index).contains(&node));
+            let Books { jobs, copies, claim } = batch.books_mut(control);
+            let books = &mut jobs[job];
+            match books.waiting.binary_search_by_key(&task, |(task, _)| *task) {
+                Ok(place) => drop(books.waiting.remove(place)),
+                Err(_) => copies.retain(|copy| *copy != task),
+            }
+            books.holds.clear();
+            books.passing.take_if(|_| is_local || books.waiting.is_empty());
+            claim.take_if(|claim| claim.job == job);
+            let Some(item) = self.item(control, task).map(|item| self.resumed(item)) else { continue };
+            if sink.on {
+                self.controls[control.index()].dispatcher.mark_eligible(&item.demand);
+            }
+            let need = self.controls[control.index()].dispatcher.need(&item.demand);
+            self.book_member(control, task, node, need);
+            self.settle(control, &item, node, Rule::Batch, cause, sink);
+        }
+    }
+}

@@ -1,0 +1,172 @@
+//! The life of a job: a stage submits all its tasks, and the next begins when the ledger has each of them, or its copy, as done.
+
+use super::Member;
+use crate::clock::Time;
+use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
+use crate::ledger::Command;
+use crate::trace::{AnySink, JobEvent, Site};
+use crate::world::{Timer, World};
+use std::sync::Arc;
+
+/// How far a job is.
+#[derive(Clone, Default)]
+pub(super) struct Progress {
+    /// The stage that runs or begins next; the last one for a job that has ended.
+    pub stage: usize,
+    /// By task of that stage; empty before it begins and once the job has ended.
+    pub slots: Vec<Slot>,
+    pub done: usize,
+    /// One over the seconds that each of those took.
+    pub rates: Vec<f64>,
+    /// By node, how much of the stage's output lies there, in tasks of mean size.
+    outputs: Vec<f64>,
+    /// The same of the stage before.
+    pub inputs: Vec<f64>,
+    pub started: Option<Time>,
+    pub ended: Option<Time>,
+    pub failed: bool,
+    /// The event that ended the stage before.
+    cause: Option<Seq>,
+}
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Slot {
+    /// The original and its copy, until they have ended or are cancelled.
+    live: [Option<TaskId>; 2],
+    pub is_copied: bool,
+}
+
+impl World {
+    pub(super) fn begin_stage(&mut self, job: usize, sink: &mut AnySink<'_>) {
+        let plan = Arc::clone(&self.batch().plan);
+        let progress = &mut self.batch_mut().jobs[job];
+        let (stage, cause) = (progress.stage, progress.cause);
+        let (class, tasks) = (plan.stages[job][stage].class, plan.stages[job][stage].tasks.len());
+        progress.slots = vec![Slot::default(); tasks];
+        let began = JobEvent::StageBegan { job: job as u16, stage: stage as u8, tasks: tasks as u32 };
+        let cause = self.tell_job(sink, Site::Client(class), cause, began);
+        for index in 0..tasks {
+            self.submit_member(job, index, false, cause, sink);
+        }
+    }
+
+    /// Submits a task of a job's present stage, or its copy.
+    pub(super) fn submit_member(
+        &mut self,
+        job: usize,
+        index: usize,
+        is_copy: bool,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let task = self.tasks.next_id();
+        let batch = self.batch_mut();
+        let progress = &mut batch.jobs[job];
+        let Some(slot) = progress.slots.get_mut(index) else { return };
+        (slot.live[usize::from(is_copy)], slot.is_copied) = (Some(task), is_copy);
+        batch.members.push(Member { task, job, stage: progress.stage, index, is_copy, saved: Default::default() });
+        let stage = &batch.plan.stages[job][progress.stage];
+        let (class, work, traits) = (stage.class, stage.tasks[index].work[usize::from(is_copy)], stage.traits);
+        self.submit(class, work, traits, None, cause, sink);
+    }
+
+    /// A command was applied for the first time, at this control node, and told as the event `cause`.
+    #[inline(never)]
+    pub(in crate::world) fn note_batch(
+        &mut self,
+        control: ReplicaId,
+        command: Command,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let (task, done_on) = match command {
+            Command::Finish { task, node, .. } => (task, Some(node)),
+            Command::Reject { task } => (task, None),
+            _ => return,
+        };
+        let Some(member) = self.batch().member(task) else { return };
+        let Some(known) = self.tasks.get(task) else { return };
+        let (work, took) = (known.work, self.now.since(known.given_at));
+        let batch = self.batch_mut();
+        if batch.cancellation(task).is_some() {
+            batch.cancelled.retain(|(cancelled, _)| *cancelled != task);
+            return batch.waste(member, if done_on.is_some() { work } else { member.saved });
+        }
+        let progress = &mut batch.jobs[member.job];
+        let slot = progress.slots.get_mut(member.index).filter(|slot| slot.live.contains(&Some(task)));
+        // Where a disk lied, the end of a task may be recorded twice.
+        let Some(slot) = slot else { return };
+        slot.live[usize::from(member.is_copy)] = None;
+        let site = Site::Control(control);
+        let Some(node) = done_on else {
+            if slot.live == [None; 2] {
+                self.end_job(site, member.job, true, cause, sink);
+            }
+            return;
+        };
+        let loser = std::mem::take(&mut slot.live).into_iter().flatten().next();
+        progress.done += 1;
+        progress.rates.push(1.0 / took.as_secs_f64());
+        if progress.outputs.len() <= node.index() {
+            progress.outputs.resize(node.index() + 1, 0.0);
+        }
+        progress.outputs[node.index()] += batch.plan.stages[member.job][member.stage].tasks[member.index].weight;
+        batch.counts.copies_won += u32::from(member.is_copy);
+        let is_last = progress.done == progress.slots.len();
+        if let Some(loser) = loser {
+            self.cancel(site, loser, Some(task), cause, sink);
+        }
+        if is_last {
+            self.end_stage(site, member.job, cause, sink);
+        }
+    }
+
+    fn cancel(&mut self, site: Site, task: TaskId, winner: Option<TaskId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let cause = self.tell_job(sink, site, cause, JobEvent::TaskCancelled { task, winner });
+        self.batch_mut().cancelled.push((task, cause));
+    }
+
+    fn end_stage(&mut self, site: Site, job: usize, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let batch = self.batch_mut();
+        let progress = &mut batch.jobs[job];
+        if progress.stage + 1 == batch.plan.stages[job].len() {
+            return self.end_job(site, job, false, cause, sink);
+        }
+        let (stage, inputs) = (progress.stage + 1, std::mem::take(&mut progress.outputs));
+        *progress = Progress { stage, inputs, cause, started: progress.started, ..Progress::default() };
+        // Not from within the record of a command.
+        self.due(self.now, Timer::Stage(job as u16));
+    }
+
+    fn end_job(&mut self, site: Site, job: usize, failed: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let now = self.now;
+        let batch = self.batch_mut();
+        let progress = &mut batch.jobs[job];
+        let slots = std::mem::take(&mut progress.slots);
+        let Progress { stage, done, started, .. } = *progress;
+        *progress = Progress { stage, done, started, ended: Some(now), failed, ..Progress::default() };
+        let turnaround = now.since(batch.plan.spec.jobs[job].arrival);
+        let cause = self.tell_job(sink, site, cause, JobEvent::JobEnded { job: job as u16, turnaround, failed });
+        for task in slots.into_iter().flat_map(|slot| slot.live).flatten() {
+            self.cancel(site, task, None, cause, sink);
+        }
+    }
+
+    /// The name of a task of a job: its class and number, the job before them where classes are shared, a prime for a copy.
+    #[inline(never)]
+    pub(in crate::world) fn name_of_member(&self, task: TaskId) -> Option<String> {
+        let (batch, member) = (self.batch(), self.batch().member(task)?);
+        let jobs = &batch.plan.spec.jobs;
+        let (job, prime) = (&jobs[member.job], if member.is_copy { "'" } else { "" });
+        let stage = &job.stages[member.stage];
+        let own = format!("{}-{}{prime}", job.class_of(stage), member.index + 1);
+        Some(if jobs.len() > 1 && stage.name.is_some() { format!("{}/{own}", job.name) } else { own })
+    }
+}
+
+impl Progress {
+    /// The part of the stage before's output that does not lie on this node.
+    pub fn remote(&self, node: NodeId) -> f64 {
+        (self.inputs.iter().sum::<f64>() - self.inputs.get(node.index()).unwrap_or(&0.0)).max(0.0)
+    }
+}

@@ -1,0 +1,169 @@
+//! What can be due, and the part of the world that handles it.
+
+use super::World;
+use crate::failure::Failure;
+use crate::ids::{ContainerId, NodeId, ReplicaId, RequestId, TaskId};
+use crate::trace::AnySink;
+
+/// Something that is due at a moment.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Timer {
+    /// A source's next task arrives.
+    Arrival(u16),
+    /// A timer of a control node's protocol is due.
+    Replica {
+        control: ReplicaId,
+        place: u16,
+    },
+    /// A message between control nodes arrives, or is lost.
+    Packet(u32),
+    /// A slow control node is done with what it is at.
+    Attend(ReplicaId),
+    /// A control node's disk has made something durable.
+    Synced(ReplicaId),
+    /// A leader is offered again what it refused.
+    Offer(ReplicaId),
+    /// The operator looks how far a change of members has come.
+    Operator,
+    /// The gateway has no answer yet to what it asked for.
+    Patience(u8, u32),
+    /// Nobody acknowledged what a worker reported.
+    Insist(NodeId),
+    /// An input of the script happens.
+    Script(u32),
+    /// A message arrives, or is lost.
+    Deliver(u32),
+    /// A lost message is sent again.
+    Resend(u32),
+    /// A running task ends or leaves for an I/O, or its slice is over.
+    Run {
+        node: NodeId,
+        task: TaskId,
+        /// Its low byte: a timer has eight bytes.
+        attempt: u8,
+    },
+    /// The I/O of a task that is bound to a worker is done.
+    Unblock {
+        node: NodeId,
+        task: TaskId,
+    },
+    /// The I/O of a task that returns to the central queue is done.
+    Wake {
+        control: ReplicaId,
+        task: TaskId,
+    },
+    /// A worker's queue changes its order by itself.
+    Boost(NodeId),
+    /// So does the central queue.
+    BoostCentral(ReplicaId),
+    /// Something happens to a container on a worker.
+    Container {
+        node: NodeId,
+        container: ContainerId,
+    },
+    /// A worker says that it is alive.
+    Heartbeat(NodeId),
+    /// The detector of a control node looks at how long a worker has been silent.
+    Suspect {
+        control: ReplicaId,
+        node: NodeId,
+    },
+    /// Containers have been bound to a lost worker for long enough.
+    Evict {
+        control: ReplicaId,
+        node: NodeId,
+    },
+    /// The probe writes.
+    Probe,
+    // Those of `resilience`. An enum within this one would make every timer larger.
+    /// A client of a closed loop has thought enough.
+    Think(u16, u32),
+    /// The next attempt at a request.
+    Attempt(RequestId),
+    GiveUp(RequestId, Failure),
+    Timeout(TaskId),
+    /// A reply has reached its client.
+    Answer(TaskId),
+    /// The gateway has held a task back for long enough.
+    Release(TaskId),
+    /// A task's work is done, and it calls the next layer.
+    Call(TaskId),
+    /// The deadline of a running task.
+    Expire(NodeId, TaskId),
+    /// Half a period of the detector is over.
+    Detect,
+    /// A message between members arrives.
+    Datagram(u32),
+    Heal,
+    Alarm(u16),
+    /// A unit may fail.
+    Wear(NodeId),
+    Repaired(NodeId),
+    Takeover(NodeId),
+    /// A failure domain fails, or is mended.
+    Domain(u16),
+    Action(u32),
+    // Those of `elastic`.
+    /// The horizontal autoscaler at this place looks.
+    ScaleService(u16),
+    ScaleNodes,
+    /// A node that was ordered has started.
+    Provisioned,
+    SpotNotice(NodeId),
+    SpotEnd(NodeId),
+    Rebalance,
+    /// A node has received the whole of a shard.
+    Copied(NodeId),
+    Sample,
+    // Those of `batch`.
+    /// The next stage of the job at this place begins.
+    Stage(u16),
+    /// The batch scheduler looks again.
+    Reschedule,
+    Speculate,
+}
+
+const _: () = assert!(size_of::<Timer>() == 8);
+
+impl World {
+    #[inline(always)] // the loop and its one switch
+    pub(super) fn on_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
+        match timer {
+            Timer::Arrival(source) => self.on_arrival(source, sink),
+            Timer::Run { node, task, attempt } => self.on_run_end(node, task, attempt, sink),
+            Timer::Unblock { node, task } => self.on_unblock(node, task, sink),
+            Timer::Wake { control, task } => self.on_wake(control, task, sink),
+            Timer::Boost(node) => self.on_boost(node, sink),
+            Timer::BoostCentral(control) => self.on_boost_central(control, sink),
+            Timer::Container { node, container } => self.on_container_due(node, container, sink),
+            Timer::Deliver(slot) => self.on_due(slot, sink),
+            Timer::Resend(slot) => self.on_resend(slot, sink),
+            Timer::Heartbeat(node) => self.on_heartbeat_due(node, sink),
+            Timer::Suspect { control, node } => self.on_suspect(control, node, sink),
+            Timer::Evict { control, node } => self.on_evict(control, node, sink),
+            Timer::Replica { control, place } => self.on_replica_timer(control, place, sink),
+            Timer::Packet(slot) => self.on_packet(slot, sink),
+            Timer::Attend(control) => self.on_attended(control, sink),
+            Timer::Synced(control) => self.on_synced(control, sink),
+            Timer::Probe => self.on_probe(sink),
+            Timer::Operator => self.on_operator(sink),
+            Timer::Offer(control) => self.on_offer(control),
+            Timer::Patience(kind, number) => self.on_patience((kind, number), sink),
+            Timer::Insist(node) => self.on_insist(node, sink),
+            Timer::Script(place) => {
+                let input = self.script[place as usize].input.clone();
+                self.on_input(&input, None, sink);
+            }
+            Timer::Stage(_) | Timer::Reschedule | Timer::Speculate => self.on_batch_timer(timer, sink),
+            Timer::ScaleService(_)
+            | Timer::ScaleNodes
+            | Timer::Provisioned
+            | Timer::SpotNotice(_)
+            | Timer::SpotEnd(_)
+            | Timer::Rebalance
+            | Timer::Copied(_)
+            | Timer::Sample => self.on_elastic_timer(timer, sink),
+            _ => self.on_resilience_timer(timer, sink),
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! Batch jobs in whole runs.
+
+mod gangs;
+mod queues;
+mod stages;
+mod swarm;
+
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::trace::{Incident, JobEvent, Trace};
+use switchyard::view::{BatchView, View};
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// With late binding, unless the text has policies of its own.
+fn parse(text: &str) -> Scenario {
+    let policies = if text.contains("policies:") { "" } else { "policies: {binding: late}\n" };
+    Scenario::parse(&format!("version: 1\n{policies}{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
+    builtin::scenario(key).unwrap().with(sets).unwrap()
+}
+
+/// A run at some moment.
+struct Run {
+    view: View,
+    trace: Trace,
+}
+
+impl Run {
+    fn of(scenario: &Scenario) -> Self {
+        Self::until(scenario, Time::NEVER)
+    }
+
+    fn until(scenario: &Scenario, until: Time) -> Self {
+        let (mut world, mut trace) = (World::new(scenario).unwrap(), Trace::new(1_000_000));
+        assert!(world.run_some(until, 200_000, &mut trace), "it does not end:\n{}", scenario.to_yaml());
+        assert_eq!(world.broken(), None);
+        Self { view: world.view(), trace }
+    }
+
+    fn figure(&self, name: &str) -> f64 {
+        switchyard::expect::figure(&self.view, name).unwrap_or_else(|| panic!("no {name}"))
+    }
+
+    fn batch(&self) -> &BatchView {
+        self.view.metrics.batch.as_deref().unwrap()
+    }
+
+    /// With their seconds.
+    fn events(&self) -> impl Iterator<Item = (f64, JobEvent)> {
+        self.trace.iter().filter_map(|event| match event.kind.incident()? {
+            Incident::Batch(what) => Some((event.at.as_secs_f64(), what)),
+            _ => None,
+        })
+    }
+}
+
+#[test]
+fn a_scenario_that_cannot_run_is_refused_with_the_place() {
+    for (key, path, value) in [
+        ("mapreduce", "until", "null"),
+        ("mapreduce", "policies.binding", "early"),
+        ("mapreduce", "batch.jobs", "[]"),
+        ("mapreduce", "batch.jobs.0.stages", "[]"),
+        ("mapreduce", "batch.jobs.0.queue", "none"),
+        ("mapreduce", "batch.jobs.0.stages.1.tasks", "999999"),
+        ("mapreduce", "batch.jobs.0.stages.0.cpu", "3"),
+        ("mapreduce", "batch.jobs.0.stages.0.cpu", "0"),
+        ("mapreduce", "batch.jobs.0.stages.0.gang", "17"),
+        ("mapreduce", "batch.jobs.0.stages.0.input.replicas", "0"),
+        ("mapreduce", "batch.stragglers.share", "1.5"),
+        ("mapreduce", "batch.late.every", "0"),
+        ("gang-deadlock", "batch.jobs.1.name", "A"),
+        ("gang-deadlock", "batch.jobs.1.stages.0.gang", "7"),
+        ("team-queues", "batch.jobs.0.queue", "research"),
+        ("team-queues", "batch.jobs.0.stages.0.checkpoint.every", "0"),
+        ("team-queues", "batch.queues.2.parent", "speech"),
+        ("team-queues", "batch.queues.1.name", "production"),
+        ("team-queues", "batch.queues.0.weight", "0"),
+    ] {
+        let error = builtin::scenario(key).unwrap().with(&[(path, value)]).unwrap_err();
+        assert_eq!(error.path, path, "{error}");
+    }
+}

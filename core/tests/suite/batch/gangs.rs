@@ -1,0 +1,121 @@
+//! Gangs start whole, stop whole, and never block one another.
+
+use super::{Run, built_in, parse};
+use switchyard::batch::gang::{Admission, Gang, starts};
+use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::rng::Rng;
+use switchyard::scenario::{Batch, Distribution, GangAdmission, Scenario};
+use switchyard::trace::JobEvent;
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// Two gangs that each fit alone, on one to four nodes of random size. `base` has at least two jobs.
+fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
+    let (mut rng, mut scenario) = (Rng::stream(seed, "gangs"), Scenario { seed, ..base.clone() });
+    let (nodes, cpu) = (1 + rng.below(4), 2 + rng.below(3));
+    (scenario.nodes[0].count, scenario.nodes[0].cpu) = (nodes as u16, cpu as f64);
+    scenario.network.latency = (rng.below(2) == 0).then_some(Distribution::Exponential { mean: Duration(50_000) });
+    let mut batch = Batch { gangs, ..(**base.batch.as_ref().unwrap()).clone() };
+    batch.jobs.truncate(2);
+    for job in &mut batch.jobs {
+        let (size, stage) = (1 + rng.below(2), &mut job.stages[0]);
+        stage.gang = 1 + rng.below(nodes * (cpu / size)) as u32;
+        (stage.tasks, stage.cpu) = (stage.gang + rng.below(2) as u32, size as f64);
+        job.arrival = Time(rng.below(2) * SECOND);
+    }
+    Scenario { batch: Some(batch.into()), ..scenario }
+}
+
+/// Of so many seeds, those in which a job is left waiting. `GANG_SEEDS` asks for more.
+fn blocked(gangs: &[GangAdmission], seeds: u64) -> usize {
+    let base = built_in("gang-deadlock", &[("until", "null"), ("expect", "{}")]);
+    let is_blocked = |seed: &u64| {
+        let mut world = World::new(&two_gangs(&base, *seed, gangs[*seed as usize % gangs.len()])).unwrap();
+        world.run(Time::NEVER, &mut ());
+        world.tally().completed < world.tally().arrived
+    };
+    (0..seeds).filter(is_blocked).count()
+}
+
+#[test]
+fn two_gangs_that_fit_alone_never_block_one_another() {
+    let seeds = std::env::var("GANG_SEEDS").map_or(3_000, |seeds| seeds.parse().unwrap());
+    assert_eq!(blocked(&[GangAdmission::Backfill, GangAdmission::Strict, GangAdmission::Skip], seeds), 0);
+    let one_by_one = blocked(&[GangAdmission::OneByOne], seeds / 10);
+    println!("blocked: 0 of {seeds}; placed one by one, {one_by_one} of {}", seeds / 10);
+    assert!(one_by_one > 0);
+}
+
+#[test]
+fn a_run_starts_gangs_when_the_exercise_does() {
+    for seed in 0..100 {
+        let mut rng = Rng::stream(seed, "gangs");
+        let mut gangs = [(); 5].map(|()| Gang {
+            members: 1 + rng.below(6) as u32,
+            runs: Duration::from_secs(1 + rng.below(9)),
+            arrives: Time(rng.below(9) * SECOND),
+        });
+        gangs.sort_by_key(|gang| gang.arrives);
+        let job = |(place, Gang { members, runs, arrives }): (usize, &Gang)| {
+            format!(
+                "{{name: j{place}, arrival: {arrives}, stages: [{{tasks: {members}, gang: {members}, service: {{fixed: {runs}}}}}]}}"
+            )
+        };
+        let jobs = gangs.iter().enumerate().map(job).collect::<Vec<_>>().join(", ");
+        for (key, admission) in [("strict", Admission::Strict), ("skip", Admission::Skip)] {
+            let run =
+                Run::of(&parse(&format!("nodes: [{{count: 3, cpu: 2}}]\nbatch: {{gangs: {key}, jobs: [{jobs}]}}")));
+            let waits = starts(6, &gangs, admission)
+                .into_iter()
+                .zip(gangs)
+                .map(|(at, it)| at.unwrap().since(it.arrives).as_secs_f64());
+            assert!(run.batch().jobs.iter().map(|job| job.wait).eq(waits), "seed {seed}, {key}");
+        }
+    }
+}
+
+#[test]
+fn a_reservation_lets_short_jobs_pass_and_does_not_delay_the_gang() {
+    let waits = |gangs| {
+        let run = Run::of(&built_in("gang-backfill", &[("batch.gangs", gangs)]));
+        ["wide", "short"].map(|job| run.figure(&format!("jobs.{job}.wait")))
+    };
+    assert_eq!([waits("backfill"), waits("strict")], [[55.0, 0.0], [55.0, 80.0]]);
+    assert!(waits("skip")[0] > 150.0);
+}
+
+#[test]
+fn a_gang_that_loses_a_member_stops_and_goes_on_from_its_checkpoint() {
+    let run = Run::of(&parse(
+        "nodes: [{count: 5}]
+script: [{at: 25s, remove_node: w2}]
+batch: {jobs: [{name: a, stages: [{tasks: 4, gang: 4, service: {fixed: 60s}, checkpoint: {every: 10s}}]}]}",
+    ));
+    assert!(run.events().any(|event| event == (25.0, JobEvent::GangStopped { job: 0, members: 3 })));
+    assert_eq!([run.figure("jobs.a.turnaround"), run.figure("batch.wasted")], [65.0, 4.0 * 5.0]);
+}
+
+#[test]
+fn members_beyond_the_minimum_start_as_room_comes() {
+    let scenario =
+        parse("nodes: [{cpu: 5}]\nbatch: {jobs: [{name: a, stages: [{tasks: 8, gang: 4, service: {fixed: 10s}}]}]}");
+    assert_eq!(Run::until(&scenario, Time(SECOND)).batch().jobs[0].stages[0].running, 5);
+    assert_eq!(Run::of(&scenario).figure("jobs.a.turnaround"), 20.0);
+}
+
+#[test]
+fn a_gang_that_no_longer_fits_holds_no_other_back() {
+    for gangs in ["strict", "backfill"] {
+        let run = Run::of(&parse(&format!(
+            "nodes: [{{count: 4}}]
+script: [{{at: 0s, remove_node: w1}}]
+batch:
+  gangs: {gangs}
+  jobs:
+    - {{name: large, arrival: 1s, stages: [{{tasks: 4, gang: 4, service: {{fixed: 10s}}}}]}}
+    - {{name: small, arrival: 2s, stages: [{{tasks: 2, gang: 2, service: {{fixed: 10s}}}}]}}"
+        )));
+        assert_eq!([run.figure("batch.done"), run.figure("jobs.small.wait")], [1.0, 0.0]);
+    }
+}

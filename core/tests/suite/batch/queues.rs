@@ -1,0 +1,97 @@
+//! Guaranteed shares are lent and taken back, and what that wastes is counted.
+
+use super::{Run, built_in, parse};
+use switchyard::clock::{SECOND, Time};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn shares(run: &Run) -> Vec<f64> {
+    run.batch().queues.iter().map(|queue| queue.share).collect()
+}
+
+#[test]
+fn shares_come_back_level_by_level() {
+    let at = |seconds| shares(&Run::until(&built_in("team-queues", &[]), Time(seconds * SECOND)));
+    // Production, research, and the parts of research.
+    assert_eq!(at(39), [0.0, 1.0, 1.0, 0.0]);
+    assert_eq!(at(41), [0.5, 0.5, 0.5, 0.0]);
+    assert_eq!(at(81), [0.5, 0.5, 0.25, 0.25]);
+}
+
+#[test]
+fn what_is_wasted_is_the_work_since_the_last_checkpoint() {
+    let wasted = |sets| Run::of(&built_in("team-queues", sets)).figure("batch.wasted");
+    // Eight tasks go at 40 s and four at 80 s; a checkpoint is written every 31 s.
+    assert_eq!(wasted(&[]), 8.0 * 9.0 + 4.0 * 18.0);
+    assert_eq!(wasted(&[("batch.jobs.0.stages.0.checkpoint", "null")]), 8.0 * 40.0 + 4.0 * 80.0);
+    let patient = Run::of(&built_in("team-queues", &[("batch.reclaim", "false")]));
+    // The borrower's tasks end after 300 s of work and nine checkpoints.
+    assert_eq!([patient.figure("batch.wasted"), patient.figure("queues.production.starved")], [0.0, 309.0 - 40.0]);
+}
+
+#[test]
+fn a_later_queue_has_its_share_within_a_minute_under_each_fair_policy() {
+    let hour = "service: {fixed: 1h}";
+    let plane = "until: 5m\ncontrol: raft\nnodes: [{count: 10, cpu: 4, memory: 16}]";
+    for policy in ["max_min", "drf"] {
+        let run = Run::of(&parse(&format!(
+            "{plane}
+policies: {{binding: late, queue: {{{policy}: {{reclaim: true}}}}}}
+workload:
+  - {{class: a, tenant: a, arrivals: {{deterministic: {{every: 10ms}}}}, {hour}, limit: 40}}
+  - {{class: b, tenant: b, start: 60s, arrivals: {{deterministic: {{every: 1ms}}}}, service: {{fixed: 2m}}, limit: 20}}"
+        )));
+        let (waited, preempted) = (run.figure("classes.b.response.max"), run.figure("tally.preempted"));
+        println!("{policy}: its half after {waited:.3} s, {preempted} preempted");
+        assert!(waited < 1.0 && preempted == 20.0 && run.figure("classes.b.tasks") == 20.0, "{policy}");
+    }
+    let run = Run::of(&parse(&format!(
+        "{plane}
+batch:
+  reclaim: true
+  queues: [{{name: a}}, {{name: b}}]
+  jobs:
+    - {{name: a, queue: a, stages: [{{tasks: 40, {hour}}}]}}
+    - {{name: b, queue: b, arrival: 60s, stages: [{{tasks: 40, {hour}}}]}}"
+    )));
+    let (waited, wasted) = (run.figure("queues.b.starved"), run.figure("batch.wasted"));
+    println!("queues: its half after {waited:.3} s, {} preempted, {wasted:.0} s wasted", run.batch().preempted);
+    assert!(waited < 1.0 && (1_100.0..1_220.0).contains(&wasted));
+    assert_eq!((shares(&run), run.batch().preempted, run.view.tally.preempted), (vec![0.5, 0.5], 20, 20));
+}
+
+/// Queue `b` asks for so many processors of ten at 10 s, while `a` runs these jobs.
+fn contest(jobs: &str, wanted: &str) -> Run {
+    let text = format!(
+        "nodes: [{{cpu: 10}}]
+batch:
+  reclaim: true
+  queues: [{{name: a}}, {{name: b, max: 0.7}}]
+  jobs: [{jobs}, {{name: b, queue: b, arrival: 10s, stages: [{{{wanted}, service: {{fixed: 1h}}}}]}}]"
+    );
+    Run::until(&parse(&text), Time(20 * SECOND))
+}
+
+fn job(name: &str, arrival: u32, stage: &str) -> String {
+    format!("{{name: {name}, queue: a, arrival: {arrival}s, stages: [{{{stage}, service: {{fixed: 1h}}}}]}}")
+}
+
+#[test]
+fn the_tasks_that_lose_the_least_go_and_no_more_than_needed() {
+    let running = |run: &Run| run.batch().jobs.iter().map(|job| job.stages[0].running).collect::<Vec<_>>();
+    let run = contest(&format!("{}, {}", job("old", 0, "tasks: 6"), job("new", 8, "tasks: 4")), "tasks: 3");
+    assert_eq!((running(&run), run.figure("batch.wasted")), (vec![6, 1, 3], 3.0 * 2.0));
+    // The small task is not enough, and need not go once the gang has.
+    let run = contest(
+        &format!("{}, {}", job("gang", 0, "tasks: 9, gang: 9"), job("small", 8, "tasks: 1")),
+        "tasks: 3, gang: 3",
+    );
+    assert_eq!((running(&run), run.batch().preempted), (vec![0, 1, 3], 9));
+}
+
+#[test]
+fn nothing_is_preempted_in_order_to_borrow_and_no_queue_exceeds_its_max() {
+    let run = contest(&job("a", 0, "tasks: 10"), "tasks: 6, gang: 6");
+    assert_eq!((shares(&run), run.batch().preempted), (vec![1.0, 0.0], 0));
+    assert_eq!(shares(&contest(&job("a", 0, "tasks: 1"), "tasks: 9")), [0.1, 0.7]);
+}

@@ -1,0 +1,100 @@
+//! Map, shuffle and reduce: locality, skew, stragglers and their copies.
+
+use super::{Run, built_in, parse};
+use switchyard::race::{Race, setting};
+use switchyard::trace::JobEvent;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+#[test]
+fn a_reducer_fetches_the_output_of_other_nodes_and_its_part_follows_the_skew() {
+    let run = |skew: f64| {
+        Run::of(&parse(&format!(
+            "nodes: [{{count: 4}}]
+network: {{bandwidth: 10}}
+batch:
+  jobs:
+    - name: j
+      stages:
+        - {{name: map, tasks: 8, service: {{fixed: 10s}}, output: 20}}
+        - {{name: reduce, tasks: 2, service: {{fixed: 30s}}, skew: {skew}}}"
+        )))
+    };
+    // Two waves of maps. Of 160 of output three quarters lie elsewhere, and a reducer needs half: 6 s.
+    assert_eq!(run(0.0).figure("makespan"), 20.0 + 6.0 + 30.0);
+    // The parts are 1 to 1/2: the first has 4/3 of the mean.
+    assert!((run(1.0).figure("makespan") - (20.0 + 36.0 * 4.0 / 3.0)).abs() < 0.001);
+}
+
+#[test]
+fn waiting_a_little_puts_tasks_beside_their_input() {
+    let local = |wait: &str| {
+        let jobs = (0..40).map(|job| {
+            format!("{{name: j{job}, stages: [{{name: map, tasks: 4, service: {{uniform: {{low: 5s, high: 15s}}}}, input: {{size: 128}}}}]}}")
+        });
+        let jobs = jobs.collect::<Vec<_>>().join(", ");
+        let text = format!(
+            "nodes: [{{count: 20}}]\nnetwork: {{bandwidth: 25}}\nbatch: {{locality_wait: {wait}, jobs: [{jobs}]}}"
+        );
+        let run = Run::of(&parse(&text));
+        let fetches = run.events().filter(|event| matches!(event.1, JobEvent::InputFetching { shuffle: false, .. }));
+        assert_eq!(fetches.count() as f64, (160.0 * (1.0 - run.figure("batch.locality"))).round());
+        run.figure("batch.locality")
+    };
+    assert!(local("0s") < 0.6 && local("10s") > 0.9, "{} and {}", local("0s"), local("10s"));
+}
+
+#[test]
+fn speculative_copies_cut_the_makespan() {
+    // What the scenario's summary says of the lane without copies.
+    assert_eq!(Run::of(&built_in("mapreduce", &[("batch.speculate", "false")])).figure("makespan").round(), 362.0);
+    let mut ratios = Vec::new();
+    for seed in 1..=20 {
+        let seed = seed.to_string();
+        let run = |speculate| {
+            Run::of(&built_in("mapreduce", &[("seed", &seed), ("until", "1h"), ("batch.speculate", speculate)]))
+        };
+        let (with, without) = (run("true"), run("false"));
+        // Each of the 76 tasks counts once, whichever copy did it.
+        assert_eq!(
+            (with.view.tally.completed, with.view.tally.rejected),
+            (76, with.batch().copies.into()),
+            "seed {seed}"
+        );
+        assert_eq!((without.batch().copies, without.batch().wasted), (0, 0.0));
+        ratios.push(with.figure("makespan") / without.figure("makespan"));
+    }
+    ratios.sort_by(f64::total_cmp);
+    println!("makespan with copies over that without: {:.2} ({:.2} to {:.2})", ratios[10], ratios[0], ratios[19]);
+    assert!(ratios[10] < 0.65 && ratios[19] < 1.05);
+}
+
+/// Eight tasks of a minute on ten nodes.
+fn speculating(stage: &str, script: &str) -> Run {
+    Run::of(&parse(&format!(
+        "until: 1h
+nodes: [{{count: 10}}]
+script: [{script}]
+batch: {{speculate: true, late: {{min_age: 30s}}, jobs: [{{name: j, stages: [{{tasks: 8, service: {{fixed: 60s}}{stage}}}]}}]}}"
+    )))
+}
+
+#[test]
+fn a_copy_saves_a_task_from_its_node_but_not_from_its_data() {
+    assert_eq!(speculating("", "").batch().copies, 0);
+    for fault in ["slow: {node: w1, factor: 0.1}", "pause: w1", "crash: w1"] {
+        let run = speculating("", &format!("{{at: 1s, {fault}}}"));
+        assert_eq!((run.figure("jobs.j.turnaround"), run.batch().copies_won), (90.0, 1), "{fault}");
+    }
+    let skewed = speculating(", skew: 1.5", "");
+    assert!(skewed.batch().copies > 0 && skewed.batch().copies_won == 0 && skewed.batch().wasted > 60.0);
+}
+
+#[test]
+fn lanes_of_a_race_may_differ_in_rules_but_not_in_jobs() {
+    let scenario = built_in("mapreduce", &[]);
+    let race = |other| Race::new(&scenario, &["as-is", other].map(|lane| setting(lane).unwrap()), 1);
+    let mut copies = race("batch.speculate=false").unwrap();
+    while !copies.advance(10_000).unwrap() {}
+    assert_eq!(race("batch.jobs.0.stages.0.tasks=3").err().unwrap().problem.path, "batch.jobs");
+}

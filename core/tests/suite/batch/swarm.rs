@@ -1,0 +1,97 @@
+//! Random jobs, queues and rules, beside other tasks and under random faults.
+
+use super::{Run, parse};
+use std::collections::BTreeMap;
+use switchyard::rng::Rng;
+use switchyard::trace::{EventKind, Fingerprint};
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn text(seed: u64) -> String {
+    let mut rng = Rng::stream(seed, "jobs");
+    let mut pick = |options: &[&'static str]| options[rng.below(options.len() as u64) as usize];
+    let mut jobs = String::new();
+    for job in 0..5 {
+        let mut stage = || {
+            let size =
+                pick(&["tasks: 1", "tasks: 9", "tasks: 4, gang: 4", "tasks: 6, gang: 3", "tasks: 2, gang: 2, cpu: 2"]);
+            let more = pick(&[
+                "",
+                "input: {size: 5, replicas: 1},",
+                "checkpoint: {every: 1s, cost: 100ms},",
+                "output: 3, skew: 1,",
+            ]);
+            format!("{{{size}, {more} service: {{uniform: {{low: 1s, high: 4s}}}}}}")
+        };
+        let stages = [stage(), stage()].join(", ");
+        let (queue, arrival) = (pick(&["a", "b1", "b2"]), pick(&["0s", "1s", "2500ms", "6s"]));
+        jobs += &format!("    - {{name: j{job}, queue: {queue}, arrival: {arrival}, stages: [{stages}]}}\n");
+    }
+    let (queue, gangs) = (
+        pick(&["fcfs", "srtf", "round_robin", "easy", "{drf: {reclaim: true}}", "processor_sharing"]),
+        pick(&["backfill", "strict", "skip"]),
+    );
+    let plane = match seed % 4 {
+        0 => "",
+        1 => "script: [{at: 3s, pause: w1}, {at: 4s, crash: w2}, {at: 9s, resume: w1}, {at: 12s, restart: w2}]",
+        2 => "faults: {random: {crash: 0.2, pause: 0.1, partition: 0.1}, until: 20s, length: 2s}",
+        _ => "control: raft\nfaults: {random: {crash: 0.3, pause: 0.1, partition: 0.1}, until: 20s, length: 2s}",
+    };
+    let latency = if seed.is_multiple_of(8) { "" } else { ", latency: {exponential: {mean: 3ms}}" };
+    format!(
+        "seed: {seed}
+until: 4m
+nodes: [{{count: 4, cpu: 2}}]
+network: {{bandwidth: 10{latency}}}
+policies: {{binding: late, queue: {queue}, detect: {{heartbeat: 500ms, timeout: 2s}}}}
+workload: [{{tenant: t, arrivals: {{poisson: {{rate: 1}}}}, service: {{fixed: 300ms}}, limit: 10}}]
+{plane}
+batch:
+  gangs: {gangs}
+  reclaim: {}
+  speculate: {}
+  late: {{min_age: 2s, every: 1s}}
+  locality_wait: {}
+  stragglers: {{share: 0.1, slowdown: 4}}
+  queues: [{{name: a}}, {{name: b, weight: 2}}, {{name: b1, parent: b}}, {{name: b2, parent: b, weight: 3}}]
+  jobs:
+{jobs}",
+        pick(&["true", "true", "false"]),
+        pick(&["true", "false"]),
+        pick(&["0s", "1s"]),
+    )
+}
+
+#[test]
+fn every_job_ends_and_every_task_ends_once() {
+    let seeds = std::env::var("BATCH_SEEDS").map_or(32, |seeds| seeds.parse().unwrap());
+    let (mut preempted, mut copies) = (0, 0);
+    for seed in 0..seeds {
+        let run = Run::of(&parse(&text(seed)));
+        let tally = run.view.tally;
+        assert_eq!((run.batch().done, tally.completed + tally.rejected), (5, tally.arrived), "{}", text(seed));
+        assert_eq!((run.view.central.length, tally.running), (0, 0), "seed {seed}");
+        assert!(tally.rejected <= run.batch().copies.into(), "seed {seed}");
+        let mut ends = BTreeMap::new();
+        for event in run.trace.iter() {
+            if let EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. } = event.kind {
+                assert_eq!(ends.insert(task, event.at), None, "seed {seed}");
+            }
+        }
+        (preempted, copies) = (preempted + run.batch().preempted, copies + run.batch().copies);
+    }
+    assert!(preempted > 0 && copies > 0);
+}
+
+#[test]
+fn a_clone_goes_on_like_the_original_whether_or_not_events_are_made() {
+    for seed in 0..3 {
+        let mut world = World::new(&parse(&text(seed))).unwrap();
+        world.run("5s".parse().unwrap(), &mut Fingerprint::default());
+        let mut clone = world.clone();
+        world.run(world.until(), &mut Fingerprint::default());
+        clone.run(clone.until(), &mut ());
+        assert_eq!(world.metrics(), clone.metrics(), "seed {seed}");
+    }
+}

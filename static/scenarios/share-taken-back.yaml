@@ -1,0 +1,18 @@
+version: 1
+title: A late tenant gets its share
+summary: One tenant fills the cluster with long tasks before another arrives. Fair sharing alone makes the second wait until they end; with reclaim, half of them make way at once.
+until: 4m
+nodes:
+  - {count: 4, cpu: 2}
+workload:
+  - {class: early, tenant: early, arrivals: {deterministic: {every: 1s}}, service: {fixed: 3m}, limit: 8}
+  - {class: late, tenant: late, start: 20s, arrivals: {deterministic: {every: 1s}}, service: {fixed: 30s}, limit: 4}
+policies:
+  binding: late
+  queue: {drf: {reclaim: true}}
+lanes:
+  - "queue=drf"
+  - "as-is"
+expect:
+  classes.late.response.max: 0
+  tally.preempted: 4

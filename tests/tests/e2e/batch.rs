@@ -1,0 +1,25 @@
+//! Jobs show their stages and queues their shares; lanes differ in the rules of the batch scheduler.
+
+use crate::harness::visit;
+use crate::resilience::{is_accessible, open_at};
+use anyhow::Result;
+
+#[tokio::test]
+async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
+    visit("jobs_show_their_stages", async |page| {
+        page.as_a_newcomer().await?;
+        open_at(page, "mapreduce", 210).await?;
+        page.says("batch-job", &["map 64 of 64 done", "reduce 12 of 12 done", "done after"]).await?;
+        open_at(page, "team-queues", 90).await?;
+        page.says("batch-queue", &["production", "50 %, guaranteed 50 %"]).await?;
+        page.says("batch-preempted", &["12"]).await?;
+        is_accessible(page, "the jobs").await?;
+        open_at(page, "gang-deadlock", 110).await?;
+        page.says("batch-job", &["holds room for 4"]).await?;
+        page.says("stage", &["Nothing can move"]).await?;
+        page.type_text("v").await?;
+        page.says("lane-1-name", &["gangs: backfill"]).await?;
+        page.says("race-verdict", &["B", "Most jobs done: 3, against 1"]).await
+    })
+    .await
+}

@@ -1,0 +1,21 @@
+//! Autoscalers have their charts, and a race over their settings has its frontier.
+
+use crate::harness::visit;
+use crate::resilience::{is_accessible, open_at};
+use anyhow::{Result, ensure};
+
+#[tokio::test]
+async fn node_pools_have_their_charts_and_their_frontier() -> Result<()> {
+    visit("node_pools", async |page| {
+        open_at(page, "node-pools", 600).await?;
+        page.says("elastic", &["bill so far", "Containers", "Nodes in service"]).await?;
+        page.type_text("v").await?;
+        page.says("lane-1-name", &["target: 40"]).await?;
+        page.says("race-verdict", &["On the frontier"]).await?;
+        let places =
+            "return new Set([...document.querySelectorAll('.frontier .letter')].map(dot => dot.style.left)).size";
+        ensure!(page.ask::<u32>(places, Vec::new()).await? > 2, "the lanes have the same bill");
+        is_accessible(page, "the frontier").await
+    })
+    .await
+}
