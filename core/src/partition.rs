@@ -8,9 +8,9 @@
 //! | `modulo` | is the shard's hash modulo n | n/(n+1) | |
 //! | `ranges` | owns the run of shards around it | half of the widest range | Chang et al., *Bigtable* (2006) |
 //!
-//! Further replicas go to the next different nodes in the partitioner's order. When a node leaves `jump` or `modulo`, the last
-//! bucket takes its number; when one leaves `ranges`, its narrower neighbour takes its range. Left out: weights, zones, and
-//! splits by load.
+//! Further replicas go to the next different nodes in the partitioner's order, of the zones that have the fewest so far. When a
+//! node leaves `jump` or `modulo`, the last bucket takes its number; when one leaves `ranges`, its narrower neighbour takes its
+//! range. Left out: weights, and splits by load.
 
 pub mod moved;
 
@@ -53,6 +53,8 @@ pub struct Layout {
     /// For `ranges`, by member: its first shard. Invariant: ascending from 0.
     starts: Vec<u32>,
     ring: Ring,
+    /// By node: the hash of its zone's name. Empty where replicas are not spread over zones.
+    zones: Vec<u64>,
 }
 
 impl Layout {
@@ -61,7 +63,8 @@ impl Layout {
     pub fn new(partitioner: Partitioner, [shards, points]: [u32; 2], seed: u64, members: Vec<NodeId>) -> Self {
         let count = members.len() as u64;
         let starts = (0..count).map(|place| (place * u64::from(shards) / count) as u32).collect();
-        let mut layout = Self { partitioner, shards, points, seed, members, starts, ring: Ring::default() };
+        let mut layout =
+            Self { partitioner, shards, points, seed, members, starts, ring: Ring::default(), zones: Vec::new() };
         layout.make_ring();
         layout
     }
@@ -70,6 +73,12 @@ impl Layout {
     #[must_use]
     pub fn members(&self) -> &[NodeId] {
         &self.members
+    }
+
+    /// Says in which zone a node is. Nodes of which nothing is said are in one zone.
+    pub fn set_zone(&mut self, node: NodeId, zone: &str) {
+        self.zones.resize(self.zones.len().max(node.index() + 1), 0);
+        self.zones[node.index()] = xxh64(zone.as_bytes(), 0);
     }
 
     /// Takes in a node that is no member.
@@ -105,7 +114,11 @@ impl Layout {
         let (count, hash) = (self.members.len(), self.hash(0, shard));
         let (wanted, mut holders) = (replicas.min(count), Vec::new());
         for turn in 0..wanted {
-            let is_new = |node: &NodeId| !holders.contains(node);
+            let zone = |node: &NodeId| self.zones.get(node.index()).copied().unwrap_or(0);
+            let beside = |node: &NodeId| holders.iter().filter(|holder| zone(holder) == zone(node)).count();
+            let others = self.members.iter().filter(|node| !holders.contains(*node));
+            let fewest = if self.zones.is_empty() { turn } else { others.map(beside).min().unwrap_or(0) };
+            let is_new = |node: &NodeId| !holders.contains(node) && beside(node) == fewest;
             let onward = |first: usize| (first..first + count).map(|place| self.members[place % count]).find(is_new);
             holders.extend(match self.partitioner {
                 Partitioner::Ring => self.ring.walk(hash).find(is_new),

@@ -52,6 +52,7 @@ impl Run {
 fn a_scenario_that_cannot_run_is_refused_with_the_place() {
     for (key, path, value, place) in [
         ("node-pools", "until", "null", "until"),
+        ("shard-join", "data.spread_by", "zone", "data.spread_by"),
         ("node-pools", "autoscale.services.0.service", "api", "autoscale.services.0.service"),
         ("node-pools", "autoscale.services.0.class", "none", "autoscale.services.0.class"),
         ("node-pools", "policies.binding", "late", "autoscale.services.0.class"),

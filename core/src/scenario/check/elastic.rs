@@ -4,7 +4,8 @@ use super::parts::{named, positive, range};
 use super::{CONTAINERS, Checked, NODES, Problem};
 use crate::clock::Duration;
 use crate::scenario::{
-    Autoscale, Binding, Data, Horizontal, NodeScaling, Pace, Pool, ScaleMetric, Scenario, ServiceKind,
+    Autoscale, Binding, Data, HOSTNAME, Horizontal, NodeScaling, NodeSpec, Pace, Pool, REGION, ScaleMetric, Scenario,
+    ServiceKind,
 };
 
 /// The most nodes that hold data; nodes that join beyond that get none.
@@ -126,6 +127,13 @@ fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> Checked {
     }
     range("shards", data.shards.into(), 1.0, 100_000.0)?;
     range("replicas", data.replicas.into(), 1.0, workers.min(7) as f64)?;
+    let has_label = |label: &String| {
+        let is_implied = |node: &NodeSpec| label == HOSTNAME || label == REGION && node.region.is_some();
+        scenario.nodes.iter().any(|node| node.labels.contains_key(label) || is_implied(node))
+    };
+    if let Some(label) = data.spread_by.as_ref().filter(|label| !has_label(label)) {
+        return Err(Problem::new("spread_by", format!("no node has the label {label:?}")));
+    }
     range("points", data.points.into(), 1.0, 4_096.0)?;
     range("size", data.size, 0.001, 1e12)?;
     range("rate", data.rate, 0.001, scenario.network.bandwidth.unwrap_or(1e12))?;

@@ -62,7 +62,7 @@ impl World {
 
     pub(super) fn rebalance(&mut self, sink: &mut AnySink<'_>) {
         self.after(ROUND, Timer::Rebalance);
-        store!(self).make_room(self.workers.len());
+        store!(self).make_room(&self.workers);
         let Some(control) = self.serving_control() else { return };
         if !std::mem::take(&mut store!(self).missed).is_empty() {
             self.controls[control.index()].dispatcher.may_have_room();

@@ -12,6 +12,7 @@ use crate::partition::{Layout, shard_of};
 use crate::scenario::{Data, Scenario, Shared};
 use crate::trace::{Adjustment, AnySink};
 use crate::view::DataFigures;
+use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 
 /// A set of shards.
@@ -102,9 +103,15 @@ impl Store {
         self.layout.members().len() >= nodes + usize::from(self.spec.replicas)
     }
 
-    pub fn make_room(&mut self, nodes: usize) {
-        self.held.resize(nodes, Shards::default());
-        self.transfers.resize(nodes, Transfers::default());
+    /// Takes note of the workers that are new.
+    pub fn make_room(&mut self, workers: &[Worker]) {
+        for (node, worker) in (0..).map(NodeId).zip(workers).skip(self.held.len()) {
+            if let Some(zone) = self.spec.spread_by.as_ref().and_then(|label| worker.marks.labels.get(label)) {
+                self.layout.set_zone(node, zone);
+            }
+        }
+        self.held.resize(workers.len(), Shards::default());
+        self.transfers.resize(workers.len(), Transfers::default());
     }
 
     pub fn weight(&self) -> usize {
@@ -130,7 +137,7 @@ impl World {
             readers: spec.read_by.iter().filter_map(|class| self.class(class)).collect(),
             spec,
         };
-        store.make_room(self.workers.len());
+        store.make_room(&self.workers);
         let mut slots = Vec::new();
         for shard in 0..store.spec.shards {
             for node in store.wanted(shard) {
@@ -189,7 +196,7 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn on_holder_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(store) = &mut state!(self).store else { return };
-        store.make_room(self.workers.len());
+        store.make_room(&self.workers);
         let mut shards = 0;
         if !self.workers[node.index()].is_reachable() {
             for shard in store.held[node.index()].clone().iter() {

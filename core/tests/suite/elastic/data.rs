@@ -163,3 +163,24 @@ autoscale:
     assert_eq!(["pools.removed", "data.lost", "data.under_replicated"].map(|name| run.figure(name)), [2.0, 0.0, 0.0]);
     assert!(run.figure("data.moved") >= 30.0);
 }
+
+#[test]
+fn replicas_that_are_spread_over_zones_outlive_a_zone() {
+    for partitioner in ["rendezvous", "jump", "ring", "ranges", "modulo"] {
+        let lost = |spread: &str| {
+            let run = Run::of(&parse(&format!(
+                "until: 20s
+nodes: [{{name: a, count: 3, labels: {{zone: a}}}}, {{name: b, count: 2, labels: {{zone: b}}}}]
+data: {{shards: 60, size: 1, rate: 100, replicas: 2, partitioner: {partitioner}{spread}}}
+script:
+  - {{at: 1s, add_node: {{name: a4, labels: {{zone: a}}}}}}
+  - {{at: 10s, crash: a1}}
+  - {{at: 10s, crash: a2}}
+  - {{at: 10s, crash: a3}}
+  - {{at: 10s, crash: a4}}"
+            )));
+            run.figure("data.lost")
+        };
+        assert!(lost(", spread_by: zone") == 0.0 && lost("") > 0.0, "{partitioner}");
+    }
+}

@@ -24,6 +24,7 @@ lines! {
     "a service has one autoscaler, and a class one service", "一个服务只能有一个伸缩器，一个类别只能由一个服务处理";
     "the service requests no cpu, so it has no utilisation", "这个服务没有请求 cpu，无法计算利用率";
     "tasks are routed to containers and shards only with binding: early", "只有 binding: early 时，任务才能按容器和分片路由";
+    "no node has the label {label:?}", "没有节点带有标签 {0}";
     "another pool has this name", "已有同名的节点池";
     "a pool names and counts its nodes: leave name and count out", "节点的名称和数量由节点池决定：请去掉 name 和 count";
     "clients cannot repeat tasks that wait for each other", "相互依赖的任务不能由客户端重试";
