@@ -1,0 +1,188 @@
+//! Cases of the weaker models and of transactions.
+
+use super::linear::holds;
+use super::{Given, Problem};
+use crate::causal::Causal;
+use crate::read::words::{self, Verb};
+use crate::session::Guarantee;
+use crate::transactions::{self, Isolation, VersionOrder};
+use crate::verdict::{Anomaly, Finding};
+use crate::{Access, Action, Error, History, Model, Operation, Outcome, Place, Value, Work, order};
+use serde_json::{Value as Json, json};
+use std::collections::BTreeMap;
+
+pub(super) fn session(case: &Given) -> Result<Json, Problem> {
+    let mut built = Builder::new(Model::Register, Value::Nil);
+    let mut writes: BTreeMap<Value, Vec<usize>> = BTreeMap::new();
+    for (_, session) in case.field("sessions")?.fields()? {
+        built.next_client();
+        for step in session.items()? {
+            let [word, key, value] = step.tuple()?;
+            if is_write(&word)? {
+                writes.entry(value.value()).or_default().push(built.history.operations.len());
+                built.add(&step, key.text()?.into(), Action::Write(value.present("a value")?), Value::Nil);
+            } else {
+                let reads = key.fields()?.into_iter().map(|(key, value)| Access::Read(key.into(), value.value()));
+                built.add(&step, Value::Nil, Action::Transaction(reads.collect()), Value::Nil);
+            }
+        }
+    }
+    let write = |value: &Given| match writes.get(&value.value()).map(Vec::as_slice) {
+        Some(&[write]) => Ok(write),
+        _ => Err(value.not("a value that is written once")),
+    };
+    let order: Vec<_> = case.field("order")?.items()?.iter().map(write).collect::<Result<_, _>>()?;
+    let keeps = |guarantees: &[Guarantee]| {
+        built.located(crate::session::check(&built.history, &order, guarantees, Work::DEFAULT)).map(|it| holds(&it))
+    };
+    Ok(json!({
+        "readYourWrites": keeps(&[Guarantee::ReadYourWrites])?,
+        "monotonicReads": keeps(&[Guarantee::MonotonicReads])?,
+        "monotonicWrites": keeps(&[Guarantee::MonotonicWrites])?,
+        "writesFollowReads": keeps(&[Guarantee::WritesFollowReads])?,
+        "together": keeps(&Guarantee::ALL)?,
+    }))
+}
+
+pub(super) fn causal(case: &Given) -> Result<Json, Problem> {
+    let mut built = Builder::new(Model::Register, Value::Int(0));
+    for process in case.field("processes")?.items()? {
+        built.next_client();
+        for step in process.items()? {
+            let [word, key, value] = step.tuple()?;
+            let (key, value) = (key.present("a key")?, value.present("a value")?);
+            match is_write(&word)? {
+                true => built.add(&step, key, Action::Write(value), Value::Nil),
+                false => built.add(&step, key, Action::Read, value),
+            };
+        }
+    }
+    let keeps = |it| built.located(crate::causal::check(&built.history, it, Work::DEFAULT)).map(|it| holds(&it));
+    let (causal, convergent, memory) = (keeps(Causal::Weak)?, keeps(Causal::Convergent)?, keeps(Causal::Memory)?);
+    let sequential = match convergent == false || memory == false {
+        true => Json::Bool(false),
+        false => holds(&built.located(order::sequential(&built.history, Work::DEFAULT))?),
+    };
+    Ok(json!({"causal": causal, "convergent": convergent, "memory": memory, "sequential": sequential}))
+}
+
+pub(super) fn staleness(case: &Given) -> Result<Json, Problem> {
+    let mut built = Builder::new(Model::Register, Value::Nil);
+    built.next_client();
+    let mut free_ms = i64::MIN;
+    for step in case.field("writes")?.items()? {
+        let [value, called, answered] = step.tuple()?;
+        let (called, answered) = (called.whole()?, answered.whole()?);
+        if called < std::mem::replace(&mut free_ms, answered) || answered < called {
+            return Err(step.problem("expected a call after the last answer, and an answer after the call"));
+        }
+        let write = built.add(&step, Value::Nil, Action::Write(value.present("a value")?), Value::Nil);
+        (write.called, write.answered) = (called, Some(answered));
+    }
+    for step in case.field("reads")?.items()? {
+        let [started, value] = step.tuple()?;
+        built.next_client();
+        let read = built.add(&step, Value::Nil, Action::Read, value.value());
+        (read.called, read.answered) = (started.whole()?, Some(started.whole()?));
+    }
+    built.history.operations.sort_by_key(|operation| operation.called);
+    let lags = built.located(crate::staleness::lags(&built.history, Work::DEFAULT))?;
+    let mut lags = lags.ok_or_else(|| case.problem("the reads miss too many writes to count them"))?;
+    lags.sort_by_key(|lag| built.history.operations[lag.read].place.line);
+    let (versions, behind): (Vec<_>, Vec<_>) = lags.iter().map(|lag| (lag.versions, lag.behind)).unzip();
+    Ok(json!({"versions": versions, "behindMs": behind}))
+}
+
+pub(super) fn anomalies(case: &Given) -> Result<Json, Problem> {
+    let mut built = Builder::new(Model::Transactions, Value::Nil);
+    for transaction in case.field("transactions")?.items()? {
+        let (ops, status) = (transaction.field("ops")?, transaction.field("status")?);
+        let access = |step: &Given| {
+            let [word, key, value] = step.tuple()?;
+            let key = key.text()?.into();
+            Ok(if is_write(&word)? {
+                Access::Write(key, value.present("a value")?)
+            } else {
+                Access::Read(key, value.value())
+            })
+        };
+        let accesses = ops.items()?.iter().map(access).collect::<Result<_, _>>()?;
+        built.next_client();
+        let added = built.add(&transaction, Value::Nil, Action::Transaction(accesses), Value::Nil);
+        match status.optional().map(Given::text).transpose()? {
+            None | Some("committed") => {}
+            Some("aborted") => added.outcome = Outcome::Failed,
+            Some(_) => return Err(status.not("committed or aborted")),
+        }
+    }
+    let mut order = VersionOrder::new();
+    for (key, values) in case.field("versions")?.fields()? {
+        order.insert(key.into(), values.items()?.iter().map(Given::value).collect());
+    }
+    let verdict =
+        built.located(transactions::check(&built.history, Some(&order), Isolation::Serializable, Work::DEFAULT))?;
+    if let Some(Finding::ThinAir { read }) = verdict.findings.first() {
+        return Err(built.steps[*read].problem("a value is read that nobody wrote"));
+    }
+    let shows = |wanted| {
+        let is_found =
+            verdict.findings.iter().any(|it| matches!(it, Finding::Anomaly { anomaly, .. } if *anomaly == wanted));
+        (is_found || verdict.caveat.is_none()).then_some(is_found)
+    };
+    Ok(json!({
+        "G0": shows(Anomaly::G0),
+        "G1a": shows(Anomaly::G1a),
+        "G1b": shows(Anomaly::G1b),
+        "G1c": shows(Anomaly::G1c),
+        "GSingle": shows(Anomaly::GSingle),
+        "G2": shows(Anomaly::G2),
+        "lostUpdate": shows(Anomaly::LostUpdate),
+        "writeSkew": shows(Anomaly::WriteSkew),
+    }))
+}
+
+pub(super) fn is_write(word: &Given) -> Result<bool, Problem> {
+    match words::verb(word.text()?) {
+        Ok((verb @ (Verb::Read | Verb::Write), _)) => Ok(verb == Verb::Write),
+        _ => Err(word.not("read or write")),
+    }
+}
+
+/// A history without time, client by client. The line of an operation is the place of its step in `steps`.
+struct Builder<'a> {
+    history: History,
+    steps: Vec<Given<'a>>,
+}
+
+impl<'a> Builder<'a> {
+    fn new(model: Model, initial: Value) -> Self {
+        let history = History { model, initial, clients: Vec::new(), operations: Vec::new(), decimals: 0 };
+        Self { history, steps: Vec::new() }
+    }
+
+    fn next_client(&mut self) {
+        self.history.clients.push(Value::Int(self.history.clients.len() as i64));
+    }
+
+    fn add(&mut self, step: &Given<'a>, key: Value, action: Action, answer: Value) -> &mut Operation {
+        let (line, client) = (self.steps.len(), self.history.clients.len() - 1);
+        let name = if matches!(action, Action::Write(_)) { "write" } else { "read" };
+        let (outcome, place) = (Outcome::Ok(answer), Place { line, column: 0 });
+        self.steps.push(step.clone());
+        self.history.operations.push(Operation {
+            client,
+            name,
+            key,
+            action,
+            outcome,
+            called: 0,
+            answered: Some(0),
+            place,
+        });
+        &mut self.history.operations[line]
+    }
+
+    fn located<T>(&self, result: Result<T, Error>) -> Result<T, Problem> {
+        result.map_err(|error| self.steps[error.place.line].problem(error.message))
+    }
+}

@@ -1,0 +1,126 @@
+//! Scripts for ZooKeeper and etcd.
+
+use super::{Given, Problem};
+use crate::Value;
+use crate::history::Names;
+use crate::store::etcd::{self, Compare, Etcd, Request, Target};
+use crate::store::zookeeper::{Answer, Command, Mode, Refusal, ZooKeeper};
+use serde_json::{Value as Json, json};
+use std::cmp::Ordering::{Equal, Greater, Less};
+use std::collections::BTreeMap;
+
+/// Every step can list the nodes of all steps before it.
+const STEPS_MAX: usize = 1_000;
+
+pub(super) fn zookeeper(case: &Given) -> Result<Json, Problem> {
+    let (mut tree, mut sessions) = (ZooKeeper::default(), Names::default());
+    let (mut results, mut events) = (Vec::new(), Vec::new());
+    for step in case.field("steps")?.at_most(STEPS_MAX)? {
+        let [session, word, path, more] = step.tuple()?;
+        let session = sessions.number(&session.present("a session")?);
+        if word.text()? == "close" {
+            tree.close(session, &mut events);
+            results.push(json!("ok"));
+            continue;
+        }
+        let command = command(&word, &more)?;
+        results.push(match tree.apply((session, path.name()?), command, &mut events) {
+            Ok(Answer::Created(path)) => json!(path),
+            Ok(Answer::Deleted) => json!("ok"),
+            Ok(Answer::Set(version) | Answer::Data(_, version)) => json!(version),
+            Ok(Answer::Exists(exists)) => json!(exists),
+            Ok(Answer::Children(names)) => json!(names),
+            Err(Refusal::BadArguments) => return Err(path.not("a path below the root, such as /a/b")),
+            Err(refusal) => json!(format!("{refusal:?}")),
+        });
+    }
+    let events = events.iter().map(|it| json!([sessions.all[it.session], format!("{:?}", it.change), it.path]));
+    Ok(json!({"results": results, "events": events.collect::<Vec<_>>()}))
+}
+
+fn command(word: &Given, more: &Given) -> Result<Command, Problem> {
+    // ZooKeeper spells "any version" as -1.
+    let version = || Ok(more.optional().map(Given::whole).transpose()?.filter(|version| *version != -1));
+    Ok(match word.text()? {
+        "create" => {
+            let mut mode = Mode::default();
+            for flag in more.optional().map_or(Ok(Vec::new()), Given::items)? {
+                match flag.text()? {
+                    "ephemeral" => mode.ephemeral = true,
+                    "sequential" => mode.sequential = true,
+                    _ => return Err(flag.not("ephemeral or sequential")),
+                }
+            }
+            Command::Create(Value::Nil, mode)
+        }
+        "delete" => Command::Delete(version()?),
+        "set" => Command::Set(Value::Nil, version()?),
+        "exists" => Command::Exists,
+        "get" => Command::Get,
+        "children" => Command::Children,
+        _ => return Err(word.not("create, delete, set, exists, get, children or close")),
+    })
+}
+
+/// A step that etcd refuses, such as a put with a lease that has ended, leaves the revision as it is.
+pub(super) fn etcd(case: &Given) -> Result<Json, Problem> {
+    let (mut store, mut results) = (Etcd::default(), Vec::new());
+    for step in case.field("steps")?.items()? {
+        let [word, first, then, otherwise] = step.tuple()?;
+        let requests = |list: &Given| list.items()?.iter().map(request).collect::<Result<_, _>>();
+        let command = match word.text()? {
+            "grant" => etcd::Command::Grant(first.whole()?),
+            "expire" | "revoke" => etcd::Command::Revoke(first.whole()?),
+            "txn" => {
+                let compares = first.items()?.iter().map(compare).collect::<Result<_, _>>()?;
+                let otherwise = otherwise.optional().map_or(Ok(Vec::new()), requests)?;
+                etcd::Command::Transaction(compares, requests(&then)?, otherwise)
+            }
+            "put" | "delete" | "get" => etcd::Command::Single(request(&step)?),
+            _ => return Err(word.not("put, delete, grant, expire or txn")),
+        };
+        let succeeded = store.apply(command).is_ok_and(|answer| answer.succeeded);
+        results.push(if word.json == "txn" { json!([succeeded, store.revision()]) } else { json!(store.revision()) });
+    }
+    let entry = |entry: &etcd::Entry| {
+        let etcd::Entry { value, create_revision, mod_revision, version, .. } = entry;
+        json!({"value": value, "createRevision": create_revision, "modRevision": mod_revision, "version": version})
+    };
+    let keys: BTreeMap<_, _> = store.keys().iter().map(|(key, kept)| (key, entry(kept))).collect();
+    Ok(json!({"results": results, "keys": keys}))
+}
+
+fn request(step: &Given) -> Result<Request, Problem> {
+    let [word, key, value, lease] = step.tuple()?;
+    let key = key.text()?.to_owned();
+    Ok(match word.text()? {
+        "put" => {
+            // etcd spells "no lease" as 0.
+            let lease = lease.optional().map(Given::whole).transpose()?.filter(|lease| *lease != 0);
+            Request::Put(key, value.present("a value")?, lease)
+        }
+        "delete" => Request::Delete(key),
+        "get" => Request::Get(key),
+        _ => return Err(word.not("put, delete or get")),
+    })
+}
+
+fn compare(given: &Given) -> Result<Compare, Problem> {
+    let [key, field, relation, value] = given.tuple()?;
+    let target = match field.text()? {
+        "value" => Target::Value(value.present("a value")?),
+        "createRevision" => Target::CreateRevision(value.whole()?),
+        "modRevision" => Target::ModRevision(value.whole()?),
+        "version" => Target::Version(value.whole()?),
+        "lease" => Target::Lease(value.whole()?),
+        _ => return Err(field.not("value, createRevision, modRevision, version or lease")),
+    };
+    let accepts: &[_] = match relation.text()? {
+        "=" => &[Equal],
+        ">" => &[Greater],
+        "<" => &[Less],
+        "!=" => &[Less, Greater],
+        _ => return Err(relation.not("=, >, < or !=")),
+    };
+    Ok(Compare { key: key.text()?.to_owned(), target, accepts })
+}

@@ -1,0 +1,91 @@
+//! Cases of version vectors, quorums and the lock.
+
+use super::histories::is_write;
+use super::{Given, Problem};
+use crate::store::lock::{Lock, Resource};
+use crate::store::quorum::{Quorum, Repair, Stamped};
+use crate::store::version_vector::{Clock, Rule, Siblings};
+use serde_json::{Value as Json, json};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Every put can have a clock with an entry for every put before it, and read all of them.
+const PUTS_MAX: usize = 300;
+/// Every step can copy its value to every node.
+const NODES_MAX: usize = 100;
+const STEPS_MAX: usize = 2_000;
+
+pub(super) fn version_vectors(case: &Given) -> Result<Json, Problem> {
+    let mut key = Siblings::new(if case.field("dotted")?.flag_or_false()? { Rule::Dotted } else { Rule::Plain });
+    let mut clocks: BTreeMap<&str, Clock> = BTreeMap::new();
+    for put in case.field("puts")?.at_most(PUTS_MAX)? {
+        let [value, node, read] = put.tuple()?;
+        let mut context = Clock::default();
+        for read in read.at_most(PUTS_MAX)? {
+            context.merge(clocks.get(read.name()?).ok_or_else(|| read.not("a value that was put before"))?);
+        }
+        if clocks.insert(value.name()?, key.put(value.value(), node.name()?, &context)).is_some() {
+            return Err(value.not("a value that is put once"));
+        }
+    }
+    let siblings: BTreeSet<_> = key.versions().iter().map(|version| &version.value).collect();
+    let clocks: BTreeMap<_, _> = clocks.into_iter().map(|(value, clock)| (value, clock.0)).collect();
+    Ok(json!({"clocks": clocks, "siblings": siblings}))
+}
+
+pub(super) fn quorum(case: &Given) -> Result<Json, Problem> {
+    let given = case.field("nodes")?;
+    let nodes: Vec<_> = given.at_most(NODES_MAX)?.iter().map(Given::name).collect::<Result<_, _>>()?;
+    if nodes.iter().collect::<BTreeSet<_>>().len() < nodes.len() {
+        return Err(given.not("each node once"));
+    }
+    let size = |name| {
+        let size = case.field(name)?;
+        let within = usize::try_from(size.count()?).ok().filter(|size| (1..=nodes.len()).contains(size));
+        within.ok_or_else(|| size.not(&format!("a whole number from 1 to {}", nodes.len())))
+    };
+    let reached = |list: &Given| -> Result<BTreeSet<_>, Problem> {
+        let place = |node: &Given| nodes.iter().position(|known| node.json == known).ok_or_else(|| node.not("a node"));
+        list.items()?.iter().map(place).collect()
+    };
+    let mut store = Quorum::new(nodes.len(), size("r")?, size("w")?);
+    let (mut acknowledged, mut reads) = (Vec::new(), Vec::new());
+    for step in case.field("steps")?.at_most(STEPS_MAX)? {
+        let [word, first, second, third] = step.tuple()?;
+        if is_write(&word)? {
+            let value = if first.json.is_number() { first.value() } else { first.name()?.into() };
+            acknowledged.push(store.write(&Stamped { timestamp: second.whole()?, value }, &reached(&third)?).is_ok());
+        } else {
+            let repair = if second.flag_or_false()? { Repair::WriteBack } else { Repair::None };
+            let read = store.read(&reached(&first)?, repair);
+            reads.push(read.map_or(json!("failed"), |latest| json!(latest.map(|latest| latest.value))));
+        }
+    }
+    let values = store.replicas().iter().map(|replica| replica.as_ref().map(|latest| &latest.value));
+    let stores: BTreeMap<_, _> = nodes.iter().zip(values).collect();
+    Ok(json!({"acknowledged": acknowledged, "reads": reads, "stores": stores, "overlap": store.overlaps()}))
+}
+
+pub(super) fn lock(case: &Given) -> Result<Json, Problem> {
+    let mut lock = Lock::new(case.field("ttlMs")?.count()?);
+    let mut resource = if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
+    let (mut tokens, mut results, mut last_ms) = (BTreeMap::new(), Vec::new(), 0);
+    for step in case.field("steps")?.items()? {
+        let [time, client, word] = step.tuple()?;
+        let (now_ms, client) = (time.count()?, client.present("a client")?);
+        if now_ms < std::mem::replace(&mut last_ms, now_ms) {
+            return Err(time.not("a time that is not before the last"));
+        }
+        results.push(match word.text()? {
+            "acquire" => {
+                let token = lock.acquire(now_ms, client.clone());
+                tokens.extend(token.map(|token| (client, token)));
+                json!(token)
+            }
+            "renew" => json!(lock.renew(now_ms, client)),
+            "release" => json!(lock.release(now_ms, &client)),
+            "write" => json!(resource.write(tokens.get(&client).copied().unwrap_or(0))),
+            _ => return Err(word.not("acquire, renew, release or write")),
+        });
+    }
+    Ok(json!({"results": results}))
+}

@@ -1,0 +1,62 @@
+//! Fencing tokens (Kleppmann, *How to do distributed locking*, 2016).
+//!
+//! Each grant of a lock has a higher token than the grants before it, and a write carries its client's last token. A
+//! resource must not take a write once it has taken one with a higher token. A late write that arrives before the new
+//! holder's first is no violation: that is still one order.
+
+use crate::verdict::Finding;
+use crate::{Action, Error, History, Value, Verdict};
+use std::collections::BTreeMap;
+
+/// Operations with their tokens, by key and in the order of their calls.
+type Tokens<'h> = BTreeMap<&'h Value, Vec<(usize, i64)>>;
+
+/// Judges fencing. A write that was refused is a failed one, and a client that never held a lock has the token 0.
+///
+/// # Errors
+/// At a grant whose answer is no token.
+pub fn check(history: &History) -> Result<Verdict, Error> {
+    let (mut grants, mut writes) = (Tokens::new(), Tokens::new());
+    let mut held = vec![0; history.clients.len()];
+    for (index, operation) in history.operations.iter().enumerate().filter(|(_, operation)| !operation.was_refused()) {
+        match (&operation.action, operation.answer()) {
+            (Action::Acquire, Some(&Value::Int(token))) => {
+                held[operation.client] = token;
+                grants.entry(&operation.key).or_default().push((index, token));
+            }
+            (Action::Acquire, Some(other)) => {
+                return Err(operation.place.error(format!("expected a whole number as the token, not {other}")));
+            }
+            (Action::Write(_) | Action::Append(_) | Action::Cas(..), Some(_)) => {
+                writes.entry(&operation.key).or_default().push((index, held[operation.client]));
+            }
+            _ => {}
+        }
+    }
+    let grant = grants.values().find_map(|grants| repeated(grants).or_else(|| falling(history, grants)));
+    let write = writes.values().find_map(|writes| falling(history, writes));
+    let findings = [
+        grant.map(|[(earlier, _), (later, _)]| Finding::TokenNotHigher { earlier, later }),
+        write.map(|[(newer, highest), (write, token)]| Finding::NotFenced { write, token, newer, highest }),
+    ];
+    Ok(Verdict::of(Ok(findings.into_iter().flatten())))
+}
+
+fn repeated(grants: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
+    let mut seen = BTreeMap::new();
+    grants.iter().find_map(|&grant| Some([seen.insert(grant.1, grant)?, grant]))
+}
+
+/// An operation, and one with a lower token that was called after its answer.
+fn falling(history: &History, tokens: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
+    let operations = &history.operations;
+    let mut by_answer = tokens.to_vec();
+    by_answer.sort_by_key(|(index, _)| operations[*index].answered);
+    let (mut answered, mut highest) = (by_answer.into_iter().peekable(), None);
+    tokens.iter().find_map(|&(index, token)| {
+        while let Some(earlier) = answered.next_if(|(earlier, _)| operations[*earlier].precedes(&operations[index])) {
+            highest = highest.into_iter().chain([earlier]).max_by_key(|(_, token)| *token);
+        }
+        highest.filter(|(_, highest)| *highest > token).map(|highest| [highest, (index, token)])
+    })
+}

@@ -1,0 +1,178 @@
+//! Sequential models: what one object answers when it is asked one thing at a time.
+//!
+//! A state is a [`Value`]: that of a register, the items of a queue, whether a lock is held. [`Model::apply`] is the
+//! definition, and whatever a search does to be fast has to agree with it.
+
+use crate::{Access, Action, Operation, Value};
+use serde::Serialize;
+
+/// A kind of object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Model {
+    /// Read, write, compare-and-set.
+    Register,
+    /// A register with append, in which nil and the empty text are the same.
+    KeyValue,
+    /// First in, first out.
+    Queue,
+    /// Last in, first out.
+    Stack,
+    /// Members, each once, in no order.
+    Set,
+    /// A sum.
+    Counter,
+    /// Free or held; anybody may release it.
+    Lock,
+    /// All keys as one object, changed by transactions.
+    Transactions,
+}
+
+impl Model {
+    /// Every model by its name.
+    pub const ALL: [(&str, Self); 8] = [
+        ("register", Self::Register),
+        ("key-value", Self::KeyValue),
+        ("queue", Self::Queue),
+        ("stack", Self::Stack),
+        ("set", Self::Set),
+        ("counter", Self::Counter),
+        ("lock", Self::Lock),
+        ("transactions", Self::Transactions),
+    ];
+
+    /// The model of a name, be it ours or that of Knossos, Elle or porcupine.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        match &*name.replace('_', "-") {
+            "cas-register" | "cas" | "etcd" => Some(Self::Register),
+            "kv" => Some(Self::KeyValue),
+            "fifo-queue" => Some(Self::Queue),
+            "mutex" => Some(Self::Lock),
+            "multi-register" | "rw-register" | "list-append" => Some(Self::Transactions),
+            name => Self::ALL.iter().find(|(known, _)| *known == name).map(|(_, model)| *model),
+        }
+    }
+
+    /// Its name in [`Self::ALL`].
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        Self::ALL[self as usize].0
+    }
+
+    /// True when an object of this kind can be asked that.
+    #[must_use]
+    pub fn knows(self, action: &Action) -> bool {
+        use Action::{Acquire, Add, Append, Cas, Contains, Len, Read, Release, Remove, Take, Transaction, Write};
+        match self {
+            Self::Register => matches!(action, Read | Write(_) | Cas(..)),
+            Self::KeyValue => matches!(action, Read | Write(_) | Cas(..) | Append(_)),
+            Self::Queue | Self::Stack => matches!(action, Read | Add(_) | Take | Len),
+            Self::Set => matches!(action, Read | Add(_) | Remove(_) | Contains(_) | Len),
+            Self::Counter => matches!(action, Read | Add(Value::Int(_))),
+            Self::Lock => matches!(action, Acquire | Release),
+            Self::Transactions => matches!(action, Transaction(_)),
+        }
+    }
+
+    /// Lets `operation` happen. False when its answer is not the one that `state` gives; `state` is then of no use.
+    pub fn apply(self, state: &mut Value, operation: &Operation) -> bool {
+        let answer = operation.answer();
+        let answers = |given: &Value| answer.is_none_or(|answer| answer == given);
+        // A set need not say whether it changed, but what it says must be true.
+        let reports = |changed: bool| answer != Some(&Value::Flag(!changed));
+        let succeeds = |possible: bool| answer.is_none() || possible != operation.was_refused();
+        match (&operation.action, state) {
+            (Action::Read, state) => answer.is_none_or(|answer| self.shows(state, answer)),
+            (Action::Write(value), state) => {
+                *state = self.state_of(value);
+                true
+            }
+            (Action::Cas(from, to), state) => {
+                let equal = self.shows(state, from);
+                if equal {
+                    *state = self.state_of(to);
+                }
+                succeeds(equal)
+            }
+            (Action::Append(value), state) => {
+                append(state, value);
+                true
+            }
+            (Action::Add(Value::Int(more)), Value::Int(sum)) => {
+                *sum = sum.wrapping_add(*more);
+                true
+            }
+            (Action::Add(member), Value::List(members)) if self == Self::Set => {
+                reports(members.binary_search(member).map_err(|place| members.insert(place, member.clone())).is_err())
+            }
+            (Action::Add(item), Value::List(items)) => {
+                items.push(item.clone());
+                true
+            }
+            (Action::Take, Value::List(items)) if self == Self::Queue && !items.is_empty() => answers(&items.remove(0)),
+            (Action::Take, Value::List(items)) => answers(&items.pop().unwrap_or_default()),
+            (Action::Remove(member), Value::List(members)) => {
+                reports(members.binary_search(member).map(|place| members.remove(place)).is_ok())
+            }
+            (Action::Contains(member), Value::List(members)) => answers(&Value::Flag(members.contains(member))),
+            (Action::Len, Value::List(items)) => answers(&Value::Int(items.len() as i64)),
+            (Action::Acquire, Value::Flag(held)) => succeeds(!std::mem::replace(held, true)),
+            (Action::Release, Value::Flag(held)) => succeeds(std::mem::replace(held, false)),
+            (Action::Transaction(accesses), Value::Map(keys)) => {
+                accesses.iter().all(|access| access_fits(keys, access) || answer.is_none())
+            }
+            _ => false,
+        }
+    }
+
+    /// The one spelling of `value` as a state.
+    pub(crate) fn state_of(self, value: &Value) -> Value {
+        match (self, value) {
+            (Self::KeyValue, value) if value.is_empty() => Value::Nil,
+            (Self::Queue | Self::Stack, value) => Value::List(value.items().to_vec()),
+            (Self::Set, value) => {
+                let mut members = value.items().to_vec();
+                members.sort();
+                Value::List(members)
+            }
+            (Self::Counter, Value::Nil) => Value::Int(0),
+            (Self::Lock, value) => Value::Flag(*value == Value::Flag(true)),
+            _ => value.clone(),
+        }
+    }
+
+    fn shows(self, state: &Value, answer: &Value) -> bool {
+        let is_list = matches!(answer, Value::Nil | Value::List(_));
+        (is_list || !matches!(state, Value::List(_))) && *state == self.state_of(answer)
+    }
+}
+
+fn append(state: &mut Value, value: &Value) {
+    match (&mut *state, value) {
+        (Value::Nil, Value::Text(more)) if more.is_empty() => {}
+        (Value::Nil, Value::Text(_)) => *state = value.clone(),
+        (Value::Text(text), Value::Text(more)) => *text += more,
+        (Value::Text(text), other) => *text += &other.to_string(),
+        _ => push(state, value),
+    }
+}
+
+fn push(state: &mut Value, item: &Value) {
+    match state {
+        Value::List(items) => items.push(item.clone()),
+        Value::Nil => *state = Value::List(vec![item.clone()]),
+        single => *single = Value::List(vec![single.clone(), item.clone()]),
+    }
+}
+
+fn access_fits(keys: &mut [(Value, Value)], access: &Access) -> bool {
+    let Ok(place) = keys.binary_search_by(|(key, _)| key.cmp(access.key())) else { return false };
+    let state = &mut keys[place].1;
+    match access {
+        Access::Read(_, value) => return state == value || (state.is_empty() && value.is_empty()),
+        Access::Write(_, value) => *state = value.clone(),
+        Access::Append(_, item) => push(state, item),
+    }
+    true
+}

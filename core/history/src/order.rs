@@ -1,0 +1,132 @@
+//! Is there one order of all operations that explains every answer?
+//!
+//! *Linearizable* (Herlihy and Wing 1990): the order keeps a before b when a was answered before b was called. That is
+//! local, so each key is searched alone (Horn and Kroening 2015). *Sequential* (Lamport 1979): it keeps only each
+//! client's order. That is not local: every key can pass and the whole fail.
+//!
+//! An answer and a call at the same instant count as concurrent, unless they are one client's on one key.
+
+mod automaton;
+mod memory;
+mod items;
+mod search;
+mod misfit;
+
+use crate::verdict::{Caveat, Point};
+use crate::{Error, History, Holds, Outcome, Value, Verdict, Work};
+use search::{End, Search};
+use std::collections::BTreeMap;
+
+/// The work that a key gets for each of its operations in the first round: enough for a search with few wrong turns.
+const FIRST_ROUND: u64 = 512;
+
+/// What an order has to keep.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Keeps {
+    RealTime,
+    ClientOrder,
+}
+
+/// Judges linearizability.
+///
+/// The keys take turns with doubling shares of the work, so a hard one does not hide a plain violation on another. Of
+/// the violations that one round finds, the earliest is told.
+///
+/// # Errors
+/// At an operation that the model does not know.
+pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error> {
+    let mut keys: BTreeMap<&Value, Vec<usize>> = BTreeMap::new();
+    for index in relevant(history)? {
+        keys.entry(&history.operations[index].key).or_default().push(index);
+    }
+    let mut open: Vec<_> = keys.values().map(|key| Search::new(history, key, Keeps::RealTime)).collect();
+    let (mut order, mut share) = (Vec::new(), FIRST_ROUND);
+    while !open.is_empty() {
+        let mut stuck = Vec::new();
+        for mut search in std::mem::take(&mut open) {
+            let pause = work.0.saturating_sub(share.saturating_mul(search.len() as u64));
+            match search.run(&mut work, Work(pause)) {
+                Some(End::Found(found)) => order.extend(points(history, &found)),
+                Some(End::Stuck(dead_end)) => stuck.push(dead_end),
+                None => open.push(search),
+            }
+        }
+        if let Some(first) = stuck.into_iter().min_by_key(|end| history.operations[end.operation].answered) {
+            let misfit = Some(misfit::explain(history, &first, Keeps::RealTime));
+            return Ok(Verdict { order: points(history, &first.prefix), misfit, ..Verdict::plain(Holds::No) });
+        }
+        if work.0 == 0 && !open.is_empty() {
+            return Ok(Verdict::unknown(Caveat::OutOfWork));
+        }
+        share = share.saturating_mul(2);
+    }
+    order.sort_by_key(|point| point.at);
+    Ok(Verdict { order, ..Verdict::plain(Holds::Yes) })
+}
+
+/// Judges sequential consistency.
+///
+/// # Errors
+/// At an operation that the model does not know.
+pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
+    // Real time narrows the search, and most linearizations keep each client's order too.
+    let linear = linearizable(history, Work(work.0 / 4))?;
+    if linear.holds == Holds::Yes && keeps_client_order(history, &linear.order) {
+        return Ok(linear);
+    }
+    let timeless = |order: &[usize]| order.iter().map(|&operation| Point { operation, at: None }).collect();
+    Ok(match Search::new(history, &relevant(history)?, Keeps::ClientOrder).run(&mut work, Work(0)) {
+        Some(End::Found(order)) => Verdict { order: timeless(&order), ..Verdict::plain(Holds::Yes) },
+        Some(End::Stuck(end)) => {
+            let misfit = Some(misfit::explain(history, &end, Keeps::ClientOrder));
+            Verdict { order: timeless(&end.prefix), misfit, ..Verdict::plain(Holds::No) }
+        }
+        None => Verdict::unknown(Caveat::OutOfWork),
+    })
+}
+
+/// The operations that an order must have, and those without an answer that could make a difference.
+fn relevant(history: &History) -> Result<Vec<usize>, Error> {
+    let mut relevant = Vec::with_capacity(history.operations.len());
+    for (index, operation) in history.operations.iter().enumerate() {
+        if !history.model.knows(&operation.action) {
+            let (model, name) = (history.model.name(), operation.name);
+            return Err(operation.place.error(format!("the model {model} cannot take this {name}")));
+        }
+        match operation.outcome {
+            Outcome::Failed => {}
+            Outcome::Unknown if operation.only_looks() => {}
+            Outcome::Ok(_) | Outcome::Unknown => relevant.push(index),
+        }
+    }
+    Ok(relevant)
+}
+
+/// Puts each operation in the middle between the earliest and the latest moment that `order` leaves it. Both bounds
+/// rise along the order, so their middles do.
+fn points(history: &History, order: &[usize]) -> Vec<Point> {
+    let mut earliest = i64::MIN;
+    let place = |&operation: &usize| {
+        earliest = earliest.max(history.operations[operation].called);
+        Point { operation, at: Some(earliest) }
+    };
+    let mut points: Vec<_> = order.iter().map(place).collect();
+    let mut latest = None;
+    for point in points.iter_mut().rev() {
+        latest = latest.into_iter().chain(history.operations[point.operation].answered).min();
+        point.at = point.at.map(|earliest| earliest.midpoint(latest.unwrap_or(earliest)));
+    }
+    points
+}
+
+/// False only where two keys meet at one instant.
+fn keeps_client_order(history: &History, order: &[Point]) -> bool {
+    let mut latest = vec![0; history.clients.len()];
+    order.iter().all(|point| {
+        let operation = &history.operations[point.operation];
+        let latest = &mut latest[operation.client];
+        let in_order = operation.answered.is_none() || *latest <= point.operation;
+        *latest = point.operation.max(*latest);
+        in_order
+    })
+}

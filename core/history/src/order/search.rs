@@ -1,0 +1,263 @@
+//! The search for an order, depth first (Wing and Gong 1993).
+//!
+//! 1. An operation is *ready* when all that has to come before it is placed.
+//! 2. A ready one that only looks, and fits, is placed at once: no order is lost by that.
+//! 3. A position that is in the [`Memory`] is left.
+//! 4. Every other ready operation that fits is a move. The one whose answer is due first is tried first.
+//! 5. One without an answer is tried last, and only if it changes the state; nothing follows it directly that would
+//!    have had the same effect without it.
+//! 6. An order is found when every answered operation is placed.
+//!
+//! The search keeps its own stack, so it can pause, and a long history cannot overflow the machine's.
+
+use super::Keeps;
+use super::automaton::{Automaton, Rule, State, UNREAD};
+use super::items::{Items, NONE};
+use super::memory::{Memory, Print, print};
+use crate::{History, Value, Work};
+
+/// The most states that a dead end tells of.
+const STATES_MAX: usize = 8;
+
+pub(super) enum End {
+    /// Places in the history, in an order that explains them.
+    Found(Vec<usize>),
+    Stuck(DeadEnd),
+}
+
+/// The furthest that any order comes.
+pub(super) struct DeadEnd {
+    pub(super) prefix: Vec<usize>,
+    /// The earliest answered operation that is not in it.
+    pub(super) operation: usize,
+    pub(super) states: Vec<Value>,
+}
+
+pub(super) struct Search<'h> {
+    automaton: Automaton<'h>,
+    keeps: Keeps,
+    /// Its heads and states are those of the present position.
+    items: Items,
+    /// A bit for each item without an answer that is placed.
+    used: Vec<u64>,
+    /// How many answered items are placed.
+    placed: usize,
+    print: Print,
+    /// The placed items, each with the state that it found.
+    path: Vec<(usize, State)>,
+    /// The moves that are still to be tried, the next one last.
+    moves: Vec<Move>,
+    memory: Memory,
+    furthest: Furthest,
+    has_begun: bool,
+}
+
+#[derive(Clone, Copy)]
+struct Move {
+    /// The length of the path that it continues.
+    depth: usize,
+    item: usize,
+    state: State,
+}
+
+#[derive(Default)]
+struct Furthest {
+    /// None before the first position.
+    progress: Option<usize>,
+    front: usize,
+    path: Vec<usize>,
+    /// Invariant: so many first items of `path` are those of the present path.
+    shared: usize,
+    states: Vec<State>,
+}
+
+impl<'h> Search<'h> {
+    pub(super) fn new(history: &'h History, chosen: &[usize], keeps: Keeps) -> Self {
+        let mut automaton = Automaton::new(history);
+        let items = Items::new(history, chosen, keeps, &mut automaton);
+        Self {
+            automaton,
+            keeps,
+            used: vec![0; (items.all.len() - items.answered).div_ceil(64)],
+            items,
+            placed: 0,
+            print: 0,
+            path: Vec::with_capacity(chosen.len()),
+            moves: Vec::new(),
+            memory: Memory::default(),
+            furthest: Furthest::default(),
+            has_begun: false,
+        }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.items.all.len()
+    }
+
+    /// Searches until the end, or until `work` is down to `pause`; another call goes on from there.
+    pub(super) fn run(&mut self, work: &mut Work, pause: Work) -> Option<End> {
+        while work.0 > pause.0 {
+            if std::mem::replace(&mut self.has_begun, true) {
+                let Some(next) = self.moves.pop() else { return Some(End::Stuck(self.dead_end())) };
+                self.go_back_to(next.depth);
+                self.place(next.item, next.state);
+            }
+            let front = self.place_lookers(*work);
+            if front == NONE {
+                return Some(End::Found(self.path.iter().map(|(item, _)| self.items.all[*item].operation).collect()));
+            }
+            if self.memory.is_new(self.print, &self.used, &mut self.automaton.debt) {
+                self.note_progress(front);
+                self.add_moves(front, *work);
+            }
+            work.spend(std::mem::take(&mut self.automaton.debt)).ok()?;
+        }
+        None
+    }
+
+    /// Rule 2. Gives the *front*, the first answered item that is not placed.
+    fn place_lookers(&mut self, work: Work) -> usize {
+        loop {
+            let front = self.items.heads.iter().copied().min().unwrap_or(NONE);
+            if front == NONE || self.is_overdrawn(work) {
+                return front;
+            }
+            let (deadline, depth) = (self.items.all[front].deadline, self.path.len());
+            self.automaton.debt += 4 + self.items.heads.len();
+            for lane in 0..self.items.heads.len() {
+                while let Some(item) = self.items.all.get(self.items.heads[lane])
+                    && item.only_looks
+                    && item.called <= deadline
+                    && !self.is_overdrawn(work)
+                    && let Some(state) = self.automaton.step(self.items.states[item.object], item.rule)
+                {
+                    self.place(self.items.heads[lane], state);
+                }
+            }
+            if self.path.len() == depth {
+                return front;
+            }
+        }
+    }
+
+    /// Rules 4 and 5.
+    fn add_moves(&mut self, front: usize, work: Work) {
+        let (first, due) = (self.moves.len(), self.items.all[front]);
+        for lane in 0..self.items.heads.len() {
+            let head = self.items.heads[lane];
+            let is_ready = self.items.all.get(head).is_some_and(|item| !item.only_looks && item.called <= due.deadline);
+            if is_ready && !self.is_overdrawn(work) {
+                self.add_move(head);
+            }
+        }
+        for place in self.items.answered..self.len() {
+            let item = &self.items.all[place];
+            if item.called > due.deadline || self.is_overdrawn(work) {
+                break;
+            }
+            self.automaton.debt += 1;
+            let waits = |other| other != NONE && !self.is_placed(other);
+            if !self.is_placed(place) && !waits(item.after) && !waits(item.twin) {
+                self.add_move(place);
+            }
+        }
+        let needed = if let Rule::Swap(from, _) = due.rule { Some(from) } else { None };
+        let answered = self.items.answered;
+        self.moves[first..].sort_unstable_by_key(|next| {
+            let helps = next.item == front || Some(next.state) == needed;
+            std::cmp::Reverse((next.item >= answered, next.state == UNREAD, !helps, next.item))
+        });
+    }
+
+    fn add_move(&mut self, place: usize) {
+        let item = &self.items.all[place];
+        let now = self.items.states[item.object];
+        let Some(state) = self.automaton.step(now, item.rule) else { return };
+        if place >= self.items.answered && state == now {
+            return;
+        }
+        if let Some(&(last, before)) = self.path.last()
+            && last >= self.items.answered
+            && self.items.all[last].object == item.object
+            && self.automaton.step(before, item.rule) == Some(state)
+        {
+            return;
+        }
+        self.automaton.debt += 8;
+        self.moves.push(Move { depth: self.path.len(), item: place, state });
+    }
+
+    /// One position can cost more than all the work there is. It is then left unfinished, and the search never goes on.
+    fn is_overdrawn(&self, work: Work) -> bool {
+        self.automaton.debt as u64 >= work.0
+    }
+
+    fn is_placed(&self, item: usize) -> bool {
+        match item.checked_sub(self.items.answered) {
+            Some(bit) => self.used[bit / 64] >> (bit % 64) & 1 == 1,
+            None => self.items.heads[self.items.all[item].lane] > item,
+        }
+    }
+
+    fn place(&mut self, item: usize, state: State) {
+        let before = self.flip(item, state);
+        self.path.push((item, before));
+        self.automaton.debt += 2;
+        if item < self.items.answered {
+            self.items.heads[self.items.all[item].lane] = self.items.all[item].next;
+            self.placed += 1;
+        }
+    }
+
+    fn go_back_to(&mut self, depth: usize) {
+        while self.path.len() > depth
+            && let Some((item, before)) = self.path.pop()
+        {
+            self.flip(item, before);
+            if item < self.items.answered {
+                self.items.heads[self.items.all[item].lane] = item;
+                self.placed -= 1;
+            }
+        }
+        self.furthest.shared = self.furthest.shared.min(depth);
+    }
+
+    /// What placing and taking back have in common. Gives the state that `state` replaces.
+    fn flip(&mut self, item: usize, state: State) -> State {
+        match item.checked_sub(self.items.answered) {
+            Some(bit) => self.used[bit / 64] ^= 1 << (bit % 64),
+            None => self.print ^= print(item as u64),
+        }
+        let object = self.items.all[item].object;
+        let before = std::mem::replace(&mut self.items.states[object], state);
+        if before != state {
+            let of = |state: State| print((object as u64 + 1) << 32 | u64::from(state));
+            self.print ^= of(before) ^ of(state);
+        }
+        before
+    }
+
+    fn note_progress(&mut self, front: usize) {
+        let progress = Some(if self.keeps == Keeps::RealTime { front } else { self.placed });
+        let furthest = &mut self.furthest;
+        if progress > furthest.progress {
+            furthest.path.truncate(furthest.shared);
+            furthest.path.extend(self.path[furthest.shared..].iter().map(|(item, _)| item));
+            furthest.states.clear();
+            (furthest.progress, furthest.front, furthest.shared) = (progress, front, self.path.len());
+        }
+        let state = self.items.states[self.items.all[front].object];
+        let is_as_far = progress == furthest.progress && front == furthest.front;
+        if is_as_far && furthest.states.len() < STATES_MAX && !furthest.states.contains(&state) {
+            furthest.states.push(state);
+        }
+    }
+
+    fn dead_end(&self) -> DeadEnd {
+        DeadEnd {
+            prefix: self.furthest.path.iter().map(|item| self.items.all[*item].operation).collect(),
+            operation: self.items.all[self.furthest.front].operation,
+            states: self.furthest.states.iter().filter_map(|state| self.automaton.value(*state).cloned()).collect(),
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! Other people's histories. The content says which format it is, and the operations say which model.
+//!
+//! | begins with | is |
+//! | --- | --- |
+//! | a map, or a list of maps | Jepsen's, Elle's or porcupine's events, in EDN or JSON |
+//! | anything, with lines like `3 :invoke :read nil` | Jepsen's log or `history.txt` |
+//! | anything else | a table |
+
+pub(crate) mod words;
+mod edn;
+pub(crate) mod events;
+mod jepsen;
+mod table;
+
+use crate::{Access, Action, Error, History, Model, Operation, Place, Value};
+
+/// The longest text that is read. Its values take some twenty times as much memory.
+const BYTES_MAX: usize = 64_000_000;
+const START: Place = Place { line: 1, column: 1 };
+
+/// Reads a history. Its model and its initial value are guesses, which a caller who knows better replaces.
+///
+/// # Errors
+/// With line and column, when the text is no history or has no operation.
+pub fn read(text: &str) -> Result<History, Error> {
+    if text.len() > BYTES_MAX {
+        return Err(START.error(format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000)));
+    }
+    let text = text.trim_start_matches('\u{feff}');
+    let text = if text.contains('\n') { text } else { &text.replace('\r', "\n") };
+    let mut history = if edn::has_maps(text) {
+        jepsen::maps(text)?
+    } else if jepsen::is_log(text) {
+        jepsen::log(text)?
+    } else {
+        table::read(text)?
+    };
+    if history.operations.is_empty() {
+        return Err(START.error("there is no operation of a client here: expected a history"));
+    }
+    history.model = model_of(&history.operations);
+    history.initial = initial_of(&history);
+    Ok(history)
+}
+
+impl Value {
+    /// Reads one value in EDN or JSON.
+    ///
+    /// # Errors
+    /// When the text is not exactly one.
+    pub fn read(text: &str) -> Result<Self, Error> {
+        edn::only(text, START)
+    }
+}
+
+fn model_of(operations: &[Operation]) -> Model {
+    let has = |test: &dyn Fn(&Operation) -> bool| operations.iter().any(test);
+    let reads_a_number = |it: &Operation| it.action == Action::Read && matches!(it.answer(), Some(Value::Int(_)));
+    let telling = operations.iter().find_map(|operation| match (&operation.action, operation.name) {
+        (Action::Transaction(_), _) => Some(Model::Transactions),
+        (Action::Acquire | Action::Release, _) => Some(Model::Lock),
+        (Action::Append(_), _) | (_, "get" | "put") => Some(Model::KeyValue),
+        (_, "push" | "pop") => Some(Model::Stack),
+        (_, "enqueue" | "dequeue" | "enq" | "deq") => Some(Model::Queue),
+        (Action::Add(_) | Action::Remove(_) | Action::Contains(_), _) => Some(Model::Set),
+        _ => None,
+    });
+    match telling {
+        Some(Model::Set) if has(&reads_a_number) => Model::Counter,
+        telling => telling.unwrap_or(Model::Register),
+    }
+}
+
+/// Files do not say how a register starts. Those of Jepsen start empty, those of textbooks and of Knossos at 0: it is 0
+/// when something finds a 0 and nothing finds the register empty.
+fn initial_of(history: &History) -> Value {
+    let found = || {
+        history.operations.iter().filter(|operation| operation.answer().is_some()).flat_map(|operation| {
+            let single = match &operation.action {
+                Action::Read => operation.answer(),
+                Action::Cas(from, _) => Some(from),
+                _ => None,
+            };
+            single.into_iter().chain(operation.accesses().iter().filter_map(|access| match access {
+                Access::Read(_, value) => Some(value),
+                _ => None,
+            }))
+        })
+    };
+    let is_register = matches!(history.model, Model::Register | Model::KeyValue | Model::Transactions);
+    let starts_at_zero = found().any(|value| *value == Value::Int(0)) && !found().any(Value::is_empty);
+    if is_register && starts_at_zero { Value::Int(0) } else { Value::Nil }
+}

@@ -1,0 +1,207 @@
+//! EDN, and JSON as its dialect: commas are blanks in both, and a colon after a text is one here. Tags are dropped.
+
+use crate::{Error, Place, Value};
+
+/// How deep lists and tags may lie in each other. Histories need five.
+const DEPTH_MAX: usize = 64;
+
+pub(super) struct Reader<'t> {
+    text: &'t str,
+    at: usize,
+    /// A place that is known, with its byte. Invariant: not beyond `at`.
+    known: (usize, Place),
+}
+
+/// True when the text begins with a map, or a list of them.
+pub(super) fn has_maps(text: &str) -> bool {
+    let mut reader = Reader::new(text, Place::default());
+    let closer = reader.open_list();
+    reader.skip_blanks();
+    match reader.rest().as_bytes() {
+        [b'{', ..] | [b'#', b'_', ..] => true,
+        [b'#', ..] => reader.word().len() > 1 && reader.rest().trim_start_matches(' ').starts_with('{'),
+        rest => closer.is_some() && rest.first().copied().is_none_or(|byte| Some(byte) == closer),
+    }
+}
+
+/// The one value of a text that begins at `start`.
+pub(super) fn only(text: &str, start: Place) -> Result<Value, Error> {
+    let mut reader = Reader::new(text, start);
+    let value = reader.value(0)?;
+    reader.skip_blanks();
+    if reader.rest().is_empty() { Ok(value) } else { Err(reader.place().error("expected nothing after the value")) }
+}
+
+impl<'t> Reader<'t> {
+    pub(super) fn new(text: &'t str, start: Place) -> Self {
+        Self { text, at: 0, known: (0, start) }
+    }
+
+    /// Steps into a list, if one begins here, and gives the byte that ends it.
+    pub(super) fn open_list(&mut self) -> Option<u8> {
+        self.skip_blanks();
+        let closer = match self.peek()? {
+            b'[' => b']',
+            b'(' => b')',
+            _ => return None,
+        };
+        self.at += 1;
+        Some(closer)
+    }
+
+    /// True when another value comes before `closer`, or before the end of the text if there is no closer.
+    pub(super) fn has_more(&mut self, closer: Option<u8>, depth: usize) -> Result<bool, Error> {
+        loop {
+            self.skip_blanks();
+            match (self.peek(), closer) {
+                (Some(b'#'), _) if self.rest().starts_with("#_") => {
+                    self.at += 2;
+                    self.value(depth + 1)?;
+                }
+                (None, None) => return Ok(false),
+                (None, Some(closer)) => {
+                    return Err(self.place().error(format!("the text ends here: expected {}", char::from(closer))));
+                }
+                (next, _) if next == closer => {
+                    self.at += 1;
+                    return Ok(false);
+                }
+                _ => return Ok(true),
+            }
+        }
+    }
+
+    pub(super) fn value(&mut self, depth: usize) -> Result<Value, Error> {
+        if depth > DEPTH_MAX {
+            return Err(self.place().error(format!("this is nested too deeply: expected at most {DEPTH_MAX} levels")));
+        }
+        if !self.has_more(None, depth)? {
+            return Err(self.place().error("the text ends here: expected a value"));
+        }
+        if let Some(closer) = self.open_list() {
+            return self.values(closer, depth).map(Value::List);
+        }
+        match self.rest().as_bytes() {
+            [b'{', ..] => self.map(depth),
+            [b'"', ..] => self.string().map(Value::Text),
+            [b'#', b'{', ..] => {
+                self.at += 2;
+                self.values(b'}', depth).map(Value::List)
+            }
+            [b'#', next, ..] if *next != b'#' => {
+                self.word();
+                self.value(depth + 1)
+            }
+            [closer @ (b']' | b')' | b'}'), ..] => {
+                Err(self.place().error(format!("expected a value, not {}", char::from(*closer))))
+            }
+            _ => Ok(atom(self.word())),
+        }
+    }
+
+    /// Where the reader stands. Counting goes on from the last time, so all places together cost one pass.
+    pub(super) fn place(&mut self) -> Place {
+        let (from, mut place) = self.known;
+        let mut passed = &self.text[from..self.at];
+        if let Some((before, last)) = passed.rsplit_once('\n') {
+            place = Place { line: place.line + 1 + before.matches('\n').count(), column: 1 };
+            passed = last;
+        }
+        place.column += passed.chars().count();
+        self.known = (self.at, place);
+        place
+    }
+
+    fn values(&mut self, closer: u8, depth: usize) -> Result<Vec<Value>, Error> {
+        let mut values = Vec::new();
+        while self.has_more(Some(closer), depth)? {
+            values.push(self.value(depth + 1)?);
+        }
+        Ok(values)
+    }
+
+    fn map(&mut self, depth: usize) -> Result<Value, Error> {
+        self.at += 1;
+        let mut fields = Vec::new();
+        while self.has_more(Some(b'}'), depth)? {
+            let is_quoted = self.peek() == Some(b'"');
+            let key = self.value(depth + 1)?;
+            let blanks = self.rest().len() - self.rest().trim_start().len();
+            let after = &self.rest()[blanks..];
+            if is_quoted && after.starts_with(':') && (blanks == 0 || !after[1..].starts_with(char::is_alphabetic)) {
+                self.at += blanks + 1;
+            }
+            fields.push((key, self.value(depth + 1)?));
+        }
+        // Two spellings of one map are one value.
+        fields.sort();
+        Ok(Value::Map(fields))
+    }
+
+    fn string(&mut self) -> Result<String, Error> {
+        let (mut text, mut letters) = (String::new(), self.rest().char_indices().skip(1));
+        while let Some((offset, letter)) = letters.next() {
+            match letter {
+                '"' => {
+                    self.at += offset + 1;
+                    return Ok(text);
+                }
+                '\\' => match letters.next().map(|(_, escaped)| escaped) {
+                    Some('n') => text.push('\n'),
+                    Some('t') => text.push('\t'),
+                    Some('r') => text.push('\r'),
+                    Some('u') => {
+                        let digits: String = letters.by_ref().take(4).map(|(_, digit)| digit).collect();
+                        // Half of a surrogate pair stays as it is written, which still tells values apart.
+                        match u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32) {
+                            Some(letter) => text.push(letter),
+                            None => text += &format!("\\u{digits}"),
+                        }
+                    }
+                    other => text.extend(other),
+                },
+                _ => text.push(letter),
+            }
+        }
+        Err(self.place().error("this text has no end: expected a closing \""))
+    }
+
+    /// Up to the next blank or bracket; at least one character.
+    fn word(&mut self) -> &'t str {
+        let rest = self.rest();
+        let ends = |byte: &u8| byte.is_ascii_whitespace() || b",;\"()[]{}".contains(byte);
+        let length = rest.as_bytes().iter().skip(1).position(ends).map_or(rest.len(), |end| end + 1);
+        self.at += length;
+        &rest[..length]
+    }
+
+    fn skip_blanks(&mut self) {
+        while let Some(byte) = self.peek() {
+            self.at += match byte {
+                b';' => self.rest().find('\n').unwrap_or(self.rest().len()),
+                byte if byte == b',' || byte.is_ascii_whitespace() => 1,
+                _ => return,
+            };
+        }
+    }
+
+    fn rest(&self) -> &'t str {
+        &self.text[self.at..]
+    }
+
+    fn peek(&self) -> Option<u8> {
+        self.text.as_bytes().get(self.at).copied()
+    }
+}
+
+pub(super) fn atom(word: &str) -> Value {
+    match word {
+        "nil" | "null" => Value::Nil,
+        "true" => Value::Flag(true),
+        "false" => Value::Flag(false),
+        _ => match word.strip_suffix('N').or_else(|| word.strip_suffix(".0")).unwrap_or(word).parse() {
+            Ok(number) => Value::Int(number),
+            Err(_) => word.strip_prefix(':').unwrap_or(word).into(),
+        },
+    }
+}

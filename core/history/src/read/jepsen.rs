@@ -1,0 +1,164 @@
+//! Jepsen's events, as maps or as lines of its log. Elle's histories and porcupine's key-value logs are such maps.
+//!
+//! `:ok` happened, `:fail` did not, `:info` may have. The order of the events is the order of time, as it is for
+//! Knossos: `:time` is taken only where it agrees with that, since threads stamp it before they write.
+
+use super::START;
+use super::edn::Reader;
+use super::events::{Call, Events};
+use super::words::{self, Verb};
+use crate::{Error, History, Model, Outcome, Place, Value};
+
+/// `:time` counts nanoseconds, and is shown in milliseconds.
+const DECIMALS: u32 = 6;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Invoke,
+    Ok,
+    Fail,
+    Info,
+}
+
+struct Event {
+    process: Value,
+    kind: Kind,
+    verb: (Verb, &'static str),
+    key: Value,
+    value: Value,
+    time: Option<i64>,
+    place: Place,
+}
+
+/// Maps, one after the other or in a list.
+pub(super) fn maps(text: &str) -> Result<History, Error> {
+    let (mut reader, mut events) = (Reader::new(text, START), Vec::new());
+    let closer = reader.open_list();
+    while reader.has_more(closer, 0)? {
+        let place = reader.place();
+        events.extend(event_of_map(&reader.value(0)?, place).map_err(|message| place.error(message))?);
+    }
+    if reader.has_more(None, 0)? {
+        return Err(reader.place().error("expected nothing after the list of events"));
+    }
+    pair(events)
+}
+
+pub(super) fn is_log(text: &str) -> bool {
+    text.lines().any(|line| fields(line).is_some())
+}
+
+/// The lines of clients in a log; all others are left out.
+pub(super) fn log(text: &str) -> Result<History, Error> {
+    let mut events = Vec::new();
+    for (number, line) in text.lines().enumerate() {
+        let Some((process, kind, word, rest)) = fields(line) else { continue };
+        let place = Place { line: number + 1, column: 1 };
+        let verb = words::verb(word).map_err(|message| place.error(message))?;
+        // An error may follow the value, or stand in its place.
+        let value = match kind {
+            Kind::Invoke | Kind::Ok if !rest.trim().is_empty() => {
+                let column = line[..line.len() - rest.len()].chars().count() + 1;
+                Reader::new(rest, Place { column, ..place }).value(0)?
+            }
+            _ => Value::Nil,
+        };
+        events.push(Event { process: Value::Int(process), kind, verb, key: Value::Nil, value, time: None, place });
+    }
+    pair(events)
+}
+
+/// Process, kind, function and the rest of a line such as `INFO jepsen.util - 3 :ok :read 4`.
+fn fields(line: &str) -> Option<(i64, Kind, &str, &str)> {
+    let (colon, _) = line.match_indices(':').find(|(at, _)| line[..*at].ends_with([' ', '\t']))?;
+    let before = line[..colon].trim_end();
+    let (prefix, process) = before.rsplit_once([' ', '\t']).unwrap_or(("", before));
+    let (kind, rest) = line[colon + 1..].split_once([' ', '\t'])?;
+    let rest = rest.trim_start().strip_prefix(':')?;
+    let (word, rest) = rest.split_at(rest.find([' ', '\t']).unwrap_or(rest.len()));
+    let prefix = prefix.trim_end();
+    (prefix.is_empty() || prefix.ends_with(['-', ':'])).then_some((process.parse().ok()?, kind_of(kind)?, word, rest))
+}
+
+fn kind_of(word: &str) -> Option<Kind> {
+    let all = [("invoke", Kind::Invoke), ("ok", Kind::Ok), ("fail", Kind::Fail), ("info", Kind::Info)];
+    all.into_iter().find(|(known, _)| *known == word).map(|(_, kind)| kind)
+}
+
+/// None for what the nemesis does.
+fn event_of_map(map: &Value, place: Place) -> Result<Option<Event>, String> {
+    let field = |name| map.field(name).cloned().unwrap_or_default();
+    let Some(kind) = map.field("type").and_then(Value::as_text).and_then(kind_of) else {
+        return Err(format!("expected an event with a :type of :invoke, :ok, :fail or :info, not {map}"));
+    };
+    let process = map.field("process").ok_or("this event has no :process: expected its client")?.clone();
+    if process.as_text() == Some("nemesis") {
+        return Ok(None);
+    }
+    let value = field("value");
+    let word = match map.field("f") {
+        Some(Value::Text(word)) => word,
+        // Elle does not look at the function.
+        _ if words::accesses(&value).is_ok() => "txn",
+        _ => return Err("this event has no :f: expected its operation, such as :read".to_owned()),
+    };
+    let time = if let Value::Int(time) = field("time") { Some(time).filter(|time| *time < i64::MAX) } else { None };
+    Ok(Some(Event { process, kind, verb: words::verb(word)?, key: field("key"), value, time, place }))
+}
+
+fn pair(mut events: Vec<Event>) -> Result<History, Error> {
+    split_independent_keys(&mut events);
+    let has_times = events.iter().all(|event| event.time.is_some()) && events.is_sorted_by(|a, b| a.time < b.time);
+    let mut paired = Events::default();
+    for (number, event) in events.into_iter().enumerate() {
+        let (place, at) = (event.place, event.time.filter(|_| has_times).unwrap_or(number as i64));
+        add(&mut paired, event, at).map_err(|message| place.error(message))?;
+    }
+    Ok(History { decimals: if has_times { DECIMALS } else { 0 }, ..paired.finish(Model::Register) })
+}
+
+fn add(events: &mut Events, event: Event, at: i64) -> Result<(), String> {
+    let Event { process, kind, verb: (verb, name), key, value, place, .. } = event;
+    let call = |argument| Call { verb: (verb, name), key, argument, place };
+    if kind == Kind::Invoke {
+        return events.call(&process, call(value), at);
+    }
+    match events.open_call(&process) {
+        Some(open) if open.name != name => {
+            return Err(format!(
+                "expected the answer to the {} of line {}, not to a {name}",
+                open.name, open.place.line
+            ));
+        }
+        // Cycles need no times, so histories for Elle often leave the calls out.
+        None if verb == Verb::Transaction => events.call(&process, call(value.clone()), at)?,
+        None if kind != Kind::Ok => return Ok(()),
+        Some(_) | None => {}
+    }
+    // Other answers only repeat the argument.
+    let is_answer = verb.has_no_argument() || matches!(verb, Verb::Transaction | Verb::Contains);
+    let outcome = match kind {
+        Kind::Ok => Outcome::Ok(if is_answer { value } else { Value::Nil }),
+        Kind::Fail => Outcome::Failed,
+        Kind::Info | Kind::Invoke => Outcome::Unknown,
+    };
+    events.answer(&process, outcome, at)
+}
+
+/// Jepsen tests many registers at once by making every value a pair of a key and a value. A read then asks with a pair.
+fn split_independent_keys(events: &mut [Event]) {
+    let calls = || events.iter().filter(|event| event.kind == Kind::Invoke);
+    let is_pair = |event: &Event| event.key == Value::Nil && event.value.items().len() == 2;
+    let asks_with_a_key = |event: &Event| match (event.verb.0, event.value.items()) {
+        (Verb::Cas, [_, inner]) => inner.items().len() == 2,
+        (Verb::Read, [_, inner]) => *inner == Value::Nil,
+        _ => false,
+    };
+    if calls().all(is_pair) && calls().any(asks_with_a_key) {
+        for event in events {
+            if let [key, value] = event.value.items() {
+                (event.key, event.value) = (key.clone(), value.clone());
+            }
+        }
+    }
+}

@@ -1,0 +1,185 @@
+//! A table with a row for each operation: client, operation, key, value, called, answered.
+//!
+//! `value` is what was written or what was read; a compare-and-set has two, the old and the new. An empty `answered` is
+//! an operation without an answer. A column `result` may say `ok`, `fail`, `unknown`, `true` or `false`. With a header
+//! the columns stand in any order, and unknown ones are left out.
+
+mod cells;
+
+use super::edn;
+use super::words::{self, Verb};
+use crate::history::Names;
+use crate::{Error, History, Model, Operation, Outcome, Value};
+use cells::Cell;
+
+/// The names of each column, in the order of a table without a header. `result` needs a header, `key` is optional there.
+const COLUMNS: [&[&str]; 7] = [
+    &["client", "process", "thread", "session"],
+    &["operation", "op", "f", "action"],
+    &["key", "object", "register"],
+    &["value", "val"],
+    &["called", "call", "start", "started", "invoked", "invoke", "begin"],
+    &["answered", "answer", "end", "ended", "returned", "return", "finish", "finished"],
+    &["result", "status", "outcome"],
+];
+const EXPECTED: &str = "client, operation, key, value, called, answered";
+/// Nanoseconds of a time in seconds; further digits are cut off.
+const DECIMALS_MAX: usize = 9;
+
+pub(super) fn read(text: &str) -> Result<History, Error> {
+    let rows = cells::rows(text)?;
+    let (columns, rows) = columns(&rows)?;
+    let rows: Vec<_> = rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
+    let fraction = |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, it)| it.trim_end_matches('0').len());
+    let decimals = rows.iter().flat_map(|row| [fraction(&row.called), fraction(&row.answered)]).max().unwrap_or(0);
+    let has = |verb| rows.iter().any(|row| row.verb.0 == verb);
+    let is_sum = |row: &Row| match row.verb {
+        (Verb::Read, _) | (_, "add") => row.value.text.parse::<i64>().is_ok(),
+        _ => false,
+    };
+    let has_items = has(Verb::Add) && !rows.iter().all(is_sum);
+    let style = Style { decimals: decimals.min(DECIMALS_MAX), has_appends: has(Verb::Append), has_items };
+    let mut clients = Names::default();
+    let mut operations: Vec<_> =
+        rows.iter().map(|row| row.operation(&style, &mut clients)).collect::<Result<_, _>>()?;
+    operations.sort_by_key(|operation| (operation.called, operation.answered.unwrap_or(i64::MAX)));
+    check_clients(&operations, &clients.all)?;
+    let decimals = style.decimals as u32;
+    Ok(History { model: Model::Register, initial: Value::Nil, clients: clients.all, operations, decimals })
+}
+
+/// Where each of [`COLUMNS`] stands, and how many cells a row has.
+struct Columns([Option<usize>; 7], usize);
+
+fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
+    let Some((first, rest)) = rows.split_first() else { return Ok((Columns([None; 7], 0), rows)) };
+    if first.len() >= 5 && words::verb(&first[1].text).is_ok() {
+        return Ok((Columns([Some(0), Some(1), Some(2), Some(3), Some(4), Some(5), None], 6), rows));
+    }
+    // A unit may follow the name: `called (ms)`, `start_ms`.
+    let name = |cell: &Cell| cell.text.split(|letter: char| !letter.is_alphabetic()).next().map(str::to_lowercase);
+    let places = COLUMNS.map(|names| first.iter().position(|cell| name(cell).is_some_and(|it| names.contains(&&*it))));
+    let message = match [0, 1, 3, 4, 5].into_iter().find(|&column| places[column].is_none()) {
+        None => return Ok((Columns(places, first.len()), rest)),
+        Some(_) if places.iter().all(Option::is_none) => {
+            format!("this is no history: expected Jepsen's log, events in EDN or JSON, or a table of {EXPECTED}")
+        }
+        Some(column) => format!("there is no column {}: expected {EXPECTED}", COLUMNS[column][0]),
+    };
+    Err(first[0].place.error(message))
+}
+
+/// What the whole table says about how to read a row.
+struct Style {
+    decimals: usize,
+    /// Values are texts, so that `1` and `2` make `12`.
+    has_appends: bool,
+    /// A read returns a list, which needs no brackets; only a counter's does not.
+    has_items: bool,
+}
+
+struct Row {
+    client: Cell,
+    verb: (Verb, &'static str),
+    key: Cell,
+    value: Cell,
+    called: Cell,
+    answered: Cell,
+    result: Cell,
+}
+
+impl Row {
+    fn new(cells: &[Cell], Columns(places, width): &Columns) -> Result<Self, Error> {
+        if let Some(extra) = cells.iter().skip(*width).find(|cell| !cell.text.is_empty()) {
+            return Err(extra.place.error(format!("this row has {} cells: expected {width}", cells.len())));
+        }
+        let missing = Cell { text: String::new(), place: cells[cells.len() - 1].place };
+        let [client, word, key, value, called, answered, result] =
+            places.map(|place| place.and_then(|place| cells.get(place)).unwrap_or(&missing).clone());
+        if client.text.is_empty() {
+            return Err(client.place.error("this row has no client: expected a name or a number"));
+        }
+        let verb = words::verb(&word.text).map_err(|message| word.place.error(message))?;
+        Ok(Self { client, verb, key, value, called, answered, result })
+    }
+
+    fn operation(&self, style: &Style, clients: &mut Names) -> Result<Operation, Error> {
+        let ((verb, name), value) = (self.verb, self.value(style)?);
+        let called = time(&self.called, style.decimals)?;
+        let is_open = ["", "-", "?", "inf", "never"].contains(&&*self.answered.text.to_lowercase());
+        let answered = if is_open { None } else { Some(time(&self.answered, style.decimals)?) };
+        if answered.is_some_and(|answered| answered < called) {
+            return Err(self.answered.place.error("this answer comes before its call: expected a later time"));
+        }
+        let (outcome, answered) = match (&*self.result.text.to_lowercase(), answered) {
+            ("fail" | "failed", _) => (Outcome::Failed, answered.or(Some(called))),
+            ("unknown" | "info" | "timeout", _) | ("" | "ok" | "true" | "false", None) => (Outcome::Unknown, None),
+            ("false", _)
+                if matches!(verb, Verb::Cas | Verb::Acquire | Verb::Release | Verb::Contains | Verb::Remove) =>
+            {
+                (Outcome::Ok(Value::Flag(false)), answered)
+            }
+            ("false", _) => (Outcome::Failed, answered),
+            ("" | "ok" | "true", _) if verb.has_no_argument() => (Outcome::Ok(value.clone()), answered),
+            ("" | "ok" | "true", _) if verb == Verb::Contains => (Outcome::Ok(Value::Flag(true)), answered),
+            ("" | "ok" | "true", _) => (Outcome::Ok(Value::Nil), answered),
+            (other, _) => {
+                let message = format!("expected ok, fail, unknown, true or false, not {}", Value::from(other));
+                return Err(self.result.place.error(message));
+            }
+        };
+        let action = verb.action(value).map_err(|message| self.value.place.error(message))?;
+        let (client, key) = (clients.number(&scalar(&self.client.text)), scalar(&self.key.text));
+        Ok(Operation { client, name, key, action, outcome, called, answered, place: self.client.place })
+    }
+
+    fn value(&self, style: &Style) -> Result<Value, Error> {
+        let (text, verb) = (&self.value.text, self.verb.0);
+        let single = |text: &str| match scalar(text) {
+            Value::Int(_) | Value::Flag(_) if style.has_appends => text.into(),
+            value => value,
+        };
+        if text.starts_with('[') && !style.has_appends {
+            return edn::only(text, self.value.place);
+        }
+        let spaced = text.replace("->", " ");
+        let items = spaced.split([' ', ',', ';', '→', '[', ']']).filter(|item| !item.is_empty()).map(single);
+        let is_list = verb == Verb::Cas || (verb == Verb::Read && style.has_items && single(text) != Value::Nil);
+        Ok(if is_list { Value::List(items.collect()) } else { single(text) })
+    }
+}
+
+fn scalar(text: &str) -> Value {
+    match edn::atom(text) {
+        Value::Text(_) if text.is_empty() => Value::Nil,
+        Value::Text(_) => text.into(),
+        value => value,
+    }
+}
+
+/// A time in units of its last decimal: exact, where a fraction in binary would lose nanoseconds.
+fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
+    let (whole, fraction) = cell.text.split_once(['.', ',']).unwrap_or((&cell.text, ""));
+    let is_number =
+        cell.text.contains(|it: char| it.is_ascii_digit()) && fraction.bytes().all(|it| it.is_ascii_digit());
+    let units = format!("{whole}{fraction:0<decimals$.decimals$}").parse().ok();
+    units.filter(|units| is_number && *units < i64::MAX).ok_or_else(|| {
+        let found =
+            if cell.text.is_empty() { "an empty cell".to_owned() } else { Value::from(&*cell.text).to_string() };
+        cell.place.error(format!("expected a time as a plain number of at most 18 digits, not {found}"))
+    })
+}
+
+fn check_clients(operations: &[Operation], clients: &[Value]) -> Result<(), Error> {
+    let mut last: Vec<Option<&Operation>> = vec![None; clients.len()];
+    for operation in operations.iter().filter(|operation| operation.answered.is_some()) {
+        if let Some(before) = last[operation.client].replace(operation)
+            && before.answered > Some(operation.called)
+        {
+            let (client, line) = (&clients[operation.client], before.place.line);
+            let message = format!("client {client} still waits for line {line}: expected one operation at a time");
+            return Err(operation.place.error(message));
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,90 @@
+//! The words that files have for operations, and what each makes of its argument.
+
+use crate::{Access, Action, Value};
+
+/// A kind of action, before it has its argument.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Verb {
+    Read,
+    Write,
+    Delete,
+    Cas,
+    Append,
+    Add,
+    Take,
+    Remove,
+    Contains,
+    Len,
+    Acquire,
+    Release,
+    Transaction,
+}
+
+const WORDS: &[(Verb, &[&str])] = &[
+    (Verb::Read, &["read", "get", "r"]),
+    (Verb::Write, &["write", "put", "set", "w"]),
+    (Verb::Delete, &["delete"]),
+    (Verb::Cas, &["cas", "compare-and-set"]),
+    (Verb::Append, &["append"]),
+    (Verb::Add, &["add", "enqueue", "enq", "push", "insert"]),
+    (Verb::Take, &["dequeue", "deq", "pop"]),
+    (Verb::Remove, &["remove"]),
+    (Verb::Contains, &["contains"]),
+    (Verb::Len, &["len", "size"]),
+    (Verb::Acquire, &["acquire", "lock"]),
+    (Verb::Release, &["release", "unlock"]),
+    (Verb::Transaction, &["txn"]),
+];
+
+/// The verb of a word in any case, with the word as the table has it.
+pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
+    let mut all = WORDS.iter().flat_map(|(verb, words)| words.iter().map(|word| (*verb, *word)));
+    all.find(|(_, known)| known.eq_ignore_ascii_case(word)).ok_or_else(|| {
+        let known = "read, write, cas, get, put, append, delete, enqueue, dequeue, push, pop, add, remove, contains, \
+                     len, acquire, release or txn";
+        format!("there is no operation {}: expected {known}", Value::from(word))
+    })
+}
+
+impl Verb {
+    pub(crate) fn action(self, argument: Value) -> Result<Action, String> {
+        Ok(match self {
+            Self::Read => Action::Read,
+            Self::Write => Action::Write(argument),
+            Self::Delete => Action::Write(Value::Nil),
+            Self::Cas => match argument.items() {
+                [from, to] => Action::Cas(from.clone(), to.clone()),
+                _ => return Err(format!("expected the old and the new value of a cas, not {argument}")),
+            },
+            Self::Append => Action::Append(argument),
+            Self::Add => Action::Add(argument),
+            Self::Take => Action::Take,
+            Self::Remove => Action::Remove(argument),
+            Self::Contains => Action::Contains(argument),
+            Self::Len => Action::Len,
+            Self::Acquire => Action::Acquire,
+            Self::Release => Action::Release,
+            Self::Transaction => Action::Transaction(accesses(&argument)?),
+        })
+    }
+
+    /// True when the one value of a row or an event is what came back, not what was sent.
+    pub(crate) fn has_no_argument(self) -> bool {
+        matches!(self, Self::Read | Self::Take | Self::Len | Self::Acquire)
+    }
+}
+
+pub(crate) fn accesses(transaction: &Value) -> Result<Vec<Access>, String> {
+    let wrong = |what: &Value| format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {what}");
+    let Value::List(all) = transaction else { return Err(wrong(transaction)) };
+    let access = |access: &Value| {
+        let [Value::Text(word), key, value] = access.items() else { return Err(wrong(access)) };
+        match verb(word) {
+            Ok((Verb::Read, _)) => Ok(Access::Read(key.clone(), value.clone())),
+            Ok((Verb::Write, _)) => Ok(Access::Write(key.clone(), value.clone())),
+            Ok((Verb::Append, _)) => Ok(Access::Append(key.clone(), value.clone())),
+            _ => Err(wrong(access)),
+        }
+    };
+    all.iter().map(access).collect()
+}

@@ -1,0 +1,178 @@
+//! A verdict in English. Operations are named by client and line, and every value is shown without control characters.
+
+mod findings;
+
+use crate::verdict::{Alternative, Caveat, Misfit, Obstacle, Point};
+use crate::{Access, Action, Consistency, History, Holds, Model, Outcome, Value, Verdict};
+use std::collections::BTreeMap;
+
+/// An order is shown whole up to this length; of a longer one before a misfit, so many last operations.
+const ORDER_MAX: usize = 20;
+const TAIL: usize = 8;
+/// The most accesses of a transaction that are shown.
+const ACCESSES_MAX: usize = 6;
+
+/// Lines for a reader: the answer first, then what it rests on.
+#[must_use]
+pub fn tell(history: &History, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
+    let (teller, (_, called)) = (Teller { history }, consistency.words());
+    let mut lines = vec![match (verdict.holds, &verdict.misfit) {
+        (Holds::Yes, _) => format!("{}{}.", called[..1].to_uppercase(), &called[1..]),
+        (Holds::Unknown, _) => format!("Unknown whether the history is {called}."),
+        (Holds::No, None) => format!("Not {called}."),
+        (Holds::No, Some(misfit)) if consistency == Consistency::Linearizable => {
+            format!("Not {called}: {} fits nowhere.", teller.name(misfit.operation))
+        }
+        (Holds::No, Some(misfit)) => {
+            format!("Not {called}: the longest order ends before {}.", teller.name(misfit.operation))
+        }
+    }];
+    lines.push(teller.summary());
+    lines.extend(verdict.caveat.map(|caveat| self::caveat(caveat).to_owned()));
+    let mut paragraph = |more: Vec<String>| lines.extend((!more.is_empty()).then(String::new).into_iter().chain(more));
+    paragraph(teller.order(verdict));
+    paragraph(verdict.misfit.iter().flat_map(|misfit| teller.misfit(misfit)).collect());
+    verdict.findings.iter().for_each(|finding| paragraph(teller.finding(finding)));
+    lines
+}
+
+fn caveat(caveat: Caveat) -> &'static str {
+    match caveat {
+        Caveat::OutOfWork => "The search reached its bound before it had tried everything.",
+        Caveat::VersionsOpen => {
+            "No anomaly was found, but registers leave the order of their versions open: lists show it."
+        }
+        Caveat::WritesByCall => "This takes the store to keep writes in the order of their calls.",
+    }
+}
+
+fn count(number: usize, what: &str) -> String {
+    format!("{number} {what}{}", if number == 1 { "" } else { "s" })
+}
+
+struct Teller<'h> {
+    history: &'h History,
+}
+
+impl Teller<'_> {
+    fn summary(&self) -> String {
+        let History { operations, clients, model, initial, .. } = self.history;
+        let mut text = format!("{} of {}", count(operations.len(), "operation"), count(clients.len(), "client"));
+        for (outcome, word) in [(Outcome::Failed, "failed"), (Outcome::Unknown, "without an answer")] {
+            match operations.iter().filter(|operation| operation.outcome == outcome).count() {
+                0 => {}
+                number => text += &format!(", {number} {word}"),
+            }
+        }
+        let start = if *initial == Value::Nil { "empty".to_owned() } else { format!("at {initial}") };
+        format!("{text}. Model: {}, starting {start}.", model.name())
+    }
+
+    fn order(&self, verdict: &Verdict) -> Vec<String> {
+        let (length, fit) = (verdict.order.len(), count(verdict.order.len(), "operation"));
+        let (hidden, head) = match verdict.holds {
+            _ if length == 0 => return Vec::new(),
+            Holds::Yes if length > ORDER_MAX => return vec![format!("One order of {fit} explains every answer.")],
+            Holds::Yes => (0, "This order explains every answer:".to_owned()),
+            _ if length > ORDER_MAX => (length - TAIL, format!("Up to there {fit} fit in an order, which ends so:")),
+            _ => (0, "Up to there this order explains the answers:".to_owned()),
+        };
+        let (mut states, mut rows) = (BTreeMap::new(), Vec::new());
+        for (place, &Point { operation: index, .. }) in verdict.order.iter().enumerate() {
+            let operation = &self.history.operations[index];
+            let state = states.entry(&operation.key).or_insert_with(|| self.history.start(&operation.key));
+            self.history.model.apply(state, operation);
+            if place >= hidden {
+                rows.push((place + 1, self.name(index), self.state(&operation.key, state)));
+            }
+        }
+        let width = rows.iter().map(|(_, name, _)| name.chars().count()).max().unwrap_or(0);
+        let digits = length.to_string().len();
+        let rows = rows.into_iter().map(|(place, name, state)| format!("  {place:>digits$}. {name:width$}  {state}"));
+        [head].into_iter().chain(rows).collect()
+    }
+
+    fn misfit(&self, misfit: &Misfit) -> Vec<String> {
+        let key = &self.history.operations[misfit.operation].key;
+        let states: Vec<_> = misfit.states.iter().map(|state| self.state(key, state)).collect();
+        let mut lines = vec![format!("Orders that come this far end with {}.", states.join(", or "))];
+        let Some(needs) = &misfit.needs else { return lines };
+        let needs = self.state(key, needs);
+        lines.push(match misfit.alternatives.is_empty() {
+            true => format!("It needs {needs}, and no operation brings that about."),
+            false => format!("It needs {needs}. Where could that come from?"),
+        });
+        for &Alternative { source, obstacle } in &misfit.alternatives {
+            let why = match obstacle {
+                Obstacle::Failed => "that one failed".to_owned(),
+                Obstacle::TooLate => "that one was called only after the answer".to_owned(),
+                Obstacle::Between(other) => format!("{} has to lie between the two", self.name(other)),
+                Obstacle::OtherAnswers => "every such order leaves another answer unexplained".to_owned(),
+            };
+            lines.push(format!("  From {}? No: {why}.", source.map_or("the start".to_owned(), |it| self.name(it))));
+        }
+        lines
+    }
+
+    fn state(&self, key: &Value, state: &Value) -> String {
+        let model = self.history.model;
+        let name = match (key, model) {
+            (Value::Nil, Model::KeyValue) => "value".to_owned(),
+            (Value::Nil, Model::Transactions) => "keys".to_owned(),
+            (Value::Nil, _) => model.name().to_owned(),
+            _ => key_name(key),
+        };
+        match (model, state) {
+            (Model::Lock, Value::Flag(held)) => format!("{name} {}", if *held { "held" } else { "free" }),
+            _ => format!("{name} = {state}"),
+        }
+    }
+
+    /// Such as `B's read x → 2 (line 12)`.
+    fn name(&self, index: usize) -> String {
+        let operation = &self.history.operations[index];
+        let mut text = match &self.history.clients[operation.client] {
+            Value::Int(number) => format!("client {number}'s {}", operation.name),
+            name => format!("{name}'s {}", operation.name),
+        };
+        if operation.key != Value::Nil {
+            text += &format!(" {}", key_name(&operation.key));
+        }
+        text += &match &operation.action {
+            Action::Write(value) if operation.key != Value::Nil => format!(" = {value}"),
+            Action::Write(value) | Action::Append(value) | Action::Add(value) => format!(" {value}"),
+            Action::Remove(value) | Action::Contains(value) => format!(" {value}"),
+            Action::Cas(from, to) => format!(" from {from} to {to}"),
+            Action::Transaction(all) => format!(" [{}]", accesses(all)),
+            Action::Read | Action::Take | Action::Len | Action::Acquire | Action::Release => String::new(),
+        };
+        let always_answers = matches!(operation.action, Action::Read | Action::Take);
+        if let Some(answer) = operation.answer().filter(|answer| always_answers || **answer != Value::Nil) {
+            text += &format!(" → {answer}");
+        }
+        let open = if operation.answered.is_none() { ", no answer" } else { "" };
+        format!("{text} (line {}{open})", operation.place.line)
+    }
+}
+
+/// A key that is a number would be taken for a value.
+fn key_name(key: &Value) -> String {
+    if matches!(key, Value::Int(_)) { format!("#{key}") } else { key.to_string() }
+}
+
+fn accesses(all: &[Access]) -> String {
+    let shown = all.iter().take(ACCESSES_MAX).map(|access| match access {
+        Access::Read(key, value) => format!("read {} → {value}", key_name(key)),
+        Access::Write(key, value) => format!("write {} = {value}", key_name(key)),
+        Access::Append(key, value) => format!("append {} {value}", key_name(key)),
+    });
+    shown.chain((all.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
+}
+
+/// A number of the history's units, as its file would have it.
+fn duration(history: &History, units: i64) -> String {
+    let decimals = history.decimals as usize;
+    let digits = format!("{units:0width$}", width = decimals + 1);
+    let (whole, fraction) = digits.split_at(digits.len() - decimals);
+    format!("{whole}.{}", fraction.trim_end_matches('0')).trim_end_matches('.').to_owned()
+}

@@ -1,0 +1,160 @@
+//! Who wrote each version, which transactions committed, and what is known of the order of versions.
+//!
+//! A version of a register is its value, and a version of a list is its last item. The longest read of a list is the
+//! order of its items, and what nobody read comes after all of them.
+
+use super::VersionOrder;
+use crate::{Access, Action, Error, History, Value};
+use std::collections::{BTreeMap, BTreeSet};
+
+pub(super) struct Versions<'h> {
+    pub(super) keys: BTreeMap<&'h Value, Key<'h>>,
+    /// For each transaction: it was answered, or one that was has read from it.
+    pub(super) committed: Vec<bool>,
+    /// True when some register has versions of which the order is not known.
+    pub(super) is_open: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Key<'h> {
+    pub(super) is_list: bool,
+    pub(super) writes: BTreeMap<&'h Value, Write>,
+    /// The longest read of a list, and whose it is.
+    pub(super) longest: Option<(usize, &'h [Value])>,
+    /// The versions that are known to follow each; none is the initial one.
+    pub(super) next: BTreeMap<Option<&'h Value>, Vec<&'h Value>>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Write {
+    pub(super) by: usize,
+    /// False when its transaction writes the key again.
+    pub(super) is_final: bool,
+    /// Its place in the order of versions, where that is known in full.
+    pub(super) rank: Option<usize>,
+}
+
+impl<'h> Versions<'h> {
+    pub(super) fn new(history: &'h History, order: Option<&'h VersionOrder>) -> Result<Self, Error> {
+        let committed = history.operations.iter().map(|operation| operation.answer().is_some()).collect();
+        let mut versions = Self { keys: BTreeMap::new(), committed, is_open: false };
+        versions.note_writes(history)?;
+        versions.note_reads(history);
+        let follows = if order.is_none() { follows(history) } else { BTreeMap::new() };
+        for (name, key) in &mut versions.keys {
+            match order {
+                _ if key.is_list => key.order_list(&versions.committed),
+                Some(order) => {
+                    key.chain(order.get(*name).map_or(&[], Vec::as_slice), &versions.committed);
+                    if let Some((value, write)) = key.unranked(&versions.committed).next() {
+                        let message = format!("the versions of {name} lack {value}: expected every committed value");
+                        return Err(history.operations[write.by].place.error(message));
+                    }
+                }
+                None => versions.is_open |= !key.order_register(name, &follows, &versions.committed),
+            }
+        }
+        Ok(versions)
+    }
+
+    fn note_writes(&mut self, history: &'h History) -> Result<(), Error> {
+        for (by, operation) in history.operations.iter().enumerate() {
+            let error = |message| Err(operation.place.error(message));
+            let Action::Transaction(accesses) = &operation.action else {
+                return error(format!("isolation is defined for transactions, not for {}", operation.name));
+            };
+            let mut written = BTreeSet::new();
+            for access in accesses.iter().rev() {
+                let key = self.keys.entry(access.key()).or_default();
+                let (Access::Write(name, value) | Access::Append(name, value)) = access else { continue };
+                let is_append = matches!(access, Access::Append(..));
+                if std::mem::replace(&mut key.is_list, is_append) != is_append && !key.writes.is_empty() {
+                    return error(format!("{name} is both written and appended to: expected one of the two"));
+                }
+                if key.writes.insert(value, Write { by, is_final: written.insert(name), rank: None }).is_some() {
+                    return error(format!("{name} gets {value} twice: expected values that tell writes apart"));
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn note_reads(&mut self, history: &'h History) {
+        for (reader, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
+            for access in operation.accesses() {
+                let (Access::Read(_, value), Some(key)) = (access, self.keys.get_mut(access.key())) else { continue };
+                let seen = key.seen(value);
+                if key.is_list && key.longest.is_none_or(|(_, longest)| longest.len() < seen.len()) {
+                    key.longest = Some((reader, seen));
+                }
+                for write in seen.iter().filter_map(|value| key.writes.get(value)) {
+                    self.committed[write.by] |= history.operations[write.by].answered.is_none();
+                }
+            }
+        }
+    }
+}
+
+impl<'h> Key<'h> {
+    /// The written values that a read shows.
+    pub(super) fn seen(&self, value: &'h Value) -> &'h [Value] {
+        match value {
+            Value::List(items) if self.is_list || items.is_empty() => items,
+            Value::Nil => &[],
+            single => std::slice::from_ref(single),
+        }
+    }
+
+    /// Puts the committed among `values` in a row, and gives the last.
+    fn chain(&mut self, values: &'h [Value], committed: &[bool]) -> Option<&'h Value> {
+        let (mut last, mut rank) = (None, 0);
+        for value in values {
+            if let Some(write) = self.writes.get_mut(value).filter(|write| committed[write.by] && write.rank.is_none())
+            {
+                write.rank = Some(rank);
+                self.next.insert(last.replace(value), vec![value]);
+                rank += 1;
+            }
+        }
+        last
+    }
+
+    fn unranked(&self, committed: &[bool]) -> impl Iterator<Item = (&'h Value, Write)> {
+        let is_version = |write: &Write| committed[write.by] && write.is_final && write.rank.is_none();
+        self.writes.iter().filter(move |(_, write)| is_version(write)).map(|(value, write)| (*value, *write))
+    }
+
+    fn order_list(&mut self, committed: &[bool]) {
+        let last = self.chain(self.longest.map_or(&[], |(_, longest)| longest), committed);
+        let unread = self.unranked(committed).map(|(value, _)| value).collect();
+        self.next.insert(last, unread);
+    }
+
+    /// True when the order is known in full: no version has two that may be next.
+    fn order_register(&mut self, name: &'h Value, follows: &Follows<'h>, committed: &[bool]) -> bool {
+        for (value, write) in self.unranked(committed).collect::<Vec<_>>() {
+            let read = follows.get(&(write.by, name)).copied();
+            let is_version = |read: &&Value| self.writes.get(read).is_some_and(|it| committed[it.by] && it.is_final);
+            self.next.entry(read.filter(is_version).filter(|read| *read != value)).or_default().push(value);
+        }
+        self.next.values().all(|next| next.len() == 1)
+    }
+}
+
+/// For a transaction and a key, the last value that it read before it wrote the key.
+type Follows<'h> = BTreeMap<(usize, &'h Value), &'h Value>;
+
+fn follows(history: &History) -> Follows<'_> {
+    let mut follows = BTreeMap::new();
+    for (index, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
+        let mut written = BTreeSet::new();
+        for access in operation.accesses() {
+            match access {
+                Access::Read(key, value) if !written.contains(key) => drop(follows.insert((index, key), value)),
+                Access::Read(..) => {}
+                Access::Write(key, _) | Access::Append(key, _) => drop(written.insert(key)),
+            }
+        }
+    }
+    follows
+}

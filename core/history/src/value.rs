@@ -1,0 +1,142 @@
+//! What is written and read: the data of EDN and JSON, with one order over all of it.
+//!
+//! Values are compared and never computed with, so a fraction is kept as its text, a keyword as its name and a set as a
+//! list.
+
+use serde::{Serialize, Serializer};
+use std::fmt;
+
+/// The most characters of a value that a sentence shows.
+const SHOWN_MAX: usize = 60;
+
+/// A key, a value or the name of a client.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Value {
+    /// Nothing.
+    #[default]
+    Nil,
+    /// True or false.
+    Flag(bool),
+    /// A whole number.
+    Int(i64),
+    /// A string or a keyword.
+    Text(String),
+    /// Values in a row.
+    List(Vec<Value>),
+    /// Values by their keys.
+    Map(Vec<(Value, Value)>),
+}
+
+impl Value {
+    /// The items of a list; none of anything else.
+    #[must_use]
+    pub fn items(&self) -> &[Self] {
+        match self {
+            Self::List(items) => items,
+            _ => &[],
+        }
+    }
+
+    pub(crate) fn as_text(&self) -> Option<&str> {
+        match self {
+            Self::Text(text) => Some(text),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn field(&self, name: &str) -> Option<&Self> {
+        let Self::Map(fields) = self else { return None };
+        fields.iter().find(|(key, _)| key.as_text() == Some(name)).map(|(_, value)| value)
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        match self {
+            Self::Nil => true,
+            Self::Text(text) => text.is_empty(),
+            Self::List(items) => items.is_empty(),
+            _ => false,
+        }
+    }
+
+    pub(crate) fn starts_with(&self, prefix: &Self) -> bool {
+        match (self, prefix) {
+            (Self::Text(text), Self::Text(prefix)) => text.starts_with(prefix),
+            (Self::List(items), Self::List(prefix)) => items.starts_with(prefix),
+            _ => self == prefix,
+        }
+    }
+
+    /// The [`Work`](crate::Work) of a copy: a unit for every four bytes.
+    pub(crate) fn weight(&self) -> usize {
+        8 + match self {
+            Self::Text(text) => text.len() / 4,
+            Self::List(items) => items.iter().map(Self::weight).sum(),
+            Self::Map(fields) => fields.iter().map(|(key, value)| key.weight() + value.weight()).sum(),
+            _ => 0,
+        }
+    }
+
+    fn write(&self, out: &mut String) {
+        match self {
+            Self::Nil => *out += "nil",
+            Self::Flag(flag) => *out += &flag.to_string(),
+            Self::Int(number) => *out += &number.to_string(),
+            Self::Text(text) if is_word(text) => *out += text,
+            Self::Text(text) => *out += &format!("{text:?}"),
+            Self::List(items) => write_all(out, ['[', ']'], items.iter()),
+            Self::Map(fields) => write_all(out, ['{', '}'], fields.iter().flat_map(|(key, value)| [key, value])),
+        }
+    }
+}
+
+fn write_all<'a>(out: &mut String, [open, close]: [char; 2], values: impl Iterator<Item = &'a Value>) {
+    out.push(open);
+    for (place, value) in values.enumerate() {
+        if place > 0 {
+            out.push(' ');
+        }
+        value.write(out);
+    }
+    out.push(close);
+}
+
+/// A text that cannot be taken for another kind of value needs no quotes.
+fn is_word(text: &str) -> bool {
+    text.starts_with(char::is_alphabetic)
+        && text.chars().all(|letter| letter.is_alphanumeric() || "-_/".contains(letter))
+        && !matches!(text, "nil" | "true" | "false")
+}
+
+/// Short, and without control characters. A long value keeps both of its ends: appends differ at the last.
+impl fmt::Display for Value {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut text = String::new();
+        self.write(&mut text);
+        let length = text.chars().count();
+        if length > SHOWN_MAX {
+            let (head, tail) = (SHOWN_MAX / 3, length - SHOWN_MAX * 2 / 3);
+            text = text.chars().take(head).chain(['…']).chain(text.chars().skip(tail)).collect();
+        }
+        out.pad(&text)
+    }
+}
+
+/// As JSON has it; a map is a list of pairs, since its keys need not be texts.
+impl Serialize for Value {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self {
+            Self::Nil => serializer.serialize_unit(),
+            Self::Flag(flag) => serializer.serialize_bool(*flag),
+            Self::Int(number) => serializer.serialize_i64(*number),
+            Self::Text(text) => serializer.serialize_str(text),
+            Self::List(items) => items.serialize(serializer),
+            Self::Map(fields) => fields.serialize(serializer),
+        }
+    }
+}
+
+impl From<&str> for Value {
+    fn from(text: &str) -> Self {
+        Self::Text(text.to_owned())
+    }
+}

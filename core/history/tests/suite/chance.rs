@@ -1,0 +1,67 @@
+//! Seeded chance and small histories for the tests that compare a checker with its definition.
+
+use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
+
+pub struct Rng(pub u64);
+
+impl Rng {
+    pub fn below(&mut self, bound: usize) -> usize {
+        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.0 >> 33) as usize % bound
+    }
+
+    pub fn int(&mut self, bound: usize) -> Value {
+        Value::Int(self.below(bound) as i64)
+    }
+
+    pub fn shuffle<T>(&mut self, items: &mut [T]) {
+        (1..items.len()).for_each(|place| items.swap(place, self.below(place + 1)));
+    }
+}
+
+/// An operation at time 0, with an answer.
+pub fn operation(client: usize, key: Value, action: Action, answer: Value) -> Operation {
+    let (outcome, place) = (Outcome::Ok(answer), Place::default());
+    Operation { client, name: "test", key, action, outcome, called: 0, answered: Some(0), place }
+}
+
+pub fn history(model: Model, operations: Vec<Operation>) -> History {
+    let clients = operations.iter().map(|operation| operation.client as i64 + 1).max().unwrap_or(0);
+    History { model, initial: Value::Nil, clients: (0..clients).map(Value::Int).collect(), operations, decimals: 0 }
+}
+
+/// All orders of `items`.
+pub fn permutations(items: &[usize]) -> Vec<Vec<usize>> {
+    if items.is_empty() {
+        return vec![Vec::new()];
+    }
+    let with_first = |place: usize| {
+        let rest = [&items[..place], &items[place + 1..]].concat();
+        permutations(&rest).into_iter().map(move |rest| [vec![items[place]], rest].concat())
+    };
+    (0..items.len()).flat_map(with_first).collect()
+}
+
+/// Makes a relation transitive.
+pub fn close(before: &mut [Vec<bool>]) {
+    let all = 0..before.len();
+    for via in all.clone() {
+        for (from, to) in all.clone().flat_map(|from| all.clone().map(move |to| (from, to))) {
+            before[from][to] |= before[from][via] && before[via][to];
+        }
+    }
+}
+
+/// Counts verdicts, so that a test can insist that it has seen both.
+#[derive(Default, Debug)]
+pub struct Seen([usize; 2]);
+
+impl Seen {
+    pub fn note(&mut self, holds: bool) {
+        self.0[usize::from(holds)] += 1;
+    }
+
+    pub fn has_both(&self, least: usize) -> bool {
+        self.0.iter().all(|count| *count >= least)
+    }
+}

@@ -1,0 +1,110 @@
+//! Every format says the same, and what is none of them is an error with its place.
+
+use crate::chance::Rng;
+use switchyard_history::{Consistency, Holds, Model, Question, Value, judge, read, tell};
+
+/// A write of 1, a compare-and-set to 2 without an answer, a failed write of 3, and a read of 2.
+const SPELLINGS: [&str; 8] = [
+    "INFO  jepsen.util - 0\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:ok\t:write\t1\nINFO  jepsen.core - Worker 1 starts
+INFO  jepsen.util - 1   :invoke :cas    [1 2]\nINFO  jepsen.util - 1   :info :cas  :timed-out
+INFO  jepsen.util - :nemesis\t:info\t:start\tnil\n2026-01-05 10:00:01,5{GMT}\tINFO\t[jepsen worker 2] jepsen.util: 2\t:invoke\t:write\t3
+2\t:fail\t:write\t3\t[:closed \"(\n0\t:invoke\t:read\tnil\n0\t:ok\t:read\t2\n",
+    "; a comment\n({:process 0, :type :invoke, :f :write, :value 1}\n {:process 0 :type :ok :f :write :value 1}
+#jepsen.history.Op{:process 1, :type :invoke, :f :cas, :value [1 2]} #_{:left :out}
+{:process :nemesis, :type :info, :f :start, :value {\"n1\" #{\"n2\"}, \"n3\" :up}}
+{:process 2, :type :invoke, :f :write, :value 3N} {:process 2, :type :fail, :f :write, :error #error {:at \"\\\"\"}}
+{:process 0, :type :invoke, :f :read} {:process 0, :type :ok, :f :read, :value 2})",
+    r#"[{"process":0,"type":"invoke","f":"write","value":1}, {"process": 0, "type" : "ok", "f": "write", "value": 1},
+{"process":1,"type":"invoke","f":"cas","value":[1,2]}, {"process":2,"type":"invoke","f":"write","value":3},
+{"process":2,"type":"fail","f":"write"}, {"process":0,"type":"invoke","f":"read","value":null},
+{"process":0,"type":"ok","f":"read","value":2}]"#,
+    "0 :invoke :write [:k 1]\n0 :ok :write [:k 1]\n1 :invoke :cas [:k [1 2]]\n2 :invoke :write [:k 3]\n2 :fail :write [:k 3]
+0 :invoke :read [:k nil]\n0 :ok :read [:k 2]",
+    "client,operation,key,value,called,answered,result\nA,write,x,1,0,1\nB,cas,x,1 2,2,\nC,write,x,3,3,4,fail\nA,read,x,2,5,6",
+    "\u{feff}sep=;\r\nClient;Operation;Key;Value;Called (ms);Answered (ms);Status;;\r\nA;Write;x;1;0;0,5;;;\r\n;;;;;;;;\r
+B;CAS;x;\"1;2\";2;2,25;timeout;;\r\nC;write;x;3;3;4;failed;;\r\nA;read;x;2;5;6;ok;;\r\n",
+    "# seconds\nend\tstart\tnote\top\tvalue\tprocess\toutcome\n6\t5\tlast\tread\t2\tA\n1\t0\t\twrite\t1\tA\n\t2\t\tcas\t1->2\tB\n4\t3\t\twrite\t3\tC\tfail",
+    "client, op, value, called, answered, result\rA, write, \"1\", 0, 1\rB, cas, \"[1, 2]\", 2\rC, write, 3, 3, 4, fail\rA, read, 2.0, 5, 6\r",
+];
+
+#[test]
+fn every_format_gives_the_same_operations() {
+    for text in SPELLINGS {
+        let history = read(text).unwrap_or_else(|error| panic!("{error}: {text}"));
+        let shown: Vec<_> = history.operations.iter().map(|it| format!("{:?} {:?}", it.action, it.outcome)).collect();
+        let expected =
+            ["Write(Int(1)) Ok(Nil)", "Cas(Int(1), Int(2)) Unknown", "Write(Int(3)) Failed", "Read Ok(Int(2))"];
+        assert_eq!(shown, expected, "{text}");
+        assert_eq!((history.clients.len(), history.model), (3, Model::Register));
+        assert_eq!(judge(&history, &Question::about(&history)).unwrap().holds, Holds::Yes);
+    }
+}
+
+#[test]
+fn the_operations_say_the_model_and_how_it_starts() {
+    for (rows, model, initial) in [
+        ("A,read,x,0,0,1", Model::Register, Value::Int(0)),
+        ("A,read,x,,0,1\nA,write,x,0,2,3\nA,read,x,0,4,5", Model::Register, Value::Nil),
+        ("A,put,x,1,0,1\nA,append,x,2,2,3\nA,get,x,12,4,5", Model::KeyValue, Value::Nil),
+        ("A,enqueue,q,1,0,1\nA,enqueue,q,2,2,3\nB,dequeue,q,1,4,5", Model::Queue, Value::Nil),
+        ("A,push,s,1,0,1\nA,push,s,2,2,3\nB,pop,s,2,4,5", Model::Stack, Value::Nil),
+        ("A,add,s,1,0,1\nB,read,s,1,1,2\nA,add,s,2,2,3\nB,read,s,2 1,4,5", Model::Set, Value::Nil),
+        ("A,add,n,1,0,1\nA,add,n,2,2,3\nB,read,n,3,4,5", Model::Counter, Value::Nil),
+        ("A,lock,l,,0,1\nA,unlock,l,,2,3\nB,lock,l,,2,5", Model::Lock, Value::Nil),
+    ] {
+        let history = read(rows).unwrap();
+        assert_eq!((history.model, &history.initial), (model, &initial), "{rows}");
+        assert_eq!(judge(&history, &Question::about(&history)).unwrap().holds, Holds::Yes, "{rows}");
+    }
+}
+
+#[test]
+fn an_error_names_line_and_column() {
+    let deep = format!("{{:value {}", "[".repeat(100_000));
+    let tags = format!("{{:value {}", "#_".repeat(100_000));
+    for (text, error) in [
+        ("", "line 1, column 1: there is no operation of a client here"),
+        ("[]", "line 1, column 1: there is no operation of a client here"),
+        ("Dear reader", "line 1, column 1: this is no history"),
+        ("client,operation,value,called", "line 1, column 1: there is no column answered"),
+        ("A,read,x,1,0,1\nÄ, fly,x,1,2,3", "line 2, column 4: there is no operation fly"),
+        ("A,read,x,1,soon,1", "line 1, column 12: expected a time as a plain number of at most 18 digits, not soon"),
+        ("A,read,x,1,5,1", "line 1, column 14: this answer comes before its call"),
+        ("A,read,x,1,0,5\nA,read,x,1,4,6", "line 2, column 1: client A still waits for line 1"),
+        ("A,cas,x,1,2,0,5", "line 1, column 15: this row has 7 cells: expected 6"),
+        ("A,read,\"x,1,0,5", "line 1, column 8: this cell has no end"),
+        ("[{:type :invoke\n  :f \"read}]", "line 2, column 6: this text has no end"),
+        ("[{:process 1 :type :invoke :f :read}", "line 1, column 37: the text ends here: expected ]"),
+        ("{:process 1 :type}", "line 1, column 18: expected a value, not }"),
+        ("\n  {:process 1 :type :ok :f :read}", "line 2, column 3: client 1 gets an answer, and has no call open"),
+        ("1 :invoke :read nil\n1 :ok :write 1", "line 2, column 1: expected the answer to the read of line 1"),
+        ("1 :invoke :cas [1 2", "line 1, column 20: the text ends here: expected ]"),
+        (&deep, "line 1, column 73: this is nested too deeply"),
+        (&tags, "line 1, column 137: this is nested too deeply"),
+    ] {
+        let told = read(text).unwrap_err().to_string();
+        assert!(told.starts_with(error), "{told}");
+    }
+}
+
+#[test]
+fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
+    let (mut rng, mut judged) = (Rng(6), 0);
+    let letters: Vec<_> = "\u{1b}\u{9b}\u{0}é\"\\#[]{}(:,;\n\t -.091".chars().collect();
+    for round in 0..4_000 {
+        let mut text: Vec<_> = SPELLINGS[round % SPELLINGS.len()].chars().collect();
+        for _ in 0..=rng.below(3) {
+            let place = rng.below(text.len());
+            text.splice(place..place + rng.below(2), [letters[rng.below(letters.len())]]);
+        }
+        let consistency = Consistency::ALL[rng.below(Consistency::ALL.len())].1;
+        let told = read(&text.iter().collect::<String>()).and_then(|history| {
+            let verdict = judge(&history, &Question { consistency, ..Question::about(&history) })?;
+            judged += 1;
+            Ok(tell(&history, consistency, &verdict).concat())
+        });
+        let told = told.unwrap_or_else(|error| error.to_string());
+        assert!(!told.contains(char::is_control), "{told:?}");
+    }
+    assert!(judged > 500, "{judged}");
+}

@@ -1,0 +1,43 @@
+//! What the state machines do that no exercise asks.
+
+use switchyard_history::Value;
+use switchyard_history::store::etcd::{Command, Etcd, Refusal, Request};
+use switchyard_history::store::zookeeper::{self, Answer, Change, Mode, ZooKeeper};
+
+#[test]
+fn a_watch_replays_from_its_revision_unless_that_is_compacted() {
+    let mut store = Etcd::default();
+    let mut apply = |command| {
+        let events = store.apply(command)?.events;
+        Ok(events.iter().map(|(watch, event)| (*watch, event.revision, event.entry.is_some())).collect::<Vec<_>>())
+    };
+    let put = |key: &str, lease| Command::Single(Request::Put(key.to_owned(), Value::Nil, lease));
+    for command in [put("a/1", None), put("b", None), Command::Grant(7), put("a/2", Some(7))] {
+        assert_eq!(apply(command), Ok(vec![]));
+    }
+    assert_eq!(apply(Command::Watch(1, "a/".to_owned(), 2)), Ok(vec![(1, 2, true), (1, 4, true)]));
+    assert_eq!(apply(Command::Revoke(7)), Ok(vec![(1, 5, false)]));
+    assert_eq!(apply(Command::Compact(9)), Err(Refusal::FutureRevision));
+    assert_eq!(apply(Command::Compact(5)), Ok(vec![]));
+    assert_eq!(apply(Command::Watch(2, String::new(), 4)), Err(Refusal::Compacted));
+    assert_eq!(apply(Command::Watch(2, String::new(), 5)), Ok(vec![(2, 5, false)]));
+    assert_eq!(apply(Command::Cancel(1)), Ok(vec![]));
+    assert_eq!(apply(put("a/1", None)), Ok(vec![(2, 6, true)]));
+}
+
+#[test]
+fn a_transaction_with_a_lost_lease_changes_nothing() {
+    let (mut store, put) = (Etcd::default(), |lease| Request::Put("x".to_owned(), Value::Nil, lease));
+    let refused = store.apply(Command::Transaction(vec![], vec![put(None), put(Some(7))], vec![]));
+    assert_eq!((refused, store), (Err(Refusal::LeaseNotFound), Etcd::default()));
+}
+
+#[test]
+fn a_watch_fires_once_and_the_next_read_has_the_newest_data() {
+    use zookeeper::Command::{Create, Get, Set};
+    let (mut tree, mut events) = (ZooKeeper::default(), Vec::new());
+    let commands = [Create("a".into(), Mode::default()), Get, Set("b".into(), None), Set("c".into(), Some(1)), Get];
+    let answers = commands.map(|command| tree.apply((0, "/config"), command, &mut events));
+    assert_eq!(answers[4], Ok(Answer::Data("c".into(), 2)));
+    assert_eq!(events.iter().map(|event| event.change).collect::<Vec<_>>(), [Change::NodeDataChanged]);
+}

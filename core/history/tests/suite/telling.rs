@@ -1,0 +1,66 @@
+//! Verdicts as a reader gets them.
+
+use switchyard_history::{Consistency, Question, judge, read, tell};
+
+fn told(consistency: &str, text: &str) -> String {
+    let (history, consistency) = (read(text).expect("a history"), Consistency::named(consistency).expect("a name"));
+    let verdict = judge(&history, &Question { consistency, ..Question::about(&history) }).expect("a verdict");
+    tell(&history, consistency, &verdict).join("\n")
+}
+
+const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,2,32,38\nB,read,x,1,40.5,50\nC,write,x,1,60,70";
+
+#[test]
+fn a_misfit_is_told_with_each_other_order() {
+    let expected = "\
+Not linearizable: B's read x → 1 (line 4) fits nowhere.
+5 operations of 3 clients. Model: register, starting empty.
+
+Up to there this order explains the answers:
+  1. A's write x = 1 (line 1)  x = 1
+  2. A's write x = 2 (line 2)  x = 2
+  3. B's read x → 2 (line 3)   x = 2
+
+Orders that come this far end with x = 2.
+It needs x = 1. Where could that come from?
+  From A's write x = 1 (line 1)? No: B's read x → 2 (line 3) has to lie between the two.
+  From C's write x = 1 (line 5)? No: that one was called only after the answer.";
+    assert_eq!(told("linearizable", STALE), expected);
+}
+
+#[test]
+fn each_promise_says_what_broke_it() {
+    let once = STALE.rsplit_once('\n').unwrap().0;
+    let skew =
+        "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]}\n{:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}";
+    let open = format!("{skew}\n{{:process 2 :type :ok :value [[:w :x 2]]}}");
+    for (consistency, text, sentence) in [
+        ("sequential", STALE, "Sequentially consistent."),
+        ("causal", STALE, "Causally consistent."),
+        ("sequential", once, "the longest order ends before B's read x → 1 (line 4)."),
+        (
+            "causal",
+            once,
+            "B's read x → 1 (line 4) has to know of A's write x = 2 (line 2), and returns something older.",
+        ),
+        ("read-your-writes", once, "True to read your writes."),
+        ("monotonic-reads", once, "This takes the store to keep writes in the order of their calls."),
+        ("bounded-staleness", once, "is 1 version behind: A's write x = 2 (line 2) was answered 10.5 before it began."),
+        ("linearizable", "A,read,x,7,0,1", "It needs x = 7, and no operation brings that about."),
+        (
+            "fencing",
+            "A,acquire,l,1,0,1\nB,acquire,l,2,5,6\nB,write,f,b,7,8\nA,write,f,a,9,10",
+            "A's write f = a (line 4) was taken with token 1, after B's write f = b (line 3) with token 2.",
+        ),
+        (
+            "serializable",
+            skew,
+            "client 0's txn [read x → nil, write y = 1] (line 1) read x before line 2 wrote it (rw)",
+        ),
+        ("snapshot-isolation", skew, "Snapshot isolated."),
+        ("snapshot-isolation", &open, "Unknown whether the history is snapshot isolated."),
+    ] {
+        let told = told(consistency, text);
+        assert!(told.contains(sentence), "{consistency}: {told}");
+    }
+}

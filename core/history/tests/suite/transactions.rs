@@ -1,0 +1,95 @@
+//! Levels of isolation against running the transactions: in every order, each on every snapshot that its level allows.
+
+use crate::chance::{Rng, Seen, close, history, operation, permutations};
+use switchyard_history::transactions::{self, Isolation};
+use switchyard_history::verdict::{Anomaly, Finding};
+use switchyard_history::{Access, Action, History, Holds, Model, Question, Value, Work, judge, read};
+
+const COUNT: usize = 4;
+
+/// Each transaction reads some of two lists, then appends its number to some. A read shows a prefix of `versions`, and a
+/// last transaction reads both in full.
+fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
+    let mut versions = [(); 2].map(|()| (0..COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
+    rng.shuffle(&mut versions[0]);
+    let one = |by: usize| {
+        let mut accesses = Vec::new();
+        for (key, writers) in versions.iter().enumerate() {
+            let (name, own) = (Value::Int(key as i64), writers.iter().position(|writer| *writer == by));
+            let length = if by == COUNT { writers.len() } else { rng.below(own.unwrap_or(writers.len()) + 1) };
+            let list = writers[..length].iter().map(|writer| Value::Int(*writer as i64)).collect();
+            accesses.extend((by == COUNT || rng.below(3) > 0).then(|| Access::Read(name.clone(), Value::List(list))));
+            accesses.extend(own.map(|_| Access::Append(name, Value::Int(by as i64))));
+        }
+        operation(by, Value::Nil, Action::Transaction(accesses), Value::Nil)
+    };
+    (history(Model::Transactions, (0..=COUNT).map(one).collect()), versions)
+}
+
+fn runs(history: &History, versions: &[Vec<usize>; 2], order: &[usize], level: Isolation) -> bool {
+    let list = |key: &Value, committed: &[usize]| {
+        let writers = &versions[usize::from(*key == Value::Int(1))];
+        committed.iter().filter(|by| writers.contains(by)).map(|by| Value::Int(*by as i64)).collect::<Vec<_>>()
+    };
+    let commits = |place: usize| {
+        let accesses = history.operations[order[place]].accesses();
+        let fits = |access: &Access, start: usize| match access {
+            Access::Read(key, value) => value.items() == list(key, &order[..start]),
+            // The first to commit wins.
+            _ => list(access.key(), &order[start..place]).is_empty(),
+        };
+        match level {
+            Isolation::Serializable => accesses.iter().all(|access| fits(access, place)),
+            Isolation::Snapshot => (0..=place).any(|start| accesses.iter().all(|access| fits(access, start))),
+            Isolation::ReadCommitted => accesses.iter().all(|access| (0..=place).any(|start| fits(access, start))),
+        }
+    };
+    versions.iter().all(|writers| order.iter().filter(|by| writers.contains(by)).eq(writers)) && (0..COUNT).all(commits)
+}
+
+#[test]
+fn cycles_agree_with_running_the_transactions() {
+    let (mut rng, mut seen, orders) = (Rng(5), <[Seen; 3]>::default(), permutations(&[0, 1, 2, 3]));
+    let mut kinds = std::collections::BTreeSet::new();
+    for _ in 0..2_000 {
+        let (history, versions) = random(&mut rng);
+        let levels = [Isolation::ReadCommitted, Isolation::Snapshot, Isolation::Serializable];
+        for (level, seen) in levels.into_iter().zip(&mut seen) {
+            let verdict = transactions::check(&history, None, level, Work::DEFAULT).unwrap();
+            let holds = orders.iter().any(|order| runs(&history, &versions, order, level));
+            assert_eq!(verdict.holds, if holds { Holds::Yes } else { Holds::No }, "{level:?} {history:?}");
+            seen.note(holds);
+            for finding in verdict.findings {
+                let Finding::Anomaly { anomaly, edges } = finding else { panic!("{finding:?}") };
+                let mut before = vec![vec![false; COUNT + 1]; COUNT + 1];
+                edges.iter().for_each(|edge| before[edge.from][edge.to] = true);
+                close(&mut before);
+                assert!(edges.iter().all(|edge| before[edge.to][edge.from]), "no cycle: {edges:?}");
+                kinds.insert(anomaly);
+            }
+        }
+    }
+    assert!(seen.iter().all(|seen| seen.has_both(50)) && kinds.len() == 7, "{seen:?} {kinds:?}");
+}
+
+#[test]
+fn lists_show_what_no_cycle_does() {
+    use Anomaly::{Duplicate, G1a, G1b, G2, IncompatibleOrder, Internal, LostUpdate};
+    let cases: [(&[&str], &[Anomaly]); 7] = [
+        (&["fail [[:append :x 1]]", "ok [[:r :x [1]]]"], &[G1a]),
+        (&["info [[:append :x 1]]", "ok [[:r :x [1]]]"], &[]),
+        (&["ok [[:append :x 1] [:append :x 2]]", "ok [[:r :x [1]]]"], &[G1b]),
+        (&["ok [[:append :x 1]]", "ok [[:append :x 2]]", "ok [[:r :x [1]]]", "ok [[:r :x [2]]]"], &[IncompatibleOrder]),
+        (&["ok [[:append :x 1]]", "ok [[:r :x [1 1]]]"], &[Duplicate]),
+        (&["ok [[:append :x 1] [:r :x nil]]"], &[Internal]),
+        (&["ok [[:r :x nil] [:append :x 1]]", "ok [[:r :x nil] [:append :x 2]]"], &[LostUpdate, G2]),
+    ];
+    for (events, expected) in cases {
+        let event = |event: &&str| format!("{{:process 0 :f :txn :type :{}}}\n", event.replacen(' ', " :value ", 1));
+        let history = read(&events.iter().map(event).collect::<String>()).unwrap();
+        let findings = judge(&history, &Question::about(&history)).unwrap().findings;
+        let kind =
+            |finding: &Finding| if let Finding::Anomaly { anomaly, .. } = finding { Some(*anomaly) } else { None };
+        assert_eq!(findings.iter().map(kind).collect::<Option<Vec<_>>>().unwrap(), expected, "{events:?}");
+    }
+}
