@@ -6,6 +6,7 @@
 //!
 //! An answer and a call at the same instant count as concurrent, unless they are one client's on one key.
 
+mod prefixes;
 mod automaton;
 mod memory;
 mod items;

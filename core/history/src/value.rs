@@ -58,14 +58,6 @@ impl Value {
         }
     }
 
-    pub(crate) fn starts_with(&self, prefix: &Self) -> bool {
-        match (self, prefix) {
-            (Self::Text(text), Self::Text(prefix)) => text.starts_with(prefix),
-            (Self::List(items), Self::List(prefix)) => items.starts_with(prefix),
-            _ => self == prefix,
-        }
-    }
-
     /// The [`Work`](crate::Work) of a copy: a unit for every four bytes.
     pub(crate) fn weight(&self) -> usize {
         8 + match self {

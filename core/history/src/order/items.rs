@@ -5,7 +5,8 @@
 //! after every time-out.
 
 use super::Keeps;
-use super::automaton::{Automaton, Rule, State};
+use super::automaton::{Automaton, Rule};
+use super::prefixes::State;
 use crate::{Action, History, Value};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -52,7 +53,7 @@ impl Items {
         let item = |&(answered, index): &(i64, usize)| {
             let operation = &operations[index];
             let object = *objects.entry(&operation.key).or_insert_with(|| {
-                states.push(automaton.number(history.start(&operation.key)));
+                states.push(automaton.state(&history.start(&operation.key)));
                 states.len() - 1
             });
             Item {
@@ -71,16 +72,16 @@ impl Items {
         let all: Vec<_> = sorted.iter().map(item).collect();
         let answered = all.partition_point(|item| operations[item.operation].answered.is_some());
         let mut items = Self { all, answered, heads: Vec::new(), states };
-        let mut clients: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-        for (place, item) in items.all[..answered].iter().enumerate() {
-            clients.entry(operations[item.operation].client).or_default().push(place);
-        }
+        let client = |place: &usize| operations[sorted[*place].1].client;
+        let mut by_client: Vec<_> = (0..answered).collect();
+        by_client.sort_by_key(client);
+        let clients: Vec<_> = by_client.chunk_by(|one, other| client(one) == client(other)).collect();
         items.link_unanswered(history, &clients);
-        items.link_lanes(clients.into_values().collect());
+        items.link_lanes(clients);
         items
     }
 
-    fn link_lanes(&mut self, mut clients: Vec<Vec<usize>>) {
+    fn link_lanes(&mut self, mut clients: Vec<&[usize]>) {
         clients.sort_by_key(|chain| self.all[chain[0]].called);
         let mut ends: BinaryHeap<Reverse<usize>> = BinaryHeap::new();
         for chain in clients {
@@ -104,12 +105,13 @@ impl Items {
         }
     }
 
-    fn link_unanswered(&mut self, history: &History, clients: &BTreeMap<usize, Vec<usize>>) {
+    fn link_unanswered(&mut self, history: &History, clients: &[&[usize]]) {
         let mut twins: BTreeMap<(&Value, &Action), usize> = BTreeMap::new();
         for place in self.answered..self.all.len() {
             let item = self.all[place];
             let operation = &history.operations[item.operation];
-            let chain = clients.get(&operation.client).map_or(&[][..], Vec::as_slice);
+            let client = |chain: &&[usize]| history.operations[self.all[chain[0]].operation].client;
+            let chain = clients.binary_search_by_key(&operation.client, client).map_or(&[][..], |found| clients[found]);
             let earlier = &chain[..chain.partition_point(|&other| self.all[other].operation < item.operation)];
             match earlier.last().filter(|&&last| !self.all[last].precedes(&item)) {
                 Some(&last) => self.all[place].after = last,

@@ -11,9 +11,10 @@
 //! The search keeps its own stack, so it can pause, and a long history cannot overflow the machine's.
 
 use super::Keeps;
-use super::automaton::{Automaton, Rule, State, UNREAD};
+use super::automaton::{Automaton, Rule};
 use super::items::{Items, NONE};
 use super::memory::{Memory, Print, print};
+use super::prefixes::{State, UNREAD};
 use crate::{History, Value, Work};
 
 /// The most states that a dead end tells of.
@@ -73,7 +74,7 @@ struct Furthest {
 
 impl<'h> Search<'h> {
     pub(super) fn new(history: &'h History, chosen: &[usize], keeps: Keeps) -> Self {
-        let mut automaton = Automaton::new(history);
+        let mut automaton = Automaton::new(history, chosen);
         let items = Items::new(history, chosen, keeps, &mut automaton);
         Self {
             automaton,
@@ -257,7 +258,7 @@ impl<'h> Search<'h> {
         DeadEnd {
             prefix: self.furthest.path.iter().map(|item| self.items.all[*item].operation).collect(),
             operation: self.items.all[self.furthest.front].operation,
-            states: self.furthest.states.iter().filter_map(|state| self.automaton.value(*state).cloned()).collect(),
+            states: self.furthest.states.iter().filter_map(|state| self.automaton.value(*state)).collect(),
         }
     }
 }

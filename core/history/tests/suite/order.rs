@@ -106,7 +106,29 @@ fn random(rng: &mut Rng, model: Model) -> History {
     let count = 3 + rng.below(5);
     let mut operations: Vec<_> = (0..count).map(|_| one(rng)).collect();
     operations.sort_by_key(|operation| operation.called);
+    if model == Model::KeyValue {
+        let listed = [0, 0, 1, count, count][rng.below(5)];
+        operations[..listed].iter_mut().for_each(to_lists);
+    }
     history(model, operations)
+}
+
+/// Makes each letter an item.
+fn to_lists(operation: &mut Operation) {
+    let list = |value: &mut Value| {
+        if let Value::Text(text) = value {
+            *value = Value::List(text.bytes().map(|letter| Value::Int(letter.into())).collect());
+        }
+    };
+    match (&mut operation.action, &mut operation.outcome) {
+        (Action::Read, Outcome::Ok(value)) | (Action::Write(value), _) => list(value),
+        (Action::Cas(from, to), _) => [from, to].into_iter().for_each(list),
+        (Action::Append(item), _) => {
+            list(item);
+            *item = item.items()[0].clone();
+        }
+        _ => {}
+    }
 }
 
 #[test]

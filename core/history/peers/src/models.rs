@@ -1,0 +1,138 @@
+//! The register and the key-value store as the peers want them, with states as plain as those of their own tests.
+//!
+//! Failed operations and reads without an answer are left out, which only helps a search.
+
+use porcupine_rs::{Model, Operation};
+use std::collections::BTreeMap;
+use switchyard_history::{self as ours, Action, History, Outcome, Value};
+
+/// A model that can say an operation of ours in its own terms.
+pub trait Translated: Model {
+    fn translate(operation: &ours::Operation) -> Self::Op;
+}
+
+pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
+    let matters =
+        |it: &&ours::Operation| it.answer().is_some() || (it.outcome == Outcome::Unknown && it.action != Action::Read);
+    let translate = |operation: &ours::Operation| Operation {
+        client_id: Some(operation.client as u32),
+        call_time: operation.called,
+        return_time: operation.answered.unwrap_or(i64::MAX),
+        op: M::translate(operation),
+        metadata: None,
+    };
+    history.operations.iter().filter(matters).map(translate).collect()
+}
+
+pub fn actions(operations: &[Operation<Register>]) -> todc_utils::History<Step> {
+    use todc_utils::Action::{Call, Response};
+    let both = |(number, it): (usize, &Operation<Register>)| {
+        [(it.call_time, number, Call(it.op)), (it.return_time, number, Response(it.op))]
+    };
+    let mut events: Vec<_> = operations.iter().enumerate().flat_map(both).collect();
+    events.sort_by_key(|(at, ..)| *at);
+    todc_utils::History::from_actions(events.into_iter().map(|(_, number, action)| (number, action)).collect())
+}
+
+#[derive(Clone)]
+pub struct Register;
+
+#[derive(Clone, Copy, Debug)]
+pub enum Step {
+    Read(i32),
+    Write(i32),
+    Cas(i32, i32),
+    UnansweredCas(i32, i32),
+}
+
+const EMPTY: i32 = -1;
+
+impl Model for Register {
+    type State = i32;
+    type Op = Step;
+    type Metadata = ();
+
+    fn init() -> i32 {
+        EMPTY
+    }
+
+    fn step(&state: &i32, step: &Step) -> (bool, i32) {
+        match *step {
+            Step::Read(value) => (state == value, state),
+            Step::Write(value) => (true, value),
+            Step::Cas(from, to) => (state == from, to),
+            Step::UnansweredCas(from, to) => (true, if state == from { to } else { state }),
+        }
+    }
+}
+
+impl todc_utils::Specification for Register {
+    type State = i32;
+    type Operation = Step;
+
+    fn init() -> i32 {
+        EMPTY
+    }
+
+    fn apply(step: &Step, state: &i32) -> (bool, i32) {
+        <Self as Model>::step(state, step)
+    }
+}
+
+impl Translated for Register {
+    fn translate(operation: &ours::Operation) -> Step {
+        let number = |value: &Value| if let Value::Int(number) = value { *number as i32 } else { EMPTY };
+        match (&operation.action, operation.answer()) {
+            (Action::Write(value), _) => Step::Write(number(value)),
+            (Action::Cas(from, to), Some(_)) => Step::Cas(number(from), number(to)),
+            (Action::Cas(from, to), None) => Step::UnansweredCas(number(from), number(to)),
+            (_, answer) => Step::Read(answer.map_or(EMPTY, number)),
+        }
+    }
+}
+
+#[derive(Clone)]
+pub struct KeyValue;
+
+#[derive(Clone, Debug)]
+pub enum Request {
+    Get(String),
+    Put(String),
+    Append(String),
+}
+
+impl Model for KeyValue {
+    type State = String;
+    type Op = (String, Request);
+    type Metadata = ();
+
+    fn partition_operations(history: &[Operation<Self>]) -> Vec<Vec<Operation<Self>>> {
+        let mut keys: BTreeMap<&str, Vec<_>> = BTreeMap::new();
+        history.iter().for_each(|operation| keys.entry(&operation.op.0).or_default().push(operation.clone()));
+        keys.into_values().collect()
+    }
+
+    fn init() -> String {
+        String::new()
+    }
+
+    fn step(state: &String, (_, request): &Self::Op) -> (bool, String) {
+        match request {
+            Request::Get(value) if value != state => (false, String::new()),
+            Request::Get(value) | Request::Put(value) => (true, value.clone()),
+            Request::Append(value) => (true, [state.as_str(), value].concat()),
+        }
+    }
+}
+
+impl Translated for KeyValue {
+    fn translate(operation: &ours::Operation) -> Self::Op {
+        let text = |value: &Value| if let Value::Text(text) = value { text.clone() } else { String::new() };
+        let request = match &operation.action {
+            Action::Write(value) => Request::Put(text(value)),
+            Action::Append(value) => Request::Append(text(value)),
+            _ => Request::Get(operation.answer().map(text).unwrap_or_default()),
+        };
+        (text(&operation.key), request)
+    }
+}
