@@ -12,9 +12,11 @@ mod memory;
 mod items;
 mod search;
 mod misfit;
+mod key;
 
 use crate::verdict::{Caveat, Point};
 use crate::{Error, History, Holds, Outcome, Value, Verdict, Work};
+use key::Key;
 use search::{End, Search};
 use std::collections::BTreeMap;
 
@@ -31,7 +33,8 @@ enum Keeps {
 /// Judges linearizability.
 ///
 /// The keys take turns with doubling shares of the work, so a hard one does not hide a plain violation on another. Of
-/// the violations that one round finds, the earliest is told.
+/// the violations that one round finds, the earliest is told. When the work runs out and a violation is certain
+/// all the same, it is told without an order, and with the caveat: an earlier one may exist.
 ///
 /// # Errors
 /// At an operation that the model does not know.
@@ -40,16 +43,15 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
     for index in relevant(history)? {
         keys.entry(&history.operations[index].key).or_default().push(index);
     }
-    let mut open: Vec<_> = keys.values().map(|key| Search::new(history, key, Keeps::RealTime)).collect();
+    let mut open: Vec<_> = keys.values().map(|key| Key::new(history, key)).collect();
     let (mut order, mut share) = (Vec::new(), FIRST_ROUND);
     while !open.is_empty() {
         let mut stuck = Vec::new();
-        for mut search in std::mem::take(&mut open) {
-            let pause = work.0.saturating_sub(share.saturating_mul(search.len() as u64));
-            match search.run(&mut work, Work(pause)) {
+        for mut key in std::mem::take(&mut open) {
+            match key.take_turn(&mut work, share) {
                 Some(End::Found(found)) => order.extend(points(history, &found)),
                 Some(End::Stuck(dead_end)) => stuck.push(dead_end),
-                None => open.push(search),
+                None => open.push(key),
             }
         }
         if let Some(first) = stuck.into_iter().min_by_key(|end| history.operations[end.operation].answered) {
@@ -57,7 +59,10 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
             return Ok(Verdict { order: points(history, &first.prefix), misfit, ..Verdict::plain(Holds::No) });
         }
         if work.0 == 0 && !open.is_empty() {
-            return Ok(Verdict::unknown(Caveat::OutOfWork));
+            let wall = open.iter().filter_map(|key| key.wall).min_by_key(|&wall| history.operations[wall].answered);
+            let holds = if wall.is_some() { Holds::No } else { Holds::Unknown };
+            let misfit = wall.map(|wall| misfit::explain_wall(history, wall));
+            return Ok(Verdict { holds, misfit, ..Verdict::unknown(Caveat::OutOfWork) });
         }
         share = share.saturating_mul(2);
     }

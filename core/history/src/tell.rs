@@ -95,7 +95,9 @@ impl Teller<'_> {
     fn misfit(&self, misfit: &Misfit) -> Vec<String> {
         let key = &self.history.operations[misfit.operation].key;
         let states: Vec<_> = misfit.states.iter().map(|state| self.state(key, state)).collect();
-        let mut lines = vec![format!("Orders that come this far end with {}.", states.join(", or "))];
+        let ends =
+            (!states.is_empty()).then(|| format!("Orders that come this far end with {}.", states.join(", or ")));
+        let mut lines = Vec::from_iter(ends);
         let Some(needs) = &misfit.needs else { return lines };
         let needs = self.state(key, needs);
         lines.push(match misfit.alternatives.is_empty() {

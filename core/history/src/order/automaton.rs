@@ -22,6 +22,13 @@ pub(super) enum Rule {
     Ask(u32),
 }
 
+impl Rule {
+    /// Such rules reach finitely many states, however often they are used.
+    pub(super) fn leaves_one_state(self) -> bool {
+        matches!(self, Self::Set(_) | Self::Swap(..))
+    }
+}
+
 pub(super) struct Automaton<'h> {
     model: Model,
     /// With these, they number the states, and `numbers`, `values` and `asked` stay empty.

@@ -28,6 +28,12 @@ pub(super) fn explain(history: &History, end: &DeadEnd, keeps: Keeps) -> Misfit 
     Misfit { operation: end.operation, states, needs, alternatives }
 }
 
+/// A misfit that the search has not come to: nothing is known of the orders before it.
+pub(super) fn explain_wall(history: &History, operation: usize) -> Misfit {
+    let end = DeadEnd { prefix: Vec::new(), operation, states: Vec::new() };
+    Misfit { states: Vec::new(), ..explain(history, &end, Keeps::RealTime) }
+}
+
 struct Case<'h> {
     history: &'h History,
     misfit: usize,
@@ -77,7 +83,7 @@ impl Case<'_> {
 }
 
 /// The one state in which an operation fits.
-fn needs(model: Model, operation: &Operation) -> Option<Value> {
+pub(super) fn needs(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Read if matches!(model, Model::Register | Model::KeyValue) => Some(model.state_of(operation.answer()?)),
         Action::Cas(from, _) if !operation.was_refused() => Some(model.state_of(from)),
@@ -88,7 +94,7 @@ fn needs(model: Model, operation: &Operation) -> Option<Value> {
 }
 
 /// The state that an operation brings about, whatever it finds.
-fn gives(model: Model, operation: &Operation) -> Option<Value> {
+pub(super) fn gives(model: Model, operation: &Operation) -> Option<Value> {
     match &operation.action {
         Action::Write(value) => Some(model.state_of(value)),
         _ if operation.was_refused() => None,
@@ -99,6 +105,7 @@ fn gives(model: Model, operation: &Operation) -> Option<Value> {
     }
 }
 
-fn leaves(model: Model, operation: &Operation) -> Option<Value> {
+/// The state right after an operation, where that is the same in every order.
+pub(super) fn leaves(model: Model, operation: &Operation) -> Option<Value> {
     gives(model, operation).or_else(|| needs(model, operation))
 }

@@ -51,6 +51,8 @@ pub(super) struct Search<'h> {
     memory: Memory,
     furthest: Furthest,
     has_begun: bool,
+    /// Writes without an answer are never used up.
+    is_generous: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -88,11 +90,19 @@ impl<'h> Search<'h> {
             memory: Memory::default(),
             furthest: Furthest::default(),
             has_begun: false,
+            is_generous: false,
         }
     }
 
-    pub(super) fn len(&self) -> usize {
-        self.items.all.len()
+    /// The search in which writes without an answer can happen again and again; none when there is no such write.
+    pub(super) fn generous(self) -> Option<Self> {
+        let has_any = self.items.all[self.items.answered..].iter().any(|item| item.rule.leaves_one_state());
+        has_any.then_some(Self { is_generous: true, ..self })
+    }
+
+    /// True when some order has every operation that is answered before this one of the history.
+    pub(super) fn has_reached(&self, operation: usize) -> bool {
+        self.furthest.progress.is_some() && self.items.all[self.furthest.front].operation == operation
     }
 
     /// Searches until the end, or until `work` is down to `pause`; another call goes on from there.
@@ -151,7 +161,7 @@ impl<'h> Search<'h> {
                 self.add_move(head);
             }
         }
-        for place in self.items.answered..self.len() {
+        for place in self.items.answered..self.items.all.len() {
             let item = &self.items.all[place];
             if item.called > due.deadline || self.is_overdrawn(work) {
                 break;
@@ -226,6 +236,7 @@ impl<'h> Search<'h> {
     /// What placing and taking back have in common. Gives the state that `state` replaces.
     fn flip(&mut self, item: usize, state: State) -> State {
         match item.checked_sub(self.items.answered) {
+            Some(_) if self.is_generous && self.items.all[item].rule.leaves_one_state() => {}
             Some(bit) => self.used[bit / 64] ^= 1 << (bit % 64),
             None => self.print ^= print(item as u64),
         }
@@ -254,7 +265,7 @@ impl<'h> Search<'h> {
         }
     }
 
-    fn dead_end(&self) -> DeadEnd {
+    pub(super) fn dead_end(&self) -> DeadEnd {
         DeadEnd {
             prefix: self.furthest.path.iter().map(|item| self.items.all[*item].operation).collect(),
             operation: self.items.all[self.furthest.front].operation,

@@ -150,6 +150,42 @@ fn the_search_agrees_with_trying_every_order() {
 }
 
 #[test]
+fn little_work_gives_the_same_verdict_or_none() {
+    let (mut rng, mut unknown, mut walls) = (Rng(8), 0, 0);
+    for round in 0..6_000 {
+        let history = random(&mut rng, [Model::Register, Model::Register, Model::KeyValue, Model::Lock][round % 4]);
+        let [hasty, full] = [Work(rng.below(400) as u64), Work::DEFAULT].map(|it| linearizable(&history, it).unwrap());
+        assert!(hasty.holds == full.holds || hasty.holds == Holds::Unknown, "{history:?}");
+        if let Some(misfit) = &hasty.misfit {
+            assert!(!by_definition(&history, in_time, history.operations[misfit.operation].answered.unwrap()));
+        }
+        unknown += usize::from(hasty.holds == Holds::Unknown);
+        walls += usize::from(hasty.holds == Holds::No && hasty.caveat.is_some());
+    }
+    assert!(unknown > 100 && walls > 100, "{unknown} {walls}");
+}
+
+#[test]
+fn many_lost_answers_do_not_hide_a_late_violation() {
+    // The lost writes explain the reads in countless ways; the last read needs a compare-and-set that cannot succeed.
+    let mut operations = Vec::new();
+    let mut add = |action, answer: Option<i64>| {
+        let (at, whole) = (2 * operations.len() as i64, operation(operations.len(), Value::Nil, action, Value::Nil));
+        let outcome = answer.map_or(Outcome::Unknown, |answer| Outcome::Ok(Value::Int(answer)));
+        operations.push(Operation { called: at, answered: answer.map(|_| at + 1), outcome, ..whole });
+    };
+    for (from, to) in (0..6).flat_map(|from| (0..6).map(move |to| (Value::Int(from), Value::Int(to)))) {
+        add(Action::Cas(from, to.clone()), None);
+        add(Action::Write(to), None);
+    }
+    (0..30).for_each(|read| add(Action::Read, Some(read % 6)));
+    add(Action::Cas(Value::Int(8), Value::Int(9)), None);
+    add(Action::Read, Some(9));
+    let verdict = linearizable(&history(Model::Register, operations), Work(1_000_000)).unwrap();
+    assert_eq!((verdict.caveat, verdict.misfit.unwrap().operation), (None, 103));
+}
+
+#[test]
 fn the_misfit_is_the_first_answer_that_leaves_no_order() {
     let (mut rng, mut misfits) = (Rng(7), 0);
     for _ in 0..1_500 {
