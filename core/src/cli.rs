@@ -1,6 +1,8 @@
 //! What the command line takes, and how it ends: 0 when all went well, 1 for a bad file or an unmet claim, 2 for a
-//! call that makes no sense, 3 for the answer no about a cluster. A reader that goes away (`| head`) is no error.
+//! call that makes no sense, 3 for the answer no about a cluster or a history, 4 for a history that cannot be decided. A
+//! reader that goes away (`| head`) is no error.
 
+mod check;
 mod cluster;
 mod input;
 mod list;
@@ -33,6 +35,8 @@ enum Command {
     Race(race::Options),
     /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits
     Cluster(cluster::Options),
+    /// Judge a history of operations: is it linearizable, causal, serializable?
+    Check(check::Options),
     /// Turn a workload of another format into a scenario
     Import(Import),
     /// Solve textbook exercises: JSON in, JSON out
@@ -91,6 +95,7 @@ pub fn main() -> ExitCode {
         Command::Run(options) => run::run(&options),
         Command::Race(options) => race::race(&options),
         Command::Cluster(options) => cluster::cluster(&options),
+        Command::Check(options) => check::check(&options),
         Command::Import(import) => import.run(),
         Command::Solve { file } => solve(&file),
         Command::VerifyCode(options) => verify::verify(&options),

@@ -12,6 +12,8 @@ mod cpu_sched;
 mod exact;
 mod fairness;
 mod given;
+#[cfg(feature = "history")]
+mod history;
 mod kube;
 mod makespan;
 mod placement;
@@ -146,7 +148,13 @@ const KINDS: &[(&str, Solver)] = &[
     ("speculate/late", resilience::batch::late),
 ];
 
-/// The kinds of exercise that can be solved.
+/// The kinds that only a build with the feature `history` has.
+#[cfg(feature = "history")]
+const OPTIONAL_KINDS: &[(&str, Solver)] = history::KINDS;
+#[cfg(not(feature = "history"))]
+const OPTIONAL_KINDS: &[(&str, Solver)] = &[];
+
+/// The kinds of exercise that every build solves. The feature `history` adds those about histories and stores.
 pub fn kinds() -> impl Iterator<Item = &'static str> {
     KINDS.iter().map(|(kind, _)| *kind)
 }
@@ -221,9 +229,9 @@ fn solve_case(solver: Solver, case: &Given) -> Result<Answer, Problem> {
 
 fn solver(document: &Given) -> Result<Solver, Problem> {
     let kind = document.text("kind")?;
-    let found = KINDS.iter().find(|(known, _)| *known == kind);
+    let found = KINDS.iter().chain(OPTIONAL_KINDS).find(|(known, _)| *known == kind);
     found.map(|(_, solver)| *solver).ok_or_else(|| {
-        let known: Vec<_> = kinds().collect();
+        let known: Vec<_> = kinds().chain(OPTIONAL_KINDS.iter().map(|(kind, _)| *kind)).collect();
         document.problem_at(
             "kind",
             format!("there is no kind {}: expected one of {}", given::short(kind), known.join(", ")),

@@ -10,6 +10,7 @@ mod balancing;
 mod builtin;
 mod catalogue;
 mod causality;
+mod check_cli;
 mod cli;
 mod cluster;
 mod cluster_cli;

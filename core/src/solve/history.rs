@@ -1,0 +1,28 @@
+//! Exercises about histories and stores. `switchyard-history` solves them; here its answers and errors become ours.
+
+use super::{Answer, Given, Problem, Solver};
+use serde_json::Value;
+
+pub(super) const KINDS: &[(&str, Solver)] = &[
+    ("history/check", |case| solve("history/check", case)),
+    ("history/session", |case| solve("history/session", case)),
+    ("history/causal", |case| solve("history/causal", case)),
+    ("history/staleness", |case| solve("history/staleness", case)),
+    ("history/anomalies", |case| solve("history/anomalies", case)),
+    ("store/version_vectors", |case| solve("store/version_vectors", case)),
+    ("store/quorum", |case| solve("store/quorum", case)),
+    ("lock/script", |case| solve("lock/script", case)),
+    ("zookeeper/script", |case| solve("zookeeper/script", case)),
+    ("etcd/script", |case| solve("etcd/script", case)),
+];
+
+fn solve(kind: &str, case: &Given) -> Result<Answer, Problem> {
+    match switchyard_history::cases::solve(kind, case.value()) {
+        Ok(Value::Object(fields)) => {
+            Ok(Answer::Map(fields.into_iter().map(|(key, value)| (key, Answer::Given(value))).collect()))
+        }
+        Ok(other) => Ok(Answer::Given(other)),
+        Err(problem) if problem.path.is_empty() => Err(case.problem(problem.message)),
+        Err(problem) => Err(case.problem_at(&problem.path, problem.message)),
+    }
+}

@@ -1,0 +1,73 @@
+//! `switchyard check`, and the exercises about histories through `switchyard solve`.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use serde_json::{Value, json};
+use std::io::Write;
+use std::process::{Command, Stdio};
+
+const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n";
+
+/// The exit code, the output and the complaints of a call.
+fn call(words: &str, stdin: &str) -> (i32, String, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
+    command.args(words.split(' ')).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().expect("the program starts");
+    // A call that is refused does not read its input.
+    let _ = child.stdin.take().expect("a pipe").write_all(stdin.as_bytes());
+    let output = child.wait_with_output().expect("the program ends");
+    let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
+    (output.status.code().expect("no signal"), text(output.stdout), text(output.stderr))
+}
+
+#[test]
+fn the_exit_code_is_the_verdict() {
+    let open =
+        "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]} {:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}
+                {:process 2 :type :ok :value [[:w :x 2]]}";
+    for (words, text, code, said) in [
+        ("check -", STALE, 3, "Not linearizable: B's read x → 1 (line 3) fits nowhere."),
+        ("check - --consistency sequential", STALE, 0, "Sequentially consistent."),
+        ("check - --max-versions 1", STALE, 0, "Within the bound"),
+        ("check - --max-behind 0.29", STALE, 0, "Within the bound"),
+        ("check - --max-behind 0.28", STALE, 3, "was answered 0.29 before it began"),
+        ("check - --initial 7", "A,read,x,7,0,1", 0, "starting at 7"),
+        ("check - --consistency snapshot-isolation", open, 4, "Unknown whether"),
+        ("check - --model queue", STALE, 1, "standard input: line 1, column 1: the model queue cannot take this write"),
+        ("check -", "A,read,x,1,soon,2", 1, "standard input: line 1, column 12: expected a time"),
+        ("check - --consistency casual", STALE, 2, "did you mean"),
+    ] {
+        let (ended, out, error) = call(words, text);
+        assert_eq!(ended, code, "{words}: {out}{error}");
+        assert!(if matches!(code, 1 | 2) { &error } else { &out }.contains(said), "{words}: {out}{error}");
+    }
+}
+
+#[test]
+fn json_has_the_order_with_its_points_and_no_control_character() {
+    let (_, out, _) = call("check - --format json", &STALE.replace('B', "\u{9b}"));
+    assert!(!out.trim_end().contains(char::is_control), "{out:?}");
+    let report: Value = serde_json::from_str(&out).unwrap();
+    assert_eq!(report["order"], json!([{"operation": 0, "at": 500}, {"operation": 1, "at": 2500}]));
+    assert_eq!(report["misfit"]["alternatives"], json!([{"source": 0, "obstacle": {"between": 1}}]));
+    assert_eq!((&report["holds"], &report["history"]["clients"]), (&json!("no"), &json!(["A", "\u{9b}"])));
+}
+
+#[test]
+fn solve_answers_every_kind_about_histories_and_stores() {
+    let oracles = include_str!("../../history/tests/oracles.json");
+    let (code, out, _) = call("solve", oracles);
+    assert_eq!((code, out.lines().count()), (0, switchyard_history::cases::kinds().count()), "{out}");
+    for (document, line) in serde_json::Deserializer::from_str(oracles).into_iter::<Value>().zip(out.lines()) {
+        let labelled = |case: &Value| {
+            let mut answer = case["then"].clone();
+            answer["id"] = case["id"].clone();
+            answer
+        };
+        let expected: Value = document.unwrap()["cases"].as_array().unwrap().iter().map(labelled).collect();
+        assert_eq!(serde_json::from_str::<Value>(line).unwrap(), expected);
+    }
+    let (code, out, _) = call("solve", r#"{"kind": "etcd/script", "cases": [{"steps": [["fly"]]}]}"#);
+    assert!(code == 1 && out.contains(r#""path":"cases[0].steps[0][0]""#), "{out}");
+}
