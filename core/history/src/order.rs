@@ -21,7 +21,7 @@ use search::{End, Search};
 use std::collections::BTreeMap;
 
 /// The work that a key gets for each of its operations in the first round: enough for a search with few wrong turns.
-const FIRST_ROUND: u64 = 512;
+const FIRST_ROUND: u64 = 64;
 
 /// What an order has to keep.
 #[derive(Clone, Copy, PartialEq, Eq)]

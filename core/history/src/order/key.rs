@@ -14,6 +14,9 @@ use super::search::{End, Search};
 use crate::{Action, History, Value, Work};
 use std::collections::BTreeMap;
 
+/// A short key gets the turn of so many operations, which is enough to try all of a textbook's history.
+const LENGTH_MIN: usize = 64;
+
 pub(super) struct Key<'h> {
     history: &'h History,
     chosen: &'h [usize],
@@ -32,7 +35,7 @@ impl<'h> Key<'h> {
 
     /// Goes on for `share` units of work an operation, and for a quarter of what is left at most.
     pub(super) fn take_turn(&mut self, work: &mut Work, share: u64) -> Option<End> {
-        let (history, most) = (self.history, share.saturating_mul(self.chosen.len() as u64));
+        let (history, most) = (self.history, share.saturating_mul(self.chosen.len().max(LENGTH_MIN) as u64));
         let pause = |work: Work| Work(work.0 - most.min(work.0.div_ceil(4)));
         if let Some(end) = self.search.run(work, pause(*work)) {
             return Some(end);

@@ -30,6 +30,7 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
     let rows = cells::rows(text)?;
     let (columns, rows) = columns(&rows)?;
     let rows: Vec<_> = rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
+    check_thousands(&rows)?;
     let fraction = |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, it)| it.trim_end_matches('0').len());
     let decimals = rows.iter().flat_map(|row| [fraction(&row.called), fraction(&row.answered)]).max().unwrap_or(0);
     let has = |verb| rows.iter().any(|row| row.verb.0 == verb);
@@ -52,8 +53,12 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
 struct Columns([Option<usize>; 7], usize);
 
 fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
+    // A title above the table fills one cell or two.
+    let is_title = |row: &&Vec<Cell>| row.iter().filter(|cell| !cell.text.is_empty()).count() <= 2;
+    let titles = rows.iter().take_while(is_title).count();
+    let rows = if titles < rows.len() { &rows[titles..] } else { rows };
     let Some((first, rest)) = rows.split_first() else { return Ok((Columns([None; 7], 0), rows)) };
-    if first.len() >= 5 && words::verb(&first[1].text).is_ok() {
+    if first.len() >= cells::CELLS_MIN && words::verb(&first[1].text).is_ok() {
         return Ok((Columns([Some(0), Some(1), Some(2), Some(3), Some(4), Some(5), None], 6), rows));
     }
     // A unit may follow the name: `called (ms)`, `start_ms`.
@@ -168,6 +173,26 @@ fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
             if cell.text.is_empty() { "an empty cell".to_owned() } else { Value::from(&*cell.text).to_string() };
         cell.place.error(format!("expected a time as a plain number of at most 18 digits, not {found}"))
     })
+}
+
+/// Times such as 950 and 1,020 side by side may be thousands or fractions, and the two readings differ in order.
+fn check_thousands(rows: &[Row]) -> Result<(), Error> {
+    let times = || rows.iter().flat_map(|row| [&row.called, &row.answered]);
+    let is_grouped = |cell: &&Cell| {
+        let parts = cell.text.split_once(['.', ',']);
+        parts.is_some_and(|(head, tail)| (1..=3).contains(&head.len()) && !head.starts_with('0') && tail.len() == 3)
+    };
+    let is_small = |cell: &Cell| cell.text.len() <= 3 && !cell.text.contains(['.', ',']);
+    let could_be_grouped = times().all(|cell| is_grouped(&cell) || is_small(cell));
+    let has_small = times().any(|cell| is_small(cell) && cell.text.parse::<u16>().is_ok_and(|time| time > 0));
+    let has_both_marks = ['.', ','].iter().all(|mark| times().any(|cell| cell.text.contains(*mark)));
+    match times().find(is_grouped).filter(|_| has_both_marks || (could_be_grouped && has_small)) {
+        Some(cell) => Err(cell.place.error(format!(
+            "{} may be thousands or a fraction: expected no separator, or a fourth decimal",
+            Value::from(&*cell.text)
+        ))),
+        None => Ok(()),
+    }
 }
 
 fn check_clients(operations: &[Operation], clients: &[Value]) -> Result<(), Error> {

@@ -21,7 +21,7 @@ INFO  jepsen.util - :nemesis\t:info\t:start\tnil\n2026-01-05 10:00:01,5{GMT}\tIN
     "0 :invoke :write [:k 1]\n0 :ok :write [:k 1]\n1 :invoke :cas [:k [1 2]]\n2 :invoke :write [:k 3]\n2 :fail :write [:k 3]
 0 :invoke :read [:k nil]\n0 :ok :read [:k 2]",
     "client,operation,key,value,called,answered,result\nA,write,x,1,0,1\nB,cas,x,1 2,2,\nC,write,x,3,3,4,fail\nA,read,x,2,5,6",
-    "\u{feff}sep=;\r\nClient;Operation;Key;Value;Called (ms);Answered (ms);Status;;\r\nA;Write;x;1;0;0,5;;;\r\n;;;;;;;;\r
+    "\u{feff}sep=;\r\nRun 3, Monday\r\nClient;Operation;Key;Value;Called (ms);Answered (ms);Status;;\r\nA;Write;x;1;0;0,5;;;\r\n;;;;;;;;\r
 B;CAS;x;\"1;2\";2;2,25;timeout;;\r\nC;write;x;3;3;4;failed;;\r\nA;read;x;2;5;6;ok;;\r\n",
     "# seconds\nend\tstart\tnote\top\tvalue\tprocess\toutcome\n6\t5\tlast\tread\t2\tA\n1\t0\t\twrite\t1\tA\n\t2\t\tcas\t1->2\tB\n4\t3\t\twrite\t3\tC\tfail",
     "client, op, value, called, answered, result\rA, write, \"1\", 0, 1\rB, cas, \"[1, 2]\", 2\rC, write, 3, 3, 4, fail\rA, read, 2.0, 5, 6\r",
@@ -69,6 +69,8 @@ fn an_error_names_line_and_column() {
         ("client,operation,value,called", "line 1, column 1: there is no column answered"),
         ("A,read,x,1,0,1\nÄ, fly,x,1,2,3", "line 2, column 4: there is no operation fly"),
         ("A,read,x,1,soon,1", "line 1, column 12: expected a time as a plain number of at most 18 digits, not soon"),
+        ("A;read;x;1;950;1,020", "line 1, column 16: \"1,020\" may be thousands or a fraction"),
+        ("A;read;x;1;0,5;1.020", "line 1, column 16: \"1.020\" may be thousands or a fraction"),
         ("A,read,x,1,5,1", "line 1, column 14: this answer comes before its call"),
         ("A,read,x,1,0,5\nA,read,x,1,4,6", "line 2, column 1: client A still waits for line 1"),
         ("A,cas,x,1,2,0,5", "line 1, column 15: this row has 7 cells: expected 6"),

@@ -1,11 +1,12 @@
 //! Rows and cells as spreadsheets save them, each cell with its line and column.
 //!
-//! The first row decides between comma, semicolon and tab. Empty rows, rows that begin with `#` and Excel's `sep=` are
+//! The first row with the cells of a history decides between comma, semicolon and tab. Empty rows, rows that begin with `#` and Excel's `sep=` are
 //! left out. A cell in quotes ends on its line: no value of a history has a line break, and an open quote is a mistake.
 
 use crate::{Error, Place};
 
-/// The most cells of a row.
+/// The fewest cells of a history's row, and the most.
+pub(super) const CELLS_MIN: usize = 5;
 const CELLS_MAX: usize = 1_000;
 
 #[derive(Clone)]
@@ -20,9 +21,12 @@ pub(super) fn rows(text: &str) -> Result<Vec<Vec<Cell>>, Error> {
     let is_blank = |line: &str| line.chars().all(|letter| letter.is_whitespace() || ",;\"".contains(letter));
     let is_row = |line: &str| !is_blank(line) && !line.trim_start().starts_with('#') && !line.starts_with("sep=");
     let lines = text.lines().enumerate().filter(|(_, line)| is_row(line));
-    let first = lines.clone().next().map_or("", |(_, line)| line);
-    let separator = [',', ';', '\t'].into_iter().max_by_key(|separator| first.matches(*separator).count());
-    lines.map(|(number, line)| row(line, number + 1, separator.unwrap_or(','))).collect()
+    let separator = lines.clone().find_map(|(_, line)| {
+        let counts = [',', ';', '\t'].map(|separator| (line.matches(separator).count(), separator));
+        counts.into_iter().filter(|(count, _)| count + 1 >= CELLS_MIN).max_by_key(|(count, _)| *count)
+    });
+    let separator = separator.map_or(',', |(_, separator)| separator);
+    lines.map(|(number, line)| row(line, number + 1, separator)).collect()
 }
 
 fn row(text: &str, line: usize, separator: char) -> Result<Vec<Cell>, Error> {
