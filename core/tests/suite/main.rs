@@ -11,6 +11,7 @@ mod batch;
 mod builtin;
 mod catalogue;
 mod causality;
+mod check_cli;
 mod cli;
 mod cluster;
 mod cluster_cli;
