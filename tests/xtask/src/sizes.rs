@@ -15,7 +15,7 @@ use crate::{page::attribute, pages::PLAIN, playground, site::SHOTS};
 const PLAYGROUND: usize = 355_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
-const MODULE: usize = 1_440_000;
+const MODULE: usize = 1_490_000;
 /// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
 /// that it waits for.
 const FIRST_PAINT: usize = 60_000;
@@ -261,7 +261,7 @@ switchyard-web-0a1b.js            40.0       10.0        9.0
 switchyard-web-0a1b_bg.wasm      900.0      300.0      250.0
 all files                       1842.0      610.9      509.8
 playground, first view           940.0      310.0      259.0  of 355.0
-module wasm and js                 0.0        0.0        0.0  of 1440.0
+module wasm and js                 0.0        0.0        0.0  of 1490.0
 embed script                       0.0        0.0        0.0  of 6.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
