@@ -620,6 +620,169 @@ export type BalancePolicy =
  */
 export type Ballot = string;
 
+/**
+ * Jobs of many tasks, and how they are scheduled. They get the room that the tasks of `workload`
+ * leave.
+ */
+export interface Batch {
+  /** What happens to the jobs behind one that does not fit. */
+  gangs?: GangAdmission;
+  /** Within a queue they are served by priority, then by arrival. */
+  jobs?: BatchJob[];
+  /** Which tasks count as slow. */
+  late?: Speculation;
+  /** How long a job passes up nodes that do not hold its input (delay scheduling). */
+  locality_wait?: Duration;
+  /** The shares of teams. Without any, all jobs stand in one queue. */
+  queues?: BatchQueue[];
+  /** Whether a queue below its guaranteed share preempts tasks of those above theirs. */
+  reclaim?: boolean;
+  /** Whether slow tasks get a second copy; the first to finish counts. */
+  speculate?: boolean;
+  /** Tasks that take longer for no reason of their own. */
+  stragglers?: Stragglers | null;
+}
+
+/** A job: stages that run one after the other. */
+export interface BatchJob {
+  /** When it arrives. */
+  arrival?: Time;
+  /** Its name. */
+  name: string;
+  /** The smaller number goes first. */
+  priority?: number;
+  /** Its queue: one without queues below it. */
+  queue?: string | null;
+  /** Each begins when all tasks of the one before are done. */
+  stages: BatchStage[];
+}
+
+/** One job. */
+export interface BatchJobView {
+  /** For how many members it holds room that it does not use yet. */
+  held: number;
+  /** Its name. */
+  name: string;
+  /** Its stages. */
+  stages: BatchStageView[];
+  /** How far it is. */
+  status: BatchStatus;
+  /** Seconds from its arrival to its end. */
+  turnaround: number | null;
+  /** Seconds from its arrival to its first task's start, or until now. */
+  wait: number;
+}
+
+/** A team's share of the cluster, measured by the resource of which it holds the most. */
+export interface BatchQueue {
+  /** The most that it may hold with what it borrows, as a share of the cluster. Default 1. */
+  max?: number;
+  /** Its name. */
+  name: string;
+  /** The queue that it is a part of, which stands before it. */
+  parent?: string | null;
+  /** A parent's guaranteed share, or the whole cluster, is divided in proportion to this. Default 1. */
+  weight?: number;
+}
+
+/** One queue; shares are of the whole cluster. */
+export interface BatchQueueView {
+  /** How many queues it is a part of. */
+  depth: number;
+  /** The share that it is guaranteed. */
+  guaranteed: number;
+  /** Its name. */
+  name: string;
+  /** The share that its running tasks hold. */
+  share: number;
+  /** The longest time for which it had tasks waiting that its guarantee covers, seconds. */
+  starved: number;
+}
+
+/** Tasks of a job that are alike. */
+export interface BatchStage {
+  /** Without it, a task that is preempted or lost begins anew. */
+  checkpoint?: Checkpoints | null;
+  /** Processors that a task holds; default 1. */
+  cpu?: number;
+  /**
+   * The fewest tasks that run together: they start at once, and stop when fewer are left. Tasks that
+   * are done count.
+   */
+  gang?: number;
+  /** The block that each task reads. */
+  input?: Blocks | null;
+  /** Memory that a task holds. */
+  memory?: number;
+  /** The class of its tasks; default: the job's name. */
+  name?: string | null;
+  /**
+   * How much data each task leaves on its node. The tasks of the next stage fetch their parts of it
+   * first (the shuffle), at the network's `bandwidth`.
+   */
+  output?: number;
+  /** How much work a task is. */
+  service: Distribution;
+  /**
+   * How unevenly data and work are divided, by Zipf's law: the k-th task has a part in proportion to 1
+   * / k^skew.
+   */
+  skew?: number;
+  /** How many. */
+  tasks: number;
+}
+
+/** One stage of a job. */
+export interface BatchStageView {
+  /** The class of its tasks. */
+  class: ClassId;
+  /** How many copies run besides. */
+  copies: number;
+  /** How many are done. */
+  done: number;
+  /** How many fetch their input. */
+  fetching: number;
+  /** How many are at their work. */
+  running: number;
+  /** How many it has. */
+  tasks: number;
+}
+
+/** How far a job is. */
+export type BatchStatus =
+  /** It has not arrived. */
+  | "expected"
+  /** None of its tasks runs. */
+  | "waiting"
+  /** Some do. */
+  | "running"
+  /** All are done. */
+  | "done"
+  /** One was rejected. */
+  | "failed";
+
+/** Jobs, queues, and what preemption and speculation have cost. */
+export interface BatchView {
+  /** Speculative copies that were launched. */
+  copies: number;
+  /** Those that finished before their original. */
+  copies_won: number;
+  /** Jobs that are done. */
+  done: number;
+  /** In the order of the scenario. */
+  jobs: BatchJobView[];
+  /** Of the starts of tasks with input, the share on a node that holds it. */
+  locality: number | null;
+  /** Tasks that were recalled for another queue's share. */
+  preempted: number;
+  /** In the order of the scenario. */
+  queues: BatchQueueView[];
+  /** Their mean time from arrival to end, seconds. */
+  turnaround: number | null;
+  /** Processor seconds of work that was lost: since a checkpoint, or to a faster copy. */
+  wasted: number;
+}
+
 /** Node hours times price. */
 export interface Bill {
   /** One for each pool that had a node, and for each price of the other nodes. */
@@ -653,6 +816,17 @@ export interface BlockedView {
   task: TaskView;
   /** When the I/O is done. */
   until: Seconds;
+}
+
+/**
+ * Input that lies on nodes drawn at random. A task on another node fetches it first, at the network's
+ * `bandwidth`.
+ */
+export interface Blocks {
+  /** How many nodes hold it. Default 3. */
+  replicas?: number;
+  /** The size of one block. */
+  size: number;
 }
 
 /**
@@ -744,6 +918,14 @@ export type ChangeWay =
   | "joint"
   /** One at a time. */
   | "single";
+
+/** How often a task saves its state. */
+export interface Checkpoints {
+  /** The work that writing one takes. */
+  cost?: Duration;
+  /** The work between two checkpoints. */
+  every: Duration;
+}
 
 /** The state of a circuit breaker. */
 export type Circuit =
@@ -1341,6 +1523,8 @@ export interface Data {
   shards: number;
   /** The size of each, in the unit of the network's `bandwidth`. */
   size: number;
+  /** A label of nodes, such as a zone, over whose values the replicas of a shard are spread. */
+  spread_by?: string | null;
 }
 
 /** Figures of the shards. */
@@ -2148,6 +2332,17 @@ export interface FunnelView {
   ties: number;
 }
 
+/** How room is given to gangs, and to the jobs behind one that does not fit. */
+export type GangAdmission =
+  /** All or none. Later jobs pass the first that does not fit, if that does not delay it. */
+  | "backfill"
+  /** All or none. No job passes one that does not fit: room stays idle. */
+  | "strict"
+  /** All or none. Whatever fits starts: a large gang may starve. */
+  | "skip"
+  /** Gangs take turns to hold room for one member each: two can block each other for ever. */
+  | "one_by_one";
+
 /** One policy, a list of them, or none. */
 export type GuardPolicies = GuardPolicy | GuardPolicy[] | "none";
 
@@ -2595,7 +2790,9 @@ export type Incident =
   /** An input changed this part of the scenario. */
   | { event: "reconfigured"; part: ReconfiguredPart }
   /** An event about autoscalers or data. Files name it as they do the others. */
-  | Adjustment;
+  | Adjustment
+  /** An event about a batch job, named likewise. */
+  | JobEvent;
 
 /** A place in the log, counted from 1; 0 is before the first entry. */
 export type Index = number;
@@ -2807,6 +3004,32 @@ export interface Io {
 }
 
 /**
+ * An event about a batch job. `job` is a place among the scenario's jobs, `stage` one among that job's
+ * stages.
+ */
+export type JobEvent =
+  /** The job has arrived, or the stage before is done: so many tasks are submitted. */
+  | { event: "stage_began"; job: number; stage: number; tasks: number }
+  /** So many members of a gang get their nodes at once. */
+  | { event: "gang_admitted"; job: number; members: number }
+  /** A gang holds room for one more member, and waits for the rest. */
+  | { event: "gang_holding"; held: number; job: number; needed: number }
+  /** A gang has fallen below its minimum: the members that are left are recalled. */
+  | { event: "gang_stopped"; job: number; members: number }
+  /** So many tasks of other queues are recalled to make room for the job. */
+  | { event: "share_reclaimed"; job: number; tasks: number }
+  /** A task was stopped: it loses the work since its last checkpoint, and keeps that before. */
+  | { event: "work_lost"; kept: Seconds; lost: Seconds; task: TaskId }
+  /** A task first fetches its block, or its part of the shuffle, from other nodes. */
+  | { event: "input_fetching"; shuffle: boolean; task: TaskId; time: Seconds }
+  /** A slow task gets a copy; so much of it is done, in percent. */
+  | { event: "copy_launched"; progress: number; task: TaskId }
+  /** A task is of no use any more: the other one of the two was first, or its job has failed. */
+  | { event: "task_cancelled"; task: TaskId; winner: TaskId | null }
+  /** The job's last task is done, or one was rejected. */
+  | { event: "job_ended"; failed: boolean; job: number; turnaround: Seconds };
+
+/**
  * Keys that tasks draw from: `key-0`, `key-1`, ... They are the same ones for every source that draws
  * from as many.
  */
@@ -2975,6 +3198,8 @@ export interface Metrics {
    * all.
    */
   balance: number;
+  /** Batch jobs and their queues, where the run has jobs. */
+  batch?: BatchView | null;
   /** What the nodes cost: the price of each for the time it was in service. */
   cost: number;
   /** The part of `cost` that went into busy processors. */
@@ -4662,7 +4887,12 @@ export type Rule =
    * The kube-scheduler's: of the nodes that pass all filters, the one with the largest weighted sum of
    * scores.
    */
-  | "kube";
+  | "kube"
+  /**
+   * The batch scheduler's: a node that holds the task's input, else the one with the most free
+   * processors.
+   */
+  | "batch";
 
 /** What a recommendation comes from. */
 export type ScaleBasis = "metric" | "forecast" | "schedule";
@@ -4693,6 +4923,8 @@ export interface Scenario {
   alarms?: AlarmRule[];
   /** How services and nodes grow and shrink by themselves. */
   autoscale?: Autoscale | null;
+  /** Jobs of many tasks: stages, gangs, queues with guaranteed shares. */
+  batch?: Batch | null;
   /** Other protocols under the same faults, and a probe that measures each. */
   compare?: Compare | null;
   /** The control plane; without it one control node that never fails. */
@@ -5070,6 +5302,18 @@ export interface SpareOption {
   spares: number;
 }
 
+/** The settings of LATE, longest approximate time to end. */
+export interface Speculation {
+  /** The most copies at a time, as a share of the cluster's processors; at least one. Default 0.1. */
+  copies?: number;
+  /** The time between two looks. Default 3 s. */
+  every?: Duration;
+  /** How long a task runs before it is judged. Default 60 s. */
+  min_age?: Duration;
+  /** Tasks of a stage, and nodes, are slow below this quantile of their progress. Default 0.25. */
+  slow?: number;
+}
+
 /** A worker and a length of time. */
 export interface Spell {
   /** How long it lasts. */
@@ -5375,6 +5619,14 @@ export type StopReason =
   /** Its job has failed. */
   | "job_failed";
 
+/** Each task, and each copy, straggles by chance. */
+export interface Stragglers {
+  /** The probability. */
+  share: number;
+  /** How many times as long a straggler takes. */
+  slowdown: number;
+}
+
 /** What a task does for a stretch of time. */
 export type Stretch =
   /** It runs. */
@@ -5484,6 +5736,8 @@ export interface Tally {
   fenced: number;
   /** Times a task was given to another node than the task before it with the same key. */
   moved: number;
+  /** Times a running task was stopped for another, or called back. The end of a slice does not count. */
+  preempted: number;
   /** Not taken in. */
   rejected: number;
   /** Times a task had to be given out anew because its node was lost. */

@@ -94,7 +94,7 @@ pub enum Outcome {
     Ok(Value),
     /// It did not happen.
     Failed,
-    /// Nobody knows.
+    /// It may have happened or not.
     Unknown,
 }
 

@@ -9,7 +9,7 @@ use crate::{Access, Action, Error, History, Outcome, Value};
 use std::collections::BTreeMap;
 
 pub(crate) struct Traced {
-    /// The operations of each client that happened. A write without an answer is among them if somebody read it. It may
+    /// The operations of each client that happened. A write without an answer is among them if it was read. It may
     /// take effect after its client went on, and is then a session of its own.
     pub(crate) sessions: Vec<Vec<usize>>,
     /// For each operation the key that it writes.

@@ -64,7 +64,7 @@ pub struct Misfit {
     pub states: Vec<Value>,
     /// The value that it needs to find, where one write could provide that.
     pub needs: Option<Value>,
-    /// The nearest operations that provide it, each with what speaks against it. Empty when nobody does.
+    /// The nearest operations that provide it, each with what speaks against it. Empty when none does.
     pub alternatives: Vec<Alternative>,
 }
 
@@ -96,7 +96,7 @@ pub enum Obstacle {
 #[serde(tag = "kind", rename_all = "camelCase")]
 #[expect(missing_docs, reason = "a variant's sentence names its fields")]
 pub enum Finding {
-    /// `read` returns a value that nobody had written.
+    /// `read` returns a value that no operation had written.
     ThinAir { read: usize },
     /// `read` has to know of `missed`, and returns something older.
     Missed { read: usize, missed: usize },

@@ -1,4 +1,4 @@
-//! `switchyard check`: judges a history that somebody recorded.
+//! `switchyard check`: judges a recorded history.
 
 use super::{input, output};
 use anyhow::{Context as _, Result};

@@ -105,7 +105,7 @@ fn tasks(out: &mut String, view: &View) -> std::fmt::Result {
     }
     let Tally { arrived, submitting, waiting, running, completed, rejected, requeued, fenced, moved, preempted } =
         view.tally;
-    let reclaims = view.queue_policy.params.iter().any(|param| *param == ("reclaim", Value::Flag(true)));
+    let reclaims = view.queue_policy.params.contains(&("reclaim", Value::Flag(true)));
     write!(out, "\n{arrived} arrived, {completed} completed")?;
     for (count, what) in [
         (submitting, "on their way"),

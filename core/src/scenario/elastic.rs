@@ -231,7 +231,7 @@ pub struct Data {
     /// Which nodes those are.
     #[serde(default)]
     pub partitioner: Partitioner,
-    /// A label of nodes, such as `topology.kubernetes.io/zone`: the replicas of a shard are spread evenly over its values.
+    /// A label of nodes, such as a zone, over whose values the replicas of a shard are spread.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub spread_by: Option<String>,
     /// The points of each node on a ring. Default 160.

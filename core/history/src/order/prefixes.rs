@@ -1,4 +1,4 @@
-//! The states of keys that are appended to: a place in a value that somebody reads, or [`UNREAD`].
+//! The states of keys that are appended to: a place in a value that is read, or [`UNREAD`].
 //!
 //! No answer tells apart the states that no read begins with, so they are one, and k concurrent appends have 2^k states
 //! instead of k!. Every other state is a prefix of a read. The reads are sorted and numbered byte by byte, and a prefix

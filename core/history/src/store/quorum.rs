@@ -28,7 +28,7 @@ pub enum Repair {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NoQuorum;
 
-/// The replicas, numbered from 0. Numbers beyond them reach nobody.
+/// The replicas, numbered from 0. Numbers beyond them reach no replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorum {
     replicas: Vec<Option<Stamped>>,

@@ -17,7 +17,7 @@ pub struct ZooKeeper {
     nodes: BTreeMap<String, Node>,
     /// Invariant: a session has the paths of the nodes that it owns.
     ephemerals: BTreeMap<Session, BTreeSet<String>>,
-    /// Who waits for what at each path. Invariant: nobody twice.
+    /// Who waits for what at each path. Invariant: no watcher twice.
     watches: BTreeMap<(String, Watch), Vec<Session>>,
 }
 

@@ -121,7 +121,7 @@ impl Dependencies {
         let Read { by, name, key, seen, .. } = *read;
         let (Some(last), Some(next)) = (read.own.last(), key.next.get(&seen.last())) else { return };
         let rival = match next.first().map(|next| key.writes[next]) {
-            // An append that nobody read comes after all that somebody did.
+            // An append that no read returns comes after all that one does.
             Some(next) if next.rank.is_some() => {
                 key.writes[last].rank.is_none_or(|own| Some(own) > next.rank).then_some(next.by)
             }

@@ -1,7 +1,7 @@
 //! Who wrote each version, which transactions committed, and what is known of the order of versions.
 //!
 //! A version of a register is its value, and a version of a list is its last item. The longest read of a list is the
-//! order of its items, and what nobody read comes after all of them.
+//! order of its items, and what no read returns comes after all of them.
 
 use super::VersionOrder;
 use crate::{Access, Action, Error, History, Value};

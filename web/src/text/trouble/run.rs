@@ -16,7 +16,7 @@ lines! {
     "another job has this name", "已有同名的作业";
     "expected a queue that stands before this one", "应为写在它前面的某个队列";
     "where there are queues, every job names its queue", "定义了队列之后，每个作业都要写明所属队列";
-    "there is no queue {name:?}{}", "没有名为 {0} 的队列{1}";
+    "there is no queue {name:?}{}", "没有队列“{0}”";
     "this queue is divided: name one of its parts", "这个队列下面还有子队列：请写其中一个";
     "all nodes together hold {most} of these tasks", "所有节点加起来只放得下 {0} 个这样的任务";
     "lane_sets: there are at most {SETS_MAX}", "lane_sets：最多 {0} 个";
@@ -24,7 +24,7 @@ lines! {
     "a service has one autoscaler, and a class one service", "一个服务只能有一个伸缩器，一个类别只能由一个服务处理";
     "the service requests no cpu, so it has no utilisation", "这个服务没有请求 cpu，无法计算利用率";
     "tasks are routed to containers and shards only with binding: early", "只有 binding: early 时，任务才能按容器和分片路由";
-    "no node has the label {label:?}", "没有节点带有标签 {0}";
+    "no node has the label {label:?}", "没有节点带有标签“{0}”";
     "another pool has this name", "已有同名的节点池";
     "a pool names and counts its nodes: leave name and count out", "节点的名称和数量由节点池决定：请去掉 name 和 count";
     "clients cannot repeat tasks that wait for each other", "相互依赖的任务不能由客户端重试";
