@@ -19,7 +19,8 @@ async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
         page.says("stage", &["Nothing can move"]).await?;
         page.type_text("v").await?;
         page.says("lane-1-name", &["gangs: backfill"]).await?;
-        page.says("race-verdict", &["B", "Most jobs done: 3, against 1"]).await
+        page.says("race-verdict", &["B", "Most jobs done: 3, against 1"]).await?;
+        Ok(())
     })
     .await
 }

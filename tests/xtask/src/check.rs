@@ -71,10 +71,13 @@ impl Checks {
         let format = self.cargo(&["fmt", "--all", "--check"]);
         self.check("formatting", format);
         let packages = self.hosts.packages();
-        let end_to_end = if self.hosts == Hosts::All { ["--test", "e2e"].as_slice() } else { &[] };
-        let mut lints = with(self.cargo(&["clippy", "--all-targets"]), &packages, end_to_end);
-        lints.args(DENY_WARNINGS);
+        let lints = with(self.cargo(&["clippy", "--all-targets"]), &packages, &DENY_WARNINGS);
         self.check("clippy, native: 1 to 3 minutes the first time", lints);
+        if self.hosts == Hosts::All {
+            // `--all-targets` leaves out a test that only runs when it is named, and overrides the naming.
+            let lints = with(self.cargo(&["clippy", "--test", "e2e"]), &packages, &DENY_WARNINGS);
+            self.check("clippy, end-to-end tests: about a minute the first time", lints);
+        }
         let tests = self.cargo(&["test", "--no-fail-fast"]);
         self.tests("native tests: 5 to 12 minutes the first time", with(tests, &packages, &[]));
     }
