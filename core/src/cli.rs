@@ -1,10 +1,11 @@
 //! What the command line takes, and how it ends: 0 when all went well, 1 for a bad file or an unmet claim, 2 for a
-//! call that makes no sense, 3 for the answer no about a cluster or a history, 4 for a history that cannot be decided. A
+//! call that makes no sense, 3 for the answer no about a cluster, a history or a promise, 4 for one that cannot be decided. A
 //! reader that goes away (`| head`) is no error.
 
 mod check;
 mod cluster;
 mod input;
+mod lab;
 mod list;
 mod output;
 mod progress;
@@ -19,6 +20,10 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::import::Format;
 use switchyard::scenario::TEXT_LIMIT;
+
+/// The exit codes of the answers no and unknown. A script can tell them from 1, a bad file, and 2, a bad call.
+const NO: u8 = 3;
+const UNKNOWN: u8 = 4;
 
 #[derive(Parser)]
 #[command(name = "switchyard", version, about = "A deterministic simulator of a distributed scheduler")]
@@ -37,6 +42,14 @@ enum Command {
     Cluster(cluster::Options),
     /// Judge a history of operations: is it linearizable, causal, serializable?
     Check(check::Options),
+    /// Search seeds, faults and orders of messages for a run in which a condition holds, and shrink it
+    Hunt(lab::Hunt),
+    /// Visit every order of a small setting of a protocol
+    Explore(lab::Explore),
+    /// Since when was it bound to happen? Sample other futures from earlier moments of a run
+    Futures(lab::Futures),
+    /// Draw a history, a trace or an experiment as SVG
+    Draw(lab::Draw),
     /// Turn a workload of another format into a scenario
     Import(Import),
     /// Solve textbook exercises: JSON in, JSON out
@@ -96,6 +109,10 @@ pub fn main() -> ExitCode {
         Command::Race(options) => race::race(&options),
         Command::Cluster(options) => cluster::cluster(&options),
         Command::Check(options) => check::check(&options),
+        Command::Hunt(hunt) => hunt.run(),
+        Command::Explore(explore) => explore.run(),
+        Command::Futures(futures) => futures.run(),
+        Command::Draw(draw) => draw.run(),
         Command::Import(import) => import.run(),
         Command::Solve { file } => solve(&file),
         Command::VerifyCode(options) => verify::verify(&options),

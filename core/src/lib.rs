@@ -54,6 +54,7 @@
 //! | [`export`] | traces, tasks, bars and races as text |
 //! | [`jobs`] | a table of jobs on one processor under the textbooks' disciplines |
 //! | [`solve`] | textbook exercises: cases in, answers out |
+//! | [`lab`] | stores with their histories, protocols step by step, and the searches for a run that breaks a promise |
 //!
 //! A leaf sees its family's trait and plain values, nothing of the world. To add a policy, write one file with an
 //! `ENTRY` and the trait's methods, and add its `mod` line and its place in the family's table; choosers, `switchyard
@@ -107,6 +108,7 @@ pub mod exercise;
 pub mod export;
 pub mod jobs;
 pub mod solve;
+pub mod lab;
 
 #[cfg(all(test, target_arch = "wasm32"))]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

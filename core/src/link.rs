@@ -107,7 +107,7 @@ impl Link {
     #[must_use]
     pub fn encode(&self) -> String {
         let json = serde_json::to_vec(&Packed::of(self)).expect("scenarios have text keys and finite numbers");
-        let text = URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(&json, 9));
+        let text = pack(&json);
         format!("{FORMAT}.{}.{text}", text.len())
     }
 }
@@ -367,7 +367,11 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     }
 }
 
-fn unpack(payload: &str) -> Result<String, TINFLStatus> {
+pub(crate) fn pack(bytes: &[u8]) -> String {
+    URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(bytes, 9))
+}
+
+pub(crate) fn unpack(payload: &str) -> Result<String, TINFLStatus> {
     let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|_| TINFLStatus::Failed)?;
     let json = decompress_to_vec_zlib_with_limit(&bytes, TEXT_LIMIT).map_err(|error| error.status)?;
     String::from_utf8(json).map_err(|_| TINFLStatus::Failed)

@@ -16,7 +16,7 @@
 //!
 //! | sentence | examples |
 //! | --- | --- |
-//! | a comparison of figures | `queue of w3 > 10`, `utilisation >= 0.9`, `all.wait.p99 > 250ms`, `leaders = 1` |
+//! | a comparison of figures | `queue of w3 > 10`, `utilisation >= 0.9`, `all.wait.p99 above 250 ms`, `leaders = 1` |
 //! | how many there are | `two leaders` (two or more), `no leader`, `exactly 3 workers down`, `at most 1 candidate` |
 //! | how a node is | `w3 is down`, `n2 leads`, `w1 busy` |
 //! | how a task is | `task T7 finished`, `task "a b" waiting` |
@@ -143,6 +143,12 @@ impl Predicate {
         self.test.holds(facts, happened)
     }
 
+    /// True when it names a figure of [`crate::expect`], which costs far more to find than anything else.
+    #[must_use]
+    pub fn has_figure(&self) -> bool {
+        self.test.has_figure()
+    }
+
     /// What it waits for, when it is true as soon as one of these happens, and only then.
     #[must_use]
     pub fn happening(&self) -> Option<Happening> {
@@ -154,6 +160,15 @@ impl Predicate {
 }
 
 impl Test {
+    fn has_figure(&self) -> bool {
+        match self {
+            Self::All(tests) | Self::Any(tests) => tests.iter().any(Self::has_figure),
+            Self::Not(test) => test.has_figure(),
+            Self::Compare(left, _, right) => [left, right].iter().any(|it| matches!(it, Quantity::Figure(_))),
+            Self::Node(..) | Self::Task(..) | Self::On(_) => false,
+        }
+    }
+
     fn holds(&self, facts: &(impl Facts + ?Sized), happened: Happened) -> bool {
         match self {
             Self::All(tests) => tests.iter().all(|test| test.holds(facts, happened)),

@@ -44,6 +44,8 @@ pub use input::{
 pub(crate) use mend::{mended, unfenced};
 pub use policies::Policies;
 pub(crate) use read::Flaw;
+pub(crate) use read::checked;
+pub(crate) use write::to_yaml;
 pub use read::{ScenarioError, TEXT_LIMIT, from_text};
 pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, Spell};
 #[cfg(feature = "schema")]

@@ -35,6 +35,7 @@ mod scheduler;
 mod containers;
 mod workers;
 mod faults;
+mod chance;
 mod resilience;
 mod elastic;
 mod batch;

@@ -19,14 +19,14 @@ const REMEMBERED: usize = 4_096;
 const LEADERS: usize = 256;
 
 /// An entry by its term and a hash of what it says and of the entry before it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Known {
     term: Term,
     hash: u64,
 }
 
 /// What was last seen of a replica.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug, Default, Hash)]
 struct Seen {
     status: Status,
     /// The term of its last entry.
@@ -34,7 +34,7 @@ struct Seen {
 }
 
 /// Checks election safety, leader append-only, log matching, leader completeness and state machine safety.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub struct LogChecker {
     replicas: Vec<Seen>,
     /// Who was elected in which term, ascending.

@@ -1,6 +1,6 @@
 //! `switchyard check`: judges a recorded history.
 
-use super::{input, output};
+use super::{NO, UNKNOWN, input, output};
 use anyhow::{Context as _, Result};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
@@ -10,10 +10,6 @@ use switchyard::hint::hint;
 use switchyard::import;
 use switchyard_history::staleness::Bound;
 use switchyard_history::{Consistency, History, Holds, Model, Question, Value, Verdict, Work, judge, read, tell};
-
-/// The exit codes of the answers no and unknown. A script can tell them from 1, a bad file, and 2, a bad call.
-const NO: u8 = 3;
-const UNKNOWN: u8 = 4;
 
 const HELP: &str = "\
 A table has a row for each operation; an empty `answered` is one that never came back:
@@ -91,7 +87,7 @@ pub fn check(options: &Options) -> Result<ExitCode> {
         Format::Text => sentences.join("\n"),
         Format::Json => {
             let (consistency, _) = question.consistency.words();
-            json(&Report { consistency, verdict: &verdict, sentences: &sentences, history: &history })?
+            output::json(&Report { consistency, verdict: &verdict, sentences: &sentences, history: &history })?
         }
     };
     let mut out = output::open(None)?;
@@ -121,23 +117,11 @@ impl Options {
     }
 }
 
-/// JSON allows the control characters from U+007F on as they are, and a terminal obeys them.
-fn json(report: &Report) -> Result<String> {
-    let mut text = String::new();
-    for letter in serde_json::to_string(report)?.chars() {
-        match letter.is_control() {
-            true => text += &format!("\\u{:04x}", u32::from(letter)),
-            false => text.push(letter),
-        }
-    }
-    Ok(text)
-}
-
 fn model(name: &str) -> Result<Model, String> {
     Model::named(name).ok_or_else(|| expected(name, &Model::ALL.map(|(name, _)| name)))
 }
 
-fn consistency(name: &str) -> Result<Consistency, String> {
+pub fn consistency(name: &str) -> Result<Consistency, String> {
     Consistency::named(name).ok_or_else(|| expected(name, &Consistency::ALL.map(|(name, ..)| name)))
 }
 

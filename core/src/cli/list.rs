@@ -14,6 +14,7 @@ use switchyard::detect::Detection;
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
 use switchyard::import::FORMATS;
+use switchyard::lab;
 use switchyard::place::Place;
 use switchyard::policy::{Family, Param};
 use switchyard::predict::Predict;
@@ -48,6 +49,8 @@ pub enum What {
     Standby,
     /// Built-in scenarios
     Scenario,
+    /// Built-in experiments of the laboratory
+    Experiment,
     /// Formats that can be imported
     Format,
     /// Figures that a scenario can make claims about
@@ -76,6 +79,7 @@ pub fn list(what: What, as_json: bool) -> Result<ExitCode> {
         What::Heal => policies::<Heal>(),
         What::Standby => policies::<Standby>(),
         What::Scenario => scenarios(),
+        What::Experiment => lab::builtins().map(|it| plain(it.name, &it.title().en)).collect(),
         What::Format => formats(),
         What::Figure => figures(),
     };

@@ -1,8 +1,8 @@
 //! `switchyard run`: a scenario to its end, and what came of it.
 
 use super::input::{self, Overrides, Shared};
-use super::{output, progress};
-use anyhow::{Context as _, Result, anyhow};
+use super::{lab, output, progress};
+use anyhow::{Context as _, Result, anyhow, ensure};
 use clap::{Args, ValueEnum};
 use indicatif::ProgressBar;
 use std::io::{self, Write};
@@ -23,7 +23,7 @@ use switchyard::world::World;
 #[derive(Args)]
 pub struct Options {
     /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input, the key of a built-in
-    /// scenario, or a shared link
+    /// scenario or experiment, or a shared link
     scenario: String,
     #[command(flatten)]
     overrides: Overrides,
@@ -64,6 +64,14 @@ enum Format {
 const STEPS: u64 = 1_000;
 
 pub fn run(options: &Options) -> Result<ExitCode> {
+    if lab::is_experiment(&options.scenario) {
+        let is_plain = matches!(options.format, Format::Text | Format::Json);
+        ensure!(
+            is_plain && options.output.is_none() && options.stop_when.is_none(),
+            "an experiment is told as text or JSON on standard output: for a picture there is switchyard draw"
+        );
+        return lab::tell(&lab::open(&options.scenario, &options.overrides.pairs())?, options.format == Format::Json);
+    }
     let mut found = input::scenario(&options.scenario, &options.overrides.pairs())?;
     for note in &found.notes {
         writeln!(io::stderr(), "note: {note}")?;

@@ -8,6 +8,7 @@
 
 use super::{Effect, Outbox, Protocol, Purpose};
 use serde::{Serialize, Serializer};
+use std::hash::{Hash, Hasher};
 
 /// The kind of a message between replicas: whose, and which.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -89,6 +90,12 @@ impl<P: Protocol> Clone for Hosted<P> {
     }
 }
 
+impl<P: Protocol + Hash> Hash for Hosted<P> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.replica.hash(state);
+    }
+}
+
 /// Does `work` out of line: a page that shows one protocol does not fetch the others.
 #[inline(never)]
 pub(super) fn apart<T>(work: impl FnOnce() -> T) -> T {
@@ -134,7 +141,7 @@ impl<P: Member> Hosted<P> {
 macro_rules! protocols {
     ($($Name:ident($module:ident)),+ $(,)?) => {
         /// A replica of any protocol.
-        #[derive(Clone, Debug)]
+        #[derive(Clone, Debug, Hash)]
         #[allow(missing_docs)]
         pub enum AnyReplica<C: Value, S: Value> {
             $($Name(any::Hosted<$module::$Name<C, S>>)),+

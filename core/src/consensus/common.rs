@@ -40,7 +40,7 @@ impl Keyed<'_> {
 }
 
 /// Timers, compaction and reads.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Common {
     /// The shortest and the longest wait for a silent leader.
     pub timeout: [Duration; 2],

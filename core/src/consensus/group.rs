@@ -4,7 +4,7 @@ use super::{Boot, Index, Outbox, PeerView, Protocol, REPLICAS_MAX, ReplicaSet, V
 use crate::ids::ReplicaId;
 
 /// A replica and the members.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Hash)]
 pub(crate) struct Group {
     pub id: ReplicaId,
     /// Invariant: `id` is among them.
@@ -36,7 +36,7 @@ impl Group {
 }
 
 /// How far each replica has acknowledged a leader's log.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Acks([Index; REPLICAS_MAX]);
 
 impl Acks {

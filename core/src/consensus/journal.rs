@@ -83,7 +83,7 @@ impl<C: Value, S: Value> Journal<C, S> {
 }
 
 /// A journal in memory, and how much of it is committed and applied.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(crate) struct Executor<C, S> {
     journal: Journal<C, S>,
     /// Invariant: only grows, and is in the log or its base.

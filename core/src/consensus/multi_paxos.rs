@@ -32,7 +32,7 @@ use super::{
 use crate::ids::ReplicaId;
 
 /// A replica that runs Multi-Paxos over commands `C` and snapshots `S`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub struct MultiPaxos<C, S> {
     group: Group,
     params: Params,

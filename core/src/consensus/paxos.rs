@@ -57,7 +57,7 @@ pub enum Write<C, S> {
 }
 
 /// A replica that runs Paxos over commands `C` and snapshots `S`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub struct Paxos<C, S> {
     group: Group,
     params: Params,

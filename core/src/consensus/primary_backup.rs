@@ -52,7 +52,7 @@ pub type Storage<C, S> = (Durable, Journal<C, S>);
 pub type Write<C, S> = (Durable, Option<Edit<C, S>>);
 
 /// A server or the view service, over commands `C` and snapshots `S`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub struct PrimaryBackup<C, S> {
     group: Group,
     params: Params,

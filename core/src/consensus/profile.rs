@@ -78,9 +78,9 @@ pub struct BrokenRule {
     pub key: &'static str,
     /// What it changes, as a question.
     pub question: &'static str,
-    /// The promises of which one is the first to break.
+    /// The promises of which one is the first to break. None where the harm is a stale read or a lack of progress.
     pub breaks: &'static [Invariant],
-    /// A scenario that breaks one of them with the mistake, and none without it.
+    /// A scenario that breaks one of them, or meets its own claims, with the mistake and not without it.
     pub example: &'static str,
 }
 
@@ -162,9 +162,9 @@ macro_rules! reasons {
 
 /// Makes a protocol's `Mistake`, the parameter that chooses one, and `MISTAKES`. Examples are in `mistakes/KEY.yaml`.
 macro_rules! mistakes {
-    ($($Name:ident $key:literal [$($breaks:ident),+] $question:literal;)+) => {
+    ($($Name:ident $key:literal [$($breaks:ident),*] $question:literal;)+) => {
         /// A rule that is broken on purpose.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub enum Mistake {
             $(#[doc = $question] $Name),+
         }
@@ -185,7 +185,7 @@ macro_rules! mistakes {
             key: $key,
             question: $question,
             example: include_str!(concat!("mistakes/", $key, ".yaml")),
-            breaks: &[$($crate::consensus::Invariant::$breaks),+],
+            breaks: &[$($crate::consensus::Invariant::$breaks),*],
         }),+];
     };
 }

@@ -352,6 +352,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     fn on_stale_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.current_term;
         match message {
+            other if !self.params.rules.stale_answered => {
+                out.note(Why::Ignored { from: Some(from), term: other.term(), timer: None });
+            }
             Message::AppendEntries { prev_log_index, prev_log_term, term: stale, .. } => {
                 out.note(Why::AppendRejected {
                     leader: from,

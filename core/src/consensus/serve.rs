@@ -12,7 +12,7 @@ use std::collections::VecDeque;
 pub(super) const READS_MAX: usize = 4_096;
 
 /// What waits for a leader's commit index.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Waiting {
     /// A leadership, and the last entry that it inherited.
     inherited: Option<(Term, Index)>,

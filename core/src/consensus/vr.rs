@@ -49,7 +49,7 @@ pub type Storage<C, S> = (Numbers, Journal<C, S>);
 pub type Write<C, S> = (Numbers, Option<Edit<C, S>>);
 
 /// The paper's `status`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Mode {
     Normal,
     ViewChange,
@@ -57,7 +57,7 @@ pub(crate) enum Mode {
 }
 
 /// A replica that runs Viewstamped Replication over commands `C` and snapshots `S`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub struct Vr<C, S> {
     group: Group,
     params: Params,

@@ -38,7 +38,7 @@ use crate::ids::ReplicaId;
 use election::Election;
 
 /// The phases, in their order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Phase {
     Election,
     Discovery,
@@ -47,7 +47,7 @@ pub(crate) enum Phase {
 }
 
 /// How far a leader's followers have come. The leader is in none of the sets.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 struct Followers {
     /// They sent FollowerInfo.
     joined: ReplicaSet,
@@ -65,7 +65,7 @@ struct Followers {
 }
 
 /// A replica that runs Zab over commands `C` and snapshots `S`.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub struct Zab<C, S> {
     group: Group,
     params: Params,

@@ -68,6 +68,12 @@ impl Happening {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Happened(u8);
 
+impl From<Happening> for Happened {
+    fn from(happening: Happening) -> Self {
+        Self(happening.bit())
+    }
+}
+
 impl Happened {
     /// The kinds of one event; a late completion is two.
     #[must_use]

@@ -12,7 +12,7 @@
 
 use super::facts::{Gauge, NodeState, TaskState, Who};
 use super::happening::Happening;
-use super::token::{Token, What, tokens};
+use super::token::{Token, UNITS, What, tokens};
 use super::{How, Mistake, Name, Quantity, Test};
 use crate::hint::{hint, short};
 
@@ -154,10 +154,10 @@ impl Parser {
     fn how(&mut self) -> Read<How> {
         let is = self.take("is");
         let how = match () {
-            () if self.take("<") || self.phrase(["less", "than"]) || self.phrase(["fewer", "than"]) => How::Less,
+            () if self.take("<") || self.take("below") || self.phrase(["less", "than"]) || self.phrase(["fewer", "than"]) => How::Less,
             () if self.take("<=") || self.phrase(["at", "most"]) => How::AtMost,
             () if self.take(">=") || self.phrase(["at", "least"]) => How::AtLeast,
-            () if self.take(">") || self.phrase(["more", "than"]) => How::More,
+            () if self.take(">") || self.take("above") || self.phrase(["more", "than"]) => How::More,
             () if self.take("!=") || is && self.take("not") => How::Unequal,
             () if self.take("=") || is => How::Equal,
             () => return Err(self.misfit("a comparison such as > 10")),
@@ -210,7 +210,7 @@ impl Parser {
             _ => return None,
         };
         self.next += 1;
-        Some(number)
+        Some(number * self.word_of(&UNITS).unwrap_or(1.0))
     }
 
     /// A word that stands for something.

@@ -39,7 +39,7 @@ const SIGNS: [(&str, &str); 14] = [
 ];
 
 /// What a number may end with.
-const UNITS: [(&str, f64); 8] =
+pub(super) const UNITS: [(&str, f64); 8] =
     [("s", 1.0), ("ms", 1e-3), ("us", 1e-6), ("µs", 1e-6), ("m", 60.0), ("min", 60.0), ("h", 3_600.0), ("%", 0.01)];
 
 pub(super) fn tokens(text: &str) -> Result<Vec<Token>, Mistake> {

@@ -187,12 +187,14 @@ impl Scenario {
 /// From the tree of a text to a scenario that was checked.
 fn finish<'a>(mut root: Node<'a>, sets: &[(&str, &'a str)]) -> Result<Scenario, ScenarioError> {
     let scenario = read_with(&mut root, sets)?;
-    scenario.check().map_err(|Problem { path, message }| {
-        let replaced = sets.iter().any(|(set, _)| covers(set, &path));
-        let Mark { line, column } = if replaced { Mark::default() } else { root.place(&path) };
-        ScenarioError { line, column, path, message }
-    })?;
+    scenario.check().map_err(|problem| placed(problem, &root, sets))?;
     Ok(scenario)
+}
+
+fn placed(Problem { path, message }: Problem, root: &Node, sets: &[(&str, &str)]) -> ScenarioError {
+    let replaced = sets.iter().any(|(set, _)| covers(set, &path));
+    let Mark { line, column } = if replaced { Mark::default() } else { root.place(&path) };
+    ScenarioError { line, column, path, message }
 }
 
 /// From the tree to a scenario, with some values replaced.
@@ -210,6 +212,23 @@ fn read_with<'a>(root: &mut Node<'a>, sets: &[(&str, &'a str)]) -> Result<Scenar
 /// The first thing that is not as the types have it.
 pub fn from_text<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, ScenarioError> {
     Ok(T::deserialize(Reader(&tree(&mended(text))?))?)
+}
+
+/// The same with some values replaced, and with `check`'s problem at its place.
+pub(crate) fn checked<T: serde::de::DeserializeOwned>(
+    text: &str,
+    sets: &[(&str, &str)],
+    check: impl FnOnce(&T) -> Result<(), Problem>,
+) -> Result<T, ScenarioError> {
+    let text = mended(text);
+    let mut root = tree(&text)?;
+    for (path, value) in sets {
+        set(&mut root, path, value)?;
+    }
+    migrate(&root)?;
+    let read = T::deserialize(Reader(&root))?;
+    check(&read).map_err(|problem| placed(problem, &root, sets))?;
+    Ok(read)
 }
 
 /// Reads a text that is not too long.

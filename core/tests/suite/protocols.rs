@@ -1,6 +1,6 @@
 //! Every protocol in a world: what all have to do, what their mistakes break, and how they differ side by side.
 
-use switchyard::builtin;
+use switchyard::{builtin, expect};
 use switchyard::clock::Time;
 use switchyard::consensus::{Consensus, ControlPolicy, Reason as _, profile};
 use switchyard::policy::Family as _;
@@ -50,6 +50,12 @@ fn ends_of_lanes(key: &str) -> Vec<View> {
     lanes(&scenario, &of_protocols(&scenario)).unwrap().iter().map(|lane| run(&lane.scenario).0).collect()
 }
 
+fn meets_its_claims(scenario: &Scenario) -> bool {
+    let mut world = World::new(scenario).unwrap();
+    world.run(Time::NEVER, &mut ());
+    expect::claims(scenario, &world.view(), &world).iter().all(expect::Claim::is_met)
+}
+
 #[test]
 fn the_example_of_each_mistake_breaks_a_promise_and_none_without_it() {
     for key in keys() {
@@ -57,13 +63,11 @@ fn the_example_of_each_mistake_breaks_a_promise_and_none_without_it() {
             let scenario = Scenario::parse(rule.example).unwrap();
             let view = run(&scenario).0;
             assert_eq!(view.protocol.map(|it| (it.key, it.mistake)), Some((key, Some(rule.key))));
-            assert!(
-                view.broken.is_some_and(|it| rule.breaks.contains(&it.invariant)),
-                "{}: {:?}",
-                rule.key,
-                view.broken
-            );
             let sound = scenario.with(&[(&format!("control.{key}.mistake"), "none")]).unwrap();
+            match view.broken {
+                Some(broken) => assert!(rule.breaks.contains(&broken.invariant), "{}: {broken:?}", rule.key),
+                None => assert!(meets_its_claims(&scenario) && !meets_its_claims(&sound), "{}", rule.key),
+            }
             assert_eq!(run(&sound).0.broken, None, "{}", rule.key);
         }
     }

@@ -38,7 +38,7 @@ const PARAMS: &[Param] = &[
 ];
 
 /// How Multi-Paxos is set up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Params {
     /// Timers, compaction and reads.
     pub common: Common,

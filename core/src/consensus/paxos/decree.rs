@@ -24,7 +24,7 @@ pub(crate) enum Step<V> {
 }
 
 /// One ballot of a proposer.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 struct Attempt<V> {
     ballot: Ballot,
     wish: V,
@@ -37,7 +37,7 @@ struct Attempt<V> {
 }
 
 /// One replica's part in choosing one value.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(crate) struct Decree<V> {
     group: Group,
     mistake: Option<Mistake>,
@@ -62,7 +62,8 @@ impl<V: Clone> Decree<V> {
     }
 
     pub fn propose(&mut self, wish: V, steps: &mut Vec<Step<V>>) {
-        let ballot = self.acceptor.promised.max(self.seen).outbid(self.group.id);
+        let owner = if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
+        let ballot = self.acceptor.promised.max(self.seen).outbid(owner);
         steps.push(Step::Note(Why::Prepared { ballot }));
         self.attempt = Some(Attempt { ballot, wish, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
         self.tell_all(Synod::Prepare { ballot }, steps);

@@ -34,6 +34,7 @@ mistakes! {
     PromiseForgotten "promise_forgotten" [StateMachineSafety, LeaderCompleteness] "What if the promise were not on disk?";
     OwnValue "own_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer kept its own value?";
     AcceptWithoutPromise "accept_without_promise" [StateMachineSafety, LeaderCompleteness] "What if accepting a ballot did not promise it too?";
+    SameBallot "same_ballot" [StateMachineSafety, LeaderCompleteness] "What if two proposers could use the same ballot?";
 }
 
 reasons! { "PaxosWhy":

@@ -9,7 +9,7 @@ use crate::consensus::group::Acks;
 use crate::consensus::{Outbox, ReplicaSet, Value};
 
 /// Pings by their numbers, which only grow.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(crate) struct Lease {
     /// The last that was sent.
     pub sent: u64,

@@ -6,7 +6,7 @@ use crate::consensus::{Outbox, ReplicaSet, Term, Value};
 use crate::ids::ReplicaId;
 
 /// What the service holds in memory.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Service {
     /// True while a lease may be running.
     pub leased: bool,

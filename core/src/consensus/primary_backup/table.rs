@@ -53,7 +53,7 @@ const PARAMS: &[Param] = &[
 ];
 
 /// How primary-backup is set up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Params {
     /// How many backups a view should have.
     pub backups: u8,

@@ -86,6 +86,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             previous = LastEntry { term: log.term_at(base).unwrap_or_default(), index: base };
         }
         match log.term_at(previous.index) {
+            _ if !self.params.rules.consistency_check => previous.index = previous.index.min(log.last_index()),
             None => return Err(AppendRule::LogTooShort),
             Some(term) if term != previous.term => return Err(AppendRule::TermDiffers),
             Some(_) => {}

@@ -23,8 +23,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn count_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let members = self.deciding();
         let needed = quorum::majority(members.voters.len());
+        let counted = if self.params.rules.only_voters_commit { members.voters } else { members.everybody() };
         let with = |index: Index| {
-            let voters = self.lead.peers.iter().filter(|peer| members.voters.contains(peer.id));
+            let voters = self.lead.peers.iter().filter(|peer| counted.contains(peer.id));
             voters.filter(|peer| peer.match_index >= index).count() + usize::from(members.voters.contains(self.id))
         };
         match () {

@@ -205,6 +205,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         if !self.granted.contains(from) && !self.refused.contains(from) {
             let votes = if granted { &mut self.granted } else { &mut self.refused };
             *votes = votes.with(from);
+        } else if granted && !self.params.rules.votes_are_a_set {
+            self.count_again();
         }
         let voters = self.deciding().voters;
         out.note(Why::VoteCounted {
@@ -215,6 +217,15 @@ impl<C: Value, S: Value> Raft<C, S> {
             needed: quorum::majority(voters.len()) as u8,
         });
         self.count_votes(out);
+    }
+
+    /// A counter in place of a set: the repeated vote stands for a voter that has not given one.
+    #[cold]
+    #[inline(never)]
+    fn count_again(&mut self) {
+        if let Some(voter) = self.membership.voters.difference(self.granted).iter().next() {
+            (self.granted, self.refused) = (self.granted.with(voter), self.refused.without(voter));
+        }
     }
 
     /// A candidate that cannot win any more waits for its timeout, as in the paper; a pre-candidate follows again.

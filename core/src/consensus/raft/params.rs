@@ -102,7 +102,7 @@ impl Params {
     }
 }
 
-/// The rules that safety rests on; each can be switched off to see what breaks.
+/// The rules that safety and progress rest on; each can be switched off to see what breaks.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
@@ -116,6 +116,16 @@ pub struct Rules {
     pub one_vote_per_term: bool,
     /// Both majorities of a joint configuration (section 6).
     pub joint_majorities: bool,
+    /// Entries are appended only after the entry that they follow in the leader's log (section 5.3).
+    pub consistency_check: bool,
+    /// A voter counts once, however often its answer arrives.
+    pub votes_are_a_set: bool,
+    /// Learners do not count towards a commit (dissertation section 4.2.1).
+    pub only_voters_commit: bool,
+    /// A leader answers reads only after it has committed in its term (dissertation section 6.4).
+    pub read_after_commit: bool,
+    /// An append of an old term is answered with the current term (figure 2).
+    pub stale_answered: bool,
 }
 
 impl Rules {
@@ -126,6 +136,11 @@ impl Rules {
         own_term_commit: true,
         one_vote_per_term: true,
         joint_majorities: true,
+        consistency_check: true,
+        votes_are_a_set: true,
+        only_voters_commit: true,
+        read_after_commit: true,
+        stale_answered: true,
     };
 }
 

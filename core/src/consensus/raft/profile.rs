@@ -35,6 +35,11 @@ mistakes! {
     CommitOldTerm "commit_old_term" [LeaderCompleteness, StateMachineSafety] "What if entries of old terms were committed by counting?";
     VoteTwice "vote_twice" [ElectionSafety] "What if a node voted twice in a term?";
     OneMajority "one_majority" [ElectionSafety, LeaderCompleteness, StateMachineSafety] "What if a joint configuration needed only the new majority?";
+    NoConsistencyCheck "no_consistency_check" [LogMatching, LeaderCompleteness, StateMachineSafety] "What if a follower appended without checking the entry before?";
+    VoteCountedTwice "vote_counted_twice" [ElectionSafety] "What if a vote that arrives twice counted twice?";
+    LearnerCounted "learner_counted" [LeaderCompleteness, StateMachineSafety] "What if learners counted towards a commit?";
+    EarlyRead "early_read" [] "What if a new leader answered reads before it has committed in its term?";
+    StaleIgnored "stale_ignored" [] "What if a leader of an old term got no answer?";
 }
 
 impl Rules {
@@ -45,6 +50,11 @@ impl Rules {
             own_term_commit: mistake != Some(Mistake::CommitOldTerm),
             one_vote_per_term: mistake != Some(Mistake::VoteTwice),
             joint_majorities: mistake != Some(Mistake::OneMajority),
+            consistency_check: mistake != Some(Mistake::NoConsistencyCheck),
+            votes_are_a_set: mistake != Some(Mistake::VoteCountedTwice),
+            only_voters_commit: mistake != Some(Mistake::LearnerCounted),
+            read_after_commit: mistake != Some(Mistake::EarlyRead),
+            stale_answered: mistake != Some(Mistake::StaleIgnored),
         }
     }
 }

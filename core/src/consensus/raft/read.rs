@@ -101,7 +101,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         if self.lead.reading.len() >= READS_MAX {
             return self.answer(asker, Err(Refusal::Busy), out);
         }
-        if !self.committed_in_term() {
+        if !self.committed_in_term() && self.params.rules.read_after_commit {
             out.note(Why::ReadWaits { commit_index: self.commit_index, term: self.storage.current_term });
             return self.lead.reading.early.push(asker);
         }

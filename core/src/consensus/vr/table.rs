@@ -36,7 +36,7 @@ const PARAMS: &[Param] = &[
 ];
 
 /// How Viewstamped Replication is set up.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Params {
     /// Timers, compaction and reads.
     pub common: Common,

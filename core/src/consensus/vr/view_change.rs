@@ -6,7 +6,7 @@ use crate::consensus::{Index, Outbox, ReplicaSet, Value};
 use crate::ids::ReplicaId;
 
 /// What a view change or a recovery has received.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(super) struct Gathered<C, S> {
     /// The other replicas that sent StartViewChange.
     pub asking: ReplicaSet,

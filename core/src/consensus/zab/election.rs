@@ -5,7 +5,7 @@ use crate::consensus::{Outbox, ReplicaSet, Term, Value};
 use crate::ids::ReplicaId;
 
 /// A replica's vote in a round.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(super) struct Election {
     round: u64,
     pub vote: Vote,

@@ -36,6 +36,8 @@ mistakes! {
     ZxidOnly "zxid_only" [LeaderCompleteness, StateMachineSafety] "What if histories were compared by their last zxid alone?";
     AckBeforeDisk "ack_before_disk" [LeaderCompleteness, StateMachineSafety] "What if a follower acknowledged the new history before it is on disk?";
     TwoEpochs "two_epochs" [LeaderCompleteness, StateMachineSafety] "What if a follower took proposals of the old epoch after promising the next?";
+    NoTruncation "no_truncation" [StateMachineSafety, LeaderCompleteness] "What if a returning follower only appended what it lacks?";
+    CommitAcked "commit_acked" [StateMachineSafety, LeaderCompleteness] "What if a joining follower were told to commit what it acknowledged?";
 }
 
 reasons! { "ZabWhy":

@@ -37,6 +37,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         // Within an epoch a history only grows: a NewLeader that comes late must not cut acknowledged proposals.
         if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
             out.note(Why::TookHistory { epoch, zxid: history.last });
+            let history = if self.params.mistake == Some(Mistake::NoTruncation) { self.extended(history) } else { history };
             let write = self.take(history, out);
             if self.params.mistake != Some(Mistake::AckBeforeDisk) {
                 self.persist(write, out);
@@ -72,6 +73,19 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     fn whole(&self) -> History<C, S> {
         History { log: self.history.after(Index::ZERO), last: self.last_zxid }
+    }
+
+    /// This replica's history with the entries of `leaders` that have later zxids: a DIFF without its TRUNC (ZOOKEEPER-1154).
+    fn extended(&self, leaders: History<C, S>) -> History<C, S> {
+        let mut own = self.whole().log;
+        let (epoch, last) = (self.history.log().last_term(), own.last());
+        if leaders.log.previous > last {
+            return leaders;
+        }
+        let places = (leaders.log.previous.next().0..).map(Index).zip(leaders.log.entries.iter());
+        let later = places.filter(|(index, entry)| (entry.term, *index) > (epoch, last)).map(|(_, entry)| entry);
+        own.entries = own.entries.iter().chain(later).cloned().collect();
+        History { log: own, last: leaders.last }
     }
 
     /// Takes `history` as that of the promised epoch.
@@ -166,7 +180,8 @@ impl<C: Value, S: Value> Zab<C, S> {
             return self.count_synchronized(out);
         }
         self.on_ack(from, last, out);
-        out.send(from, Message::CommitLeader { epoch: self.accepted_epoch, commit: self.history.commit() });
+        let commit = if self.params.mistake == Some(Mistake::CommitAcked) { last } else { self.history.commit() };
+        out.send(from, Message::CommitLeader { epoch: self.accepted_epoch, commit });
     }
 
     fn count_synchronized(&mut self, out: &mut Outbox<Self>) {

@@ -39,7 +39,7 @@ const PARAMS: &[Param] = &[
 ];
 
 /// How Zab is set up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Params {
     /// Timers, compaction and reads.
     pub common: Common,

@@ -164,6 +164,10 @@ impl SourceState {
         u16::try_from(setup.sources.len()).map_err(|_| "more than 65535 sources".to_owned())?;
         Ok(setup.sources.iter().enumerate().map(source).collect())
     }
+
+    pub fn streams(&mut self) -> [&mut Rng; 3] {
+        [&mut self.gaps, &mut self.services, &mut self.keys]
+    }
 }
 
 impl World {

@@ -39,7 +39,7 @@ pub(in crate::world) struct Packet {
 
 #[derive(Clone)]
 pub(in crate::world) struct Packets {
-    rng: Rng,
+    pub rng: Rng,
     /// By slot; free slots are `None`.
     slots: Vec<Option<Packet>>,
     free: Vec<u32>,

@@ -77,7 +77,7 @@ pub(in crate::world) struct Network {
     /// `None` when messages take no time and are never lost.
     latency: Option<Sampler>,
     loss: f64,
-    rng: Rng,
+    pub rng: Rng,
     /// With it, what happens to a message depends on its link and millisecond alone: common random numbers for protocols.
     pub common_seed: Option<u64>,
     /// What impaired ways draw from, so that no other draw is another because of them.

@@ -1,0 +1,79 @@
+//! `switchyard explore`: every order of a small setting.
+
+use super::{Source, print, save, threads};
+use crate::cli::{NO, UNKNOWN, progress};
+use anyhow::{Error, Result};
+use clap::Args;
+use std::num::NonZero;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::time::Instant;
+use switchyard::lab::{Exploration, Limits, Outcome, Progress};
+
+const HELP: &str = "\
+Examples:
+  switchyard explore two-phase-commit --set model.two_phase_commit.managers=7
+  switchyard explore raft-two-campaigns --set schedule.control.raft.mistake=vote_twice -o found.yaml
+
+Exit codes: 0 every property holds, 3 one does not, 4 the limits left one open, 1 a bad file, 2 a bad call.";
+
+#[derive(Args)]
+#[command(after_help = HELP)]
+pub struct Explore {
+    #[command(flatten)]
+    source: Source,
+    /// The most steps from the start [default: any]
+    #[arg(long)]
+    depth: Option<u32>,
+    /// The most distinct states
+    #[arg(long, default_value_t = Limits::default().states)]
+    states: u64,
+    /// How many threads search; the result is the same [default: one a core]
+    #[arg(long)]
+    threads: Option<NonZero<usize>>,
+    /// Where the shortest counterexample goes, as a scenario
+    #[arg(short, long)]
+    output: Option<PathBuf>,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+impl Explore {
+    pub fn run(&self) -> Result<ExitCode> {
+        let subject = self.source.open()?;
+        let limits = Limits { depth: self.depth, states: self.states, threads: threads(self.threads) };
+        let (spinner, began) = (progress::spinner(), Instant::now());
+        let mut show = |Progress { states, depth, .. }| {
+            progress::show(&spinner, states, || format!("depth {depth}, {states} states"));
+            true
+        };
+        let found = subject.explore(&limits, &mut show).map_err(Error::msg)?;
+        spinner.finish_and_clear();
+        let refuted = || found.properties.iter().filter(|outcome| outcome.holds == Some(false));
+        if let Some(text) = refuted().find_map(|outcome| outcome.text.as_deref()) {
+            save(self.output.as_deref(), text)?;
+        }
+        print(self.json, &found, || {
+            let Exploration { states, transitions, depth, .. } = found;
+            let (seconds, which) = (began.elapsed().as_secs_f64(), if found.complete { "All" } else { "The first" });
+            let head = format!("{which} {states} states, {transitions} transitions, depth {depth}, in {seconds:.2} s.");
+            [head].into_iter().chain(found.properties.iter().map(line)).collect()
+        })?;
+        Ok(match () {
+            () if refuted().next().is_some() => ExitCode::from(NO),
+            () if found.properties.iter().any(|outcome| outcome.holds.is_none()) => ExitCode::from(UNKNOWN),
+            () => ExitCode::SUCCESS,
+        })
+    }
+}
+
+fn line(Outcome { name, expect, holds, steps, text }: &Outcome) -> String {
+    let sign = holds.map_or('?', |holds| if holds { '✓' } else { '✗' });
+    let path = match (holds, text) {
+        (Some(false), Some(_)) => format!(": broken after {steps} steps"),
+        (_, Some(_)) => format!(": after {steps} steps"),
+        (_, None) => String::new(),
+    };
+    format!("{sign} {expect:<10} {}{path}", name.en)
+}

@@ -1,0 +1,49 @@
+//! `switchyard futures`: since when was it bound to happen?
+
+use super::{Source, print, save};
+use anyhow::{Error, Result};
+use clap::Args;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use switchyard::clock::Time;
+use switchyard_diagram::{Chance, Options, Scale, Theme, chances};
+
+#[derive(Args)]
+pub struct Futures {
+    #[command(flatten)]
+    source: Source,
+    /// What happens in the run, such as 'on deadline miss' [default: a promise is broken]
+    condition: Option<String>,
+    /// How many futures are sampled from each moment
+    #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    samples: u32,
+    /// Where the curve goes, as SVG
+    #[arg(short, long)]
+    output: Option<PathBuf>,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+impl Futures {
+    pub fn run(&self) -> Result<ExitCode> {
+        let subject = self.source.open()?;
+        let usual = || subject.about().conditions.into_iter().next().unwrap_or_default().en;
+        let condition = self.condition.clone().unwrap_or_else(usual);
+        let (curve, scale) = subject.futures(&condition, self.samples).map_err(Error::msg)?;
+        let picture = chances(&curve, scale, &Options { theme: Theme::Light, ..Options::default() });
+        save(self.output.as_deref(), &picture.svg)?;
+        let moment = |at: i64| if scale == Scale::Steps { format!("step {at}") } else { Time(at as u64).to_string() };
+        let line = |Chance { at, hits, samples, causes }: &Chance| {
+            let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
+            let bar = "█".repeat((hits * 20 / samples) as usize);
+            format!("{:>12} {:>4} % {bar:<20} {}", moment(*at), hits * 100 / samples, causes.join(" ")).trim_end().to_owned()
+        };
+        print(self.json, &curve, || {
+            let certain = curve.iter().rev().take_while(|chance| chance.hits == chance.samples).last();
+            let since = certain.map(|chance| format!("From {} on it happens in every future that was sampled.", moment(chance.at)));
+            curve.iter().map(line).chain(since).collect()
+        })?;
+        Ok(ExitCode::SUCCESS)
+    }
+}

@@ -1,0 +1,154 @@
+//! From the steps of a schedule to what is drawn.
+
+use super::{Replicas, Step};
+use crate::consensus::{ControlPolicy, Index, MessageName, Protocol as _, RequestId, Role, Status, profile};
+use crate::ids::ReplicaId;
+use crate::lab::promise::Promise;
+use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
+use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
+
+#[derive(Clone, Debug)]
+pub(super) enum Event {
+    Sent(ReplicaId, ReplicaId, MessageName),
+    /// By the serial number.
+    Arrived(usize),
+    Changed(ReplicaId, Status, Status),
+    Restarted(ReplicaId),
+    WriteCalled(ReplicaId, u8),
+    WriteAnswered(u8),
+    ReadCalled(ReplicaId, RequestId),
+    /// Without a value it was refused.
+    ReadAnswered(RequestId, Option<u8>),
+}
+
+struct Recorder<'a> {
+    control: &'a ControlPolicy,
+    recording: Recording,
+    /// Each with its replica and its request, which is 0 for a write.
+    operations: Vec<(ReplicaId, RequestId, Operation)>,
+    at: i64,
+}
+
+/// Takes `steps` from a start that keeps its events. A step that cannot be taken is left out, and a fact says so.
+pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
+    let lanes = replicas.all().iter().map(|id| id.to_string()).collect();
+    let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
+    let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0 };
+    recorder.take_in(&mut replicas);
+    for (at, step) in (1..).zip(steps) {
+        recorder.at = at;
+        if !replicas.take(step) {
+            let skipped = text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
+            recorder.recording.facts.push(skipped);
+        }
+        recorder.take_in(&mut replicas);
+        if let Some((promise, id)) = replicas.broken {
+            recorder.mark(id, promise.breach(), Tone::Bad);
+            // The history shows a stale read by itself.
+            let broken = Broken { promise: promise.key(), at, text: promise.headline(&id.to_string()) };
+            recorder.recording.broken = (promise != Promise::Linearizability).then_some(broken);
+            break;
+        }
+    }
+    recorder.finish(&replicas)
+}
+
+impl Recorder<'_> {
+    fn take_in(&mut self, replicas: &mut Replicas) {
+        let at = self.at;
+        for event in replicas.events.iter_mut().flat_map(std::mem::take) {
+            match event {
+                Event::Sent(from, to, name) => {
+                    let (from, to, label) = (from.index(), to.index(), name.name().to_owned());
+                    self.recording.messages.push(Message { from, to, sent: at, arrived: None, label });
+                }
+                Event::Arrived(serial) => self.recording.messages[serial].arrived = Some(at),
+                Event::Changed(id, before, now) => self.changed(id, before, now),
+                Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Tone::Fault),
+                Event::WriteCalled(id, value) => {
+                    self.mark(id, text!("write {value}", "写入 {value}"), Tone::Plain);
+                    self.call(id, RequestId(0), "write", Action::Write(Value::Int(value.into())));
+                }
+                Event::ReadCalled(id, request) => {
+                    self.mark(id, text!("read", "读取"), Tone::Plain);
+                    self.call(id, request, "read", Action::Read);
+                }
+                Event::WriteAnswered(value) => {
+                    let write = Action::Write(Value::Int(value.into()));
+                    self.answer(|_, operation| operation.action == write, Outcome::Ok(Value::Nil));
+                }
+                Event::ReadAnswered(request, value) => {
+                    let outcome = value.map_or(Outcome::Failed, |value| Outcome::Ok(Value::Int(value.into())));
+                    if let Some((id, value)) = self.answer(|asked, _| asked == request, outcome).zip(value) {
+                        self.mark(id, text!("answers {value}", "答复 {value}"), Tone::Plain);
+                    }
+                }
+            }
+        }
+    }
+
+    fn changed(&mut self, id: ReplicaId, before: Status, now: Status) {
+        let Text { en, zh } = self.period(now);
+        match now.role {
+            role if (role, now.term) == (before.role, before.term) => {}
+            Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Tone::Good),
+            Role::Candidate => self.mark(id, text!("campaigns, {en}", "竞选，{zh}"), Tone::Plain),
+            Role::Follower if before.role == Role::Leader => self.mark(id, text!("steps down", "卸任"), Tone::Plain),
+            Role::Follower | Role::PreCandidate => {}
+        }
+        let commit = now.commit;
+        if commit > before.commit {
+            self.mark(id, text!("commits entry {commit}", "提交条目 {commit}"), Tone::Good);
+        }
+    }
+
+    /// A replica's period in its protocol's word.
+    fn period(&self, status: Status) -> Text {
+        let en = profile(self.control.key()).map_or("term", |profile| profile.rosetta[0]);
+        let words = [("ballot", "提案号"), ("lock", "锁"), ("view", "视图"), ("epoch", "纪元")];
+        let zh = words.iter().find(|(known, _)| *known == en).map_or("任期", |(_, zh)| zh);
+        let number = self.control.numbering().label(status.term);
+        text!("{en} {number}", "{zh} {number}")
+    }
+
+    fn mark(&mut self, id: ReplicaId, text: Text, tone: Tone) {
+        self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone });
+    }
+
+    /// Each operation has a client of its own: an earlier one may still be waiting.
+    fn call(&mut self, id: ReplicaId, request: RequestId, name: &'static str, action: Action) {
+        let (client, key, place) = (self.operations.len(), Value::Text("x".to_owned()), Place::default());
+        let (outcome, called) = (Outcome::Unknown, self.at);
+        let operation = Operation { client, name, key, action, outcome, called, answered: None, place };
+        self.operations.push((id, request, operation));
+    }
+
+    fn answer(&mut self, is_it: impl Fn(RequestId, &Operation) -> bool, outcome: Outcome) -> Option<ReplicaId> {
+        let (id, _, operation) = self.operations.iter_mut().find(|(_, request, it)| is_it(*request, it))?;
+        (operation.outcome, operation.answered) = (outcome, Some(self.at));
+        Some(*id)
+    }
+
+    fn finish(mut self, replicas: &Replicas) -> Recording {
+        for (id, node) in replicas.all().iter().zip(&replicas.nodes) {
+            let status = node.replica.status();
+            let entry = |index| {
+                let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
+                let term = self.control.numbering().label(entry.term);
+                match entry.payload {
+                    crate::consensus::Payload::Command { command, .. } => format!("{term}:x={command}"),
+                    _ => term,
+                }
+            };
+            let log = (status.base.0 + 1..=status.last.0).map(entry).collect::<Vec<_>>().join(", ");
+            let (Text { en, zh }, commit) = (self.period(status), status.commit);
+            let fact = text!("{id} ends in {en} with the log [{log}], {commit} committed.", "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。");
+            self.recording.facts.push(fact);
+        }
+        let operations: Vec<_> = self.operations.into_iter().map(|(.., operation)| operation).collect();
+        let clients = (1..=operations.len()).map(|number| Value::Text(format!("c{number}"))).collect();
+        let has_reads = operations.iter().any(|operation| operation.action == Action::Read);
+        let history = History { model: Model::Register, initial: Value::Int(0), clients, operations, decimals: 0 };
+        Recording { history: has_reads.then_some(history), ..self.recording }
+    }
+}

@@ -1,0 +1,95 @@
+//! What the laboratory answers, as plain data.
+
+use serde::{Deserialize, Serialize};
+use switchyard_diagram::Text;
+use switchyard_explore::{Expect, Report};
+
+/// What a subject is, and what can be asked about it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct About {
+    /// Its name for readers.
+    pub title: Text,
+    /// One or two sentences.
+    pub summary: Text,
+    /// Its source.
+    pub text: String,
+    /// A link's text, without `#`; none for a source that is too long.
+    pub link: Option<String>,
+    /// True for a scenario of the scheduler, which the playground shows.
+    pub on_playground: bool,
+    /// Some conditions that a hunt takes, the usual one first; none where there is nothing to hunt in.
+    pub conditions: Vec<Text>,
+    /// True where all orders can be explored.
+    pub explorable: bool,
+}
+
+/// A run in which a condition holds, shrunk.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Catch {
+    /// The lowest seed that led to one.
+    pub seed: u64,
+    /// How many steps it had when it was found.
+    pub steps_before: usize,
+    /// How many are left.
+    pub steps: usize,
+    /// The run as a scenario.
+    pub text: String,
+    /// The same as a link's text, without `#`.
+    pub link: String,
+    /// True for a scenario of the scheduler.
+    pub on_playground: bool,
+    /// Its steps and their outcome in sentences.
+    pub storyboard: Vec<Text>,
+}
+
+/// What a walk through all states found.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Exploration {
+    /// Distinct states.
+    pub states: u64,
+    /// Steps that were taken.
+    pub transitions: u64,
+    /// The longest of the shortest paths.
+    pub depth: u32,
+    /// True when no state is left out.
+    pub complete: bool,
+    /// What came of each property.
+    pub properties: Vec<Outcome>,
+}
+
+/// What came of one property.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Outcome {
+    /// The property.
+    pub name: Text,
+    /// `always`, `sometimes` or `eventually`.
+    pub expect: String,
+    /// None while the states that were left out could decide it.
+    pub holds: Option<bool>,
+    /// The length of the path in `text`.
+    pub steps: usize,
+    /// A shortest counterexample, or for `sometimes` an example, as a scenario.
+    pub text: Option<String>,
+}
+
+impl Exploration {
+    /// `names` are those of the report's findings; `written` makes a scenario of a path.
+    pub(super) fn of<S>(report: Report<S>, names: Vec<Text>, written: impl Fn(Vec<S>) -> String) -> Self {
+        let Report { states, transitions, depth, complete, findings } = report;
+        let outcome = |(finding, name): (switchyard_explore::Finding<S>, Text)| {
+            let (expect, with_path) = match finding.property.expect {
+                Expect::Always => ("always", false),
+                Expect::Sometimes => ("sometimes", true),
+                Expect::Eventually => ("eventually", false),
+            };
+            Outcome {
+                name,
+                expect: expect.to_owned(),
+                holds: if finding.path.is_some() { Some(with_path) } else { complete.then_some(!with_path) },
+                steps: finding.path.as_ref().map_or(0, Vec::len),
+                text: finding.path.map(&written),
+            }
+        };
+        Self { states, transitions, depth, complete, properties: findings.into_iter().zip(names).map(outcome).collect() }
+    }
+}

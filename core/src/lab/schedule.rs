@@ -1,0 +1,258 @@
+//! A protocol's replicas and the steps that they take, as a file has them; and the searches through other steps.
+
+use super::condition::Condition;
+use super::promise::Promise;
+use super::replicas::{Replicas, Step, record};
+use super::walk::{replay, shorten, walk};
+use crate::consensus::{CONTROL_NODES, ControlPolicy, Invariant, profile};
+use crate::rng::Rng;
+use crate::scenario::Problem;
+use serde::{Deserialize, Serialize};
+use std::ops::Range;
+use switchyard_diagram::{Chance, Recording, Text, text};
+use switchyard_explore::{Expect, Model, Property, fingerprint};
+
+const STEPS_MAX: usize = 200;
+const PROPERTIES_MAX: usize = 16;
+/// The steps of one walk of a hunt.
+const WALK: usize = 40;
+/// The steps that a future has beyond the length of the run.
+const SLACK: usize = 5;
+
+/// Replicas without a clock, and what happens to them in which order.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Schedule {
+    /// The protocol, as in a scenario of the scheduler. Its times mean nothing here.
+    pub control: ControlPolicy,
+    /// Further replicas, which get the log without a vote.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub learners: u8,
+    /// What happens. Searches leave them aside and begin at the start.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub steps: Vec<Step>,
+    /// What keeps an exploration finite.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub at_most: Budget,
+    /// Sentences that an exploration expects of every state.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub always: Vec<String>,
+    /// Of at least one state.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub sometimes: Vec<String>,
+    /// Of some state on every path.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub eventually: Vec<String>,
+}
+
+/// How many steps of each kind one path of an exploration may have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, default)]
+pub struct Budget {
+    campaigns: u8,
+    timeouts: u8,
+    heartbeats: u8,
+    timers: u8,
+    writes: u8,
+    reads: u8,
+    restarts: u8,
+    duplicates: u8,
+}
+
+impl Default for Budget {
+    fn default() -> Self {
+        Self { campaigns: 2, timeouts: 0, heartbeats: 0, timers: 0, writes: 0, reads: 0, restarts: 0, duplicates: 0 }
+    }
+}
+
+impl Budget {
+    /// In the order of [`Step::verb`]; none for the kinds that move messages.
+    fn by_verb(self) -> [Option<u8>; Step::KINDS] {
+        let Self { campaigns, timeouts, heartbeats, timers, writes, reads, restarts, duplicates } = self;
+        let mut all = [None; Step::KINDS];
+        all[..7].copy_from_slice(&[campaigns, timeouts, heartbeats, timers, writes, reads, restarts].map(Some));
+        all[9] = Some(duplicates);
+        all
+    }
+}
+
+pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
+impl Schedule {
+    pub(super) fn check(&self) -> Result<(), Problem> {
+        let wrong = |path: &str, message: String| Err(Problem { path: format!("schedule.{path}"), message });
+        let plan = self.control.build();
+        let Some(abilities) = self.control.abilities() else {
+            return wrong("control", "expected a protocol, such as raft".to_owned());
+        };
+        if let Err((key, message)) = plan.check() {
+            return wrong(&format!("control.{}.{key}", self.control.key()), message);
+        }
+        if self.learners > 0 && !abilities.membership {
+            return wrong("learners", "this protocol has no learners".to_owned());
+        }
+        if plan.nodes() + usize::from(self.learners) > CONTROL_NODES as usize {
+            return wrong("learners", format!("expected at most {CONTROL_NODES} replicas in all"));
+        }
+        if self.steps.len() > STEPS_MAX {
+            return wrong("steps", format!("expected at most {STEPS_MAX}"));
+        }
+        let names = self.start(false).names();
+        for (key, _, sentences) in self.sentences() {
+            if sentences.len() > PROPERTIES_MAX {
+                return wrong(key, format!("expected at most {PROPERTIES_MAX}"));
+            }
+            for (place, sentence) in sentences.iter().enumerate() {
+                if let Err(message) = Condition::parse(sentence, &names) {
+                    return wrong(&format!("{key}.{place}"), message);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn sentences(&self) -> [(&'static str, Expect, &[String]); 3] {
+        [
+            ("always", Expect::Always, &self.always),
+            ("sometimes", Expect::Sometimes, &self.sometimes),
+            ("eventually", Expect::Eventually, &self.eventually),
+        ]
+    }
+
+    fn start(&self, recorded: bool) -> Replicas {
+        let plan = self.control.build();
+        let params = plan.params().expect("a checked schedule has a protocol");
+        Replicas::new(params, plan.nodes(), self.learners.into(), recorded)
+    }
+
+    fn promises(&self) -> impl Iterator<Item = Promise> {
+        let own = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
+        let of_tasks = [Invariant::ExactlyOnce, Invariant::Fencing];
+        let common = Invariant::COMMON.into_iter().filter(move |it| !of_tasks.contains(it));
+        common.chain(own.iter().copied()).map(Promise::Log).chain([Promise::CommitConsistency, Promise::Linearizability])
+    }
+
+    pub(super) fn conditions(&self) -> Vec<Text> {
+        let breaches = self.promises().map(Promise::breach);
+        [Condition::any_breach()].into_iter().chain(breaches).chain([text!("two leaders", "同时有两个领导者")]).collect()
+    }
+
+    pub(super) fn recording(&self) -> Recording {
+        record(self.start(true), &self.control, &self.steps)
+    }
+
+    /// The first seed whose walk meets the condition, the length of that walk, its shortest form, and that in sentences.
+    pub(super) fn hunt(
+        &self,
+        condition: &str,
+        seeds: Range<u64>,
+        progress: &mut dyn FnMut(u64) -> bool,
+    ) -> Result<Option<(u64, usize, Self, Vec<Text>)>, String> {
+        let start = self.start(false);
+        let condition = Condition::parse(condition, &start.names())?;
+        let mut seeds = (0..).zip(seeds).take_while(|(tried, _)| progress(*tried)).map(|(_, seed)| seed);
+        let walked = |seed| Some((seed, walk(start.clone(), &condition, WALK, &mut Rng::stream(seed, "walk"))?));
+        Ok(seeds.find_map(walked).map(|(seed, steps)| {
+            let (before, steps) = (steps.len(), shorten(&start, steps, &condition));
+            let broken = replay(&start, &steps, &condition).and_then(|(end, _)| end.broken).map(|(promise, _)| promise);
+            let storyboard = steps.iter().map(Step::told).chain([condition.met(broken)]).collect();
+            (seed, before, Self { steps, ..self.clone() }, storyboard)
+        }))
+    }
+
+    /// After each step, random walks that are a little longer than what is left of the run.
+    pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
+        let mut past = self.start(false);
+        let parsed = Condition::parse(condition, &past.names())?;
+        let (_, length) = replay(&past, &self.steps, &parsed).ok_or_else(|| super::never(condition))?;
+        let chance = |taken: usize| {
+            let last = taken.checked_sub(1).map(|last| &self.steps[last]).filter(|step| past.take(step));
+            let left = (length - taken + SLACK).min(WALK);
+            let goes_wrong = |sample: &u32| {
+                walk(past.clone(), &parsed, left, &mut Rng::stream((*sample).into(), "future")).is_some()
+            };
+            let hits = (0..samples).filter(goes_wrong).count() as u32;
+            Chance { at: taken as i64, hits, samples, causes: last.map(Step::told).into_iter().collect() }
+        };
+        Ok((0..=length).map(chance).collect())
+    }
+
+    pub(super) fn space(&self) -> Result<Space, String> {
+        let start = self.start(false);
+        let mut properties: Vec<_> = self.promises().map(|it| (it.name(), Expect::Always, Test::Kept(it))).collect();
+        let mut own = vec![(text!("a leader is elected", "选出了领导者"), Expect::Sometimes, "1 leader")];
+        for (_, expect, sentences) in self.sentences() {
+            own.extend(sentences.iter().map(|sentence| (Text::same(sentence), expect, sentence.as_str())));
+        }
+        for (name, expect, sentence) in own {
+            properties.push((name, expect, Test::Meets(Condition::parse(sentence, &start.names())?)));
+        }
+        if self.at_most.writes > 0 {
+            properties.push((text!("a write is answered", "写入得到答复"), Expect::Sometimes, Test::Written));
+        }
+        Ok(Space { start, budget: self.at_most.by_verb(), properties })
+    }
+}
+
+enum Test {
+    Kept(Promise),
+    Meets(Condition),
+    Written,
+}
+
+/// All orders of a schedule's replicas within its budget.
+pub(super) struct Space {
+    start: Replicas,
+    budget: [Option<u8>; Step::KINDS],
+    properties: Vec<(Text, Expect, Test)>,
+}
+
+impl Space {
+    pub fn names(&self) -> Vec<Text> {
+        self.properties.iter().map(|(name, ..)| name.clone()).collect()
+    }
+}
+
+impl Model for Space {
+    type State = Replicas;
+    type Step = Step;
+
+    fn start(&self) -> Replicas {
+        self.start.clone()
+    }
+
+    fn steps(&self, state: &Replicas, steps: &mut Vec<Step>) {
+        state.steps(steps);
+        steps.retain(|step| self.budget[step.verb()].is_none_or(|most| state.taken[step.verb()] < most));
+    }
+
+    fn next(&self, state: &Replicas, step: &Step) -> Option<Replicas> {
+        let mut next = state.clone();
+        next.take(step).then_some(next)
+    }
+
+    /// What is left of the budget decides what can follow, and what just happened whether a sentence holds.
+    fn fingerprint(&self, state: &Replicas) -> u64 {
+        let used: [u8; Step::KINDS] = std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.taken[verb]));
+        let met = self.properties.iter().fold(0_u64, |bits, (.., test)| match test {
+            Test::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
+            Test::Kept(_) | Test::Written => bits,
+        });
+        fingerprint(&(state, used, met))
+    }
+
+    fn properties(&self) -> Vec<Property> {
+        let name = |test: &Test| if let Test::Kept(promise) = test { promise.key() } else { "sentence" };
+        self.properties.iter().map(|(_, expect, test)| Property { name: name(test), expect: *expect }).collect()
+    }
+
+    fn holds(&self, property: usize, state: &Replicas) -> bool {
+        match &self.properties[property].2 {
+            Test::Kept(promise) => state.broken.is_none_or(|(broken, _)| broken != *promise),
+            Test::Meets(condition) => state.meets(condition),
+            Test::Written => state.has_answered_a_write(),
+        }
+    }
+}

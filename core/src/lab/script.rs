@@ -1,0 +1,206 @@
+//! Searches through a scenario of the scheduler: other seeds, and storms on top of its own script.
+
+use super::condition::Condition;
+use super::promise::Promise;
+use super::report::Catch;
+use super::shrink::shrink;
+use super::storm::{AGAINST_CLIENTS, AGAINST_SAFETY, AGAINST_WORKERS, Storm};
+use crate::clock::{Duration, Time};
+use crate::consensus::ControlPolicy;
+use crate::dist::Sampler;
+use crate::order::sort_by_key;
+use crate::predicate::{Facts as _, Happened, Predicate};
+use crate::rng::Rng;
+use crate::scenario::{Input, Scenario, Step};
+use crate::trace::{Candidate, Event, EventKind, Sink};
+use crate::world::World;
+use crate::{link, swarm};
+use std::ops::Range;
+use switchyard_diagram::{Chance, Text, text};
+
+/// Where a run of a search ends at the latest.
+const STEPS_MAX: u64 = 2_000_000;
+/// A figure takes a whole view of the world, so a sentence with one is tried after so many steps, and at the end.
+const FIGURE_EVERY: u64 = 128;
+/// Where storms end in a run that has no `until`.
+const STORMS_END: Time = Time(10_000_000);
+/// Moments of a curve, besides those of the script.
+const MOMENTS: u64 = 20;
+
+pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
+    let of_tasks = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
+    let breaches = [Promise::Log(crate::consensus::Invariant::ElectionSafety), Promise::Linearizability];
+    let of_replicas = [Condition::any_breach(), text!("two leaders", "同时有两个领导者")];
+    let of_replicas = of_replicas.into_iter().chain(breaches.map(Promise::breach)).filter(|_| scenario.is_replicated());
+    of_replicas.chain(of_tasks.into_iter().filter(|_| !scenario.nodes.is_empty())).collect()
+}
+
+pub(super) fn hunt(
+    scenario: &Scenario,
+    condition: &str,
+    seeds: Range<u64>,
+    progress: &mut dyn FnMut(u64) -> bool,
+) -> Result<Option<Catch>, String> {
+    let condition = Condition::parse(condition, &scenario.names())?;
+    for (tried, seed) in (0..).zip(seeds) {
+        if !progress(tried) {
+            break;
+        }
+        let under = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
+        let faults = storm(scenario, seed);
+        let Some(hit) = first_hit(&under(&faults), &condition)? else { continue };
+        let faults: Vec<_> = faults.into_iter().filter(|step| step.at <= hit.at).collect();
+        let steps_before = faults.len();
+        let mut last = hit;
+        let mut holds = |faults: &[Step]| first_hit(&under(faults), &condition).ok().flatten().map(|hit| last = hit).is_some();
+        let faults = shrink(faults, &mut holds);
+        let found = under(&faults);
+        // Claims and lanes belong to the run that the scenario's author meant.
+        let found = Scenario { expect: Default::default(), lanes: Vec::new(), summary: String::new(), ..found };
+        let storyboard = faults.iter().map(told).chain([timed(last.at, &condition.met(last.broken))]).collect();
+        let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));
+        return Ok(Some(Catch { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }));
+    }
+    Ok(None)
+}
+
+/// The faults of a seed. They lie in the first half of the run, so that what still goes wrong later is the system's doing.
+fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
+    let mut rng = Rng::stream(seed, "hunt");
+    let names = scenario.names();
+    let end = scenario.until.map_or(STORMS_END, |until| Time(until.0 / 2));
+    let start = Time(rng.below(end.0 / 1_000 + 1) * 1_000 * rng.below(2));
+    let latency = scenario.network.latency.as_ref().and_then(|latency| Sampler::new(latency).ok());
+    let hop = latency.map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
+    let turns = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
+    let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
+    let mut steps = match abilities.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
+        Some(abilities) => {
+            let kinds = [&AGAINST_SAFETY[..], &AGAINST_CLIENTS].concat();
+            let (steps, _) = Storm::new(rng, names.control, start, hop).blow(&kinds, Storm::write, turns);
+            steps.into_iter().filter(|step| step.input.is_supported(abilities).is_ok()).collect()
+        }
+        None if names.workers.is_empty() => Vec::new(),
+        None => {
+            let hop = Duration(end.0 / 400).max(hop);
+            Storm::new(rng, names.workers, start, hop).blow(&AGAINST_WORKERS, Storm::reboot, turns / 2).0
+        }
+    };
+    steps.retain(|step| step.at < end);
+    sort_by_key(&mut steps, |step| (step.at.0, 0));
+    steps
+}
+
+#[derive(Clone, Copy)]
+struct Hit {
+    at: Time,
+    broken: Option<Promise>,
+}
+
+/// What the events of one step were.
+#[derive(Default)]
+struct Seen {
+    happened: Happened,
+    read: bool,
+}
+
+impl Sink for Seen {
+    fn emit(&mut self, event: Event, _: &[Candidate]) {
+        self.happened = self.happened.and(Happened::of(&event));
+        self.read |= matches!(event.kind, EventKind::ReadAnswered { .. });
+    }
+}
+
+fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, String> {
+    let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
+    Ok(run_to_hit(&mut world, condition, Time::NEVER))
+}
+
+fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<Hit> {
+    let is_costly = matches!(condition, Condition::Sentence(sentence) if sentence.has_figure());
+    let wants_reads = matches!(condition, Condition::Breach(Promise::Linearizability));
+    for step in 1..=STEPS_MAX {
+        let mut seen = Seen::default();
+        let ended = world.run_some(until, 1, &mut seen);
+        let is_stale = wants_reads && seen.read && world.figure("control.stale_reads") > Some(0.0);
+        let broken = world.broken().map(|it| Promise::Log(it.invariant));
+        let broken = is_stale.then_some(Promise::Linearizability).or(broken);
+        let is_due = !is_costly || ended || step % FIGURE_EVERY == 0;
+        if condition.holds(broken, |sentence: &Predicate| is_due && sentence.holds(world, seen.happened)) {
+            return Some(Hit { at: world.now(), broken });
+        }
+        if ended {
+            break;
+        }
+    }
+    None
+}
+
+/// From each moment before the condition holds, futures with other chance and without the rest of the script.
+pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
+    let names = scenario.names();
+    let parsed = Condition::parse(condition, &names)?;
+    let mut script = [scenario.script.clone(), swarm::steps(scenario, &names.control, &names.workers)].concat();
+    sort_by_key(&mut script, |step| (step.at.0, 0));
+    let up_to = |at| {
+        let script = script.iter().filter(|step| step.at <= at).cloned().collect();
+        Scenario { script, faults: None, ..scenario.clone() }
+    };
+    let hit = first_hit(&up_to(Time::NEVER), &parsed)?.ok_or_else(|| super::never(condition))?;
+    let horizon = hit.at + Duration(hit.at.0 / 4);
+    let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(MOMENTS as usize);
+    let even = (0..=MOMENTS).map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(MOMENTS)) as u64));
+    let moments: std::collections::BTreeSet<_> = even.chain(scripted).collect();
+    let mut before = None;
+    let chance = |at: Time| {
+        let mut past = World::new(&up_to(at)).map_err(|problem| problem.to_string())?;
+        past.await_input(true);
+        let happened = run_to_hit(&mut past, &parsed, at).is_some() || at == hit.at;
+        let goes_wrong = |sample: &u32| {
+            let mut future = past.clone();
+            future.reseed(u64::from(*sample));
+            run_to_hit(&mut future, &parsed, horizon).is_some()
+        };
+        let hits = if happened { samples } else { (0..samples).filter(goes_wrong).count() as u32 };
+        let since = before.replace(at);
+        let causes = script.iter().filter(|step| Some(step.at) > since && step.at <= at).take(8).map(told).collect();
+        Ok(Chance { at: at.0 as i64, hits, samples, causes })
+    };
+    moments.into_iter().map(chance).collect()
+}
+
+fn timed(at: Time, Text { en, zh }: &Text) -> Text {
+    text!("{at}: {en}", "{at}：{zh}")
+}
+
+fn told(step: &Step) -> Text {
+    let what = match &step.input {
+        Input::Crash(node) => text!("{node} crashes.", "{node} 崩溃。"),
+        Input::Restart(node) => text!("{node} restarts.", "{node} 重启。"),
+        Input::Pause(node) => text!("{node} freezes.", "{node} 冻结。"),
+        Input::Resume(node) => text!("{node} goes on.", "{node} 恢复运行。"),
+        Input::Isolate(node) => text!("{node} is cut off.", "{node} 被隔离。"),
+        Input::Timeout(node) => text!("{node} times out and campaigns.", "{node} 超时，发起竞选。"),
+        Input::Read(node) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),
+        Input::Write(letter) => text!("A client writes {letter}.", "客户端写入 {letter}。"),
+        Input::Heal(_) => text!("The network heals.", "网络恢复。"),
+        Input::Drift { node, rate } => text!("The clock of {node} runs at {rate}×.", "{node} 的时钟以 {rate} 倍速运行。"),
+        Input::Cut(crate::scenario::Way { from, to }) => text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。"),
+        Input::Impair(crate::scenario::Impair { from, to, delay, .. }) => {
+            text!("Messages from {from} to {to} are up to {delay} late.", "{from} 发往 {to} 的消息最多延迟 {delay}。")
+        }
+        Input::Slow(crate::scenario::Slow { node, factor: Some(factor), .. }) => {
+            text!("{node} works at {factor}× its speed.", "{node} 以 {factor} 倍速工作。")
+        }
+        Input::Partition(groups) => {
+            let groups = groups.iter().map(|group| group.join(" ")).collect::<Vec<_>>().join(" | ");
+            text!("The network splits: {groups}.", "网络分区：{groups}。")
+        }
+        Input::SetReplicas { voters, .. } => {
+            let voters = voters.join(" ");
+            text!("The voters become {voters}.", "投票成员改为 {voters}。")
+        }
+        other => Text::same(serde_json::to_string(other).unwrap_or_default()),
+    };
+    timed(step.at, &what)
+}

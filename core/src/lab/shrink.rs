@@ -1,0 +1,55 @@
+//! A shorter list that still does what a long one did (Zeller and Hildebrandt's delta debugging, 2002).
+
+/// Takes runs of items away, and then any two, for as long as `holds` stays true.
+pub(super) fn shrink<T: Clone>(mut items: Vec<T>, holds: &mut dyn FnMut(&[T]) -> bool) -> Vec<T> {
+    loop {
+        let count = items.len();
+        let halves = std::iter::successors(Some(count), |length| (*length > 4).then(|| length / 2));
+        for length in halves.chain([3, 2, 1]).filter(|length| *length > 0) {
+            for first in (0..count).rev().filter(|first| length <= 4 || first % length == 0) {
+                if first + length <= items.len() {
+                    let shorter = [&items[..first], &items[first + length..]].concat();
+                    if holds(&shorter) {
+                        items = shorter;
+                    }
+                }
+            }
+        }
+        if items.len() == count {
+            match without_a_pair(&items, holds) {
+                Some(shorter) => items = shorter,
+                None => return items,
+            }
+        }
+    }
+}
+
+/// A fault and its end are needed together or not at all, however far apart they are.
+fn without_a_pair<T: Clone>(items: &[T], holds: &mut dyn FnMut(&[T]) -> bool) -> Option<Vec<T>> {
+    /// Pairs grow with the square.
+    const LONGEST: usize = 30;
+    let count = if items.len() > LONGEST { 0 } else { items.len() };
+    let pairs = (0..count).flat_map(|first| (first + 2..count).map(move |second| (first, second)));
+    let mut shorter = pairs.map(|(one, other)| [&items[..one], &items[one + 1..other], &items[other + 1..]].concat());
+    shorter.find(|shorter| holds(shorter))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn what_is_needed_stays_and_nothing_else() {
+        let needed = [7, 40, 93];
+        assert_eq!(shrink((0..100).collect(), &mut |items| needed.iter().all(|it| items.contains(it))), needed);
+        assert_eq!(shrink(vec![1, 2, 3], &mut |_| true), [0; 0]);
+    }
+
+    #[test]
+    fn two_items_that_can_only_go_together_go() {
+        let mut holds = |items: &[u8]| items.contains(&2) && items.contains(&1) == items.contains(&3);
+        assert_eq!(shrink(vec![1, 2, 3], &mut holds), [2]);
+    }
+}

@@ -1,0 +1,7 @@
+version: 1
+title: "Two-phase commit with a hasty coordinator"
+summary: The coordinator commits after the first vote. Exploring gives the shortest counterexample.
+model:
+  two_phase_commit:
+    managers: 3
+    hasty: true
