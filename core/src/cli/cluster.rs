@@ -2,7 +2,7 @@
 
 mod tables;
 
-use super::{input, output};
+use super::{NO, input, output};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
@@ -12,8 +12,6 @@ use std::path::Path;
 use std::process::ExitCode;
 use switchyard::cluster::{self, Change, DUMP_LIMIT, File, LINK_PREFIX, Names, Snapshot};
 
-/// The exit code of the answer no. A script can tell it from 1, a bad file, and 2, a bad call.
-const NO: u8 = 3;
 /// How deep folders are searched: links may lead in circles.
 const DEPTH_MAX: usize = 6;
 
