@@ -1,6 +1,11 @@
 //! What is explored.
 
+/// The most properties that a model may have.
+pub const PROPERTIES_MAX: usize = 64;
+
 /// A system whose every step can be chosen.
+///
+/// Every method has to give the same answer each time: the search keeps steps instead of states, and takes them again.
 pub trait Model: Sync {
     /// The whole system at one moment.
     type State: Clone + Send + Sync;

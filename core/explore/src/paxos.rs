@@ -1,0 +1,148 @@
+//! Single-decree Paxos (Lamport, "Paxos Made Simple") as a register that is written once, on three servers.
+//!
+//! Each client puts its own value at its own server, and after the answer reads at the next server. A server that gets a
+//! `Put` leads one ballot: it collects promises from a majority, proposes the latest value that any of them has accepted
+//! or else its client's, and decides when a majority accepts. Only a server that knows the decision answers a read.
+//!
+//! The network reorders and never duplicates. A message that its receiver would ignore stays in flight, so a lost message
+//! needs no step. Nothing crashes or retries. These are the choices of the example in the crate `stateright`, and the
+//! two have the same states.
+
+mod server;
+mod clients;
+mod telling;
+
+use crate::{Expect, Model, Property, fingerprint};
+use arrayvec::ArrayVec;
+use clients::Clients;
+use server::Server;
+
+/// How many servers there are.
+pub const SERVERS: u8 = 3;
+/// The fewest clients.
+pub const CLIENTS_MIN: u8 = 1;
+/// The most clients: a server leads only one ballot.
+pub const CLIENTS_MAX: u8 = SERVERS;
+
+/// A ballot has at most one message of each of its three rounds in flight for each of two peers, and one `PutOk`. Its
+/// client has one message of a read.
+const IN_FLIGHT_MAX: usize = 8 * CLIENTS_MAX as usize;
+
+/// The protocol with its settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Paxos {
+    /// How many clients there are. A number outside the bounds counts as the nearest bound.
+    pub clients: u8,
+    /// A broken rule: a leader proposes its client's value, whatever the promises report.
+    pub own_value: bool,
+}
+
+impl Default for Paxos {
+    fn default() -> Self {
+        Self { clients: 2, own_value: false }
+    }
+}
+
+/// The servers, the clients with their history, and the network.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct State {
+    servers: [Server; SERVERS as usize],
+    clients: Clients,
+    /// Invariant: sorted, so that the order of sending does not tell states apart.
+    network: ArrayVec<Envelope, IN_FLIGHT_MAX>,
+}
+
+/// A message in flight; as a step, its delivery. Nodes are numbered from 0, servers first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Envelope {
+    from: u8,
+    to: u8,
+    message: Message,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum Message {
+    Put(Value),
+    Prepare(Ballot),
+    /// With the last proposal that the sender has accepted.
+    Promise(Ballot, Option<Proposal>),
+    Accept(Proposal),
+    Accepted(Ballot),
+    Decided(Proposal),
+    PutOk,
+    Get,
+    GetOk(Value),
+}
+
+/// The number of the client that puts it, from 0.
+type Value = u8;
+
+/// Its round times [`SERVERS`], plus its leader.
+type Ballot = u8;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct Proposal {
+    ballot: Ballot,
+    value: Value,
+}
+
+/// What one step sends, and to which nodes.
+type Outbox = ArrayVec<(u8, Message), { SERVERS as usize }>;
+
+impl Paxos {
+    fn size(&self) -> u8 {
+        self.clients.clamp(CLIENTS_MIN, CLIENTS_MAX)
+    }
+
+    /// `None` if the receiver ignores the message.
+    fn deliver(&self, state: &State, envelope: &Envelope) -> Option<(State, Outbox)> {
+        let (mut servers, mut clients) = (state.servers, state.clients);
+        let outbox = match servers.get_mut(usize::from(envelope.to)) {
+            Some(server) => server.on_message(self, envelope)?,
+            None => clients.on_message(envelope)?,
+        };
+        let mut network = state.network.clone();
+        network.remove(network.iter().position(|other| other == envelope)?);
+        for &(to, message) in &outbox {
+            let sent = Envelope { from: envelope.to, to, message };
+            network.insert(network.partition_point(|other| *other < sent), sent);
+        }
+        Some((State { servers, clients, network }, outbox))
+    }
+}
+
+impl Model for Paxos {
+    type State = State;
+    type Step = Envelope;
+
+    fn start(&self) -> State {
+        let put = |client| Envelope { from: SERVERS + client, to: client, message: Message::Put(client) };
+        State { network: (0..self.size()).map(put).collect(), ..State::default() }
+    }
+
+    fn steps(&self, state: &State, steps: &mut Vec<Envelope>) {
+        steps.extend_from_slice(&state.network);
+    }
+
+    fn next(&self, state: &State, step: &Envelope) -> Option<State> {
+        self.deliver(state, step).map(|(next, _)| next)
+    }
+
+    fn fingerprint(&self, state: &State) -> u64 {
+        fingerprint(state)
+    }
+
+    fn properties(&self) -> Vec<Property> {
+        vec![
+            Property { name: "linearizable", expect: Expect::Always },
+            Property { name: "value_chosen", expect: Expect::Sometimes },
+        ]
+    }
+
+    fn holds(&self, property: usize, state: &State) -> bool {
+        match property {
+            0 => state.clients.are_linearizable(),
+            _ => state.network.iter().any(|envelope| matches!(envelope.message, Message::GetOk(_))),
+        }
+    }
+}

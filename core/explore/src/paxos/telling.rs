@@ -1,0 +1,73 @@
+//! Deliveries in words. Values are letters, and a ballot is its round and its leader: `2.1` is round 2 of `S1`.
+
+use super::{Ballot, Envelope, Message, Paxos, Proposal, SERVERS, State, Value};
+use crate::{Model, Telling, Told};
+
+impl Told for Paxos {
+    fn lanes(&self) -> Vec<String> {
+        (0..SERVERS + self.size()).map(name).collect()
+    }
+
+    fn tell(&self, before: &State, step: &Envelope) -> Telling {
+        let label = label(step.message);
+        // Two nodes exchange at most one message of each kind in each direction.
+        let kind = label.split(' ').next().unwrap_or_default();
+        let words = format!("deliver {kind} {} {}", name(step.from), name(step.to));
+        let (lane, received) = (step.to.into(), Some((step.from.into(), label)));
+        let mut telling = Telling { words, lane, received, ..Telling::default() };
+        if let Some((after, outbox)) = self.deliver(before, step) {
+            telling.sent = outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
+            telling.becomes = change(before, step, &after);
+        }
+        telling
+    }
+
+    fn sent_at_start(&self) -> Vec<(usize, usize, String)> {
+        self.start().network.iter().map(|put| (put.from.into(), put.to.into(), label(put.message))).collect()
+    }
+}
+
+fn change(before: &State, step: &Envelope, after: &State) -> Option<(String, String)> {
+    let both = |english: &str, chinese: &str, what: String| (format!("{english} {what}"), format!("{chinese} {what}"));
+    match step.message {
+        Message::PutOk => return Some(both("wrote", "已写入", letter(step.to - SERVERS))),
+        Message::GetOk(value) => return Some(both("read", "读到", letter(value))),
+        _ => {}
+    }
+    let (old, new) = (before.servers[usize::from(step.to)], after.servers[usize::from(step.to)]);
+    match step.message {
+        Message::Put(_) => Some(both("leads ballot", "发起提案", ballot(new.ballot))),
+        Message::Prepare(promised) => Some(both("promises", "承诺", ballot(promised))),
+        _ if new.decided != old.decided => Some(both("decides", "选定", letter(new.accepted?.value))),
+        _ if new.accepted != old.accepted => Some(both("accepts", "接受", letter(new.accepted?.value))),
+        _ => None,
+    }
+}
+
+fn label(message: Message) -> String {
+    let proposal = |proposal: Proposal| format!("{} {}", ballot(proposal.ballot), letter(proposal.value));
+    match message {
+        Message::Put(value) => format!("Put {}", letter(value)),
+        Message::Prepare(number) => format!("Prepare {}", ballot(number)),
+        Message::Promise(number, None) => format!("Promise {}", ballot(number)),
+        Message::Promise(number, Some(accepted)) => format!("Promise {} ({})", ballot(number), proposal(accepted)),
+        Message::Accept(proposed) => format!("Accept {}", proposal(proposed)),
+        Message::Accepted(number) => format!("Accepted {}", ballot(number)),
+        Message::Decided(chosen) => format!("Decided {}", letter(chosen.value)),
+        Message::PutOk => "PutOk".to_owned(),
+        Message::Get => "Get".to_owned(),
+        Message::GetOk(value) => format!("GetOk {}", letter(value)),
+    }
+}
+
+fn name(node: u8) -> String {
+    if node < SERVERS { format!("S{}", node + 1) } else { format!("C{}", node - SERVERS + 1) }
+}
+
+fn ballot(ballot: Ballot) -> String {
+    format!("{}.{}", ballot / SERVERS, ballot % SERVERS + 1)
+}
+
+fn letter(value: Value) -> String {
+    char::from(b'A' + value).to_string()
+}

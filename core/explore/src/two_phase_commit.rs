@@ -1,0 +1,187 @@
+//! Two-phase commit, after the specification `TwoPhase` in Gray and Lamport, "Consensus on Transaction Commit".
+//!
+//! Each resource manager either prepares and tells the coordinator so, or aborts by itself. The coordinator commits once
+//! it has every vote, and may abort at any time before. Managers do what it decided. A message stays in the network for
+//! good, so a lost one is one that is never taken. Nothing crashes.
+
+use crate::{Expect, Model, Property, Telling, Told};
+
+/// The fewest resource managers.
+pub const MANAGERS_MIN: u8 = 1;
+/// The most resource managers. Without symmetry, each one multiplies the states by about six.
+pub const MANAGERS_MAX: u8 = 15;
+
+/// The protocol with its settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TwoPhaseCommit {
+    /// How many resource managers there are. A number outside the bounds counts as the nearest bound.
+    pub managers: u8,
+    /// States that differ only in the managers' names count as one.
+    pub symmetry: bool,
+    /// A broken rule: the coordinator may commit as soon as it has one vote.
+    pub hasty: bool,
+}
+
+impl Default for TwoPhaseCommit {
+    fn default() -> Self {
+        Self { managers: 3, symmetry: false, hasty: false }
+    }
+}
+
+/// The coordinator, the managers and the network. Each number is a set of managers, a bit for each.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct State {
+    /// The coordinator's decision, which is also a message to all.
+    decision: Option<Decision>,
+    /// Their `Prepared` is in the network.
+    voted: u16,
+    /// The coordinator has their `Prepared`.
+    counted: u16,
+    /// Invariant: no manager is in both `committed` and `aborted`.
+    committed: u16,
+    aborted: u16,
+}
+
+/// How a transaction ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Decision {
+    /// It takes effect.
+    Commit,
+    /// It does not.
+    Abort,
+}
+
+/// One thing that can happen. Managers are numbered from 0.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    /// A manager prepares, and votes.
+    Prepare(u8),
+    /// A manager that has not voted aborts.
+    Refuse(u8),
+    /// The coordinator receives a manager's vote.
+    Count(u8),
+    /// The coordinator decides, and tells all.
+    Decide(Decision),
+    /// A manager receives the decision.
+    Learn(u8, Decision),
+}
+
+impl TwoPhaseCommit {
+    #[inline]
+    fn size(&self) -> u8 {
+        self.managers.clamp(MANAGERS_MIN, MANAGERS_MAX)
+    }
+
+    #[inline]
+    fn all(&self) -> u16 {
+        (1 << self.size()) - 1
+    }
+}
+
+impl Model for TwoPhaseCommit {
+    type State = State;
+    type Step = Step;
+
+    fn start(&self) -> State {
+        State::default()
+    }
+
+    #[inline]
+    fn steps(&self, state: &State, steps: &mut Vec<Step>) {
+        let members = |set: u16| crate::ones(u64::from(set & self.all())).map(|manager| manager as u8);
+        let working = !(state.voted | state.committed | state.aborted);
+        steps.extend(members(working).map(Step::Prepare));
+        steps.extend(members(working).map(Step::Refuse));
+        if let Some(decision) = state.decision {
+            let informed = if decision == Decision::Commit { state.committed } else { state.aborted };
+            steps.extend(members(!informed).map(|manager| Step::Learn(manager, decision)));
+            return;
+        }
+        steps.extend(members(state.voted & !state.counted).map(Step::Count));
+        if state.counted == self.all() || (self.hasty && state.counted != 0) {
+            steps.push(Step::Decide(Decision::Commit));
+        }
+        steps.push(Step::Decide(Decision::Abort));
+    }
+
+    #[inline]
+    fn next(&self, state: &State, step: &Step) -> Option<State> {
+        let mut next = *state;
+        match *step {
+            Step::Prepare(manager) => next.voted |= 1 << manager,
+            Step::Count(manager) => next.counted |= 1 << manager,
+            Step::Decide(decision) => next.decision = Some(decision),
+            Step::Refuse(manager) | Step::Learn(manager, Decision::Abort) => next.aborted |= 1 << manager,
+            Step::Learn(manager, Decision::Commit) => {
+                next.committed |= 1 << manager;
+                next.aborted &= !(1 << manager);
+            }
+        }
+        Some(next)
+    }
+
+    /// The state itself fits into 64 bits, so no two collide.
+    #[inline]
+    fn fingerprint(&self, state: &State) -> u64 {
+        let sets = [state.voted, state.counted, state.committed, state.aborted].map(u64::from);
+        let managers = if self.symmetry {
+            // Without their names, managers are a census: how many there are of each of 12 kinds, in 4 bits each.
+            let kind = |manager: u8| sets.iter().rev().fold(0, |kind, set| kind << 1 | set >> manager & 1);
+            (0..self.size()).map(|manager| 1 << (4 * kind(manager))).sum()
+        } else {
+            sets.iter().fold(0, |bits, set| bits << MANAGERS_MAX | set)
+        };
+        managers << 2 | state.decision.map_or(0, |decision| 1 + decision as u64)
+    }
+
+    fn properties(&self) -> Vec<Property> {
+        vec![
+            Property { name: "consistent", expect: Expect::Always },
+            Property { name: "all_commit", expect: Expect::Sometimes },
+            Property { name: "all_abort", expect: Expect::Sometimes },
+        ]
+    }
+
+    #[inline]
+    fn holds(&self, property: usize, state: &State) -> bool {
+        match property {
+            0 => state.committed == 0 || state.aborted == 0,
+            1 => state.committed == self.all(),
+            _ => state.aborted == self.all(),
+        }
+    }
+}
+
+/// The coordinator is the paper's transaction manager, `TM`, in lane 0.
+impl Told for TwoPhaseCommit {
+    fn lanes(&self) -> Vec<String> {
+        std::iter::once("TM".to_owned()).chain((1..=self.size()).map(|manager| format!("RM{manager}"))).collect()
+    }
+
+    fn tell(&self, _: &State, step: &Step) -> Telling {
+        let lane = match *step {
+            Step::Count(_) | Step::Decide(_) => 0,
+            Step::Prepare(manager) | Step::Refuse(manager) | Step::Learn(manager, _) => usize::from(manager) + 1,
+        };
+        let (words, becomes) = match *step {
+            Step::Prepare(_) => (format!("prepare RM{lane}"), Some(("prepared", "已准备"))),
+            Step::Refuse(_) => (format!("abort RM{lane}"), Some(("aborted", "已中止"))),
+            Step::Count(manager) => (format!("deliver Prepared RM{} TM", manager + 1), None),
+            Step::Decide(Decision::Commit) => ("commit TM".to_owned(), Some(("decides to commit", "决定提交"))),
+            Step::Decide(Decision::Abort) => ("abort TM".to_owned(), Some(("decides to abort", "决定中止"))),
+            Step::Learn(_, Decision::Commit) => (format!("deliver Commit TM RM{lane}"), Some(("committed", "已提交"))),
+            Step::Learn(_, Decision::Abort) => (format!("deliver Abort TM RM{lane}"), Some(("aborted", "已中止"))),
+        };
+        let received = match *step {
+            Step::Count(manager) => Some((usize::from(manager) + 1, "Prepared".to_owned())),
+            Step::Learn(_, decision) => Some((0, format!("{decision:?}"))),
+            _ => None,
+        };
+        let sent = match *step {
+            Step::Prepare(_) => vec![(0, "Prepared".to_owned())],
+            Step::Decide(decision) => (1..=usize::from(self.size())).map(|to| (to, format!("{decision:?}"))).collect(),
+            _ => Vec::new(),
+        };
+        Telling { words, lane, received, sent, becomes: becomes.map(|(en, zh)| (en.to_owned(), zh.to_owned())) }
+    }
+}
