@@ -4,7 +4,6 @@
 //! parent to its own, and the number of its step. A [`Walk`] makes the states of the last level again, from left to
 //! right: it holds one state of each level, and neighbours share most of their ancestors.
 
-use crate::fingerprint::spread;
 use crate::{Model, ones};
 
 /// A level of up to so many nodes is kept whole, and walks begin there. Without that, a long and narrow search would
@@ -29,7 +28,7 @@ impl<M: Model> Node<M> {
 
     /// Two paths to one state are one node only if they owe the same: either may be the counterexample.
     pub fn key(&self, fingerprint: u64) -> u64 {
-        if self.owed == 0 { fingerprint } else { spread(fingerprint).wrapping_add(spread(self.owed)) }
+        if self.owed == 0 { fingerprint } else { crate::fingerprint(&(fingerprint, self.owed)) }
     }
 }
 

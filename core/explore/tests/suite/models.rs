@@ -1,9 +1,10 @@
 //! Two-phase commit and Paxos.
 
+use crate::reference::levels;
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 use switchyard_explore::paxos::Paxos;
-use switchyard_explore::two_phase_commit::TwoPhaseCommit;
+use switchyard_explore::two_phase_commit::{Step, TwoPhaseCommit};
 use switchyard_explore::{Limits, Model, Report, Told, explore};
 
 fn all_of<M: Model>(model: &M) -> Report<M::Step> {
@@ -16,6 +17,17 @@ fn verdicts<S>(report: &Report<S>) -> Vec<Option<bool>> {
 
 fn commit(managers: u8) -> TwoPhaseCommit {
     TwoPhaseCommit { managers, ..TwoPhaseCommit::default() }
+}
+
+fn renamed(step: Step, names: &[u8]) -> Step {
+    let name = |manager: u8| names[usize::from(manager)];
+    match step {
+        Step::Prepare(manager) => Step::Prepare(name(manager)),
+        Step::Refuse(manager) => Step::Refuse(name(manager)),
+        Step::Count(manager) => Step::Count(name(manager)),
+        Step::Learn(manager, decision) => Step::Learn(name(manager), decision),
+        Step::Decide(_) => step,
+    }
 }
 
 /// The first property's path in words. Checks on the way that words are unique, and that what arrives was sent.
@@ -56,6 +68,43 @@ fn paxos_has_as_many_states_as_the_example_of_stateright() {
     let report = all_of(&Paxos::default());
     assert_eq!((report.states, verdicts(&report)), (16_668, vec![Some(true); 2]));
     assert_eq!(report.findings[1].path.as_ref().map(Vec::len), Some(8));
+}
+
+#[test]
+fn no_two_states_of_paxos_share_a_fingerprint() {
+    let paxos = Paxos::default();
+    assert_eq!(all_of(&paxos).states, levels(&paxos, |_| true).concat().len() as u64);
+}
+
+/// Renames the managers in every way, and takes each step in all those copies at once: their states are one orbit.
+#[test]
+fn symmetry_leaves_one_state_of_each_orbit() {
+    for managers in 1..=4_u8 {
+        let model = commit(managers);
+        let size = u32::from(managers);
+        let names = |code: u32| (0..size).map(|place| (code / size.pow(place) % size) as u8).collect::<Vec<_>>();
+        let is_permutation = |names: &Vec<u8>| (0..managers).all(|name| names.contains(&name));
+        let mut renamings: Vec<_> = (0..size.pow(size)).map(names).filter(is_permutation).collect();
+        // The first copy keeps its names.
+        renamings.sort();
+        let (mut seen, mut orbits) = (BTreeSet::new(), BTreeSet::new());
+        let mut open = vec![vec![model.start(); renamings.len()]];
+        while let Some(copies) = open.pop() {
+            if !seen.insert(copies[0]) {
+                continue;
+            }
+            orbits.insert(copies.iter().min().copied());
+            let mut steps = Vec::new();
+            model.steps(&copies[0], &mut steps);
+            for step in steps {
+                let take = |(state, names): (_, &Vec<u8>)| model.next(state, &renamed(step, names)).unwrap();
+                open.push(copies.iter().zip(&renamings).map(take).collect());
+            }
+        }
+        assert_eq!(all_of(&model).states, seen.len() as u64);
+        let report = all_of(&TwoPhaseCommit { symmetry: true, ..model });
+        assert_eq!((report.states, verdicts(&report)), (orbits.len() as u64, vec![Some(true); 3]));
+    }
 }
 
 #[test]

@@ -1,0 +1,65 @@
+//! One search by either checker. The programs in `bin/` measure it.
+
+mod borrowed;
+
+use borrowed::Borrowed;
+use stateright::Checker;
+use std::hash::Hash;
+use switchyard_explore::paxos::Paxos;
+use switchyard_explore::two_phase_commit::TwoPhaseCommit;
+use switchyard_explore::{Limits, Model, explore};
+
+/// Theirs on their model; ours on our model; ours on their model.
+pub const CHECKERS: [&str; 3] = ["stateright", "ours", "ours-on-theirs"];
+
+/// Visits all states, and counts them. `case` is a model and its size, such as `commit-7` or `paxos-2`.
+pub fn search(checker: &str, case: &str, threads: usize) -> u64 {
+    let (model, size) = case.split_once('-').expect("a case such as commit-7");
+    let size = size.parse().expect("a size");
+    match (checker, model) {
+        ("ours", "commit") => ours(&TwoPhaseCommit { managers: size, ..TwoPhaseCommit::default() }, threads),
+        ("ours", "paxos") => ours(&Paxos { clients: size, ..Paxos::default() }, threads),
+        (_, "commit") => commit::search(checker, size.into(), threads),
+        (_, "paxos") => paxos::search(checker, size.into(), threads),
+        _ => panic!("expected the model commit or paxos"),
+    }
+}
+
+fn ours(model: &impl Model, threads: usize) -> u64 {
+    let report = explore(model, &Limits { depth: None, states: u64::MAX, threads }, &mut |_| true);
+    assert!(report.findings.iter().all(|finding| finding.holds(report.complete) == Some(true)));
+    report.states
+}
+
+fn on_theirs<M>(checker: &str, model: M, threads: usize) -> u64
+where
+    M: stateright::Model + Send + Sync + 'static,
+    M::State: Clone + Hash + PartialEq + Send + Sync + std::fmt::Debug,
+    M::Action: Clone + PartialEq + Send + Sync + std::fmt::Debug,
+{
+    if checker != "stateright" {
+        return ours(&Borrowed::new(model), threads);
+    }
+    let done = model.checker().threads(threads).spawn_bfs().join();
+    done.assert_properties();
+    done.unique_state_count() as u64
+}
+
+#[allow(unused)]
+mod commit {
+    include!(concat!(env!("OUT_DIR"), "/2pc.rs"));
+
+    pub fn search(checker: &str, managers: usize, threads: usize) -> u64 {
+        super::on_theirs(checker, TwoPhaseSys { rms: 0..managers }, threads)
+    }
+}
+
+#[allow(unused)]
+mod paxos {
+    include!(concat!(env!("OUT_DIR"), "/paxos.rs"));
+
+    pub fn search(checker: &str, client_count: usize, threads: usize) -> u64 {
+        let network = Network::new_unordered_nonduplicating([]);
+        super::on_theirs(checker, PaxosModelCfg { client_count, server_count: 3, network }.into_model(), threads)
+    }
+}

@@ -1,0 +1,23 @@
+//! Breadth-first search as the textbook has it: every state is kept, and compared in full.
+
+use std::collections::BTreeSet;
+use switchyard_explore::Model;
+
+/// The states at each distance from the start, on paths that stay within `allowed`.
+pub fn levels<M: Model<State: Ord>>(model: &M, allowed: impl Fn(&M::State) -> bool) -> Vec<Vec<M::State>> {
+    let (mut levels, mut seen, mut level) = (Vec::new(), BTreeSet::new(), vec![model.start()]);
+    loop {
+        level.retain(|state| allowed(state) && seen.insert(state.clone()));
+        if level.is_empty() {
+            return levels;
+        }
+        let next = level.iter().flat_map(|state| successors(model, state)).collect();
+        levels.push(std::mem::replace(&mut level, next));
+    }
+}
+
+pub fn successors<M: Model>(model: &M, state: &M::State) -> Vec<M::State> {
+    let mut steps = Vec::new();
+    model.steps(state, &mut steps);
+    steps.iter().filter_map(|step| model.next(state, step)).collect()
+}
