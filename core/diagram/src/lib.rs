@@ -1,7 +1,50 @@
 //! Draws what happened in a distributed system, and tells it in English and Chinese.
+//!
+//! ```
+//! use switchyard_diagram::{Judged, Language, Options, read};
+//!
+//! let recording = read("A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50").unwrap();
+//! let judged = Judged::new(recording, None).unwrap();
+//! assert_eq!(judged.story(Language::En).headline, "Not linearizable: B reads 1 after A has written 2.");
+//! assert_eq!(judged.draw(&Options::default()).stops.len(), 3);
+//! ```
+//!
+//! # The map
+//!
+//! In the order of import: a module uses those above it, never those below.
+//!
+//! | module | what it is |
+//! | --- | --- |
+//! | [`Text`], [`Recording`], [`Drawing`] | words in both languages; what goes in; what comes out |
+//! | [`read()`] | histories, ShiViz logs and OpenTelemetry traces |
+//! | `clock`, `words`, [`definition()`], [`Story`] | times, operations, promises and verdicts in words |
+//! | `typeset`, `pen`, `frame`, `axis`, `window` | the width of text; SVG; what surrounds a picture; time in pixels; how much is shown |
+//! | `operations`, `messages`, [`chances()`] | the three pictures |
+//! | [`Judged`] | a recording with its verdict, from which stories and pictures are asked |
 
 mod text;
 mod recording;
+mod drawing;
+mod read;
+mod clock;
+mod words;
+mod definition;
+mod story;
+mod typeset;
+mod pen;
+mod frame;
+mod axis;
+mod window;
+mod operations;
+mod messages;
+mod chances;
+mod judged;
 
+pub use chances::{chances, point_of_no_return};
+pub use definition::definition;
+pub use drawing::{Drawing, Options, Stop, Theme, View};
+pub use judged::Judged;
+pub use read::read;
 pub use recording::{Broken, Chance, Mark, Message, Recording, Scale, Span, Tone};
+pub use story::Story;
 pub use text::{Language, Text};

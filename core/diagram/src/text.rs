@@ -40,6 +40,44 @@ impl Text {
     }
 }
 
+/// One language's words from two format strings, where the language is known.
+macro_rules! say {
+    ($language:expr, $en:literal, $zh:literal $(,)?) => {
+        match $language {
+            $crate::Language::En => ::std::fmt::format(format_args!($en)),
+            $crate::Language::Zh => ::std::fmt::format(format_args!($zh)),
+        }
+    };
+}
+pub(crate) use say;
+
+impl Language {
+    /// Sentences as a paragraph. Chinese has no space between them.
+    pub(crate) fn paragraph(self, sentences: impl IntoIterator<Item = String>) -> String {
+        let sentences: Vec<_> = sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
+        sentences.join(if self == Self::En { " " } else { "" })
+    }
+}
+
+/// An English number with its noun.
+pub(crate) fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
+/// The text with its first letter in upper case.
+pub(crate) fn capitalised(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
+/// At most `most` characters, of which the last is an ellipsis where some are missing.
+pub(crate) fn shortened(text: &str, most: usize) -> String {
+    match text.chars().nth(most) {
+        Some(_) => text.chars().take(most.saturating_sub(1)).chain(['…']).collect(),
+        None => text.to_owned(),
+    }
+}
+
 /// A [`Text`] from two format strings, which name their arguments: `text!("{node} crashes", "{node} 崩溃")`.
 #[macro_export]
 macro_rules! text {

@@ -1,0 +1,149 @@
+//! The chance that a run goes wrong, by the moment from which its futures were sampled.
+
+use crate::axis::Axis;
+use crate::clock::Clock;
+use crate::frame::{self, Picture};
+use crate::pen::{Area, Ink, Look, Pen};
+use crate::text::{say, shortened};
+use crate::typeset::Font;
+use crate::{Chance, Drawing, Language, Options, Scale, Stop, Story};
+
+/// The most moments that are drawn, and the most causes that are told of one.
+const MOMENTS_MAX: usize = 200;
+const CAUSES_MAX: usize = 6;
+const TOP: f64 = 28.0;
+const BOTTOM: f64 = 178.0;
+
+/// The place in a curve of the first moment from which all sampled futures go wrong, at that moment and every later one.
+/// Where there is none, that of the end of the steepest rise between two moments; none if the chance never rises.
+#[must_use]
+pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
+    let certain = curve.iter().rev().take_while(|chance| is_certain(chance)).count();
+    if certain > 0 {
+        return Some(curve.len() - certain);
+    }
+    let rise = |place: usize| share(&curve[place]) - share(&curve[place - 1]);
+    (1..curve.len()).rev().filter(|&place| rise(place) > 0.0).max_by(|&one, &other| rise(one).total_cmp(&rise(other)))
+}
+
+/// The chance over time, with the point of no return marked. Each moment is a stop that tells its causes.
+#[must_use]
+pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
+    let (language, clock) = (options.language, Clock { scale, decimals: 0, language: options.language });
+    let mut curve: Vec<_> = curve.iter().filter(|chance| chance.samples > 0).cloned().collect();
+    curve.sort_by_key(|chance| chance.at);
+    let turn = point_of_no_return(&curve);
+    let story = story(&curve, turn, clock);
+    let (Some(first), Some(last)) = (curve.first(), curve.last()) else {
+        return frame::finish(Picture::empty(options, &story.headline), &story, options);
+    };
+    let (mut pen, whole) = (frame::pen(options), (first.at, last.at));
+    let axis = Axis::new([], whole, (44.0, pen.width - 10.0));
+    let point = |chance: &Chance| (axis.x(chance.at), BOTTOM - (BOTTOM - TOP) * share(chance));
+    for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
+        let font = Font::plain(11.5);
+        pen.line(&[(axis.left, y), (axis.right, y)], Look::line(Ink::LINE, 1.0));
+        pen.text((axis.left - 8.0 - font.width(label), y), font, Ink::SOFT, label);
+    }
+    let stride = curve.len().div_ceil(MOMENTS_MAX);
+    let is_shown = |place: usize| place.is_multiple_of(stride) || place + 1 == curve.len() || Some(place) == turn;
+    let shown: Vec<_> = (0..curve.len()).filter(|&place| is_shown(place)).collect();
+    let points: Vec<_> = shown.iter().map(|&place| point(&curve[place])).collect();
+    let outline = [&points[..], &[(axis.right, BOTTOM), (points[0].0, BOTTOM)]].concat();
+    pen.line(&outline, Look::fill(Ink::ACCENT).pale(0.12));
+    if let Some(turn) = turn {
+        pen.part("line", |pen| draw_turn(pen, &curve[turn], &axis, clock));
+    }
+    pen.line(&points, Look::line(Ink::ACCENT, 2.0));
+    let radius = ((axis.right - axis.left) / shown.len() as f64 / 3.0).clamp(1.5, 4.0);
+    let stop = |(id, &place): (usize, &usize)| {
+        let chance = &curve[place];
+        let note = (Some(place) == turn).then(|| say!(language, "The line stands here.", "红线在此处。"));
+        let sentence = language.paragraph([odds(chance, clock), since(chance, language), note.unwrap_or_default()]);
+        let stop = Stop { id, row: 0, at: chance.at, sentence };
+        let (ink, radius) = if Some(place) == turn { (Ink::BAD, 5.0) } else { (Ink::ACCENT, radius) };
+        let fill = if chance.causes.is_empty() { Ink::PANEL } else { ink };
+        pen.stop(&stop, |pen| pen.circle(point(chance), radius, Look::fill(fill).edge(ink, 1.5)));
+        stop
+    };
+    let stops = shown.iter().enumerate().map(stop).collect();
+    axis.draw(&mut pen, clock, BOTTOM + 4.0);
+    let legend = vec![say!(
+        language,
+        "Height: the share of the futures sampled from that moment that go wrong. Filled dot: something happened since the dot before.",
+        "高度：从该时刻抽样的后续运行中出错的比例。实心点：自上一个点以来有事件发生。"
+    )];
+    frame::finish(Picture { pen, height: BOTTOM + 28.0, stops, window: whole, whole, legend }, &story, options)
+}
+
+fn draw_turn(pen: &mut Pen, chance: &Chance, axis: &Axis, clock: Clock) {
+    let x = axis.x(chance.at);
+    let words = match is_certain(chance) {
+        true => say!(clock.language, "point of no return", "不可挽回点"),
+        false => say!(clock.language, "steepest rise", "升幅最大处"),
+    };
+    if is_certain(chance) {
+        pen.rect(Area::new(x, TOP, axis.right - x, BOTTOM - TOP), 0.0, Look::fill(Ink::BAD_WASH));
+    }
+    pen.line(&[(x, TOP - 10.0), (x, BOTTOM + 8.0)], Look::line(Ink::BAD, 2.5));
+    pen.label(&[(x, TOP - 19.0)], Font::bold(12.5), Ink::BAD, &words);
+    pen.label(&[(x, BOTTOM + 17.0)], Font::bold(11.5), Ink::BAD, &clock.tick(chance.at));
+}
+
+fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Story {
+    let language = clock.language;
+    let Some(turn) = turn else {
+        let headline = match curve.is_empty() {
+            true => say!(language, "No futures were sampled.", "没有抽样任何后续运行。"),
+            false => say!(language, "The chance never rises.", "出错的概率始终没有上升。"),
+        };
+        return Story { headline, ..Story::default() };
+    };
+    let (chance, moment) = (&curve[turn], clock.moment(curve[turn].at));
+    let headline = match is_certain(chance) {
+        true => say!(
+            language,
+            "From {moment} on, every sampled future goes wrong.",
+            "从 {moment} 起，抽样的后续运行全部出错。"
+        ),
+        false => say!(language, "The chance rises most just before {moment}.", "出错的概率在 {moment} 之前升幅最大。"),
+    };
+    let before = turn.checked_sub(1).map(|before| odds(&curve[before], clock));
+    let summary = language.paragraph(before.into_iter().chain([odds(chance, clock)]));
+    let question = say!(language, "What happened in between?", "其间发生了什么？");
+    let reasons = Vec::from_iter((!chance.causes.is_empty()).then(|| (question, causes(chance, language))));
+    Story { headline, summary, reasons, ..Story::default() }
+}
+
+fn odds(chance: &Chance, clock: Clock) -> String {
+    let (moment, hits, samples) = (clock.moment(chance.at), chance.hits.min(chance.samples), chance.samples);
+    say!(
+        clock.language,
+        "From {moment}, {hits} of {samples} futures go wrong.",
+        "从 {moment} 出发，{samples} 次后续运行中有 {hits} 次出错。"
+    )
+}
+
+fn since(chance: &Chance, language: Language) -> String {
+    let causes = causes(chance, language);
+    if chance.causes.is_empty() { String::new() } else { say!(language, "Just before: {causes}", "此前：{causes}") }
+}
+
+fn causes(chance: &Chance, language: Language) -> String {
+    let told = chance
+        .causes
+        .iter()
+        .take(CAUSES_MAX)
+        .map(|cause| shortened(cause.of(language).trim_end_matches(['.', '。']), 200));
+    let more = chance.causes.len().saturating_sub(CAUSES_MAX);
+    let told: Vec<_> = told.chain((more > 0).then(|| say!(language, "and {more} more", "另有 {more} 件"))).collect();
+    told.join(&say!(language, "; ", "；")) + &say!(language, ".", "。")
+}
+
+fn is_certain(chance: &Chance) -> bool {
+    chance.samples > 0 && chance.hits >= chance.samples
+}
+
+fn share(chance: &Chance) -> f64 {
+    f64::from(chance.hits.min(chance.samples)) / f64::from(chance.samples.max(1))
+}

@@ -1,0 +1,68 @@
+//! Times and durations in words. They are exact: two different times never read the same.
+
+use crate::text::{count, say};
+use crate::{Language, Recording, Scale};
+
+/// How a recording's times are written.
+#[derive(Clone, Copy)]
+pub(crate) struct Clock {
+    pub scale: Scale,
+    /// How many of the last digits of a plain time stand behind the point.
+    pub decimals: u32,
+    pub language: Language,
+}
+
+impl Clock {
+    pub fn of(recording: &Recording, language: Language) -> Self {
+        let decimals = recording.history.as_ref().map_or(0, |history| history.decimals);
+        Self { scale: recording.scale, decimals, language }
+    }
+
+    /// For an axis: `83 ms`, or a bare number.
+    pub fn tick(self, time: i64) -> String {
+        let nanoseconds = match self.scale {
+            Scale::Plain => return decimal(time.into(), self.decimals),
+            Scale::Steps => return time.to_string(),
+            Scale::Microseconds => i128::from(time) * 1000,
+            Scale::Nanoseconds => i128::from(time),
+        };
+        let (decimals, unit) = match nanoseconds.abs() {
+            0 => return "0".to_owned(),
+            1..1000 => (0, "ns"),
+            1000..1_000_000 => (3, "µs"),
+            1_000_000..1_000_000_000 => (6, "ms"),
+            _ => (9, "s"),
+        };
+        format!("{} {unit}", decimal(nanoseconds, decimals))
+    }
+
+    /// For a sentence: `83 ms`, `step 3` or `time 7`. In Chinese it stands between spaces.
+    pub fn moment(self, time: i64) -> String {
+        let tick = self.tick(time);
+        match self.scale {
+            Scale::Plain => say!(self.language, "time {tick}", "时刻 {tick}"),
+            Scale::Steps => say!(self.language, "step {tick}", "步骤 {tick}"),
+            Scale::Microseconds | Scale::Nanoseconds => tick,
+        }
+    }
+
+    /// `5 ms`, `3 steps` or `7 units of time`.
+    pub fn duration(self, length: i64) -> String {
+        let tick = self.tick(length);
+        match (self.scale, self.language) {
+            (Scale::Plain, _) if tick == "1" => say!(self.language, "1 unit of time", "1 个时间单位"),
+            (Scale::Plain, _) => say!(self.language, "{tick} units of time", "{tick} 个时间单位"),
+            (Scale::Steps, Language::En) => count(usize::try_from(length).unwrap_or(usize::MAX), "step"),
+            (Scale::Steps, Language::Zh) => format!("{tick} 步"),
+            _ => tick,
+        }
+    }
+}
+
+fn decimal(number: i128, decimals: u32) -> String {
+    let decimals = decimals.min(18) as usize;
+    let digits = format!("{:0width$}", number.abs(), width = decimals + 1);
+    let (whole, fraction) = digits.split_at(digits.len() - decimals);
+    let (sign, fraction) = (if number < 0 { "−" } else { "" }, fraction.trim_end_matches('0'));
+    format!("{sign}{whole}{}{fraction}", if fraction.is_empty() { "" } else { "." })
+}

@@ -1,0 +1,96 @@
+//! A recording with its verdict.
+
+use crate::clock::Clock;
+use crate::frame::{self, Picture};
+use crate::operations::{self, Case, Index};
+use crate::text::say;
+use crate::words::{self, Words};
+use crate::{Drawing, Language, Options, Recording, Story, View, messages, story};
+use switchyard_history::{Consistency, Error, Holds, Question, Verdict, judge};
+
+/// A recording with its verdict. It is judged once, and drawn as often as needed.
+#[derive(Clone, Debug)]
+pub struct Judged {
+    /// What happened.
+    pub recording: Recording,
+    /// None without a history.
+    pub verdict: Option<Verdict>,
+    /// The promise that the verdict is about; none without a history.
+    pub consistency: Option<Consistency>,
+    index: Index,
+}
+
+impl Judged {
+    /// Judges the recording's history, if it has one. `consistency` overrides the recording's question.
+    ///
+    /// # Errors
+    /// At the first operation for which the promise is not defined.
+    pub fn new(recording: Recording, consistency: Option<Consistency>) -> Result<Self, Error> {
+        let Some(history) = &recording.history else {
+            return Ok(Self { recording, verdict: None, consistency: None, index: Index::default() });
+        };
+        let question = recording.question.unwrap_or_else(|| Question::about(history));
+        let consistency = consistency.unwrap_or(question.consistency);
+        let verdict = judge(history, &Question { consistency, ..question })?;
+        let index = Index::new(history, consistency, &verdict);
+        Ok(Self { recording, verdict: Some(verdict), consistency: Some(consistency), index })
+    }
+
+    /// The verdict in sentences.
+    #[must_use]
+    pub fn story(&self, language: Language) -> Story {
+        let judged = self.case(language).map(|case| {
+            let words = Words { keyed: self.index.keys.len() > 1, ..case.words };
+            story::of_verdict(&words, case.consistency, case.verdict)
+        });
+        story::tell(&self.recording, judged, language)
+    }
+
+    /// The views that have something to show, the most telling first.
+    #[must_use]
+    pub fn views(&self) -> Vec<View> {
+        let Recording { marks, messages, spans, broken, .. } = &self.recording;
+        let has_lanes = !(marks.is_empty() && messages.is_empty() && spans.is_empty());
+        let views = [(View::Operations, !self.index.keys.is_empty()), (View::Messages, has_lanes)];
+        let mut views: Vec<_> = views.into_iter().filter_map(|(view, shows)| shows.then_some(view)).collect();
+        if broken.is_some() && self.verdict.as_ref().is_none_or(|verdict| verdict.holds != Holds::No) {
+            views.reverse();
+        }
+        views
+    }
+
+    /// The history's keys, the misfit's first.
+    #[must_use]
+    pub fn keys(&self) -> Vec<String> {
+        self.index.keys.iter().map(words::key_name).collect()
+    }
+
+    /// True when [`View::Operations`] shows one key at a time, so that [`Options::key`] makes a difference.
+    #[must_use]
+    pub fn shows_one_key(&self) -> bool {
+        self.index.keys.len() > 1 && !self.consistency.is_some_and(words::spans_keys)
+    }
+
+    /// A picture. Where the view has nothing to show, it is a sentence that says so.
+    #[must_use]
+    pub fn draw(&self, options: &Options) -> Drawing {
+        let (language, case) = (options.language, self.case(options.language));
+        let picture = match (options.view, case) {
+            (View::Operations, Some(case)) if !self.index.keys.is_empty() => operations::draw(&case, options),
+            (View::Operations, _) => Picture::empty(options, &say!(language, "There are no operations.", "没有操作。")),
+            (View::Messages, case) => {
+                let cited = case.map(|case| case.cited(&self.recording.lanes)).unwrap_or_default();
+                messages::draw(&self.recording, &cited, case.and_then(|case| case.focus()), options)
+            }
+        };
+        frame::finish(picture, &self.story(language), options)
+    }
+
+    fn case(&self, language: Language) -> Option<Case<'_>> {
+        let (history, verdict, consistency) =
+            (self.recording.history.as_ref()?, self.verdict.as_ref()?, self.consistency?);
+        let keyed = self.index.keys.len() > 1 && words::spans_keys(consistency);
+        let words = Words { history, clock: Clock::of(&self.recording, language), language, keyed };
+        Some(Case { words, consistency, verdict, index: &self.index })
+    }
+}

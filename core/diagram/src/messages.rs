@@ -1,0 +1,249 @@
+//! A space-time diagram (Lamport 1978): a column for each node, time running down, and messages as arrows.
+//!
+//! Marks and spans always have their words. A message has its label where there is a free place, and always a sentence.
+
+mod scene;
+mod layout;
+mod arrows;
+
+use crate::clock::Clock;
+use crate::frame::{self, Picture};
+use crate::pen::{Area, Ink, Look, Pen};
+use crate::text::{say, shortened};
+use crate::typeset::Font;
+use crate::{Language, Mark, Options, Recording, Scale, Stop, Tone, window};
+use arrows::Arrow;
+use layout::{Columns, Event, Layout, NOTE_LINE, Note};
+use scene::Scene;
+
+const NAME_FONT: Font = Font::bold(12.5);
+const TIME_FONT: Font = Font::plain(10.5);
+/// A taller picture has the names of the lanes at its foot too.
+const SCREEN: f64 = 600.0;
+
+struct Diagram<'r> {
+    recording: &'r Recording,
+    scene: Scene<'r>,
+    columns: Columns,
+    layout: Layout,
+    arrows: Vec<Arrow>,
+    clock: Clock,
+}
+
+/// `cited` are the operations that the story names, as marks; `focus` is the time that they take.
+pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Option<(i64, i64)>, options: &Options) -> Picture {
+    let (mut pen, language) = (frame::pen(options), options.language);
+    let Some(scene) = Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty()) else {
+        return Picture::empty(options, &say!(language, "There are no messages.", "没有消息。"));
+    };
+    let clock = Clock::of(recording, language);
+    let times = scene.messages.iter().map(|it| it.sent).chain(scene.marks.iter().map(|it| it.at));
+    let times = times.chain(scene.spans.iter().flat_map(|it| [it.from, it.to])).chain([scene.window.1]);
+    let left = times.map(|time| TIME_FONT.width(&clock.tick(time))).fold(12.0, f64::max).min(pen.width * 0.22) + 4.0;
+    let columns = Columns { left, width: (pen.width - left) / scene.lanes.len() as f64, count: scene.lanes.len() };
+    let names: Vec<_> = scene.lanes.iter().map(|&lane| shortened(&recording.lanes[lane], 60)).collect();
+    let top = draw_names(&mut pen, columns, &names, 0.0);
+    let layout = layout::lay_out(&scene, columns, top + 4.0, language);
+    let arrows = arrows::arrows(&scene, &layout, columns);
+    let diagram = Diagram { recording, scene, columns, layout, arrows, clock };
+
+    let bottom = diagram.layout.bottom;
+    diagram.draw_grid(&mut pen, top);
+    let stops = diagram.draw_stops(&mut pen);
+    diagram.draw_labels(&mut pen);
+    let height = if bottom > SCREEN { draw_names(&mut pen, columns, &names, bottom) } else { bottom };
+    let (window, whole) = (diagram.scene.window, diagram.scene.whole);
+    Picture { pen, height, stops, window, whole, legend: diagram.legend() }
+}
+
+/// Names that are wider than their columns take turns on two lines. Returns the height below them.
+fn draw_names(pen: &mut Pen, columns: Columns, names: &[String], y: f64) -> f64 {
+    let lines = if names.iter().all(|name| NAME_FONT.width(name) < columns.width - 4.0) { 1 } else { 2 };
+    for (column, name) in names.iter().enumerate() {
+        let x = columns.x(column);
+        let room = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (pen.width - x)) - 4.0;
+        pen.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), NAME_FONT, Ink::TEXT, &NAME_FONT.cut(name, room));
+    }
+    y + 6.0 + 16.0 * lines as f64
+}
+
+impl Diagram<'_> {
+    fn draw_grid(&self, pen: &mut Pen, top: f64) {
+        let (is_steps, mut free) = (self.clock.scale == Scale::Steps, 0.0);
+        let has_rules = is_steps && self.layout.moments.len() <= 60;
+        for &(time, y) in &self.layout.moments {
+            let tick = self.clock.tick(time);
+            if y >= free && TIME_FONT.width(&tick) < self.columns.left {
+                let end = if has_rules { pen.width } else { self.columns.left };
+                pen.line(&[(0.0, y), (end, y)], Look::line(Ink::LINE, 1.0));
+                pen.text((0.0, y + 8.0), TIME_FONT, Ink::SOFT, &tick);
+                free = y + if has_rules { 13.0 } else { 44.0 };
+            }
+        }
+        for column in 0..self.columns.count {
+            let x = self.columns.x(column);
+            pen.line(&[(x, top), (x, self.layout.bottom)], Look::line(Ink::STRONG, 1.0));
+        }
+    }
+
+    /// Stops are numbered by time, and drawn with the notes over the arrows.
+    fn draw_stops(&self, pen: &mut Pen) -> Vec<Stop> {
+        let (mut events, mut stops) = (Vec::new(), Vec::new());
+        for &(at, event) in &self.layout.events {
+            if let Some((lane, sentence)) = self.told(event) {
+                let row = lane.map_or(0, |lane| self.scene.column(lane));
+                stops.push(Stop { id: stops.len(), row, at, sentence });
+                events.push(event);
+            }
+        }
+        (0..self.scene.spans.len()).for_each(|span| self.draw_span(pen, span));
+        let (notes, lines): (Vec<_>, Vec<_>) =
+            events.into_iter().zip(&stops).partition(|(event, _)| self.layout.notes.contains_key(event));
+        for (event, stop) in lines.into_iter().chain(notes) {
+            pen.stop(stop, |pen| match event {
+                Event::Send(index) | Event::Arrive(index) => self.arrows[index].draw(pen),
+                Event::Mark(index) => draw_note(pen, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0),
+                Event::Begin(index) => draw_note(pen, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0),
+                Event::Broken => pen.part("line", |pen| self.draw_broken(pen)),
+                Event::End(_) => {}
+            });
+        }
+        stops
+    }
+
+    /// The lane and the sentence of an event that is a stop.
+    fn told(&self, event: Event) -> Option<(Option<usize>, String)> {
+        let (scene, clock, language) = (&self.scene, self.clock, self.clock.language);
+        let name = |lane: usize| shortened(&self.recording.lanes[lane], 60);
+        let words = |text: &crate::Text| shortened(text.of(language).trim_end_matches(['.', '。']), 300);
+        match event {
+            Event::Arrive(index) if scene.messages[index].sent >= scene.window.0 => None,
+            Event::Send(index) | Event::Arrive(index) => {
+                let message = scene.messages[index];
+                let lane = if event == Event::Send(index) { message.from } else { message.to };
+                Some((Some(lane), arrows::sentence(message, [message.from, message.to].map(name), clock)))
+            }
+            Event::Mark(index) => {
+                let mark = scene.marks[index];
+                let (at, name, text) = (clock.moment(mark.at), name(mark.lane), words(&mark.text));
+                Some((Some(mark.lane), say!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。")))
+            }
+            Event::Begin(index) => {
+                let span = scene.spans[index];
+                let (from, to, name, text) =
+                    (clock.moment(span.from), clock.moment(span.to), name(span.lane), words(&span.text));
+                Some((
+                    Some(span.lane),
+                    say!(language, "From {from} to {to}, {name}: {text}.", "{from} 至 {to}，{name}：{text}。"),
+                ))
+            }
+            Event::End(_) => None,
+            Event::Broken => Some((None, self.recording.broken.as_ref()?.text.of(language).to_owned())),
+        }
+    }
+
+    /// A span that begins within others on its lane stands a little to their right.
+    fn draw_span(&self, pen: &mut Pen, index: usize) {
+        let span = self.scene.spans[index];
+        let around = self.scene.spans[..index].iter().filter(|other| other.lane == span.lane && other.to > span.from);
+        let x = self.columns.x(self.scene.column(span.lane)) + 4.0 * around.count().min(3) as f64;
+        let from = self.layout.heights[&Event::Begin(index)];
+        let to = self.layout.heights.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
+        let (area, ink) = (Area::new(x - 4.0, from, 8.0, to - from), Ink::of(span.tone));
+        pen.rect(area, 1.0, Look::fill(Ink::PANEL));
+        pen.rect(area, 1.0, Look::fill(ink).pale(0.22));
+        pen.rect(area, 1.0, outline(Look::default(), span.tone));
+    }
+
+    fn draw_broken(&self, pen: &mut Pen) {
+        let y = self.layout.heights[&Event::Broken];
+        let words = say!(self.clock.language, "here the promise is broken", "承诺在此被打破");
+        pen.line(&[(self.columns.left, y), (pen.width, y)], Look::line(Ink::BAD, 2.5));
+        pen.tag(&[(f64::midpoint(self.columns.left, pen.width), y + 11.0)], Font::bold(12.5), Ink::BAD, &words);
+    }
+
+    /// Messages that arrive have the first claim on the free places.
+    fn draw_labels(&self, pen: &mut Pen) {
+        let mut labelled = Vec::new();
+        let (arriving, others): (Vec<_>, Vec<_>) =
+            self.arrows.iter().zip(&self.scene.messages).partition(|(it, _)| it.arrives());
+        for (arrow, message) in arriving.into_iter().chain(others) {
+            let broadcast = (arrow.origin(), &message.label);
+            if !labelled.contains(&broadcast) && arrow.label(pen, self.columns, &message.label) {
+                labelled.push(broadcast);
+            }
+        }
+    }
+
+    fn legend(&self) -> Vec<String> {
+        let (scene, language) = (&self.scene, self.clock.language);
+        let (undelivered, others) = (scene.undelivered_left_out, scene.others_left_out);
+        let time = match self.clock.scale {
+            Scale::Steps => say!(language, "Steps run downwards.", "步骤自上而下。"),
+            _ => say!(language, "Time runs downwards, not to scale.", "时间自上而下，不按比例。"),
+        };
+        let has_stubs = scene.messages.iter().any(|message| message.arrived.is_none());
+        let mut legend = vec![time];
+        legend.extend((!scene.messages.is_empty()).then(|| say!(language, "Arrow: a message.", "箭头：消息。")));
+        legend.extend(has_stubs.then(|| say!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")));
+        legend.extend(
+            (!scene.spans.is_empty()).then(|| say!(language, "Bar: something that lasts.", "竖条：持续一段时间的事。")),
+        );
+        let tones = || scene.marks.iter().map(|it| it.tone).chain(scene.spans.iter().map(|it| it.tone));
+        let used = [Tone::Good, Tone::Fault, Tone::Bad].into_iter().filter(|tone| tones().any(|it| it == *tone));
+        legend.extend(used.map(|tone| meaning(tone, language)));
+        legend.push(window::told(self.clock, scene.window, scene.whole));
+        if undelivered > 0 {
+            legend.push(say!(
+                language,
+                "Undelivered messages left out: {undelivered}.",
+                "{undelivered} 条未送达的消息未画出。"
+            ));
+        }
+        if others > 0 {
+            legend.push(say!(
+                language,
+                "Events left out for lack of room: {others}.",
+                "空间不足，{others} 个事件未画出。"
+            ));
+        }
+        legend
+    }
+}
+
+fn draw_note(pen: &mut Pen, note: &Note, tone: Tone, radius: f64) {
+    let (fill, letters) = match tone {
+        Tone::Plain => (Ink::PANEL, Ink::TEXT),
+        Tone::Good => (Ink::GOOD, Ink::ON_CLASS),
+        Tone::Fault => (Ink::PANEL, Ink::of(tone)),
+        Tone::Bad => (Ink::BAD_WASH, Ink::BAD),
+    };
+    pen.rect(note.area, radius, outline(Look::fill(fill), tone));
+    for (place, line) in note.lines.iter().enumerate() {
+        pen.centred(
+            (note.area.middle().0, note.area.y + 2.5 + NOTE_LINE * (place as f64 + 0.5)),
+            note.font,
+            letters,
+            line,
+        );
+    }
+    pen.take(note.area);
+}
+
+fn outline(look: Look, tone: Tone) -> Look {
+    match tone {
+        Tone::Plain => look.edge(Ink::STRONG, 1.0),
+        Tone::Good => look.edge(Ink::GOOD, 1.0),
+        Tone::Fault => look.edge(Ink::of(tone), 1.4).dash("4 2"),
+        Tone::Bad => look.edge(Ink::BAD, 2.5),
+    }
+}
+
+fn meaning(tone: Tone, language: Language) -> String {
+    match tone {
+        Tone::Plain => String::new(),
+        Tone::Good => say!(language, "Filled: achieved.", "实心：达成。"),
+        Tone::Fault => say!(language, "Dashed edge: a fault.", "虚线框：故障。"),
+        Tone::Bad => say!(language, "Thick red edge: breaks the promise.", "红色粗框：违反承诺。"),
+    }
+}

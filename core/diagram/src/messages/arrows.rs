@@ -1,0 +1,120 @@
+//! A message as an arrow, with its label and its sentence.
+
+use super::layout::{Columns, Event, Layout};
+use super::scene::Scene;
+use crate::Message;
+use crate::clock::Clock;
+use crate::pen::{Ink, Look, Pen};
+use crate::text::{say, shortened};
+use crate::typeset::Font;
+
+const FONT: Font = Font::plain(10.5);
+
+#[derive(Clone, Copy)]
+pub(super) struct Arrow {
+    from: (f64, f64),
+    to: (f64, f64),
+    ink: Ink,
+    end: End,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum End {
+    Arrives,
+    /// It arrives on the lane that it left.
+    Returns,
+    /// It arrives after the window.
+    Later,
+    Never,
+}
+
+/// One for each message of the scene. Messages whose labels begin with the same word share a colour.
+pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Arrow> {
+    let mut kinds: Vec<&str> = Vec::new();
+    let mut arrows = Vec::new();
+    for (index, message) in scene.messages.iter().enumerate() {
+        let kind = message.label.split([' ', '(']).next().unwrap_or_default();
+        let known = kinds.iter().position(|known| *known == kind);
+        let ink = if kind.is_empty() { Ink::SOFT } else { Ink::class(known.unwrap_or(kinds.len())) };
+        kinds.extend((known.is_none() && !kind.is_empty()).then_some(kind));
+        let (start, goal) = (columns.x(scene.column(message.from)), columns.x(scene.column(message.to)));
+        // A stub is longer and steeper for each column that it would cross, so those of a broadcast fan out.
+        let far = ((goal - start).abs() / columns.width).min(4.0);
+        let stub = ((goal - start).signum() * (columns.width * 0.3).min(36.0) * (0.85 + 0.15 * far), 5.0 * far - 1.0);
+        let height = |event| layout.heights.get(&event).copied();
+        let (from, to, end) = match (height(Event::Send(index)), height(Event::Arrive(index))) {
+            (Some(sent), Some(arrived)) if message.from == message.to => ((start, sent), (goal, arrived), End::Returns),
+            (Some(sent), Some(arrived)) => ((start, sent), (goal, arrived), End::Arrives),
+            (None, arrived) => {
+                let y = arrived.unwrap_or_default();
+                ((goal - stub.0, y - 8.0), (goal, y), End::Arrives)
+            }
+            (Some(sent), None) => {
+                let end = if message.arrived.is_some() { End::Later } else { End::Never };
+                ((start, sent), (start + stub.0, sent + stub.1), end)
+            }
+        };
+        arrows.push(Arrow { from, to, ink, end });
+    }
+    arrows
+}
+
+impl Arrow {
+    pub fn draw(&self, pen: &mut Pen) {
+        let (Self { from, to, ink, .. }, look) = (*self, Look::line(self.ink, 1.3));
+        match self.end {
+            End::Arrives => {
+                pen.line(&[from, to], look);
+                pen.head(from, to, ink);
+            }
+            End::Returns => {
+                pen.curve([from, (from.0 + 22.0, from.1), (to.0 + 22.0, to.1), to], look);
+                pen.head((to.0 + 22.0, to.1), to, ink);
+            }
+            End::Later => pen.line(&[from, to], look),
+            End::Never => {
+                pen.line(&[from, to], look.dash("3 2").pale(0.55));
+                pen.circle(to, 2.2, Look::fill(Ink::PANEL).edge(ink, 1.0).pale(0.7));
+            }
+        }
+        pen.circle(from, 1.8, Look::fill(ink));
+    }
+
+    pub fn arrives(&self) -> bool {
+        matches!(self.end, End::Arrives | End::Returns)
+    }
+
+    /// Where it leaves. The messages of a broadcast have the same, and need one label.
+    pub fn origin(&self) -> (f64, f64) {
+        self.from
+    }
+
+    /// Just above the line, as near to the sender as there is room.
+    pub fn label(&self, pen: &mut Pen, columns: Columns, label: &str) -> bool {
+        let label = FONT.cut(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
+        let (dx, dy, half) = (self.to.0 - self.from.0, self.to.1 - self.from.1, FONT.width(&label) / 2.0 + 2.0);
+        let near = (half + 5.0).min(if self.end == End::Arrives { (dx.abs() / 2.0).max(half - 6.0) } else { f64::MAX });
+        let place = |along: f64| {
+            let fall = if self.end == End::Arrives { dy * (along / dx.abs().max(1.0)).min(1.0) } else { 0.0 };
+            let lift = if dy.abs() * half < dx.abs() * 8.0 { dy * half / dx.abs() } else { 0.0 };
+            let x = (self.from.0 + along * dx.signum()).max(columns.left + half);
+            (x, self.from.1 + fall - 6.5 - if self.end == End::Arrives { lift } else { 0.0 })
+        };
+        let further = [0.35, 0.5, 0.65, 0.8].map(|part| part * dx.abs()).into_iter().filter(|along| *along > near);
+        let places: Vec<_> = [near].into_iter().chain(further).map(place).collect();
+        pen.haloed(&places, FONT, self.ink, &label)
+    }
+}
+
+pub(super) fn sentence(message: &Message, [from, to]: [String; 2], clock: Clock) -> String {
+    let (language, sent) = (clock.language, clock.moment(message.sent));
+    let what = match shortened(&message.label, 200) {
+        label if label.is_empty() => say!(language, "a message", "一条消息"),
+        label => say!(language, "{label}", " {label}"),
+    };
+    let fate = match message.arrived.map(|at| clock.moment(at)) {
+        Some(arrived) => say!(language, "it arrives at {arrived}", "于 {arrived} 送达"),
+        None => say!(language, "it is not delivered", "未送达"),
+    };
+    say!(language, "At {sent}, {from} sends {what} to {to}; {fate}.", "{sent}：{from} 向 {to} 发送{what}，{fate}。")
+}

@@ -1,0 +1,92 @@
+//! Which lanes, messages, marks and spans are shown.
+
+use crate::window::Budget;
+use crate::{Mark, Message, Options, Recording, Span, Tone};
+use std::collections::BTreeSet;
+
+const BUDGET: Budget = Budget { whole: 240, part: 80, most: 400 };
+const LANES_MAX: usize = 40;
+const LANE_WIDTH_MIN: f64 = 30.0;
+/// More messages that never arrive would hide those that do.
+const UNDELIVERED_MAX: usize = 40;
+
+/// The part of a recording that is shown. Every lane that its parts name is in `lanes`.
+pub(super) struct Scene<'r> {
+    pub window: (i64, i64),
+    pub whole: (i64, i64),
+    /// Places in the recording's lanes, rising.
+    pub lanes: Vec<usize>,
+    pub messages: Vec<&'r Message>,
+    pub marks: Vec<&'r Mark>,
+    pub spans: Vec<&'r Span>,
+    /// When the promise breaks, if that is within the window.
+    pub broken: Option<i64>,
+    pub undelivered_left_out: usize,
+    pub others_left_out: usize,
+}
+
+impl<'r> Scene<'r> {
+    /// None when nothing happens on any lane.
+    pub fn new(
+        recording: &'r Recording,
+        cited: &'r [Mark],
+        focus: Option<(i64, i64)>,
+        options: &Options,
+    ) -> Option<Self> {
+        let exists = |lane: usize| lane < recording.lanes.len();
+        let mut messages: Vec<_> = recording.messages.iter().filter(|it| exists(it.from) && exists(it.to)).collect();
+        let mut marks: Vec<_> = cited.iter().chain(&recording.marks).filter(|it| exists(it.lane)).collect();
+        let mut spans: Vec<_> = recording.spans.iter().filter(|it| exists(it.lane)).collect();
+        let starts = messages.iter().map(|it| it.sent).chain(marks.iter().map(|it| it.at));
+        let mut starts: Vec<_> = starts.chain(spans.iter().map(|it| it.from)).collect();
+        starts.sort_unstable();
+        let broken = recording.broken.as_ref().map(|broken| broken.at);
+        let ends = messages.iter().filter_map(|it| it.arrived).chain(spans.iter().map(|it| it.to)).chain(broken);
+        let whole = (broken.into_iter().fold(*starts.first()?, i64::min), ends.fold(*starts.last()?, i64::max));
+        let first_bad = || marks.iter().find(|mark| mark.tone == Tone::Bad).map(|mark| mark.at);
+        let focus = broken.map(|at| (at, at)).or(focus).or_else(|| first_bad().map(|at| (at, at)));
+        let window = BUDGET.window(&starts, whole, focus, options.window);
+
+        let inside = |time: i64| (window.0..=window.1).contains(&time);
+        messages.retain(|it| inside(it.sent) || it.arrived.is_some_and(inside));
+        marks.retain(|it| inside(it.at));
+        spans.retain(|it| it.from <= window.1 && it.to.max(it.from) >= window.0);
+        let undelivered = messages.iter().filter(|it| it.arrived.is_none()).count();
+        let undelivered_left_out =
+            if undelivered > UNDELIVERED_MAX && undelivered < messages.len() { undelivered } else { 0 };
+        messages.retain(|it| it.arrived.is_some() || undelivered_left_out == 0);
+        let all = messages.len() + marks.len() + spans.len();
+
+        // Lanes on which something stands out have the first claim, and idle ones the last.
+        let room = (((f64::from(options.width) - 80.0) / LANE_WIDTH_MIN) as usize).clamp(5, LANES_MAX);
+        let toned = |tone| marks.iter().filter(move |mark| mark.tone == tone).map(|mark| mark.lane);
+        let claims = toned(Tone::Bad).chain(toned(Tone::Fault)).chain(messages.iter().flat_map(|it| [it.from, it.to]));
+        let claims = claims.chain(marks.iter().map(|it| it.lane)).chain(spans.iter().map(|it| it.lane));
+        let idle = (0..recording.lanes.len()).filter(|_| recording.lanes.len() <= 7);
+        let mut lanes = BTreeSet::new();
+        for lane in claims.chain(idle) {
+            if lanes.len() < room {
+                lanes.insert(lane);
+            }
+        }
+        messages.retain(|it| lanes.contains(&it.from) && lanes.contains(&it.to));
+        marks.retain(|it| lanes.contains(&it.lane));
+        spans.retain(|it| lanes.contains(&it.lane));
+        // A window cannot part what happens at one instant.
+        messages.truncate(BUDGET.most);
+        marks.truncate(BUDGET.most);
+        spans.truncate(BUDGET.most);
+        let others_left_out = all - messages.len() - marks.len() - spans.len();
+        let (lanes, broken) = (lanes.into_iter().collect(), broken.filter(|at| inside(*at)));
+        Some(Self { window, whole, lanes, messages, marks, spans, broken, undelivered_left_out, others_left_out })
+    }
+
+    pub fn column(&self, lane: usize) -> usize {
+        self.lanes.partition_point(|shown| *shown < lane)
+    }
+
+    /// When a message arrives, if that is shown.
+    pub fn arrival(&self, message: &Message) -> Option<i64> {
+        message.arrived.map(|at| at.max(message.sent)).filter(|at| *at <= self.window.1)
+    }
+}

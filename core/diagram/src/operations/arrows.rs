@@ -1,0 +1,61 @@
+//! Arrows between the operations of a finding.
+
+use super::Case;
+use super::scene::{Bar, Scene};
+use crate::pen::{Ink, Look, Pen};
+use crate::typeset::Font;
+use crate::words::key_name;
+use switchyard_history::verdict::Dependency;
+
+type Curve = [(f64, f64); 4];
+
+/// The arrows whose ends are both shown, each with its label.
+pub(super) fn arrows(case: &Case, scene: &Scene) -> Vec<(Curve, String)> {
+    let bar = |operation| scene.bars.iter().find(|bar| bar.operation == operation);
+    let links = case.index.links.iter().filter(|link| link.from != link.to);
+    let arrow = |link: &super::index::Link| {
+        let label = link.dependency.as_ref().map_or(String::new(), |(dependency, key)| {
+            let kind = match dependency {
+                Dependency::Ww => "ww",
+                Dependency::Wr => "wr",
+                Dependency::Rw => "rw",
+                Dependency::Rr => "rr",
+            };
+            format!("{kind} {}", key_name(key))
+        });
+        Some((curve(bar(link.from)?, bar(link.to)?), label))
+    };
+    links.filter_map(arrow).collect()
+}
+
+pub(super) fn draw_line(pen: &mut Pen, curve: Curve) {
+    pen.curve(curve, Look::line(Ink::BAD, 1.8));
+    pen.head(curve[2], curve[3], Ink::BAD);
+}
+
+pub(super) fn draw_label(pen: &mut Pen, [a, b, c, d]: Curve, label: &str) {
+    let font = Font::bold(11.5);
+    let along = |t: f64| {
+        let s = 1.0 - t;
+        let mix = |a, b, c, d| s * s * s * a + 3.0 * s * s * t * b + 3.0 * s * t * t * c + t * t * t * d;
+        (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
+    };
+    pen.tag(&[0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(along), font, Ink::BAD, &font.cut(label, 90.0));
+}
+
+/// Arrows that lead down keep to the left of their bars and those that lead up to the right, so a pair does not merge.
+fn curve(from: &Bar, to: &Bar) -> Curve {
+    let (one, other) = (from.area, to.area);
+    if from.row == to.row {
+        let (y, bend) = if one.x < other.x { (one.y - 2.0, -20.0) } else { (one.bottom() + 2.0, 20.0) };
+        let (start, end) = (one.middle().0, other.middle().0);
+        return [(start, y), (start, y + bend), (end, y + bend), (end, y)];
+    }
+    let (part, start, end) = match from.row < to.row {
+        true => (0.3, one.bottom() + 1.0, other.y - 2.0),
+        false => (0.7, one.y - 1.0, other.bottom() + 2.0),
+    };
+    let (start, end) = ((one.x + one.width * part, start), (other.x + other.width * part, end));
+    let middle = f64::midpoint(start.1, end.1);
+    [start, (start.0, middle), (end.0, middle), end]
+}

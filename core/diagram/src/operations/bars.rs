@@ -1,0 +1,143 @@
+//! One bar: its shape, its label and its sentence.
+
+use super::Case;
+use super::scene::{Bar, Scene, end};
+use crate::pen::{Area, Ink, Look, Pen};
+use crate::text::say;
+use crate::typeset::Font;
+use switchyard_history::{Access, Action, Operation, Outcome, Value};
+
+pub(super) const FONT: Font = Font::bold(12.0);
+pub(super) const LINE_HEIGHT: f64 = 15.0;
+/// The most lines on the bar of a transaction.
+const LINES_MAX: usize = 4;
+
+/// How a bar looks. Each kind differs from the others in more than its colour.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Kind {
+    /// Filled.
+    Changes,
+    /// Outlined.
+    Looks,
+    /// Dashed: without an answer, or without one at the line.
+    Open,
+    /// Struck out.
+    Failed,
+    /// Thickly outlined in red.
+    Culprit,
+}
+
+pub(super) fn kind(case: &Case, scene: &Scene, bar: &Bar) -> Kind {
+    let operation = case.words.operation(bar.operation);
+    let straddles = scene.line.is_some_and(|line| operation.called <= line && line < end(operation));
+    match operation.outcome {
+        _ if case.index.culprits.contains(&bar.operation) => Kind::Culprit,
+        Outcome::Failed => Kind::Failed,
+        Outcome::Unknown => Kind::Open,
+        Outcome::Ok(_) if straddles && bar.place.is_none() => Kind::Open,
+        Outcome::Ok(_) if changes(operation) => Kind::Changes,
+        Outcome::Ok(_) => Kind::Looks,
+    }
+}
+
+pub(super) fn changes(operation: &Operation) -> bool {
+    match &operation.action {
+        Action::Read | Action::Contains(_) | Action::Len => false,
+        Action::Transaction(accesses) => accesses.iter().any(|access| !matches!(access, Access::Read(..))),
+        _ => operation.answer() != Some(&Value::Flag(false)),
+    }
+}
+
+/// The whole label, with the token that a write carries.
+pub(super) fn label(case: &Case, operation: usize) -> String {
+    let label = case.words.label(operation);
+    match case.index.tokens.get(&operation) {
+        Some(token) => say!(case.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
+        None => label,
+    }
+}
+
+/// The lines of the longest label that fits on the bar, and whether that is the whole one.
+pub(super) fn lines(case: &Case, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
+    let (words, operation, room) = (case.words, bar.operation, face(scene, bar).width - 7.0);
+    let whole = label(case, operation);
+    let parts: Vec<_> = whole.split(", ").map(str::to_owned).collect();
+    let mut forms = vec![vec![whole]];
+    forms.extend((parts.len() <= LINES_MAX).then_some(parts));
+    let complete = forms.len();
+    let (object, value) = (words.object(operation), words.value(operation));
+    forms.extend([words.label(operation), object.clone(), object.replace(" = ", "=")].map(|line| vec![line]));
+    forms.extend((!words.keyed).then(|| vec![value]));
+    let fits = |form: &Vec<String>| form.iter().all(|line| !line.is_empty() && FONT.width(line) <= room);
+    match forms.iter().position(fits) {
+        Some(found) => (forms.swap_remove(found), found < complete),
+        None if room > 70.0 => (vec![FONT.cut(&forms[0][0], room)], false),
+        None => (Vec::new(), false),
+    }
+}
+
+/// Where a bar's label stands: on the wider side of the line, if that crosses it.
+fn face(scene: &Scene, bar: &Bar) -> Area {
+    let area = bar.area;
+    match scene.line.map(|line| scene.axis.x(line)).filter(|x| area.x < *x && *x < area.right() - 1.0) {
+        Some(x) if x > area.middle().0 => Area { width: x - area.x, ..area },
+        Some(x) => Area { x, width: area.right() - x, ..area },
+        None => area,
+    }
+}
+
+pub(super) fn draw(pen: &mut Pen, scene: &Scene, bar: &Bar, (kind, ink): (Kind, Ink), lines: &[String]) {
+    let (area, paper) = (bar.area, Look::fill(Ink::PANEL));
+    let edge = if area.width < 12.0 { 1.2 } else { 1.8 };
+    let (look, letters) = match kind {
+        Kind::Changes => (Look::fill(ink).edge(ink, edge), Ink::ON_CLASS),
+        Kind::Looks => (paper.edge(ink, edge), Ink::TEXT),
+        Kind::Open => (paper.edge(if bar.place.is_some() { ink } else { Ink::STRONG }, 1.4).dash("4 3"), Ink::SOFT),
+        Kind::Failed => (paper.edge(Ink::STRONG, 1.0), Ink::SOFT),
+        Kind::Culprit => (Look::fill(Ink::BAD_WASH).edge(Ink::BAD, 3.0), Ink::BAD),
+    };
+    pen.rect(area, (area.width / 4.0).min(3.0), look);
+    if kind == Kind::Failed {
+        pen.line(&[(area.x, area.bottom()), (area.right(), area.y)], Look::line(Ink::STRONG, 1.0));
+    }
+    let (x, y) = face(scene, bar).middle();
+    for (place, line) in lines.iter().enumerate() {
+        let offset = place as f64 - (lines.len() - 1) as f64 / 2.0;
+        pen.centred((x, y + offset * LINE_HEIGHT), FONT, letters, line);
+    }
+    pen.take(area);
+}
+
+pub(super) fn sentence(case: &Case, bar: &Bar) -> String {
+    let (words, language) = (case.words, case.words.language);
+    let operation = words.operation(bar.operation);
+    let (client, label) = (words.client(bar.operation), label(case, bar.operation));
+    let (from, to) = (words.clock.moment(operation.called), words.clock.moment(end(operation)));
+    let what = match operation.outcome {
+        Outcome::Ok(_) => {
+            say!(language, "{client}: {label}, from {from} to {to}.", "{client}：{label}，{from} 至 {to}。")
+        }
+        Outcome::Failed => {
+            say!(
+                language,
+                "{client}: {label}, from {from}, failed at {to}.",
+                "{client}：{label}，{from} 调用，{to} 失败。"
+            )
+        }
+        Outcome::Unknown => {
+            say!(
+                language,
+                "{client}: {label}, from {from}, never answered.",
+                "{client}：{label}，{from} 调用，没有应答。"
+            )
+        }
+    };
+    let place = bar.place.map(|(number, _)| say!(language, "Number {number} in the order.", "排在第 {number} 位。"));
+    let role = match &case.verdict.misfit {
+        Some(misfit) if misfit.operation == bar.operation => say!(language, "It fits nowhere.", "它无处可排。"),
+        _ if case.index.culprits.contains(&bar.operation) => say!(language, "It breaks the promise.", "它违反了承诺。"),
+        _ if case.index.names(bar.operation) => say!(language, "The explanation names it.", "解释中提到了它。"),
+        _ => String::new(),
+    };
+    language.paragraph([what, place.unwrap_or_default(), role])
+}

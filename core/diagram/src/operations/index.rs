@@ -1,0 +1,137 @@
+//! What every picture of a history needs to know, gathered once.
+
+use crate::pen::Ink;
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_history::verdict::{Dependency, Finding, Obstacle};
+use switchyard_history::{Action, Consistency, History, Operation, Value, Verdict};
+
+/// The most arrows of a picture.
+const LINKS_MAX: usize = 24;
+
+/// Every `usize` here is a place in the history's operations.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Index {
+    /// That of the first culprit, and then the others in their order.
+    pub keys: Vec<Value>,
+    /// By operation, the colour of its value. It does not change when the window moves.
+    pub inks: Vec<Ink>,
+    /// By operation, the fencing token that a write carries.
+    pub tokens: BTreeMap<usize, i64>,
+    /// The operations that break the promise; the headline's is the first.
+    pub culprits: Vec<usize>,
+    /// Other operations that the story names.
+    pub witnesses: BTreeSet<usize>,
+    pub links: Vec<Link>,
+}
+
+/// An arrow: `from` has to come before `to`.
+#[derive(Clone, Debug)]
+pub(crate) struct Link {
+    pub from: usize,
+    pub to: usize,
+    /// Between transactions, the kind of dependency and its key.
+    pub dependency: Option<(Dependency, Value)>,
+}
+
+impl Index {
+    pub fn new(history: &History, consistency: Consistency, verdict: &Verdict) -> Self {
+        let mut index = Self { inks: inks(history), ..Self::default() };
+        if let Some(misfit) = &verdict.misfit {
+            index.culprits.push(misfit.operation);
+            let nearest = misfit.alternatives.iter().rfind(|alternative| alternative.obstacle != Obstacle::TooLate);
+            if let Some(alternative) = nearest.or(misfit.alternatives.first()) {
+                index.witnesses.extend(alternative.source);
+                if let Obstacle::Between(other) = alternative.obstacle {
+                    index.witnesses.insert(other);
+                }
+            }
+        }
+        verdict.findings.iter().for_each(|finding| index.note(finding));
+        index.witnesses.retain(|witness| !index.culprits.contains(witness));
+        let first = index.culprits.first().map(|&culprit| &history.operations[culprit].key);
+        let keys: BTreeSet<_> = history.operations.iter().map(|operation| &operation.key).collect();
+        index.keys = first.into_iter().chain(keys.into_iter().filter(|key| Some(*key) != first)).cloned().collect();
+        if consistency == Consistency::Fencing {
+            index.tokens = tokens(history);
+        }
+        index
+    }
+
+    pub fn names(&self, operation: usize) -> bool {
+        self.culprits.contains(&operation) || self.witnesses.contains(&operation)
+    }
+
+    fn note(&mut self, finding: &Finding) {
+        match *finding {
+            Finding::ThinAir { read } => self.culprits.push(read),
+            Finding::Missed { read: to, missed: from }
+            | Finding::Stale { read: to, missed: from, .. }
+            | Finding::Reordered { earlier: from, later: to }
+            | Finding::TokenNotHigher { earlier: from, later: to }
+            | Finding::NotFenced { write: to, newer: from, .. } => {
+                self.witnesses.insert(from);
+                self.link(Link { from, to, dependency: None });
+            }
+            Finding::Circle { ref operations } => {
+                for (&from, &to) in operations.iter().zip(operations.iter().cycle().skip(1)) {
+                    self.link(Link { from, to, dependency: None });
+                }
+            }
+            Finding::Anomaly { ref edges, .. } => {
+                for edge in edges.iter().take(LINKS_MAX) {
+                    self.witnesses.insert(edge.from);
+                    self.link(Link {
+                        from: edge.from,
+                        to: edge.to,
+                        dependency: Some((edge.dependency, edge.key.clone())),
+                    });
+                }
+            }
+        }
+    }
+
+    fn link(&mut self, link: Link) {
+        let is_known = self.links.iter().any(|known| (known.from, known.to) == (link.from, link.to));
+        if self.links.len() < LINKS_MAX && !is_known {
+            self.culprits.push(link.to);
+            self.links.push(link);
+        }
+    }
+}
+
+/// Values take the colours in turn, key by key, in the order of their first mention. The initial value is grey.
+fn inks(history: &History) -> Vec<Ink> {
+    let mut keys: BTreeMap<&Value, BTreeMap<&Value, Ink>> = BTreeMap::new();
+    let mut inks = Vec::with_capacity(history.operations.len());
+    for operation in &history.operations {
+        let values =
+            keys.entry(&operation.key).or_insert_with(|| [(history.initial_of(&operation.key), Ink::NEUTRAL)].into());
+        let next = Ink::class(values.len() - 1);
+        inks.push(value(operation).map_or(Ink::NEUTRAL, |value| *values.entry(value).or_insert(next)));
+    }
+    inks
+}
+
+fn value(operation: &Operation) -> Option<&Value> {
+    match &operation.action {
+        Action::Write(value) | Action::Cas(_, value) | Action::Append(value) | Action::Add(value) => Some(value),
+        Action::Remove(value) | Action::Contains(value) => Some(value),
+        Action::Read | Action::Take | Action::Acquire => operation.answer(),
+        Action::Len | Action::Release | Action::Transaction(_) => None,
+    }
+}
+
+/// A write carries the last token of its client.
+fn tokens(history: &History) -> BTreeMap<usize, i64> {
+    let (mut held, mut tokens) = (BTreeMap::new(), BTreeMap::new());
+    for (index, operation) in history.operations.iter().enumerate() {
+        match (&operation.action, operation.answer()) {
+            (Action::Acquire, Some(&Value::Int(token))) => drop(held.insert(operation.client, token)),
+            (Action::Write(_) | Action::Append(_) | Action::Cas(..), _) => {
+                tokens.extend(held.get(&operation.client).map(|token| (index, *token)));
+            }
+            _ => {}
+        }
+    }
+    tokens
+}

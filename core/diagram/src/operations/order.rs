@@ -1,0 +1,132 @@
+//! The order as points on the bars, and what the object holds along it as a band.
+
+use super::Case;
+use super::scene::{ROW_FONT, Scene};
+use crate::pen::{Area, Ink, Look, Pen};
+use crate::typeset::Font;
+use switchyard_history::{Model, Value};
+
+const NUMBER_FONT: Font = Font::bold(11.0);
+pub(super) const NUMBER_HEIGHT: f64 = 17.0;
+
+/// Where an operation takes effect.
+pub(super) struct Point {
+    /// A place in the scene's bars.
+    pub bar: usize,
+    pub number: usize,
+    pub x: f64,
+    /// Whether its number has room beside the one before it in its row.
+    pub has_room: bool,
+}
+
+/// A stretch of the band.
+pub(super) struct Stretch {
+    pub from: f64,
+    pub ink: Ink,
+    /// The state with its key, and without.
+    labels: [String; 2],
+}
+
+/// The points in the window, in their order.
+///
+/// A verdict's points often share one moment. Here each is put in the middle between a pass that pushes them apart to
+/// the right and one that pushes them to the left; both keep the order, and every point within its bar.
+pub(super) fn points(case: &Case, scene: &Scene) -> Vec<Point> {
+    let place = |(bar, it): (usize, &super::scene::Bar)| Some((it.place?, bar));
+    let mut placed: Vec<_> = scene.bars.iter().enumerate().filter_map(place).collect();
+    placed.retain(|((_, at), _)| at.is_none_or(|at| (scene.window.0..=scene.window.1).contains(&at)));
+    placed.sort_unstable();
+    let end = scene.line.map_or(scene.axis.right, |line| scene.axis.x(line));
+    let range = |&(_, bar): &(_, usize)| {
+        let bar = &scene.bars[bar];
+        let is_open = case.words.operation(bar.operation).answered.is_none();
+        (bar.area.x, if is_open { end } else { bar.area.right().min(end) })
+    };
+    let mut ranges: Vec<_> = placed.iter().map(range).collect();
+    if placed.iter().all(|((_, at), _)| at.is_some()) {
+        (1..ranges.len()).for_each(|it| ranges[it].0 = ranges[it].0.max(ranges[it - 1].0));
+        (1..ranges.len()).rev().for_each(|it| ranges[it - 1].1 = ranges[it - 1].1.min(ranges[it].1));
+        let (bounds, gap) = (ranges.clone(), 20.0);
+        (1..ranges.len()).for_each(|it| ranges[it].0 = (ranges[it - 1].0 + gap).min(bounds[it].1).max(bounds[it].0));
+        (1..ranges.len()).rev().for_each(|it| {
+            ranges[it - 1].1 = (ranges[it].1 - gap).max(bounds[it - 1].0).min(bounds[it - 1].1);
+        });
+    }
+    let mut free_from = vec![f64::MIN; scene.rows.len()];
+    let point = |(((number, _), bar), (low, high)): (((usize, _), usize), (f64, f64))| {
+        let (x, half, free_from) =
+            (f64::midpoint(low, high), number_width(number) / 2.0, &mut free_from[scene.bars[bar].row]);
+        let has_room = x - half >= *free_from && x + half <= scene.axis.right + 4.0;
+        *free_from = if has_room { x + half + 1.0 } else { *free_from };
+        Point { bar, number, x, has_room }
+    };
+    placed.into_iter().zip(ranges).map(point).collect()
+}
+
+/// Replays the order. An operation that changes nothing takes the colour of the state that it finds.
+pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink]) -> Vec<Stretch> {
+    let history = case.words.history;
+    let Some(key) = scene.key.filter(|_| history.model != Model::Transactions) else { return Vec::new() };
+    let order = case.verdict.order.iter().filter(|point| history.operations[point.operation].key == *key);
+    let order: Option<Vec<_>> = order.map(|point| Some((point.operation, point.at?))).collect();
+    let has_line = scene.line.is_some_and(|line| line >= scene.window.0) && case.verdict.caveat.is_none();
+    let Some(order) = order.filter(|order| has_line || (scene.line.is_none() && !order.is_empty())) else {
+        return Vec::new();
+    };
+    let stretch = |from, ink, state: &Value| Stretch {
+        from,
+        ink,
+        labels: [case.words.state(key, state), case.words.state(&Value::Nil, state)],
+    };
+    let (mut state, mut ink) = (history.start(key), Ink::NEUTRAL);
+    let before = order.partition_point(|(_, at)| *at < scene.window.0);
+    for &(operation, _) in &order[..before] {
+        history.model.apply(&mut state, &history.operations[operation]);
+        ink = if super::bars::changes(&history.operations[operation]) { case.index.inks[operation] } else { ink };
+    }
+    let mut band = vec![stretch(scene.axis.left, ink, &state)];
+    for (place, &(operation, at)) in
+        order.iter().enumerate().skip(before).take_while(|(_, (_, at))| *at <= scene.window.1)
+    {
+        history.model.apply(&mut state, &history.operations[operation]);
+        let point = points.binary_search_by_key(&(place + 1), |point| point.number).ok().map(|found| &points[found]);
+        if super::bars::changes(&history.operations[operation]) {
+            let last = band[band.len() - 1].from;
+            let from = point.map_or(scene.axis.x(at), |point| point.x).max(last);
+            ink = case.index.inks[operation];
+            // Stretches without a bar and without a pixel of their own would make the picture grow without bound.
+            if point.is_none() && from - last < 1.0 {
+                band.pop();
+            }
+            band.push(stretch(if point.is_none() && from - last < 1.0 { last } else { from }, ink, &state));
+        } else if let Some(point) = point {
+            inks[point.bar] = ink;
+        }
+    }
+    band
+}
+
+pub(super) fn draw_band(pen: &mut Pen, band: &[Stretch], name: &str, area: Area) {
+    let (font, middle) = (Font::bold(12.0), area.middle().1);
+    pen.text((0.0, middle), ROW_FONT, Ink::TEXT, &ROW_FONT.cut(name, area.x - 8.0));
+    let ends = band.iter().skip(1).map(|next| next.from).chain([area.right()]);
+    for (stretch, to) in band.iter().zip(ends) {
+        let width = to.min(area.right()) - stretch.from;
+        let area = Area { x: stretch.from, width: if width > 3.0 { width - 1.0 } else { width }, ..area };
+        pen.rect(area, 0.0, Look::fill(stretch.ink));
+        if let Some(label) = stretch.labels.iter().find(|label| font.width(label) + 3.0 <= area.width) {
+            pen.centred(area.middle(), font, Ink::ON_CLASS, label);
+        }
+    }
+}
+
+pub(super) fn draw_number(pen: &mut Pen, middle: (f64, f64), number: usize) {
+    let area = Area::around(middle, number_width(number), NUMBER_HEIGHT);
+    pen.rect(area, NUMBER_HEIGHT / 2.0, Look::fill(Ink::TEXT));
+    pen.centred(middle, NUMBER_FONT, Ink::PANEL, &number.to_string());
+    pen.take(area);
+}
+
+fn number_width(number: usize) -> f64 {
+    (NUMBER_FONT.width(&number.to_string()) + 4.0).max(NUMBER_HEIGHT)
+}

@@ -1,0 +1,144 @@
+//! A verdict as a headline, a summary, and the objections that a reader has, each with its answer.
+
+mod misfit;
+mod findings;
+
+use crate::clock::Clock;
+use crate::text::{capitalised, count, say};
+use crate::words::Words;
+use crate::{Language, Recording, definition};
+use serde::{Deserialize, Serialize};
+use switchyard_history::verdict::Caveat;
+use switchyard_history::{Consistency, Holds, Outcome, Verdict};
+
+/// What a recording shows, in one language.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Story {
+    /// None when no promise was checked, or the checker cannot tell.
+    pub holds: Option<bool>,
+    /// The verdict and its plainest reason.
+    pub headline: String,
+    /// What the headline rests on.
+    pub summary: String,
+    /// Questions, each with its answer.
+    pub reasons: Vec<(String, String)>,
+    /// Sentences about the whole.
+    pub facts: Vec<String>,
+}
+
+/// A promise that the recording itself reports as broken leads; the history's verdict is then one of the facts.
+pub(crate) fn tell(recording: &Recording, judged: Option<Story>, language: Language) -> Story {
+    let mut story = match (&recording.broken, judged) {
+        (Some(broken), judged) => {
+            let moment = Clock::of(recording, language).moment(broken.at);
+            let when = say!(language, "The promise breaks at {moment}.", "承诺在 {moment} 被打破。");
+            let (reasons, facts) = judged.map_or_else(Default::default, |story| {
+                (story.reasons, [story.headline].into_iter().chain(story.facts).collect())
+            });
+            let summary = language.paragraph([when, traffic(recording, language)]);
+            Story { holds: Some(false), headline: broken.text.of(language).to_owned(), summary, reasons, facts }
+        }
+        (None, Some(story)) => story,
+        (None, None) if recording.lanes.is_empty() => {
+            Story { headline: say!(language, "Nothing was recorded.", "没有任何记录。"), ..Story::default() }
+        }
+        (None, None) => {
+            let summary = say!(language, "No broken promise is recorded.", "记录中没有被打破的承诺。");
+            Story { headline: traffic(recording, language), summary, ..Story::default() }
+        }
+    };
+    story.facts.splice(0..0, recording.facts.iter().map(|fact| fact.of(language).to_owned()));
+    story
+}
+
+/// The story of a history alone.
+pub(crate) fn of_verdict(words: &Words, consistency: Consistency, verdict: &Verdict) -> Story {
+    let language = words.language;
+    let (name, sentence) = definition(consistency);
+    let (name, called) = (name.of(language), consistency.words().1);
+    // Most promises have an adjective in English; the others are kept or broken.
+    let has_adjective = !matches!(consistency, Consistency::Session(_)) && !called.ends_with("memory");
+    let not = match has_adjective {
+        true => say!(language, "Not {called}", "不满足{name}"),
+        false => say!(language, "{name} broken", "不满足{name}"),
+    };
+    let not = if consistency == Consistency::Fencing { say!(language, "Not fenced", "防护失效") } else { not };
+    let mut story = Story { summary: sentence.of(language).to_owned(), ..Story::default() };
+    let mut because = None;
+    if let Some(misfit) = &verdict.misfit {
+        because = Some(misfit::headline(words, misfit));
+        story.summary = misfit::summary(words, consistency, verdict);
+        story.reasons = misfit::reasons(words, consistency, misfit);
+    }
+    for finding in &verdict.findings {
+        because.get_or_insert_with(|| findings::headline(words, finding));
+        story.reasons.extend(findings::reasons(words, finding));
+    }
+    story.headline = match (verdict.holds, because) {
+        (Holds::Yes, _) if consistency == Consistency::Fencing => say!(language, "Fenced.", "防护有效。"),
+        (Holds::Yes, _) if has_adjective => capitalised(&say!(language, "{called}.", "满足{name}。")),
+        (Holds::Yes, _) => say!(language, "{name} kept.", "满足{name}。"),
+        (Holds::Unknown, _) => say!(language, "{name}: the checker cannot tell.", "{name}：检查器无法判定。"),
+        (Holds::No, Some(because)) => say!(language, "{not}: {because}.", "{not}：{because}。"),
+        (Holds::No, None) => say!(language, "{not}.", "{not}。"),
+    };
+    story.holds = (verdict.holds != Holds::Unknown).then_some(verdict.holds == Holds::Yes);
+    if let (Holds::Yes, length @ 2..) = (verdict.holds, verdict.order.len()) {
+        story.summary = say!(
+            language,
+            "One order of {length} operations explains every answer.",
+            "{length} 个操作可排成一个顺序，解释所有应答。"
+        );
+    }
+    story.facts = [census(words)].into_iter().chain(verdict.caveat.map(|it| caveat(it, language))).collect();
+    story
+}
+
+fn traffic(recording: &Recording, language: Language) -> String {
+    let (messages, lanes) = (recording.messages.len(), recording.lanes.len());
+    if lanes == 0 {
+        return String::new();
+    }
+    let (sent, nodes) = (count(messages, "message"), count(lanes, "node"));
+    match recording.messages.iter().filter(|message| message.arrived.is_none()).count() {
+        0 => say!(language, "{nodes}, {sent}.", "{lanes} 个节点，{messages} 条消息。"),
+        open => say!(
+            language,
+            "{nodes}, {sent}, {open} not delivered.",
+            "{lanes} 个节点，{messages} 条消息，其中 {open} 条未送达。"
+        ),
+    }
+}
+
+fn census(words: &Words) -> String {
+    let (history, language) = (words.history, words.language);
+    let (operations, clients) = (history.operations.len(), history.clients.len());
+    let (all, of) = (count(operations, "operation"), count(clients, "client"));
+    let mut sentence = say!(language, "{all} of {of}", "{clients} 个客户端，{operations} 个操作");
+    let with = |outcome| history.operations.iter().filter(|operation| operation.outcome == outcome).count();
+    if let failed @ 1.. = with(Outcome::Failed) {
+        sentence += &say!(language, ", {failed} failed", "，{failed} 个失败");
+    }
+    if let open @ 1.. = with(Outcome::Unknown) {
+        sentence += &say!(language, ", {open} without an answer", "，{open} 个没有应答");
+    }
+    say!(language, "{sentence}.", "{sentence}。")
+}
+
+fn caveat(caveat: Caveat, language: Language) -> String {
+    match caveat {
+        Caveat::OutOfWork => {
+            say!(language, "The search ended at its bound, with orders left untried.", "搜索达到上限，仍有顺序未尝试。")
+        }
+        Caveat::VersionsOpen => say!(
+            language,
+            "Registers do not show the order of their versions, so an anomaly may be hidden.",
+            "寄存器不显示各版本的先后顺序，因此可能有未被发现的异常。"
+        ),
+        Caveat::WritesByCall => say!(
+            language,
+            "The store is taken to order writes as they were called.",
+            "这里假定存储按调用的先后排列各次写。"
+        ),
+    }
+}

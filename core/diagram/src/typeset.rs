@@ -1,0 +1,84 @@
+//! How wide a text is, without a font at hand.
+//!
+//! The widths are those of a broad sans-serif face, so that a text that is reckoned to fit does in the usual ones.
+
+/// Size and weight of a text.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Font {
+    pub size: f64,
+    pub bold: bool,
+}
+
+impl Font {
+    pub const fn plain(size: f64) -> Self {
+        Self { size, bold: false }
+    }
+
+    pub const fn bold(size: f64) -> Self {
+        Self { size, bold: true }
+    }
+
+    pub fn width(self, text: &str) -> f64 {
+        text.chars().map(|letter| self.advance(letter)).sum()
+    }
+
+    /// The text, or as much of it as fits with an ellipsis.
+    pub fn cut(self, text: &str, room: f64) -> String {
+        if self.width(text) <= room {
+            return text.to_owned();
+        }
+        let mut used = self.advance('…');
+        let fits = |letter: &char| {
+            used += self.advance(*letter);
+            used <= room
+        };
+        text.chars().take_while(fits).collect::<String>().trim_end().to_owned() + "…"
+    }
+
+    /// Lines no wider than `room`. The last of `most` lines ends in an ellipsis if there is more.
+    pub fn wrap(self, text: &str, room: f64, most: usize) -> Vec<String> {
+        let (mut lines, mut rest) = (Vec::new(), text.trim());
+        while !rest.is_empty() && lines.len() + 1 < most {
+            let (line, after) = rest.split_at(self.line_end(rest, room));
+            lines.push(line.trim_end().to_owned());
+            rest = after.trim_start();
+        }
+        lines.extend((!rest.is_empty()).then(|| self.cut(rest, room)));
+        lines
+    }
+
+    /// A line ends at a space or beside a Chinese character, and within a word only where it has neither.
+    fn line_end(self, text: &str, room: f64) -> usize {
+        let (mut used, mut last_break, mut before) = (0.0, None, ' ');
+        for (place, letter) in text.char_indices() {
+            let clings = "，。：；？！、）”".contains(letter) || "（“".contains(before);
+            if place > 0 && (letter == ' ' || ((is_wide(letter) || is_wide(before)) && !clings)) {
+                last_break = Some(place);
+            }
+            used += self.advance(letter);
+            if used > room && place > 0 {
+                return last_break.unwrap_or(place);
+            }
+            before = letter;
+        }
+        text.len()
+    }
+
+    fn advance(self, letter: char) -> f64 {
+        let ems = match letter {
+            _ if is_wide(letter) => return self.size,
+            'i' | 'j' | 'l' | 'I' | '\'' | '.' | ',' | ':' | ';' | '|' | '!' | ' ' => 0.3,
+            'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '-' | '/' | '"' => 0.39,
+            'm' | 'M' | 'W' | '@' | '%' | '…' | '→' | '“' | '”' => 0.95,
+            'w' | '=' | '+' | '<' | '>' | '#' | '&' | '−' => 0.8,
+            'a'..='z' | '_' | '?' => 0.59,
+            '0'..='9' => 0.63,
+            _ => 0.72,
+        };
+        ems * self.size * if self.bold { 1.08 } else { 1.0 }
+    }
+}
+
+fn is_wide(letter: char) -> bool {
+    letter >= '\u{2e80}'
+}

@@ -1,0 +1,163 @@
+//! Operations in words. A sentence calls an operation what its bar calls it.
+
+use crate::Language;
+use crate::clock::Clock;
+use crate::text::{say, shortened};
+use switchyard_history::{Access, Action, Consistency, History, Model, Operation, Value};
+
+/// The most accesses of a transaction that are named.
+const ACCESSES_MAX: usize = 6;
+
+/// Names the parts of one history in one language.
+#[derive(Clone, Copy)]
+pub(crate) struct Words<'h> {
+    pub history: &'h History,
+    pub clock: Clock,
+    pub language: Language,
+    /// Whether operations name their keys.
+    pub keyed: bool,
+}
+
+/// True for a promise that cannot be judged one key at a time.
+pub(crate) fn spans_keys(consistency: Consistency) -> bool {
+    !matches!(consistency, Consistency::Linearizable | Consistency::BoundedStaleness)
+}
+
+/// A key that is a number would be taken for a value, and a path needs no quotes.
+pub(crate) fn key_name(key: &Value) -> String {
+    match key {
+        Value::Int(_) => format!("#{key}"),
+        Value::Text(path) if path.starts_with('/') => key.to_string().trim_matches('"').to_owned(),
+        _ => key.to_string(),
+    }
+}
+
+impl<'h> Words<'h> {
+    pub fn operation(&self, index: usize) -> &'h Operation {
+        &self.history.operations[index]
+    }
+
+    /// A client at the head of its row.
+    pub fn row(&self, client: usize) -> String {
+        match &self.history.clients[client] {
+            Value::Text(name) => shortened(name, 40),
+            other => other.to_string(),
+        }
+    }
+
+    /// The client of an operation, in a sentence.
+    pub fn client(&self, index: usize) -> String {
+        let client = self.operation(index).client;
+        match &self.history.clients[client] {
+            Value::Int(number) => say!(self.language, "client {number}", "客户端 {number}"),
+            _ => self.row(client),
+        }
+    }
+
+    /// Such as `B's read 2`.
+    pub fn name(&self, index: usize) -> String {
+        let (client, label) = (self.client(index), self.label(index));
+        match self.operation(index).action {
+            Action::Transaction(_) => say!(self.language, "{client}'s [{label}]", "{client} 的事务“{label}”"),
+            _ => say!(self.language, "{client}'s {label}", "{client} 的“{label}”"),
+        }
+    }
+
+    /// What stands on a bar: `write 3`, or `write x = 3`.
+    pub fn label(&self, index: usize) -> String {
+        let operation = self.operation(index);
+        if let Action::Transaction(accesses) = &operation.action {
+            return self.accesses(accesses);
+        }
+        format!("{} {}", self.verb(operation), self.object(index)).trim_end().to_owned()
+    }
+
+    /// The label without its verb.
+    pub fn object(&self, index: usize) -> String {
+        let (operation, value) = (self.operation(index), self.value(index));
+        if !self.keyed || operation.key == Value::Nil {
+            return value;
+        }
+        let key = key_name(&operation.key);
+        match operation.action {
+            _ if value.is_empty() => key,
+            Action::Read | Action::Write(_) => format!("{key} = {value}"),
+            _ => format!("{key}: {value}"),
+        }
+    }
+
+    /// The label without verb and key.
+    pub fn value(&self, index: usize) -> String {
+        let operation = self.operation(index);
+        let answer = operation.answer();
+        let asked = match &operation.action {
+            Action::Read | Action::Take | Action::Len => return answer.map_or("…".to_owned(), Value::to_string),
+            Action::Contains(member) => {
+                return format!("{member}: {}", answer.map_or("…".to_owned(), Value::to_string));
+            }
+            Action::Write(value) | Action::Append(value) | Action::Add(value) | Action::Remove(value) => {
+                value.to_string()
+            }
+            Action::Cas(from, to) => format!("{from}→{to}"),
+            Action::Acquire | Action::Release | Action::Transaction(_) => String::new(),
+        };
+        match answer {
+            Some(Value::Flag(false)) => say!(self.language, "{asked} refused", "{asked} 被拒").trim_start().to_owned(),
+            Some(Value::Int(token)) if operation.action == Action::Acquire => {
+                say!(self.language, "token {token}", "令牌 {token}")
+            }
+            _ => asked,
+        }
+    }
+
+    /// What an object holds: `x = 3`, or `held`.
+    pub fn state(&self, key: &Value, state: &Value) -> String {
+        match (self.history.model, state, key) {
+            (Model::Lock, Value::Flag(true), _) => say!(self.language, "held", "已占用"),
+            (Model::Lock, Value::Flag(false), _) => say!(self.language, "free", "空闲"),
+            (_, _, Value::Nil) => state.to_string(),
+            _ => format!("{} = {state}", key_name(key)),
+        }
+    }
+
+    fn verb(&self, operation: &Operation) -> &'static str {
+        if self.language == Language::En {
+            return match operation.name {
+                "r" => "read",
+                "w" => "write",
+                name => name,
+            };
+        }
+        match (&operation.action, self.history.model) {
+            (Action::Read, _) => "读",
+            (Action::Write(_), _) if operation.name == "delete" => "删除",
+            (Action::Write(_), _) => "写",
+            (Action::Cas(..), _) => "CAS",
+            (Action::Append(_), _) => "追加",
+            (Action::Add(_), Model::Queue) => "入队",
+            (Action::Add(_), Model::Stack) => "入栈",
+            (Action::Add(_), Model::Counter) => "加",
+            (Action::Add(_), _) => "添加",
+            (Action::Take, Model::Stack) => "出栈",
+            (Action::Take, _) => "出队",
+            (Action::Remove(_), _) => "移除",
+            (Action::Contains(_), _) => "包含",
+            (Action::Len, _) => "长度",
+            (Action::Acquire, _) => "加锁",
+            (Action::Release, _) => "解锁",
+            (Action::Transaction(_), _) => "事务",
+        }
+    }
+
+    fn accesses(&self, all: &[Access]) -> String {
+        let shown = all.iter().take(ACCESSES_MAX).map(|access| {
+            let key = key_name(access.key());
+            match access {
+                Access::Read(_, value) => say!(self.language, "read {key} = {value}", "读 {key} = {value}"),
+                Access::Write(_, value) => say!(self.language, "write {key} = {value}", "写 {key} = {value}"),
+                Access::Append(_, value) => say!(self.language, "append {value} to {key}", "向 {key} 追加 {value}"),
+            }
+        });
+        shown.chain((all.len() > ACCESSES_MAX).then(|| "…".to_owned())).collect::<Vec<_>>().join(", ")
+    }
+}
