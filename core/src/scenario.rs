@@ -45,7 +45,6 @@ pub(crate) use mend::{mended, unfenced};
 pub use policies::Policies;
 pub(crate) use read::Flaw;
 pub(crate) use read::checked;
-pub(crate) use write::to_yaml;
 pub use read::{ScenarioError, TEXT_LIMIT, from_text};
 pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, Spell};
 #[cfg(feature = "schema")]
@@ -58,6 +57,7 @@ pub use service::{
 };
 pub use shared::Shared;
 pub use workload::{Arrivals, Distribution, Keys};
+pub(crate) use write::to_yaml;
 
 use crate::clock::{Duration, Time};
 use crate::consensus::ControlPolicy;

@@ -70,7 +70,9 @@ impl Builtin {
     pub(super) fn condition(&self) -> Option<Text> {
         match self.name {
             "live-partial-5" => Some(text!("time > 9s and on leader change", "9 秒之后领导者仍在更替")),
-            "live-stuck-candidate" => Some(text!("time > 5s and 1 leader and 1 candidate", "5 秒之后，有了领导者却仍有候选者")),
+            "live-stuck-candidate" => {
+                Some(text!("time > 5s and 1 leader and 1 candidate", "5 秒之后，有了领导者却仍有候选者"))
+            }
             _ => None,
         }
     }

@@ -27,11 +27,13 @@ impl Condition {
         if let Some(promise) = Promise::all().find(|it| is(it.breach()) || is(it.name()) || text == it.key()) {
             return Ok(Self::Breach(promise));
         }
-        let whole = |word| if matches!(word, "p50" | "p95" | "p99") { format!("all.response.{word}") } else { word.into() };
+        let whole =
+            |word| if matches!(word, "p50" | "p95" | "p99") { format!("all.response.{word}") } else { word.into() };
         let sentence = text.split(' ').map(whole).collect::<Vec<String>>().join(" ");
         let read = Predicate::parse(&sentence).and_then(|read| read.check(names).map(|()| read));
         read.map(Self::Sentence).map_err(|mistake| {
-            let known: Vec<_> = Promise::all().map(Promise::breach).chain([Self::any_breach()]).map(|it| it.en).collect();
+            let known: Vec<_> =
+                Promise::all().map(Promise::breach).chain([Self::any_breach()]).map(|it| it.en).collect();
             format!("{mistake}{}", hint(text, &known.iter().map(String::as_str).collect::<Vec<_>>()))
         })
     }

@@ -41,26 +41,43 @@ impl Promise {
         let invariant = match self {
             Self::Log(invariant) => invariant,
             Self::CommitConsistency => {
-                return ["commit_consistency", "提交一致性", "a follower commits before its leader", "跟随者先于领导者提交"];
+                return [
+                    "commit_consistency",
+                    "提交一致性",
+                    "a follower commits before its leader",
+                    "跟随者先于领导者提交",
+                ];
             }
             Self::Linearizability => return ["linearizability", "线性一致性", "a read was stale", "读到了过期的值"],
         };
         match invariant {
-            Invariant::ElectionSafety => ["election_safety", "选举安全性", "two leaders in one term", "同一任期有两个领导者"],
+            Invariant::ElectionSafety => {
+                ["election_safety", "选举安全性", "two leaders in one term", "同一任期有两个领导者"]
+            }
             Invariant::LeaderAppendOnly => {
                 ["leader_append_only", "领导者只追加", "a leader cuts its own log", "领导者截断了自己的日志"]
             }
-            Invariant::LogMatching => {
-                ["log_matching", "日志匹配", "two logs share an entry and differ up to it", "两份日志有同一条目，此前的内容却不同"]
-            }
+            Invariant::LogMatching => [
+                "log_matching",
+                "日志匹配",
+                "two logs share an entry and differ up to it",
+                "两份日志有同一条目，此前的内容却不同",
+            ],
             Invariant::LeaderCompleteness => {
                 ["leader_completeness", "领导者完整性", "a leader lacks a committed entry", "领导者缺少已提交的条目"]
             }
-            Invariant::StateMachineSafety => {
-                ["state_machine_safety", "状态机安全性", "two entries are committed at one index", "同一位置提交了两个不同的条目"]
+            Invariant::StateMachineSafety => [
+                "state_machine_safety",
+                "状态机安全性",
+                "two entries are committed at one index",
+                "同一位置提交了两个不同的条目",
+            ],
+            Invariant::ExactlyOnce => {
+                ["exactly_once", "恰好一次", "a task is recorded as done twice", "任务被两次记为完成"]
             }
-            Invariant::ExactlyOnce => ["exactly_once", "恰好一次", "a task is recorded as done twice", "任务被两次记为完成"],
-            Invariant::Fencing => ["fencing", "防护", "an outdated attempt is recorded as done", "过时的尝试被记为完成"],
+            Invariant::Fencing => {
+                ["fencing", "防护", "an outdated attempt is recorded as done", "过时的尝试被记为完成"]
+            }
             Invariant::PeriodOrder => {
                 ["period_order", "任期次序", "a replica holds more than it has promised", "副本持有超出其承诺的内容"]
             }

@@ -14,11 +14,11 @@ pub use step::Step;
 use super::promise::Promise;
 use crate::check::LogChecker;
 use crate::consensus::{
-    Alarm, AnyMessage, AnyParams, Index, Membership, Named as _, Proposal, Protocol as _, ReplicaSet, Request,
-    RequestId, Role, Settings as _, Stamp,
+    Alarm, AnyMessage, AnyParams, AnyTimer, Index, Membership, Named as _, Proposal, Protocol as _, ReplicaSet,
+    Request, RequestId, Role, Settings as _, Stamp,
 };
 use crate::ids::ReplicaId;
-use crate::predicate::Happened;
+use crate::predicate::{Happened, Happening};
 use node::{Node, Register};
 use record::Event;
 use std::hash::{Hash, Hasher};
@@ -151,9 +151,9 @@ impl Replicas {
                 self.end_leases();
                 self.call(*id, |replica, out| replica.on_request(Request::Campaign, out));
             }
-            Step::Timeout(id) => self.fire(*id, node(id)?.timers(Alarm::Election).next()?),
-            Step::Heartbeat(id) => self.fire(*id, node(id)?.timers(Alarm::Heartbeat).next()?),
-            Step::Timer(id, place) => self.fire(*id, node(id)?.timers(Alarm::Other).nth((*place).into())?),
+            Step::Timeout(id) => self.fire_nth(*id, Alarm::Election, 0)?,
+            Step::Heartbeat(id) => self.fire_nth(*id, Alarm::Heartbeat, 0)?,
+            Step::Timer(id, place) => self.fire_nth(*id, Alarm::Other, *place)?,
             Step::Write(id) => {
                 node(id).filter(|node| node.replica.status().role == Role::Leader)?;
                 let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: number? };
@@ -174,7 +174,7 @@ impl Replicas {
                 }
                 self.checker.crashed(*id);
                 self.note(Event::Restarted(*id));
-                self.happened = crate::predicate::Happening::Crash.into();
+                self.happened = Happening::Crash.into();
                 self.start(*id);
             }
             Step::Deliver(pick) => self.deliver(self.place_of(pick)?),
@@ -238,7 +238,13 @@ impl Replicas {
         }
     }
 
-    fn fire(&mut self, id: ReplicaId, timer: crate::consensus::AnyTimer) {
+    fn fire_nth(&mut self, id: ReplicaId, alarm: Alarm, place: u8) -> Option<()> {
+        let timer = self.nodes.get(id.index())?.timers(alarm).nth(place.into())?;
+        self.fire(id, timer);
+        Some(())
+    }
+
+    fn fire(&mut self, id: ReplicaId, timer: AnyTimer) {
         if !matches!(timer.alarm(), Alarm::Heartbeat | Alarm::Expiry) {
             self.end_leases();
         }

@@ -90,6 +90,12 @@ impl Exploration {
                 text: finding.path.map(&written),
             }
         };
-        Self { states, transitions, depth, complete, properties: findings.into_iter().zip(names).map(outcome).collect() }
+        Self {
+            states,
+            transitions,
+            depth,
+            complete,
+            properties: findings.into_iter().zip(names).map(outcome).collect(),
+        }
     }
 }

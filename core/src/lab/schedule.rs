@@ -131,12 +131,19 @@ impl Schedule {
         let own = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
         let of_tasks = [Invariant::ExactlyOnce, Invariant::Fencing];
         let common = Invariant::COMMON.into_iter().filter(move |it| !of_tasks.contains(it));
-        common.chain(own.iter().copied()).map(Promise::Log).chain([Promise::CommitConsistency, Promise::Linearizability])
+        common
+            .chain(own.iter().copied())
+            .map(Promise::Log)
+            .chain([Promise::CommitConsistency, Promise::Linearizability])
     }
 
     pub(super) fn conditions(&self) -> Vec<Text> {
         let breaches = self.promises().map(Promise::breach);
-        [Condition::any_breach()].into_iter().chain(breaches).chain([text!("two leaders", "同时有两个领导者")]).collect()
+        [Condition::any_breach()]
+            .into_iter()
+            .chain(breaches)
+            .chain([text!("two leaders", "同时有两个领导者")])
+            .collect()
     }
 
     pub(super) fn recording(&self) -> Recording {

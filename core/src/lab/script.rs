@@ -6,15 +6,15 @@ use super::report::Catch;
 use super::shrink::shrink;
 use super::storm::{AGAINST_CLIENTS, AGAINST_SAFETY, AGAINST_WORKERS, Storm};
 use crate::clock::{Duration, Time};
-use crate::consensus::ControlPolicy;
-use crate::dist::Sampler;
+use crate::consensus::{ControlPolicy, Invariant};
 use crate::order::sort_by_key;
 use crate::predicate::{Facts as _, Happened, Predicate};
 use crate::rng::Rng;
-use crate::scenario::{Input, Scenario, Step};
+use crate::scenario::{Impair, Input, Scenario, Slow, Step, Way};
 use crate::trace::{Candidate, Event, EventKind, Sink};
 use crate::world::World;
 use crate::{link, swarm};
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use switchyard_diagram::{Chance, Text, text};
 
@@ -29,7 +29,7 @@ const MOMENTS: u64 = 20;
 
 pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
     let of_tasks = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
-    let breaches = [Promise::Log(crate::consensus::Invariant::ElectionSafety), Promise::Linearizability];
+    let breaches = [Promise::Log(Invariant::ElectionSafety), Promise::Linearizability];
     let of_replicas = [Condition::any_breach(), text!("two leaders", "同时有两个领导者")];
     let of_replicas = of_replicas.into_iter().chain(breaches.map(Promise::breach)).filter(|_| scenario.is_replicated());
     of_replicas.chain(of_tasks.into_iter().filter(|_| !scenario.nodes.is_empty())).collect()
@@ -46,20 +46,30 @@ pub(super) fn hunt(
         if !progress(tried) {
             break;
         }
-        let under = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
+        let under =
+            |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
         let faults = storm(scenario, seed);
         let Some(hit) = first_hit(&under(&faults), &condition)? else { continue };
         let faults: Vec<_> = faults.into_iter().filter(|step| step.at <= hit.at).collect();
         let steps_before = faults.len();
         let mut last = hit;
-        let mut holds = |faults: &[Step]| first_hit(&under(faults), &condition).ok().flatten().map(|hit| last = hit).is_some();
+        let mut holds =
+            |faults: &[Step]| first_hit(&under(faults), &condition).ok().flatten().map(|hit| last = hit).is_some();
         let faults = shrink(faults, &mut holds);
         let found = under(&faults);
         // Claims and lanes belong to the run that the scenario's author meant.
-        let found = Scenario { expect: Default::default(), lanes: Vec::new(), summary: String::new(), ..found };
+        let found = Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..found };
         let storyboard = faults.iter().map(told).chain([timed(last.at, &condition.met(last.broken))]).collect();
         let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));
-        return Ok(Some(Catch { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }));
+        return Ok(Some(Catch {
+            seed,
+            steps_before,
+            steps: faults.len(),
+            text,
+            link,
+            on_playground: true,
+            storyboard,
+        }));
     }
     Ok(None)
 }
@@ -70,8 +80,7 @@ fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let names = scenario.names();
     let end = scenario.until.map_or(STORMS_END, |until| Time(until.0 / 2));
     let start = Time(rng.below(end.0 / 1_000 + 1) * 1_000 * rng.below(2));
-    let latency = scenario.network.latency.as_ref().and_then(|latency| Sampler::new(latency).ok());
-    let hop = latency.map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
+    let hop = scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));
     let turns = [0, 2, 10, 40, 40, 40][rng.below(6) as usize];
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
     let mut steps = match abilities.filter(|_| names.workers.is_empty() || rng.below(3) > 0) {
@@ -150,7 +159,7 @@ pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Res
     let horizon = hit.at + Duration(hit.at.0 / 4);
     let scripted = script.iter().map(|step| step.at).filter(|at| *at < hit.at).rev().take(MOMENTS as usize);
     let even = (0..=MOMENTS).map(|part| Time((u128::from(hit.at.0) * u128::from(part) / u128::from(MOMENTS)) as u64));
-    let moments: std::collections::BTreeSet<_> = even.chain(scripted).collect();
+    let moments: BTreeSet<_> = even.chain(scripted).collect();
     let mut before = None;
     let chance = |at: Time| {
         let mut past = World::new(&up_to(at)).map_err(|problem| problem.to_string())?;
@@ -184,12 +193,14 @@ fn told(step: &Step) -> Text {
         Input::Read(node) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),
         Input::Write(letter) => text!("A client writes {letter}.", "客户端写入 {letter}。"),
         Input::Heal(_) => text!("The network heals.", "网络恢复。"),
-        Input::Drift { node, rate } => text!("The clock of {node} runs at {rate}×.", "{node} 的时钟以 {rate} 倍速运行。"),
-        Input::Cut(crate::scenario::Way { from, to }) => text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。"),
-        Input::Impair(crate::scenario::Impair { from, to, delay, .. }) => {
+        Input::Drift { node, rate } => {
+            text!("The clock of {node} runs at {rate}×.", "{node} 的时钟以 {rate} 倍速运行。")
+        }
+        Input::Cut(Way { from, to }) => text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。"),
+        Input::Impair(Impair { from, to, delay, .. }) => {
             text!("Messages from {from} to {to} are up to {delay} late.", "{from} 发往 {to} 的消息最多延迟 {delay}。")
         }
-        Input::Slow(crate::scenario::Slow { node, factor: Some(factor), .. }) => {
+        Input::Slow(Slow { node, factor: Some(factor), .. }) => {
             text!("{node} works at {factor}× its speed.", "{node} 以 {factor} 倍速工作。")
         }
         Input::Partition(groups) => {

@@ -101,7 +101,12 @@ impl Subject {
                 text,
                 link: Some(link::encode(it, &[], Time::ZERO, None)),
                 on_playground: true,
-                conditions: self.builtin.and_then(Builtin::condition).into_iter().chain(script::conditions(it)).collect(),
+                conditions: self
+                    .builtin
+                    .and_then(Builtin::condition)
+                    .into_iter()
+                    .chain(script::conditions(it))
+                    .collect(),
                 ..head(&it.title, &it.summary)
             },
             Kind::Recorded(_) => About { text, link: link(), ..About::default() },
@@ -136,7 +141,9 @@ impl Subject {
         let (found, seed, steps_before, steps, storyboard) = match (&self.kind, self.schedule()) {
             (Kind::Scenario(scenario), _) => return script::hunt(scenario, condition, seeds, progress),
             (Kind::Experiment(it), Some(schedule)) => {
-                let Some((seed, before, found, story)) = schedule.hunt(condition, seeds, progress)? else { return Ok(None) };
+                let Some((seed, before, found, story)) = schedule.hunt(condition, seeds, progress)? else {
+                    return Ok(None);
+                };
                 let steps = found.steps.len();
                 (Experiment { schedule: Some(found), ..it.another() }, seed, before, steps, story)
             }
@@ -155,11 +162,14 @@ impl Subject {
         let nothing = || "only a schedule or a model can be explored: hunt in this one".to_owned();
         let Kind::Experiment(it) = &self.kind else { return Err(nothing()) };
         if let Some(model) = &it.model {
-            return Ok(model.explore(limits, progress, |model| Experiment { model: Some(model), ..it.another() }.to_yaml()));
+            return Ok(
+                model.explore(limits, progress, |model| Experiment { model: Some(model), ..it.another() }.to_yaml())
+            );
         }
         let schedule = it.schedule.as_ref().ok_or_else(nothing)?;
         let (space, limits) = (schedule.space()?, Limits { states: limits.states.min(REPLICA_STATES_MAX), ..*limits });
-        let written = |steps| Experiment { schedule: Some(Schedule { steps, ..schedule.clone() }), ..it.another() }.to_yaml();
+        let written =
+            |steps| Experiment { schedule: Some(Schedule { steps, ..schedule.clone() }), ..it.another() }.to_yaml();
         Ok(Exploration::of(explore(&space, &limits, progress), space.names(), written))
     }
 

@@ -79,14 +79,15 @@ pub(super) fn shorten(start: &Replicas, mut steps: Vec<Step>, condition: &Condit
     loop {
         steps = shrink(steps, &mut holds);
         let pairs = (0..steps.len()).flat_map(|one| (one + 1..steps.len().min(one + 4)).map(move |other| (one, other)));
-        let mut merged = pairs.flat_map(|pair| groups.iter().map(move |group| (pair, *group))).flat_map(|(pair, group)| {
-            [pair, (pair.1, pair.0)].map(|(kept, removed)| {
-                let mut merged = steps.clone();
-                merged[kept] = Step::Talk(group);
-                merged.remove(removed);
-                merged
-            })
-        });
+        let mut merged =
+            pairs.flat_map(|pair| groups.iter().map(move |group| (pair, *group))).flat_map(|(pair, group)| {
+                [pair, (pair.1, pair.0)].map(|(kept, removed)| {
+                    let mut merged = steps.clone();
+                    merged[kept] = Step::Talk(group);
+                    merged.remove(removed);
+                    merged
+                })
+            });
         match merged.find(|merged| holds(merged)) {
             Some(shorter) => steps = shorter,
             None => return steps,

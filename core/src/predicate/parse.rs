@@ -154,7 +154,13 @@ impl Parser {
     fn how(&mut self) -> Read<How> {
         let is = self.take("is");
         let how = match () {
-            () if self.take("<") || self.take("below") || self.phrase(["less", "than"]) || self.phrase(["fewer", "than"]) => How::Less,
+            () if self.take("<")
+                || self.take("below")
+                || self.phrase(["less", "than"])
+                || self.phrase(["fewer", "than"]) =>
+            {
+                How::Less
+            }
             () if self.take("<=") || self.phrase(["at", "most"]) => How::AtMost,
             () if self.take(">=") || self.phrase(["at", "least"]) => How::AtLeast,
             () if self.take(">") || self.take("above") || self.phrase(["more", "than"]) => How::More,

@@ -1,6 +1,5 @@
 //! Every protocol in a world: what all have to do, what their mistakes break, and how they differ side by side.
 
-use switchyard::{builtin, expect};
 use switchyard::clock::Time;
 use switchyard::consensus::{Consensus, ControlPolicy, Reason as _, profile};
 use switchyard::policy::Family as _;
@@ -9,6 +8,7 @@ use switchyard::scenario::Scenario;
 use switchyard::trace::{Candidate, Event, EventKind, Invariant, Sink};
 use switchyard::view::{ProbeFigures, View};
 use switchyard::world::World;
+use switchyard::{builtin, expect};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

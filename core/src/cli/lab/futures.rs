@@ -37,11 +37,14 @@ impl Futures {
         let line = |Chance { at, hits, samples, causes }: &Chance| {
             let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
             let bar = "█".repeat((hits * 20 / samples) as usize);
-            format!("{:>12} {:>4} % {bar:<20} {}", moment(*at), hits * 100 / samples, causes.join(" ")).trim_end().to_owned()
+            format!("{:>12} {:>4} % {bar:<20} {}", moment(*at), hits * 100 / samples, causes.join(" "))
+                .trim_end()
+                .to_owned()
         };
         print(self.json, &curve, || {
             let certain = curve.iter().rev().take_while(|chance| chance.hits == chance.samples).last();
-            let since = certain.map(|chance| format!("From {} on it happens in every future that was sampled.", moment(chance.at)));
+            let since = certain
+                .map(|chance| format!("From {} on it happens in every future that was sampled.", moment(chance.at)));
             curve.iter().map(line).chain(since).collect()
         })?;
         Ok(ExitCode::SUCCESS)

@@ -52,13 +52,16 @@ impl Hunt {
         let catch = self.search(&subject, &condition).map_err(Error::msg)?;
         let seconds = began.elapsed().as_secs_f64();
         let Some(found) = &catch else {
-            print(self.json, &catch, || vec![format!("Not found in {} seeds, {seconds:.2} s: {condition}.", self.seeds)])?;
+            print(self.json, &catch, || {
+                vec![format!("Not found in {} seeds, {seconds:.2} s: {condition}.", self.seeds)]
+            })?;
             return Ok(ExitCode::SUCCESS);
         };
         save(self.output.as_deref(), &found.text)?;
         print(self.json, &catch, || {
             let Catch { seed, steps_before, steps, link, .. } = found;
-            let head = format!("Found with seed {seed} in {seconds:.2} s, and shrunk from {steps_before} steps to {steps}.");
+            let head =
+                format!("Found with seed {seed} in {seconds:.2} s, and shrunk from {steps_before} steps to {steps}.");
             let story = found.storyboard.iter().map(|sentence| format!("  {}", sentence.en));
             let page = if found.on_playground { "play" } else { "lab" };
             [head, String::new()].into_iter().chain(story).chain([String::new(), format!("{page}/#{link}")]).collect()

@@ -37,7 +37,8 @@ impl<C: Value, S: Value> Zab<C, S> {
         // Within an epoch a history only grows: a NewLeader that comes late must not cut acknowledged proposals.
         if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
             out.note(Why::TookHistory { epoch, zxid: history.last });
-            let history = if self.params.mistake == Some(Mistake::NoTruncation) { self.extended(history) } else { history };
+            let history =
+                if self.params.mistake == Some(Mistake::NoTruncation) { self.extended(history) } else { history };
             let write = self.take(history, out);
             if self.params.mistake != Some(Mistake::AckBeforeDisk) {
                 self.persist(write, out);

@@ -46,7 +46,8 @@ impl Replicas {
         let boot = Boot { id, params: self.params, membership: self.membership, storage: storage.clone() };
         let replica = Replica::start(boot, &mut out);
         let (status, register) = (replica.status(), Register::default());
-        let node = Arc::new(Node { replica, storage, timers: Vec::new(), register, writes: Vec::new(), reads: Vec::new() });
+        let node =
+            Arc::new(Node { replica, storage, timers: Vec::new(), register, writes: Vec::new(), reads: Vec::new() });
         match self.nodes.get_mut(id.index()) {
             Some(old) => *old = node,
             None => self.nodes.push(node),
@@ -83,7 +84,9 @@ impl Replicas {
                     }
                 }
                 Effect::Restore { state, .. } => node.register = state,
-                Effect::TakeSnapshot { index } => snapshot = Some(Request::Snapshot { index, state: node.register, bytes: 1 }),
+                Effect::TakeSnapshot { index } => {
+                    snapshot = Some(Request::Snapshot { index, state: node.register, bytes: 1 })
+                }
                 Effect::Respond(Response::ReadAt { id: request, .. }) => self.answer(id, request, true),
                 Effect::Respond(Response::NotLeader { id: request, .. } | Response::Refused { id: request, .. }) => {
                     self.answer(id, request, false);

@@ -1,7 +1,7 @@
 //! From the steps of a schedule to what is drawn.
 
 use super::{Replicas, Step};
-use crate::consensus::{ControlPolicy, Index, MessageName, Protocol as _, RequestId, Role, Status, profile};
+use crate::consensus::{ControlPolicy, Index, MessageName, Payload, Protocol as _, RequestId, Role, Status, profile};
 use crate::ids::ReplicaId;
 use crate::lab::promise::Promise;
 use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
@@ -136,13 +136,16 @@ impl Recorder<'_> {
                 let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
                 let term = self.control.numbering().label(entry.term);
                 match entry.payload {
-                    crate::consensus::Payload::Command { command, .. } => format!("{term}:x={command}"),
+                    Payload::Command { command, .. } => format!("{term}:x={command}"),
                     _ => term,
                 }
             };
             let log = (status.base.0 + 1..=status.last.0).map(entry).collect::<Vec<_>>().join(", ");
             let (Text { en, zh }, commit) = (self.period(status), status.commit);
-            let fact = text!("{id} ends in {en} with the log [{log}], {commit} committed.", "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。");
+            let fact = text!(
+                "{id} ends in {en} with the log [{log}], {commit} committed.",
+                "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。"
+            );
             self.recording.facts.push(fact);
         }
         let operations: Vec<_> = self.operations.into_iter().map(|(.., operation)| operation).collect();

@@ -9,7 +9,17 @@ use std::fmt;
 use switchyard_diagram::{Text, text};
 
 const VERBS: [&str; 12] = [
-    "campaign", "timeout", "heartbeat", "timer", "write", "read", "restart", "deliver", "exchange", "duplicate", "drop",
+    "campaign",
+    "timeout",
+    "heartbeat",
+    "timer",
+    "write",
+    "read",
+    "restart",
+    "deliver",
+    "exchange",
+    "duplicate",
+    "drop",
     "talk",
 ];
 
@@ -121,7 +131,11 @@ impl TryFrom<String> for Step {
             ref words => {
                 let near = words.first().filter(|verb| !VERBS.contains(verb)).map(|verb| hint(verb, &VERBS));
                 let such = "campaign n1, timer n1 1, deliver RequestVote n1 n2, drop n1 n2 or talk n1 n2";
-                return Err(format!("{:?} is no step: expected one such as {such}{}", short(&text), near.unwrap_or_default()));
+                return Err(format!(
+                    "{:?} is no step: expected one such as {such}{}",
+                    short(&text),
+                    near.unwrap_or_default()
+                ));
             }
         })
     }
@@ -161,17 +175,26 @@ impl Step {
                 text!("{from}'s {kind} reaches {to}.", "{from} 的 {kind} 到达 {to}。")
             }
             Self::Deliver(Pick { kind, from, to, .. }) => {
-                text!("{from}'s {kind} overtakes an earlier one and reaches {to}.", "{from} 的 {kind} 超过了前一条，到达 {to}。")
+                text!(
+                    "{from}'s {kind} overtakes an earlier one and reaches {to}.",
+                    "{from} 的 {kind} 超过了前一条，到达 {to}。"
+                )
             }
             Self::Exchange(Pick { kind, from, to, older: 0 }) => {
-                text!("{from}'s {kind} reaches {to}, and the answer comes back.", "{from} 的 {kind} 到达 {to}，答复随即返回。")
+                text!(
+                    "{from}'s {kind} reaches {to}, and the answer comes back.",
+                    "{from} 的 {kind} 到达 {to}，答复随即返回。"
+                )
             }
             Self::Exchange(Pick { kind, from, to, .. }) => text!(
                 "{from}'s {kind} overtakes an earlier one and reaches {to}, and the answer comes back.",
                 "{from} 的 {kind} 超过前一条到达 {to}，答复随即返回。"
             ),
             Self::Duplicate(Pick { kind, from, to, .. }) => {
-                text!("The network duplicates {from}'s {kind} to {to}.", "{from} 发往 {to} 的 {kind} 被网络复制了一份。")
+                text!(
+                    "The network duplicates {from}'s {kind} to {to}.",
+                    "{from} 发往 {to} 的 {kind} 被网络复制了一份。"
+                )
             }
             Self::Drop(from, to) => text!("What {from} has sent to {to} is lost.", "{from} 发往 {to} 的消息全部丢失。"),
             Self::Talk(nodes) => {
