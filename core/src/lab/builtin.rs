@@ -99,9 +99,9 @@ const OWN: [Builtin; 15] = table! {
     BrokenRules "raft-commit-old-term" "Raft：凭副本数提交旧任期的条目"
         "旧任期的条目即使已在多数副本上，仍可能被覆盖。领导者若只凭副本数就提交它，后来的领导者就可能缺少已提交的条目（Raft 论文图 8）。";
     BrokenRules "raft-no-consistency-check" "Raft：不核对前一个条目"
-        "跟随者不核对前一个条目就追加。一条消息超过了另一条，两份日志的同一位置就出现了不同的内容。";
+        "跟随者不核对前一个条目就追加。它漏掉了一个条目，把下一个存在了那个位置，两份日志于是在同一条目之前出现了分歧。";
     BrokenRules "raft-duplicate-vote-counted" "Raft：一张选票算了两次"
-        "候选者只给选票计数，不记谁投了票。网络复制了一条答复，同一任期就有了两个领导者。";
+        "候选者只给选票计数，不记谁投了票。网络复制了一条消息，同一任期就有了两个领导者。";
     BrokenRules "raft-read-before-own-commit" "Raft：新领导者过早答复读请求"
         "新领导者在本任期提交之前，并不知道前任提交到了哪里。这时答复读请求，就会漏掉已经完成的写入。";
     BrokenRules "raft-learner-counted" "Raft：学习者被算进多数"
@@ -109,7 +109,7 @@ const OWN: [Builtin; 15] = table! {
     BrokenRules "paxos-ignore-accepted" "Paxos：提议者坚持自己的值"
         "承诺里报告了已被接受的值，提议者却仍提出自己的值，于是选定了两个值。";
     BrokenRules "paxos-ballot-not-unique" "Paxos：两个提议者用同一个提案号"
-        "提案号里没有提议者的编号。同一个接受者向两个提议者都作出承诺，又先后接受了两个值。";
+        "提案号里没有提议者的编号。两个提议者凭同一个提案号都得到了承诺，各自的值都被选定。";
     BrokenRules "zab-no-trunc" "Zab：归队时不截断"
         "归队的服务器只补上缺少的事务，却留着从未提交的那一条，它的历史从此与众不同（ZOOKEEPER-1154）。";
     BrokenRules "zab-commit-ld-zxid" "Zab：COMMIT-LD 带错了 zxid"

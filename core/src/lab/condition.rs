@@ -53,6 +53,6 @@ impl Condition {
             (_, Some(promise)) => promise.breach(),
             (_, None) => Self::any_breach(),
         };
-        text!("Then: {en}.", "于是：{zh}。")
+        text!("The condition holds: {en}.", "条件成立：{zh}。")
     }
 }

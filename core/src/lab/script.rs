@@ -87,7 +87,10 @@ fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
         Some(abilities) => {
             let kinds = [&AGAINST_SAFETY[..], &AGAINST_CLIENTS].concat();
             let (steps, _) = Storm::new(rng, names.control, start, hop).blow(&kinds, Storm::write, turns);
-            steps.into_iter().filter(|step| step.input.is_supported(abilities).is_ok()).collect()
+            // The members are a part of the setting: a storm changes them only where the scenario does.
+            let is_change = |step: &Step| matches!(step.input, Input::SetReplicas { .. });
+            let may_change = abilities.membership && scenario.script.iter().any(is_change);
+            steps.into_iter().filter(|step| may_change || !is_change(step)).collect()
         }
         None if names.workers.is_empty() => Vec::new(),
         None => {

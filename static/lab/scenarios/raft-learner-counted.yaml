@@ -4,3 +4,10 @@ summary: The learner n4 has no vote, and its acknowledgement counts towards a co
 schedule:
   control: {raft: {pre_vote: false, leader_stickiness: false, mistake: learner_counted}}
   learners: 1
+  steps:
+    - campaign n1
+    - talk n1 n3
+    - write n1
+    - talk n1 n4
+    - campaign n3
+    - talk n2 n3 n4

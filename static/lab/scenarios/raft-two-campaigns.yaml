@@ -3,3 +3,9 @@ title: "Raft: all orders of two campaigns"
 summary: Three replicas run the very Raft that the scheduler runs. In whatever order the messages of two campaigns arrive, no promise is broken.
 schedule:
   control: {raft: {pre_vote: false, leader_stickiness: false}}
+  steps:
+    - campaign n1
+    - campaign n3
+    - exchange request_vote n1 n2
+    - exchange request_vote n3 n2
+    - talk n1 n2 n3

@@ -5,3 +5,9 @@ model:
   two_phase_commit:
     managers: 3
     hasty: true
+    steps:
+      - prepare RM1
+      - abort RM2
+      - deliver Prepared RM1 TM
+      - commit TM
+      - deliver Commit TM RM1

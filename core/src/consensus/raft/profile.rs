@@ -36,7 +36,7 @@ mistakes! {
     VoteTwice "vote_twice" [ElectionSafety] "What if a node voted twice in a term?";
     OneMajority "one_majority" [ElectionSafety, LeaderCompleteness, StateMachineSafety] "What if a joint configuration needed only the new majority?";
     NoConsistencyCheck "no_consistency_check" [LogMatching, LeaderCompleteness, StateMachineSafety] "What if a follower appended without checking the entry before?";
-    VoteCountedTwice "vote_counted_twice" [ElectionSafety] "What if a vote that arrives twice counted twice?";
+    VoteCountedTwice "vote_counted_twice" [ElectionSafety, LeaderCompleteness, StateMachineSafety] "What if a vote that arrives twice counted twice?";
     LearnerCounted "learner_counted" [LeaderCompleteness, StateMachineSafety] "What if learners counted towards a commit?";
     EarlyRead "early_read" [] "What if a new leader answered reads before it has committed in its term?";
     StaleIgnored "stale_ignored" [] "What if a leader of an old term got no answer?";

@@ -7,7 +7,7 @@ use crate::predicate::{Facts, Gauge, Names, NodeState, TaskState, Who};
 
 impl Replicas {
     pub fn names(&self) -> Names<'static> {
-        let control = self.all().iter().map(|id| id.to_string()).collect();
+        let control = self.all().iter().map(super::step::name).collect();
         let figures =
             Box::new(|_: &str| Err("a schedule has no figures: ask about roles, term of, log of or commit of".into()));
         Names { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(figures) }

@@ -1,5 +1,6 @@
 //! From the steps of a schedule to what is drawn.
 
+use super::step::name;
 use super::{Replicas, Step};
 use crate::consensus::{ControlPolicy, Index, MessageName, Payload, Protocol as _, RequestId, Role, Status, profile};
 use crate::ids::ReplicaId;
@@ -31,7 +32,7 @@ struct Recorder<'a> {
 
 /// Takes `steps` from a start that keeps its events. A step that cannot be taken is left out, and a fact says so.
 pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
-    let lanes = replicas.all().iter().map(|id| id.to_string()).collect();
+    let lanes = replicas.all().iter().map(name).collect();
     let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
     let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0 };
     recorder.take_in(&mut replicas);
@@ -45,7 +46,7 @@ pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, st
         if let Some((promise, id)) = replicas.broken {
             recorder.mark(id, promise.breach(), Tone::Bad);
             // The history shows a stale read by itself.
-            let broken = Broken { promise: promise.key(), at, text: promise.headline(&id.to_string()) };
+            let broken = Broken { promise: promise.key(), at, text: promise.headline(&name(id)) };
             recorder.recording.broken = (promise != Promise::Linearizability).then_some(broken);
             break;
         }
@@ -141,7 +142,7 @@ impl Recorder<'_> {
                 }
             };
             let log = (status.base.0 + 1..=status.last.0).map(entry).collect::<Vec<_>>().join(", ");
-            let (Text { en, zh }, commit) = (self.period(status), status.commit);
+            let (Text { en, zh }, commit, id) = (self.period(status), status.commit, name(id));
             let fact = text!(
                 "{id} ends in {en} with the log [{log}], {commit} committed.",
                 "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。"

@@ -41,11 +41,11 @@ pub enum Step {
     Read(ReplicaId),
     /// `restart n1`: it crashes, and starts from its disk.
     Restart(ReplicaId),
-    /// `deliver RequestVote n1 n2`: the message arrives.
+    /// `deliver Prepare n1 n2`: the message arrives.
     Deliver(Pick),
-    /// `exchange RequestVote n1 n2`: it arrives, and so does the answer.
+    /// `exchange Prepare n1 n2`: it arrives, and so does the answer.
     Exchange(Pick),
-    /// `duplicate RequestVoteReply n2 n1`: the network makes a copy.
+    /// `duplicate Promise n2 n1`: the network makes a copy.
     Duplicate(Pick),
     /// `drop n1 n2`: everything on this way is lost.
     Drop(ReplicaId, ReplicaId),
@@ -53,7 +53,7 @@ pub enum Step {
     Talk(ReplicaSet),
 }
 
-/// A message on its way. `AppendEntries n1 n2 2` is the second oldest of its kind from n1 to n2.
+/// A message on its way. `Accept n1 n2 2` is the second oldest of its kind from n1 to n2.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pick {
     pub kind: Cow<'static, str>,
@@ -65,13 +65,18 @@ pub struct Pick {
 
 impl fmt::Display for Pick {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {} {}", self.kind, self.from, self.to)?;
+        write!(f, "{} {} {}", self.kind, name(self.from), name(self.to))?;
         if self.older > 0 { write!(f, " {}", u16::from(self.older) + 1) } else { Ok(()) }
     }
 }
 
+/// A replica as scenarios call control nodes.
+pub(super) fn name(id: ReplicaId) -> String {
+    format!("n{}", id.index() + 1)
+}
+
 fn listed(nodes: ReplicaSet, between: &str) -> String {
-    nodes.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(between)
+    nodes.iter().map(name).collect::<Vec<_>>().join(between)
 }
 
 impl fmt::Display for Step {
@@ -83,10 +88,10 @@ impl fmt::Display for Step {
             | Self::Heartbeat(node)
             | Self::Write(node)
             | Self::Read(node)
-            | Self::Restart(node) => write!(f, " {node}"),
-            Self::Timer(node, place) => write!(f, " {node} {}", u16::from(*place) + 1),
+            | Self::Restart(node) => write!(f, " {}", name(*node)),
+            Self::Timer(node, place) => write!(f, " {} {}", name(*node), u16::from(*place) + 1),
             Self::Deliver(pick) | Self::Exchange(pick) | Self::Duplicate(pick) => write!(f, " {pick}"),
-            Self::Drop(from, to) => write!(f, " {from} {to}"),
+            Self::Drop(from, to) => write!(f, " {} {}", name(*from), name(*to)),
             Self::Talk(nodes) => write!(f, " {}", listed(*nodes, " ")),
         }
     }
@@ -113,7 +118,7 @@ impl TryFrom<String> for Step {
                 let older = rest.first().map_or(Ok(0), |word| number(word))?;
                 Ok(Pick { kind: kind.to_owned().into(), from: node(from)?, to: node(to)?, older })
             }
-            _ => Err("expected a message, its sender and its receiver, such as RequestVote n1 n2".to_owned()),
+            _ => Err("expected a message, its sender and its receiver, such as Prepare n1 n2".to_owned()),
         };
         Ok(match text.split_whitespace().collect::<Vec<_>>()[..] {
             ["campaign", one] => Self::Campaign(node(one)?),
@@ -130,7 +135,7 @@ impl TryFrom<String> for Step {
             ["talk", ref rest @ ..] => Self::Talk(rest.iter().map(|word| node(word)).collect::<Result<_, _>>()?),
             ref words => {
                 let near = words.first().filter(|verb| !VERBS.contains(verb)).map(|verb| hint(verb, &VERBS));
-                let such = "campaign n1, timer n1 1, deliver RequestVote n1 n2, drop n1 n2 or talk n1 n2";
+                let such = "campaign n1, timer n1 1, deliver Prepare n1 n2, drop n1 n2 or talk n1 n2";
                 return Err(format!(
                     "{:?} is no step: expected one such as {such}{}",
                     short(&text),
@@ -164,43 +169,55 @@ impl Step {
 
     pub(in crate::lab) fn told(&self) -> Text {
         match self {
-            Self::Campaign(node) => text!("{node} campaigns.", "{node} 发起竞选。"),
-            Self::Timeout(node) => text!("{node} stops waiting for a leader.", "{node} 等待领导者超时。"),
-            Self::Heartbeat(node) => text!("{node} sends a heartbeat.", "{node} 发出心跳。"),
-            Self::Timer(node, _) => text!("A timer of {node} is due.", "{node} 的一个定时器到期。"),
-            Self::Write(node) => text!("A client writes to {node}.", "客户端向 {node} 写入。"),
-            Self::Read(node) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),
-            Self::Restart(node) => text!("{node} crashes and restarts.", "{node} 崩溃后重启。"),
-            Self::Deliver(Pick { kind, from, to, older: 0 }) => {
-                text!("{from}'s {kind} reaches {to}.", "{from} 的 {kind} 到达 {to}。")
+            Self::Campaign(id)
+            | Self::Timeout(id)
+            | Self::Heartbeat(id)
+            | Self::Timer(id, _)
+            | Self::Write(id)
+            | Self::Read(id)
+            | Self::Restart(id) => self.told_of(&name(*id)),
+            Self::Deliver(pick) => {
+                let Text { en, zh } = pick.arrives();
+                text!("{en}.", "{zh}。")
             }
-            Self::Deliver(Pick { kind, from, to, .. }) => {
-                text!(
-                    "{from}'s {kind} overtakes an earlier one and reaches {to}.",
-                    "{from} 的 {kind} 超过了前一条，到达 {to}。"
-                )
+            Self::Exchange(pick) => {
+                let Text { en, zh } = pick.arrives();
+                text!("{en}, and the answer comes back.", "{zh}，答复随即返回。")
             }
-            Self::Exchange(Pick { kind, from, to, older: 0 }) => {
-                text!(
-                    "{from}'s {kind} reaches {to}, and the answer comes back.",
-                    "{from} 的 {kind} 到达 {to}，答复随即返回。"
-                )
-            }
-            Self::Exchange(Pick { kind, from, to, .. }) => text!(
-                "{from}'s {kind} overtakes an earlier one and reaches {to}, and the answer comes back.",
-                "{from} 的 {kind} 超过前一条到达 {to}，答复随即返回。"
-            ),
             Self::Duplicate(Pick { kind, from, to, .. }) => {
-                text!(
-                    "The network duplicates {from}'s {kind} to {to}.",
-                    "{from} 发往 {to} 的 {kind} 被网络复制了一份。"
-                )
+                let (from, to) = (name(*from), name(*to));
+                text!("The network duplicates {from}'s {kind} to {to}.", "{from} 发往 {to} 的 {kind} 被网络复制了一份。")
             }
-            Self::Drop(from, to) => text!("What {from} has sent to {to} is lost.", "{from} 发往 {to} 的消息全部丢失。"),
+            Self::Drop(from, to) => {
+                let (from, to) = (name(*from), name(*to));
+                text!("What {from} has sent to {to} is lost.", "{from} 发往 {to} 的消息全部丢失。")
+            }
             Self::Talk(nodes) => {
                 let (en, zh) = (listed(*nodes, ", "), listed(*nodes, "、"));
-                text!("{en} hear only each other until all is said.", "{zh} 只在彼此之间通信，直到没有消息。")
+                text!("All messages between {en} arrive.", "{zh} 之间的消息全部送达。")
             }
+        }
+    }
+
+    fn told_of(&self, node: &str) -> Text {
+        match self {
+            Self::Campaign(_) => text!("{node} campaigns.", "{node} 发起竞选。"),
+            Self::Timeout(_) => text!("{node} stops waiting for a leader.", "{node} 等待领导者超时。"),
+            Self::Heartbeat(_) => text!("{node} sends a heartbeat.", "{node} 发出心跳。"),
+            Self::Write(_) => text!("A client writes to {node}.", "客户端向 {node} 写入。"),
+            Self::Read(_) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),
+            Self::Restart(_) => text!("{node} crashes and restarts.", "{node} 崩溃后重启。"),
+            _ => text!("A timer of {node} is due.", "{node} 的一个定时器到期。"),
+        }
+    }
+}
+
+impl Pick {
+    fn arrives(&self) -> Text {
+        let (kind, from, to) = (&self.kind, name(self.from), name(self.to));
+        match self.older {
+            0 => text!("{from}'s {kind} reaches {to}", "{from} 的 {kind} 到达 {to}"),
+            _ => text!("{from}'s {kind} overtakes an earlier one and reaches {to}", "{from} 的 {kind} 超过前一条，先到达 {to}"),
         }
     }
 }
