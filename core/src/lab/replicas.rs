@@ -7,7 +7,9 @@ mod step;
 mod node;
 mod facts;
 mod record;
+mod etcd;
 
+pub(super) use etcd::etcd_trace;
 pub(super) use record::record;
 pub use step::Step;
 
@@ -215,7 +217,7 @@ impl Replicas {
 
     fn send(&mut self, from: ReplicaId, to: ReplicaId, message: Arc<AnyMessage<u8, Register>>) {
         if self.network.len() < NETWORK_MAX {
-            self.note(Event::Sent(from, to, message.name()));
+            self.note(Event::Sent(from, to, Arc::clone(&message)));
             let place = self.network.partition_point(|envelope| (envelope.from, envelope.to) <= (from, to));
             self.network.insert(place, Envelope { from, to, message, serial: self.sent });
             self.sent += 1;

@@ -2,7 +2,7 @@
 
 use super::condition::Condition;
 use super::promise::Promise;
-use super::replicas::{Replicas, Step, record};
+use super::replicas::{Replicas, Step, etcd_trace, record};
 use super::walk::{replay, shorten, walk};
 use crate::consensus::{CONTROL_NODES, ControlPolicy, Invariant, profile};
 use crate::rng::Rng;
@@ -148,6 +148,10 @@ impl Schedule {
 
     pub(super) fn recording(&self) -> Recording {
         record(self.start(true), &self.control, &self.steps)
+    }
+
+    pub(super) fn etcd_trace(&self) -> Option<String> {
+        (self.control.key() == "raft").then(|| etcd_trace(self.start(true), &self.steps))
     }
 
     /// The first seed whose walk meets the condition, the length of that walk, its shortest form, and that in sentences.

@@ -186,6 +186,12 @@ impl Subject {
         }
     }
 
+    /// A schedule of Raft as lines of JSON for etcd's TLA+ trace specification; `None` for anything else.
+    #[must_use]
+    pub fn etcd_trace(&self) -> Option<String> {
+        self.schedule()?.etcd_trace()
+    }
+
     fn schedule(&self) -> Option<&Schedule> {
         if let Kind::Experiment(it) = &self.kind { it.schedule.as_ref() } else { None }
     }

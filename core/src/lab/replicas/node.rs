@@ -143,7 +143,9 @@ impl Replicas {
         for (_, happening) in happenings.into_iter().filter(|(happened, _)| *happened) {
             self.happened = self.happened.and(happening.into());
         }
-        self.note(Event::Changed(id, before, now));
+        if let Some(events) = &mut self.events {
+            events.push(Event::Changed(id, before, now, self.nodes[id.index()].replica.view().voted_for));
+        }
     }
 
     fn breach(&mut self, promise: Promise, id: ReplicaId) {

@@ -1,8 +1,10 @@
 //! From the steps of a schedule to what is drawn.
 
+use super::node::Register;
+use std::sync::Arc;
 use super::step::name;
 use super::{Replicas, Step};
-use crate::consensus::{ControlPolicy, Index, MessageName, Payload, Protocol as _, RequestId, Role, Status, profile};
+use crate::consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status, profile};
 use crate::ids::ReplicaId;
 use crate::lab::promise::Promise;
 use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
@@ -10,10 +12,11 @@ use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Valu
 
 #[derive(Clone, Debug)]
 pub(super) enum Event {
-    Sent(ReplicaId, ReplicaId, MessageName),
+    Sent(ReplicaId, ReplicaId, Arc<AnyMessage<u8, Register>>),
     /// By the serial number.
     Arrived(usize),
-    Changed(ReplicaId, Status, Status),
+    /// Before and after a handler, and the vote after it.
+    Changed(ReplicaId, Status, Status, Option<ReplicaId>),
     Restarted(ReplicaId),
     WriteCalled(ReplicaId, u8),
     WriteAnswered(u8),
@@ -59,12 +62,12 @@ impl Recorder<'_> {
         let at = self.at;
         for event in replicas.events.iter_mut().flat_map(std::mem::take) {
             match event {
-                Event::Sent(from, to, name) => {
-                    let (from, to, label) = (from.index(), to.index(), name.name().to_owned());
+                Event::Sent(from, to, message) => {
+                    let (from, to, label) = (from.index(), to.index(), message.name().name().to_owned());
                     self.recording.messages.push(Message { from, to, sent: at, arrived: None, label });
                 }
                 Event::Arrived(serial) => self.recording.messages[serial].arrived = Some(at),
-                Event::Changed(id, before, now) => self.changed(id, before, now),
+                Event::Changed(id, before, now, _) => self.changed(id, before, now),
                 Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Tone::Fault),
                 Event::WriteCalled(id, value) => {
                     self.mark(id, text!("write {value}", "写入 {value}"), Tone::Plain);
