@@ -1,0 +1,143 @@
+//! Makes a catch small: delta debugging (Zeller and Hildebrandt 2002) over the steps of the script.
+//!
+//! Drawn operations are written into the script first. When no step can go under the same seed, other seeds are tried for
+//! the script without it: a fault often stands for delays that chance can bring about alone.
+
+use super::condition::Condition;
+use super::sim::Sim;
+use super::{Clients, Step, Store};
+use crate::clock::Time;
+use crate::rng::Rng;
+
+/// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest catch so far is the result.
+const BUDGET: u64 = 1_500_000;
+/// What other seeds may cost for a script without its faults, and for one without a single step.
+const RESEED_BUDGETS: [u64; 2] = [100_000, 4_000];
+/// Other seeds are tried once the script is this short.
+const RESEEDED_STEPS_MAX: usize = 12;
+
+/// A store and a seed under which the condition holds.
+pub(super) struct Shrinker {
+    pub store: Store,
+    pub seed: u64,
+    condition: Condition,
+    spent: u64,
+}
+
+impl Shrinker {
+    pub fn new(store: Store, seed: u64, condition: Condition) -> Self {
+        Self { store, seed, condition, spent: 0 }
+    }
+
+    pub fn shrink(&mut self) {
+        self.write_out();
+        self.remove_chunks();
+        while self.remove_with_another_seed() || self.lower_a_count() {
+            self.remove_chunks();
+        }
+    }
+
+    /// Takes the candidate if it is valid and the condition holds in it.
+    fn attempt(&mut self, candidate: &Store, seed: u64) -> bool {
+        self.spent += 1;
+        if self.spent >= BUDGET || candidate.check().is_err() {
+            return false;
+        }
+        let mut sim = Sim::new(candidate, seed);
+        sim.run_to(Time::NEVER);
+        self.spent += sim.cost();
+        let holds = sim.holds(self.condition);
+        if holds {
+            (self.store, self.seed) = (candidate.clone(), seed);
+        }
+        holds
+    }
+
+    fn write_out(&mut self) {
+        let mut sim = Sim::recorded(&self.store, self.seed);
+        sim.run_to(Time::NEVER);
+        let faults = self.store.script.iter().filter(|step| step.client.is_none()).cloned();
+        let mut script: Vec<Step> = faults.chain(sim.journal.steps).collect();
+        script.sort_by_key(|step| step.at);
+        let mut candidate = Store { script, ..self.store.clone() };
+        if candidate.recipe.is_none() {
+            let Clients { count, timeout, .. } = candidate.clients;
+            candidate.clients = Clients { count, timeout, ..Clients::default() };
+        }
+        self.attempt(&candidate, self.seed);
+    }
+
+    fn without(&self, from: usize, count: usize) -> Store {
+        let mut candidate = self.store.clone();
+        candidate.script.drain(from..(from + count).min(self.store.script.len()));
+        candidate
+    }
+
+    /// Removes halves, then quarters and so on, and single steps until none can go.
+    fn remove_chunks(&mut self) {
+        let mut size = self.store.script.len().div_ceil(2);
+        while size > 0 && self.spent < BUDGET {
+            let before = self.store.script.len();
+            for from in (0..before).step_by(size).rev() {
+                if self.spent < BUDGET {
+                    self.attempt(&self.without(from, size), self.seed);
+                }
+            }
+            if size > 1 || self.store.script.len() == before {
+                size /= 2;
+            }
+        }
+    }
+
+    fn remove_with_another_seed(&mut self) -> bool {
+        let ([for_all_faults, for_one_step], steps) = (RESEED_BUDGETS, self.store.script.len());
+        let mut faultless = self.store.clone();
+        faultless.script.retain(|step| step.client.is_some());
+        steps <= RESEEDED_STEPS_MAX
+            && ((1..steps).contains(&faultless.script.len()) && self.reseed(&faultless, for_all_faults)
+                || (0..steps).any(|place| self.reseed(&self.without(place, 1), for_one_step)))
+    }
+
+    fn reseed(&mut self, candidate: &Store, budget: u64) -> bool {
+        let end = (self.spent + budget).min(BUDGET);
+        let mut seed = 0;
+        while self.spent < end {
+            if self.attempt(&closer(candidate, seed), seed) {
+                return true;
+            }
+            seed += 1;
+        }
+        false
+    }
+
+    /// One client less, half the drawn operations, or half the rounds of a recipe.
+    fn lower_a_count(&mut self) -> bool {
+        let changes: [fn(&mut Store); 3] = [
+            |store| store.clients.count -= 1,
+            |store| store.clients.operations /= 2,
+            |store| store.recipe.iter_mut().for_each(|recipe| recipe.rounds /= 2),
+        ];
+        changes.into_iter().any(|change| {
+            let mut candidate = self.store.clone();
+            change(&mut candidate);
+            candidate != self.store && self.attempt(&candidate, self.seed)
+        })
+    }
+}
+
+/// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4 … 2,048 ms; an odd one
+/// scatters the steps over at most 128 ms, in any order.
+fn closer(store: &Store, seed: u64) -> Store {
+    let (mut closer, mut rng) = (store.clone(), Rng::stream(seed, "gaps"));
+    let start = store.script.first().map_or(0, |step| step.at.0);
+    if seed.is_multiple_of(2) {
+        for (place, pair) in store.script.windows(2).enumerate() {
+            let gap = pair[1].at.0.saturating_sub(pair[0].at.0).min(1_000 << (seed / 2 % 12));
+            closer.script[place + 1].at = Time(closer.script[place].at.0 + gap);
+        }
+    } else {
+        closer.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
+        closer.script.sort_by_key(|step| step.at);
+    }
+    closer
+}

@@ -1,0 +1,114 @@
+//! Each built-in shows what its summary says.
+
+use super::{BUILTINS, answers, judged, marks, shown, tells, verdict};
+use switchyard_history::Holds::{No, Yes};
+
+#[test]
+fn each_model_keeps_its_promise_and_breaks_a_stronger_one() {
+    for (name, stronger) in [
+        ("sequential", "linearizable"),
+        ("causal", "sequential"),
+        ("session", "sequential"),
+        ("read-your-writes", "monotonic-reads"),
+        ("monotonic-reads", "read-your-writes"),
+        ("monotonic-writes", "read-your-writes"),
+        ("writes-follow-reads", "monotonic-reads"),
+        ("bounded-staleness", "linearizable"),
+    ] {
+        let run = shown(name);
+        assert_eq!((verdict(&run), judged(&run, stronger)), (Yes, No), "{name}");
+        assert!(tells(&run, "A stronger promise would not hold"), "{name}");
+    }
+    let eventual = shown("eventual");
+    assert_eq!((judged(&eventual, "monotonic-reads"), &eventual.broken), (No, &None));
+    assert!(tells(&eventual, "all replicas are equal"));
+}
+
+#[test]
+fn a_log_keeps_compare_and_set_and_transactions_linearizable() {
+    let (plain, transactions) = (shown("linearizable"), shown("transactions"));
+    assert_eq!([verdict(&plain), verdict(&transactions)], [Yes, Yes]);
+    assert!(["true", "false"].iter().all(|answer| answers(&plain, "cas").iter().any(|given| given == answer)));
+    assert_eq!(marks(&transactions, "leads").len(), 2);
+}
+
+#[test]
+fn quorums_are_linearizable_in_most_runs_but_not_in_the_busy_one() {
+    assert_eq!(["dynamo", "dynamo-write-back", "busy-register"].map(|name| verdict(&shown(name))), [Yes, Yes, No]);
+    let history = shown("busy-register").history.unwrap();
+    assert_eq!((history.clients.len(), history.operations.len()), (5, 100));
+}
+
+#[test]
+fn a_fast_clock_loses_a_write_that_version_vectors_keep() {
+    let (clocks, vectors) = (shown("last-writer-wins"), shown("version-vectors"));
+    assert_eq!(answers(&clocks, "read"), ["1", "1", "3"]);
+    assert!(tells(&clocks, "were lost: 1.") && marks(&clocks, "x = 2").is_empty());
+    assert_eq!(answers(&vectors, "read"), ["[2 1]", "[2 1]", "3"]);
+    assert!(tells(&vectors, "were lost: 0.") && tells(&vectors, "knows: 0."));
+}
+
+#[test]
+fn a_sloppy_quorum_reads_stale_until_the_hints_are_handed_over() {
+    let run = shown("sloppy-quorum");
+    assert_eq!((answers(&run, "read"), verdict(&run)), (["2", "1", "2"].map(String::from).into(), No));
+    assert_eq!(marks(&run, "keeps x = 2").len(), 2);
+    assert!(tells(&run, "all replicas are equal"));
+}
+
+#[test]
+fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
+    let (trusting, fenced) = (shown("lock-without-fencing"), shown("lock-with-fencing"));
+    assert_eq!(marks(&trusting, "takes"), ["resource takes token 3 of B", "resource takes the old token 2 of A"]);
+    assert_eq!((verdict(&trusting), &trusting.broken), (No, &None));
+    assert_eq!(marks(&fenced, " of ")[1..], ["resource takes token 3 of B", "resource refuses token 2 of A"]);
+    assert_eq!((verdict(&fenced), answers(&fenced, "write")), (Yes, vec!["nil".to_owned(), "?".to_owned()]));
+}
+
+#[test]
+fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
+    let (careful, careless) = (shown("election"), shown("election-two-leaders"));
+    assert_eq!(marks(&careful, "lease"), ["A gives its lease up as lost", "n1 ends the lease of A"]);
+    assert_eq!((marks(&careful, "elected").len(), &careful.broken), (3, &None));
+    assert_eq!(careless.broken.unwrap().text.en, "A and B lead at the same time.");
+}
+
+#[test]
+fn the_permit_of_a_crashed_client_passes_on() {
+    let run = shown("semaphore");
+    assert_eq!(marks(&run, "lease"), ["n1 ends the lease of A"]);
+    assert!(tells(&run, "Permits granted: 4. Most holders at one moment: 2.") && run.broken.is_none());
+}
+
+#[test]
+fn all_arrive_at_a_barrier_before_any_passes() {
+    let words: String = marks(&shown("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
+    assert_eq!(words, "aaapppaaappp");
+}
+
+#[test]
+fn a_queue_gives_each_item_once() {
+    let run = shown("queue");
+    let mut taken = answers(&run, "dequeue");
+    taken.sort();
+    assert_eq!((verdict(&run), taken.join(" ")), (Yes, "1 2 3 4 5 6".to_owned()));
+}
+
+#[test]
+fn a_paused_watcher_skips_versions_and_ends_with_the_last() {
+    let run = shown("configuration");
+    let versions =
+        |client| marks(&run, "version").iter().filter(|it| it.starts_with(client)).map(|it| &it[15..]).collect();
+    assert_eq!((verdict(&run), ['B', 'C'].map::<_, String>(versions)), (Yes, ["1234", "14"].map(String::from)));
+}
+
+#[test]
+fn recordings_repeat_and_are_in_the_order_of_time() {
+    for (name, ..) in BUILTINS {
+        let run = shown(name);
+        assert_eq!(run, shown(name), "{name}");
+        assert!(run.marks.is_sorted_by_key(|mark| mark.at) && run.messages.is_sorted_by_key(|it| it.sent), "{name}");
+        assert!(run.messages.iter().all(|it| it.arrived.is_none_or(|at| at > it.sent) && it.to < run.lanes.len()));
+        assert!(run.messages.iter().all(|message| message.label != "KeepAlive"), "{name}");
+    }
+}

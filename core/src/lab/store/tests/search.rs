@@ -1,0 +1,67 @@
+//! Hunting, shrinking and futures.
+
+use super::{Store, builtin, from_text, hunt, store, tells, verdict};
+use switchyard_history::Holds;
+
+#[test]
+fn the_hunter_shrinks_dynamo_to_a_write_and_two_reads() {
+    let dynamo = builtin("dynamo").store;
+    assert!(dynamo.script.is_empty());
+    let caught = hunt(&dynamo, "not linearizable", 0..500).unwrap();
+    let small: Store = from_text(&serde_json::to_string(&caught.store).unwrap()).unwrap();
+    let run = small.run(caught.seed);
+    let mut names: Vec<_> = run.history.as_ref().unwrap().operations.iter().map(|operation| operation.name).collect();
+    names.sort_unstable();
+    assert_eq!((caught.steps, names, verdict(&run)), (3, vec!["read", "read", "write"], Holds::No));
+    assert!(caught.steps_before >= 18 && caught.storyboard.last().unwrap().en == "Result: not linearizable.");
+    assert_eq!(hunt(&dynamo, "不满足线性一致性", caught.found_at..500).unwrap(), caught);
+}
+
+#[test]
+fn with_write_back_the_hunter_finds_nothing() {
+    assert_eq!(hunt(&builtin("dynamo-write-back").store, "", 0..400), None);
+}
+
+#[test]
+fn the_hunter_finds_the_faults_that_break_careless_recipes() {
+    for (recipe, condition) in [
+        ("kind: lock, fencing: false", "two clients write"),
+        ("kind: lock", "a write was refused"),
+        ("kind: election, step_down: false", "two leaders"),
+        ("kind: semaphore, style: zookeeper, hold: 400ms, step_down: false", "too many holders"),
+    ] {
+        let store = store(&format!("recipe: {{{recipe}, ttl: 200ms}}"));
+        let caught = hunt(&store, condition, 0..300).unwrap_or_else(|| panic!("{condition}"));
+        assert!(caught.store.script.len() <= 2, "{condition}");
+        assert_eq!(hunt(&caught.store, condition, caught.seed..caught.seed + 1).unwrap().steps_before, caught.steps);
+    }
+}
+
+#[test]
+fn a_protocol_with_a_mistake_loses_a_write() {
+    let store = store("{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 20, start: 100ms}}");
+    let caught = hunt(&store, "a write was lost", 0..200).unwrap();
+    assert!(tells(&caught.store.run(caught.seed), "were lost: 1.") && caught.steps <= 4);
+}
+
+#[test]
+fn a_hunt_can_be_cancelled_and_names_the_nearest_condition() {
+    let (store, mut last) = (store("clients: {operations: 3}"), 0);
+    let mut progress = |tried| {
+        last = tried;
+        tried < 5
+    };
+    assert_eq!((store.hunt("", 7..u64::MAX, &mut progress), last), (Ok(None), 5));
+    let error = store.hunt("not linearisable", 0..1, &mut |_| true).unwrap_err();
+    assert!(error.ends_with("(did you mean \"not linearizable\"?)"), "{error}");
+    assert!(store.conditions().iter().all(|condition| store.hunt(&condition.en, 0..0, &mut |_| true).is_ok()));
+}
+
+#[test]
+fn the_chance_rises_from_rare_to_certain() {
+    let dynamo = builtin("dynamo").store;
+    let seed = (0..500).find(|seed| verdict(&dynamo.run(*seed)) == Holds::No).unwrap();
+    let curve = dynamo.futures(seed, "", 10).unwrap();
+    assert_eq!((curve.len(), curve[0].at, curve[20].hits, curve[20].samples), (21, 0, 10, 10));
+    assert!(curve[0].hits <= 2 && curve[20].causes.iter().any(|cause| cause.en.contains("returns")));
+}

@@ -1,0 +1,11 @@
+version: 1
+title: Eventual
+summary: Any replica answers at once. Reads go back in time and the history is not linearizable; the only promise is that all replicas are equal in the end, and it holds.
+seed: 1
+store:
+  control: {raft: {nodes: 3}}
+  consistency: eventual
+  clients: {operations: 15, start: 60ms}
+  script:
+    - {at: 60ms, slow: {from: n1, to: n3, by: 60ms}}
+    - {at: 400ms, heal: all}

@@ -1,0 +1,12 @@
+version: 1
+title: A lock without fencing
+summary: A holds the lock and pauses. Its lease ends, and B gets the lock and writes. Then A wakes and writes too, and the resource takes it.
+seed: 1
+store:
+  control: {raft: {nodes: 3}}
+  network: {latency: {uniform: {low: 5ms, high: 15ms}}}
+  clients: {count: 2, start: 60ms}
+  recipe: {kind: lock, ttl: 300ms, hold: 100ms, fencing: false}
+  script:
+    - {at: 250ms, pause: A}
+    - {at: 900ms, resume: A}

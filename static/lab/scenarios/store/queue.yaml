@@ -1,0 +1,8 @@
+version: 1
+title: A queue on etcd
+summary: A and B enqueue. C and D race to delete the key with the lowest revision, and the loser tries the next. Each item is taken once, first in, first out.
+seed: 1
+store:
+  control: {raft: {nodes: 3}}
+  clients: {count: 4, start: 60ms, think: {exponential: {mean: 30ms}}}
+  recipe: {kind: queue, rounds: 3}
