@@ -1,0 +1,29 @@
+//! Writes the tests' samples as one page of HTML, for a look at a change: `sheet WIDTH THEME LANGUAGE [NAME…]`.
+
+#[allow(dead_code, reason = "tests use more of it")]
+#[path = "../tests/diagram/samples.rs"]
+mod samples;
+
+use switchyard_diagram::{Options, Scale, chances};
+
+fn main() -> Result<(), Box<dyn std::error::Error>> {
+    let arguments: Vec<_> = std::env::args().skip(1).collect();
+    let [width, theme, language, names @ ..] = &arguments[..] else {
+        return Err("expected a width, a theme and a language, such as: 390 dark zh".into());
+    };
+    let options = serde_json::json!({ "width": width.parse::<u32>()?, "theme": theme, "language": language });
+    let options: Options = serde_json::from_value(options)?;
+    let is_wanted = |name: &str| names.is_empty() || names.iter().any(|wanted| wanted == name);
+    for (_, judged) in samples::all().into_iter().filter(|(name, _)| is_wanted(name)) {
+        for view in judged.views() {
+            println!("{}", judged.draw(&Options { view, ..options.clone() }).svg);
+        }
+    }
+    if is_wanted("chances") {
+        println!(
+            "{}",
+            chances(&samples::curve(&[2, 3, 2, 9, 11, 10, 24, 40, 40, 40]), Scale::Microseconds, &options).svg
+        );
+    }
+    Ok(())
+}

@@ -1,0 +1,139 @@
+//! Messages from vector clocks.
+//!
+//! An event whose clock knows more of another host than its predecessor's did has heard from that host, directly or
+//! through a third. It was directly unless another of the events that it newly knows has known it already. The time
+//! of an event is the length of the longest chain that leads to it.
+
+use super::{error, tidy};
+use crate::{Mark, Message, Recording, Scale, Text, Tone, text};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use switchyard_history::{Error, Place};
+
+/// The most messages that one event receives.
+const SENDERS_MAX: usize = 16;
+
+pub(super) type Clock = BTreeMap<String, u64>;
+
+/// Events as they are read.
+#[derive(Default)]
+pub(super) struct Log {
+    /// Numbers for all names in clocks, in the order of first mention.
+    numbers: BTreeMap<String, usize>,
+    /// By host and by its own count, a place in `events`.
+    counted: BTreeMap<(usize, u64), usize>,
+    events: Vec<Event>,
+}
+
+struct Event {
+    host: usize,
+    /// Invariant: sorted by host.
+    clock: Vec<(usize, u64)>,
+    /// The sum of the clock, which is greater than that of every cause.
+    weight: u128,
+    text: String,
+    place: Place,
+}
+
+impl Event {
+    fn knows(&self, host: usize) -> u64 {
+        self.clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |found| self.clock[found].1)
+    }
+}
+
+impl Log {
+    pub fn has_host(&self, name: &str) -> bool {
+        self.numbers.contains_key(name)
+    }
+
+    pub fn push(&mut self, name: &str, clock: Clock, text: String, place: Place) -> Result<(), Error> {
+        let Some(&own) = clock.get(name) else {
+            return Err(error(place, format!("the clock lacks its own host: expected a count for {}", tidy(name))));
+        };
+        let mut number = |name: String| {
+            let next = self.numbers.len();
+            *self.numbers.entry(name).or_insert(next)
+        };
+        let host = number(name.to_owned());
+        let mut clock: Vec<_> = clock.into_iter().map(|(name, count)| (number(name), count)).collect();
+        clock.sort_unstable();
+        if let Some(first) = self.counted.insert((host, own), self.events.len()) {
+            let (name, line) = (tidy(name), self.events[first].place.line);
+            return Err(error(
+                place,
+                format!("{name} has counted {own} in line {line} already: expected each count once"),
+            ));
+        }
+        let weight = clock.iter().map(|(_, count)| u128::from(*count)).sum();
+        self.events.push(Event { host, clock, weight, text, place });
+        Ok(())
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.events.is_empty()
+    }
+
+    pub fn into_recording(self) -> Result<Recording, Error> {
+        let mut recording = Recording { scale: Scale::Steps, ..Recording::default() };
+        let names: BTreeMap<_, _> = self.numbers.iter().map(|(name, number)| (*number, name)).collect();
+        let mut lanes = BTreeMap::new();
+        for event in &self.events {
+            lanes.entry(event.host).or_insert_with(|| {
+                recording.lanes.push(tidy(names[&event.host]));
+                recording.lanes.len() - 1
+            });
+        }
+        let mut order: Vec<_> = (0..self.events.len()).collect();
+        order.sort_by_key(|&index| self.events[index].weight);
+        let mut times = vec![0; order.len()];
+        for index in order {
+            let event = &self.events[index];
+            let before = self.counted.range((event.host, 0)..(event.host, event.knows(event.host))).next_back();
+            let before = before.map(|(_, &before)| before);
+            let senders = self.senders(event, before.map(|before| &self.events[before]));
+            let causes = || before.iter().chain(&senders);
+            if let Some(&cause) = causes().find(|&&cause| !is_after(event, &self.events[cause])) {
+                let line = self.events[cause].place.line;
+                return Err(error(
+                    event.place,
+                    format!("this event follows that of line {line}: expected a later clock than there"),
+                ));
+            }
+            let (at, lane) = (causes().map(|&cause| times[cause]).max().unwrap_or(0) + 1, lanes[&event.host]);
+            times[index] = at;
+            recording.marks.push(Mark { lane, at, text: Text::same(&*event.text), tone: Tone::Plain });
+            recording.messages.extend(senders.iter().map(|&sender| {
+                let from = lanes[&self.events[sender].host];
+                Message { from, to: lane, sent: times[sender], arrived: Some(at), label: String::new() }
+            }));
+        }
+        recording.marks.sort_by_key(|mark| mark.at);
+        recording.messages.sort_by_key(|message| message.sent);
+        recording.facts.push(text!(
+            "Steps and messages follow from the vector clocks, which do not show a message that brings no news.",
+            "步骤和消息由向量时钟推出；没有带来新信息的消息不会在时钟中体现。"
+        ));
+        Ok(recording)
+    }
+
+    /// A log may lack events: a clock then points to the last one that it has.
+    fn senders(&self, event: &Event, before: Option<&Event>) -> Vec<usize> {
+        let newly_known = event.clock.iter().filter(|(host, _)| *host != event.host).filter_map(|&(host, count)| {
+            let (&(_, count), &sender) = self.counted.range((host, 0)..=(host, count)).next_back()?;
+            (count > before.map_or(0, |before| before.knows(host))).then_some((sender, host, count))
+        });
+        let mut newly_known: Vec<_> = newly_known.collect();
+        newly_known.sort_by_key(|(sender, ..)| Reverse(self.events[*sender].weight));
+        let mut senders: Vec<usize> = Vec::new();
+        for (sender, host, count) in newly_known {
+            if senders.len() < SENDERS_MAX && senders.iter().all(|&other| self.events[other].knows(host) < count) {
+                senders.push(sender);
+            }
+        }
+        senders
+    }
+}
+
+fn is_after(event: &Event, cause: &Event) -> bool {
+    event.weight > cause.weight && cause.knows(event.host) < event.knows(event.host)
+}

@@ -1,0 +1,167 @@
+//! OpenTelemetry traces in OTLP's JSON, as one object or one in each line.
+//!
+//! A service is a lane, and an event of a span is a mark. A span whose parent is in another service was asked for by a
+//! message; if that parent is a client's span and outlasts it, its end is the reply. Attributes and links are left out.
+
+use super::{START, error, json_error, tidy};
+use crate::text::count;
+use crate::{Mark, Message, Recording, Scale, Span, Text, Tone, text};
+use serde::Deserialize;
+use serde_json::Value;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_history::Error;
+
+#[derive(Deserialize)]
+struct Export {
+    #[serde(default, rename = "resourceSpans", alias = "resource_spans", alias = "batches")]
+    resources: Vec<ResourceSpans>,
+}
+
+#[derive(Deserialize)]
+struct ResourceSpans {
+    #[serde(default)]
+    resource: Value,
+    #[serde(default, rename = "scopeSpans", alias = "scope_spans", alias = "instrumentationLibrarySpans")]
+    scopes: Vec<ScopeSpans>,
+}
+
+#[derive(Deserialize)]
+struct ScopeSpans {
+    #[serde(default)]
+    spans: Vec<Record>,
+}
+
+#[derive(Deserialize)]
+struct Record {
+    #[serde(default, rename = "traceId", alias = "trace_id")]
+    trace: String,
+    #[serde(default, rename = "spanId", alias = "span_id")]
+    id: String,
+    #[serde(default, rename = "parentSpanId", alias = "parent_span_id")]
+    parent: Option<String>,
+    #[serde(default)]
+    name: String,
+    #[serde(default)]
+    kind: Value,
+    #[serde(rename = "startTimeUnixNano", alias = "start_time_unix_nano")]
+    start: Time,
+    #[serde(rename = "endTimeUnixNano", alias = "end_time_unix_nano")]
+    end: Time,
+    #[serde(default)]
+    status: Value,
+    #[serde(default)]
+    events: Vec<Event>,
+}
+
+#[derive(Deserialize)]
+struct Event {
+    #[serde(rename = "timeUnixNano", alias = "time_unix_nano")]
+    time: Time,
+    #[serde(default)]
+    name: String,
+}
+
+/// Nanoseconds since 1970, as a number or as a string. Invariant: not negative.
+#[derive(Clone, Copy, Deserialize)]
+#[serde(try_from = "Value")]
+struct Time(i64);
+
+impl TryFrom<Value> for Time {
+    type Error = &'static str;
+
+    fn try_from(value: Value) -> Result<Self, Self::Error> {
+        let number = value.as_i64().or_else(|| value.as_str()?.parse().ok());
+        number.filter(|number| *number >= 0).map(Self).ok_or("expected a whole number of nanoseconds since 1970")
+    }
+}
+
+/// An enumeration of the protocol is written as its number or as its name.
+fn is(value: &Value, number: i64, name: &str) -> bool {
+    value.as_i64() == Some(number) || value.as_str() == Some(name)
+}
+
+pub(super) fn is_trace(text: &str) -> bool {
+    let names = ["\"resourceSpans\"", "\"resource_spans\"", "\"scopeSpans\"", "\"instrumentationLibrarySpans\""];
+    text.trim_start().starts_with('{') && names.iter().any(|name| text.contains(name))
+}
+
+pub(super) fn read(text: &str) -> Result<Recording, Error> {
+    let (mut services, mut records) = (Vec::new(), Vec::new());
+    for export in serde_json::Deserializer::from_str(text).into_iter::<Export>() {
+        for resource in export.map_err(|cause| json_error(text, START, &cause))?.resources {
+            records.extend(resource.scopes.into_iter().flat_map(|scope| scope.spans).map(|it| (services.len(), it)));
+            services.push(service(&resource.resource));
+        }
+    }
+    records.sort_by_key(|(_, record)| (record.start.0, Reverse(record.end.0)));
+    let zero = records.first().ok_or_else(|| error(START, "there is no span here: expected a trace"))?.1.start.0;
+    let (mut recording, mut lanes) = (Recording { scale: Scale::Nanoseconds, ..Recording::default() }, BTreeMap::new());
+    for (service, record) in &records {
+        let lane = *lanes.entry(&services[*service]).or_insert_with(|| {
+            recording.lanes.push(services[*service].clone());
+            recording.lanes.len() - 1
+        });
+        let tone = if is(&record.status["code"], 2, "STATUS_CODE_ERROR") { Tone::Fault } else { Tone::Plain };
+        let name = tidy(&record.name);
+        let text = if tone == Tone::Fault { text!("{name} (error)", "{name}（出错）") } else { Text::same(name) };
+        let (from, to) = (record.start.0 - zero, record.end.0.max(record.start.0) - zero);
+        recording.spans.push(Span { lane, from, to, text, tone });
+        recording.marks.extend(record.events.iter().map(|event| {
+            let tone = if event.name == "exception" { Tone::Fault } else { Tone::Plain };
+            Mark { lane, at: event.time.0 - zero, text: Text::same(tidy(&event.name)), tone }
+        }));
+    }
+    let records: Vec<_> = records.into_iter().map(|(_, record)| record).collect();
+    recording.messages = messages(&records, &recording.spans);
+    recording.marks.sort_by_key(|mark| mark.at);
+    let (spans, traces) = (records.len(), records.iter().map(|record| &record.trace).collect::<BTreeSet<_>>().len());
+    let (all, of) = (count(spans, "span"), count(traces, "trace"));
+    recording.facts.push(Text {
+        en: format!("{all} of {of}. Times count from the first, and messages follow from parents and children."),
+        zh: format!("{traces} 条追踪，共 {spans} 个跨度。时间从第一个跨度算起，消息由父子关系推出。"),
+    });
+    Ok(recording)
+}
+
+fn service(resource: &Value) -> String {
+    let mut attributes = resource["attributes"].as_array().into_iter().flatten();
+    let value = attributes.find(|attribute| attribute["key"] == "service.name").map(|attribute| &attribute["value"]);
+    tidy(
+        value
+            .and_then(|value| value["stringValue"].as_str().or(value["string_value"].as_str()))
+            .unwrap_or("unknown_service"),
+    )
+}
+
+/// The clocks of two services may disagree; no message arrives before it is sent all the same.
+fn messages(records: &[Record], spans: &[Span]) -> Vec<Message> {
+    let both = || records.iter().zip(spans);
+    let by_id: BTreeMap<_, _> = both().map(|(record, span)| ((&record.trace, &record.id), (record, span))).collect();
+    let mut messages = Vec::new();
+    for (record, child) in both() {
+        let parent = record.parent.as_ref().filter(|id| !id.is_empty()).and_then(|id| by_id.get(&(&record.trace, id)));
+        let Some((asker, parent)) = parent.filter(|(_, parent)| parent.lane != child.lane) else { continue };
+        let is_client = is(&asker.kind, 3, "SPAN_KIND_CLIENT");
+        let is_sender = is_client || is(&asker.kind, 4, "SPAN_KIND_PRODUCER");
+        let sent = child.from.min(if is_sender { parent.from } else { parent.to });
+        messages.push(Message {
+            from: parent.lane,
+            to: child.lane,
+            sent,
+            arrived: Some(child.from),
+            label: String::new(),
+        });
+        if is_client && child.to <= parent.to {
+            messages.push(Message {
+                from: child.lane,
+                to: parent.lane,
+                sent: child.to,
+                arrived: Some(parent.to),
+                label: String::new(),
+            });
+        }
+    }
+    messages.sort_by_key(|message| message.sent);
+    messages
+}

@@ -1,0 +1,148 @@
+//! Recordings of every kind that is drawn.
+
+use switchyard_diagram::{Broken, Chance, Judged, Mark, Message, Recording, Scale, Span, Tone, read, text};
+use switchyard_history::Consistency;
+
+/// B reads 2 after it has read 3; in microseconds.
+pub const STALE: &str = "A,write,x,1,4000,17000\nB,read,x,0,5000,16000\nC,read,x,1,13000,25000\nA,read,x,1,21000,32000
+B,write,x,2,22000,37000\nC,read,x,2,31000,43000\nA,write,x,3,44000,60000\nC,read,x,2,47000,58000
+B,read,x,3,52000,66000\nC,read,x,3,66000,78000\nB,read,x,2,71000,83000\nA,read,x,3,74000,89000";
+
+pub const TWO_KEYS: &str = "A,write,x,1,0,10\nB,write,y,1,2,12\nA,read,y,0,20,30\nB,read,x,0,22,32";
+
+pub const UNFENCED: &str =
+    "{:process 0 :type :invoke :f :acquire :key lock} {:process 0 :type :ok :f :acquire :key lock :value 33}
+{:process 1 :type :invoke :f :acquire :key lock} {:process 1 :type :ok :f :acquire :key lock :value 34}
+{:process 1 :type :invoke :f :write :key file :value 2} {:process 1 :type :ok :f :write :key file :value 2}
+{:process 0 :type :invoke :f :write :key file :value 1} {:process 0 :type :ok :f :write :key file :value 1}";
+
+pub const WRITE_SKEW: &str = "{:process 0 :type :invoke :f :txn :value [[:r :x nil] [:append :y 1]]}
+{:process 1 :type :invoke :f :txn :value [[:r :y nil] [:append :x 1]]}
+{:process 0 :type :ok :f :txn :value [[:r :x []] [:append :y 1]]}
+{:process 1 :type :ok :f :txn :value [[:r :y []] [:append :x 1]]}
+{:process 2 :type :invoke :f :txn :value [[:r :x nil] [:r :y nil]]}
+{:process 2 :type :ok :f :txn :value [[:r :x [1]] [:r :y [1]]]}";
+
+pub const GOVECTOR: &str = r#"client {"client":1}
+Initialization Complete
+client {"client":2}
+INFO Sending request
+client {"client":3, "proxy":3, "server":3}
+INFO Received reply
+proxy {"proxy":1}
+Initialization Complete
+proxy {"proxy":2, "client":2}
+INFO Forwarding
+proxy {"proxy":3, "client":2, "server":3}
+INFO Returning
+server {"server":1}
+Initialization Complete
+server {"server":2, "client":2, "proxy":2}
+INFO Received request
+server {"server":3, "client":2, "proxy":2}
+INFO Replying
+"#;
+
+pub const OTLP: &str = r#"{"resourceSpans":[{"resource":{"attributes":[{"key":"service.name","value":{"stringValue":"shop"}}]},"scopeSpans":[{"spans":[{"traceId":"t","spanId":"a","name":"POST /checkout","kind":2,"startTimeUnixNano":"1700000000000000000","endTimeUnixNano":"1700000000090000000"},{"traceId":"t","spanId":"b","parentSpanId":"a","name":"charge","kind":3,"startTimeUnixNano":"1700000000010000000","endTimeUnixNano":"1700000000070000000"}]}]}]}
+{"resourceSpans":[{"resource":{"attributes":[{"key":"service.name","value":{"stringValue":"payment"}}]},"scopeSpans":[{"spans":[{"traceId":"t","spanId":"c","parentSpanId":"b","name":"Charge","kind":"SPAN_KIND_SERVER","startTimeUnixNano":1700000000012000000,"endTimeUnixNano":"1700000000066000000","status":{"code":2},"events":[{"timeUnixNano":"1700000000060000000","name":"exception"}]}]}]}]}
+{"resourceSpans":[{"scopeSpans":[{"spans":[{"traceId":"t","spanId":"d","parentSpanId":"c","name":"SELECT card","startTimeUnixNano":"1700000000020000000","endTimeUnixNano":"1700000000030000000"}]}]}]}"#;
+
+/// Knuth's linear congruential generator.
+pub struct Dice(pub u64);
+
+impl Dice {
+    pub fn below(&mut self, bound: usize) -> usize {
+        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (self.0 >> 33) as usize % bound
+    }
+}
+
+pub fn judged(text: &str, consistency: &str) -> Judged {
+    Judged::new(read(text).expect("a sample"), Consistency::named(consistency)).expect("a sample")
+}
+
+pub fn timed(text: &str) -> Judged {
+    Judged::new(Recording { scale: Scale::Microseconds, ..read(text).expect("a sample") }, None).expect("a sample")
+}
+
+/// A register whose operations take effect a millisecond apart. The one at `stale`, if any, reads the first value.
+pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> String {
+    let (mut dice, mut value, mut table) = (Dice(7), 0, String::new());
+    for number in 0..operations {
+        let (at, reach) = (1000 * (number + 3), 490 * clients.min(5));
+        let (called, answered) =
+            (at - reach / 3 - dice.below(reach * 2 / 3), at + reach / 3 + dice.below(reach * 2 / 3));
+        let writes = number == 0 || (dice.below(3) == 0 && stale != Some(number));
+        value += usize::from(writes);
+        let (verb, seen) = (if writes { "write" } else { "read" }, if stale == Some(number) { 1 } else { value });
+        table += &format!("c{},{verb},x,{seen},{called},{answered}\n", number % clients + 1);
+    }
+    table
+}
+
+/// Elections among `nodes`, one in every three steps, with messages that are lost.
+pub fn elections(nodes: usize, steps: i64) -> Judged {
+    let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
+    let (mut recording, mut dice) = (Recording { scale: Scale::Steps, lanes, ..Recording::default() }, Dice(3));
+    for at in (1..steps).step_by(3) {
+        let (lane, term) = (dice.below(nodes), at / 3 + 1);
+        let voter = (lane + 1 + dice.below(nodes - 1)) % nodes;
+        let mut send = |from, to, sent, arrived, label: &str| {
+            recording.messages.push(Message { from, to, sent, arrived, label: label.to_owned() });
+        };
+        let others = || (0..nodes).filter(|to| *to != lane);
+        others().for_each(|to| send(lane, to, at, (to == voter).then_some(at + 1), "RequestVote"));
+        send(voter, lane, at + 1, Some(at + 2), "Vote");
+        others().for_each(|to| send(lane, to, at + 2, (dice.below(2) == 0).then_some(at + 2), "AppendEntries"));
+        recording.marks.extend([
+            Mark { lane, at, text: text!("stands in term {term}", "在任期 {term} 参选"), tone: Tone::Plain },
+            Mark {
+                lane,
+                at: at + 2,
+                text: text!("leads in term {term}", "成为任期 {term} 的领导者"),
+                tone: Tone::Good,
+            },
+        ]);
+    }
+    recording.spans.push(Span { lane: 0, from: 2, to: 4, text: text!("paused", "暂停"), tone: Tone::Fault });
+    recording
+        .marks
+        .push(Mark { lane: 1, at: steps, text: text!("leads as well", "也成为领导者"), tone: Tone::Bad });
+    let text = text!("Two nodes lead in one term.", "同一任期出现了两个领导者。");
+    recording.broken = Some(Broken { promise: "election_safety", at: steps, text });
+    Judged::new(recording, None).expect("no history")
+}
+
+pub fn curve(hits: &[u32]) -> Vec<Chance> {
+    let chance = |(place, &hits): (usize, &u32)| {
+        let causes = Vec::from_iter((place % 2 == 1).then(|| text!("n{place} crashes", "n{place} 崩溃")));
+        Chance { at: 20_000 * place as i64, hits, samples: 40, causes }
+    };
+    hits.iter().enumerate().map(chance).collect()
+}
+
+pub fn all() -> Vec<(&'static str, Judged)> {
+    let queue = "client,operation,value,called,answered,result\nA,enqueue,1,0,10,ok\nA,enqueue,2,12,22,ok
+C,enqueue,3,3,15,fail\nC,enqueue,4,18,,unknown\nB,dequeue,2,25,35,ok";
+    vec![
+        ("stale", timed(STALE)),
+        ("hundred", timed(&register(5, 100, Some(88)))),
+        ("long", timed(&register(50, 3000, Some(2000)))),
+        ("kept", timed(&register(3, 24, None))),
+        ("sequential", judged(TWO_KEYS, "sequential")),
+        (
+            "session",
+            judged(
+                "A,write,x,1,0,10\nA,write,x,2,1020,1030\nB,write,y,1,5,25\nA,read,x,1,2040,2050",
+                "read-your-writes",
+            ),
+        ),
+        ("fencing", judged(UNFENCED, "fencing")),
+        ("skew", judged(WRITE_SKEW, "serializable")),
+        ("queue", judged(queue, "linearizable")),
+        ("three", elections(3, 7)),
+        ("five", elections(5, 10)),
+        ("govector", judged(GOVECTOR, "")),
+        ("otlp", judged(OTLP, "")),
+    ]
+}
