@@ -4,21 +4,37 @@ use crate::clock::Clock;
 use crate::pen::{Ink, Look, Pen};
 use crate::typeset::Font;
 
+/// Of a pause, against that of a stretch in which something goes on.
+const PAUSE_WIDTH: f64 = 0.25;
+
 /// Maps times to pixels, linearly between its knots.
 pub(crate) struct Axis {
-    /// Invariant: rising, and at least one. They are equally far apart in the picture.
+    /// Invariant: rising, and at least one.
     knots: Vec<i64>,
+    /// By knot, its pixel.
+    places: Vec<f64>,
     pub left: f64,
     pub right: f64,
 }
 
 impl Axis {
-    pub fn new(moments: impl IntoIterator<Item = i64>, window: (i64, i64), (left, right): (f64, f64)) -> Self {
-        let inside = moments.into_iter().filter(|moment| (window.0..=window.1).contains(moment));
+    pub fn to_scale(window: (i64, i64), edges: (f64, f64)) -> Self {
+        Self::even(&[], window, edges)
+    }
+
+    /// Beginnings and ends of `intervals` are equally far apart, and nearer where no interval covers the time between.
+    pub fn even(intervals: &[[i64; 2]], window: (i64, i64), (left, right): (f64, f64)) -> Self {
+        let inside = intervals.iter().flatten().copied().filter(|moment| (window.0..=window.1).contains(moment));
         let mut knots: Vec<_> = inside.chain([window.0, window.1]).collect();
         knots.sort_unstable();
         knots.dedup();
-        Self { knots, left, right }
+        let mut places = vec![0.0];
+        for pair in knots.windows(2) {
+            let is_busy = intervals.iter().any(|[from, to]| *from <= pair[0] && pair[1] <= *to);
+            places.push(places[places.len() - 1] + if is_busy { 1.0 } else { PAUSE_WIDTH });
+        }
+        let length = places[places.len() - 1].max(PAUSE_WIDTH);
+        Self { knots, places: places.iter().map(|place| left + (right - left) * place / length).collect(), left, right }
     }
 
     pub fn is_to_scale(&self) -> bool {
@@ -32,22 +48,21 @@ impl Axis {
             return if after == 0 { self.left } else { self.right };
         };
         let part = time.abs_diff(self.knots[before]) as f64 / next.abs_diff(self.knots[before]) as f64;
-        self.left + (self.right - self.left) * (before as f64 + part) / (self.knots.len() - 1) as f64
+        self.places[before] + (self.places[after] - self.places[before]) * part
     }
 
     /// Labels below the height `y`, where there is room.
     pub fn draw(&self, pen: &mut Pen, clock: Clock, y: f64) {
         let font = Font::plain(11.5);
         let (first, last) = (self.knots[0], self.knots[self.knots.len() - 1]);
-        let room = (font.width(&clock.tick(last)) + 30.0).max(70.0);
-        let most = (((self.right - self.left) / room) as usize).max(2);
-        let ticks = match self.is_to_scale() {
-            true => round_times(first, last, most),
-            false => self.knots.iter().copied().step_by(self.knots.len().div_ceil(most)).collect(),
-        };
+        let most = (((self.right - self.left) / 56.0) as usize).max(2);
+        let ticks = if self.is_to_scale() { round_times(first, last, most) } else { self.knots.clone() };
+        let mut free = f64::MIN;
         for tick in ticks {
-            let x = self.x(tick);
-            if pen.label(&[(x, y + 13.0)], font, Ink::SOFT, &clock.tick(tick)) {
+            let (x, label) = (self.x(tick), clock.tick(tick));
+            let half = font.width(&label) / 2.0;
+            if x - half >= free && pen.label(&[(x, y + 13.0)], font, Ink::SOFT, &label) {
+                free = x.max(half) + half + if self.is_to_scale() { 8.0 } else { 28.0 };
                 pen.line(&[(x, y), (x, y + 4.0)], Look::line(Ink::STRONG, 1.0));
             }
         }

@@ -38,7 +38,7 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
         return frame::finish(Picture::empty(options, &story.headline), &story, options);
     };
     let (mut pen, whole) = (frame::pen(options), (first.at, last.at));
-    let axis = Axis::new([], whole, (44.0, pen.width - 10.0));
+    let axis = Axis::to_scale(whole, (44.0, pen.width - 10.0));
     let point = |chance: &Chance| (axis.x(chance.at), BOTTOM - (BOTTOM - TOP) * share(chance));
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
         let font = Font::plain(11.5);
@@ -58,7 +58,8 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let radius = ((axis.right - axis.left) / shown.len() as f64 / 3.0).clamp(1.5, 4.0);
     let stop = |(id, &place): (usize, &usize)| {
         let chance = &curve[place];
-        let note = (Some(place) == turn).then(|| say!(language, "The line stands here.", "红线在此处。"));
+        let note = (Some(place) == turn).then(|| turn_name(chance, language));
+        let note = note.map(|name| say!(language, "This is the {name}.", "这里是{name}。"));
         let sentence = language.paragraph([odds(chance, clock), since(chance, language), note.unwrap_or_default()]);
         let stop = Stop { id, row: 0, at: chance.at, sentence };
         let (ink, radius) = if Some(place) == turn { (Ink::BAD, 5.0) } else { (Ink::ACCENT, radius) };
@@ -78,16 +79,20 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
 
 fn draw_turn(pen: &mut Pen, chance: &Chance, axis: &Axis, clock: Clock) {
     let x = axis.x(chance.at);
-    let words = match is_certain(chance) {
-        true => say!(clock.language, "point of no return", "不可挽回点"),
-        false => say!(clock.language, "steepest rise", "升幅最大处"),
-    };
+    let words = turn_name(chance, clock.language);
     if is_certain(chance) {
         pen.rect(Area::new(x, TOP, axis.right - x, BOTTOM - TOP), 0.0, Look::fill(Ink::BAD_WASH));
     }
     pen.line(&[(x, TOP - 10.0), (x, BOTTOM + 8.0)], Look::line(Ink::BAD, 2.5));
     pen.label(&[(x, TOP - 19.0)], Font::bold(12.5), Ink::BAD, &words);
     pen.label(&[(x, BOTTOM + 17.0)], Font::bold(11.5), Ink::BAD, &clock.tick(chance.at));
+}
+
+fn turn_name(chance: &Chance, language: Language) -> String {
+    match is_certain(chance) {
+        true => say!(language, "point of no return", "不可挽回点"),
+        false => say!(language, "steepest rise", "升幅最大处"),
+    }
 }
 
 fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Story {

@@ -118,7 +118,7 @@ fn session(guarantees: &[Guarantee]) -> (Text, Text) {
             ),
         ),
         _ => (
-            text!("Session guarantees", "会话保证"),
+            text!("Session consistency", "会话一致性"),
             text!(
                 "Each read sees one set of writes that satisfies read your writes, monotonic reads, monotonic writes and writes follow reads at once.",
                 "每次读所见的写构成一个集合，同时满足读己之写、单调读、单调写和写跟随读。"

@@ -8,6 +8,7 @@ const MARGIN: f64 = 16.0;
 /// The most lines of one paragraph, and the most reasons and facts of a picture.
 const LINES_MAX: usize = 12;
 const ITEMS_MAX: usize = 16;
+/// The page's faces, but for `system-ui`, which on Linux is often wider than labels have room for.
 const FACE: &str = "Inter, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'Noto Sans', 'PingFang SC', \
                     'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
@@ -41,7 +42,7 @@ pub(crate) fn finish(picture: Picture, story: &Story, options: &Options) -> Draw
     let legend = options.language.paragraph(picture.legend);
     let (width, title) = (width(options), escaped(&story.headline));
     let (height, attributes, content) = if options.theme == Theme::Page {
-        (picture.height, format!(r#"aria-label="{title}""#), picture.pen.out)
+        (picture.height, format!(r#" aria-label="{title}""#), picture.pen.out)
     } else {
         let mut pen = pen(options);
         let y = paragraph(
@@ -62,13 +63,13 @@ pub(crate) fn finish(picture: Picture, story: &Story, options: &Options) -> Draw
             "<title>{title}</title>\n<desc>{told}</desc>\n{ground}\n<g transform=\"translate({MARGIN} 0)\">{words}</g>\n\
              <g transform=\"translate({MARGIN} {top})\">{inside}</g>"
         );
-        (height, format!(r#"font-family="{FACE}""#), content)
+        (height, String::new(), content)
     };
     let (width, height) = (Px(width), Px(height.ceil()));
     let language = if options.language == Language::En { "en" } else { "zh-Hans" };
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
-         role=\"img\" lang=\"{language}\" {attributes}>\n{content}\n</svg>\n"
+         role=\"img\" lang=\"{language}\" font-family=\"{FACE}\"{attributes}>\n{content}\n</svg>\n"
     );
     Drawing { svg, stops: picture.stops, window: picture.window, whole: picture.whole, legend }
 }

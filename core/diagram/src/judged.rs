@@ -18,6 +18,8 @@ pub struct Judged {
     /// The promise that the verdict is about; none without a history.
     pub consistency: Option<Consistency>,
     index: Index,
+    /// The verdict as it is told and drawn.
+    told: Option<Verdict>,
 }
 
 impl Judged {
@@ -27,13 +29,15 @@ impl Judged {
     /// At the first operation for which the promise is not defined.
     pub fn new(recording: Recording, consistency: Option<Consistency>) -> Result<Self, Error> {
         let Some(history) = &recording.history else {
-            return Ok(Self { recording, verdict: None, consistency: None, index: Index::default() });
+            return Ok(Self { recording, verdict: None, consistency: None, index: Index::default(), told: None });
         };
         let question = recording.question.unwrap_or_else(|| Question::about(history));
         let consistency = consistency.unwrap_or(question.consistency);
         let verdict = judge(history, &Question { consistency, ..question })?;
         let index = Index::new(history, consistency, &verdict);
-        Ok(Self { recording, verdict: Some(verdict), consistency: Some(consistency), index })
+        let told = (consistency == Consistency::Linearizable).then(|| operations::up_to_the_line(history, &verdict));
+        let told = told.or_else(|| Some(verdict.clone()));
+        Ok(Self { recording, verdict: Some(verdict), consistency: Some(consistency), index, told })
     }
 
     /// The verdict in sentences.
@@ -80,7 +84,7 @@ impl Judged {
             (View::Operations, _) => Picture::empty(options, &say!(language, "There are no operations.", "没有操作。")),
             (View::Messages, case) => {
                 let cited = case.map(|case| case.cited(&self.recording.lanes)).unwrap_or_default();
-                messages::draw(&self.recording, &cited, case.and_then(|case| case.focus()), options)
+                messages::draw(&self.recording, &cited, case.map(|case| case.focus()).unwrap_or_default(), options)
             }
         };
         frame::finish(picture, &self.story(language), options)
@@ -88,7 +92,7 @@ impl Judged {
 
     fn case(&self, language: Language) -> Option<Case<'_>> {
         let (history, verdict, consistency) =
-            (self.recording.history.as_ref()?, self.verdict.as_ref()?, self.consistency?);
+            (self.recording.history.as_ref()?, self.told.as_ref()?, self.consistency?);
         let keyed = self.index.keys.len() > 1 && words::spans_keys(consistency);
         let words = Words { history, clock: Clock::of(&self.recording, language), language, keyed };
         Some(Case { words, consistency, verdict, index: &self.index })

@@ -30,8 +30,8 @@ struct Diagram<'r> {
     clock: Clock,
 }
 
-/// `cited` are the operations that the story names, as marks; `focus` is the time that they take.
-pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Option<(i64, i64)>, options: &Options) -> Picture {
+/// `cited` are the operations that the story names, as marks; `focus` has their times.
+pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, options: &Options) -> Picture {
     let (mut pen, language) = (frame::pen(options), options.language);
     let Some(scene) = Scene::new(recording, cited, focus, options).filter(|scene| !scene.lanes.is_empty()) else {
         return Picture::empty(options, &say!(language, "There are no messages.", "没有消息。"));

@@ -7,18 +7,22 @@ mod index;
 mod scene;
 mod bars;
 mod order;
+mod plan;
 mod arrows;
+mod legend;
 
 pub(crate) use index::Index;
+pub(crate) use order::up_to_the_line;
 
 use crate::frame::{self, Picture};
 use crate::pen::{Area, Ink, Look, Pen};
 use crate::text::say;
 use crate::typeset::Font;
 use crate::words::{Words, key_name};
-use crate::{Mark, Options, Stop, Text, Tone, window};
+use crate::{Mark, Options, Stop, Text, Tone};
 use bars::Kind;
-use order::{NUMBER_HEIGHT, Point};
+use order::NUMBER_HEIGHT;
+use plan::Plan;
 use scene::{ROW_FONT, Scene};
 use std::collections::BTreeSet;
 use switchyard_history::{Consistency, Value, Verdict};
@@ -33,13 +37,14 @@ pub(crate) struct Case<'h> {
 }
 
 impl Case<'_> {
-    /// From the first call that the story names to the answer of the first culprit.
-    pub fn focus(&self) -> Option<(i64, i64)> {
-        let culprit = self.words.operation(*self.index.culprits.first()?);
+    /// The calls of the operations that the story names, and last the answer that breaks the promise.
+    pub fn focus(&self) -> Vec<i64> {
+        let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };
         let named = || self.index.witnesses.iter().chain(&self.index.culprits).map(|&it| self.words.operation(it));
         let is_cycle = self.index.links.len() > 1 && self.consistency != Consistency::Fencing;
-        let last = if is_cycle { named().map(scene::end).max()? } else { scene::end(culprit) };
-        Some((named().map(|operation| operation.called).min()?, last))
+        let last =
+            named().map(scene::end).max().filter(|_| is_cycle).unwrap_or(scene::end(self.words.operation(culprit)));
+        named().map(|operation| operation.called).chain([last]).collect()
     }
 
     /// The operations that the story names, as marks at their answers on the lanes that have their clients' names.
@@ -64,24 +69,10 @@ impl Case<'_> {
     }
 }
 
-/// What there is room for, and the heights that follow from it.
-struct Plan {
-    points: Vec<Point>,
-    has_numbers: bool,
-    /// By bar, its lines.
-    labels: Vec<Vec<String>>,
-    /// The bars whose labels stand beside them.
-    callouts: Vec<usize>,
-    /// By row, the height of its middle.
-    rows: Vec<f64>,
-    top: f64,
-    bottom: f64,
-}
-
 pub(crate) fn draw(case: &Case, options: &Options) -> Picture {
     let mut pen = frame::pen(options);
     let mut scene = Scene::new(case, options, pen.width);
-    let plan = plan(case, &mut scene);
+    let plan = Plan::new(case, &mut scene);
     let mut inks: Vec<_> = scene.bars.iter().map(|bar| case.index.inks[bar.operation]).collect();
     let band = order::band(case, &scene, &plan.points, &mut inks);
     let (left, right) = (scene.axis.left, scene.axis.right);
@@ -111,60 +102,14 @@ pub(crate) fn draw(case: &Case, options: &Options) -> Picture {
     pen.line(&[(left, floor + 2.0), (right, floor + 2.0)], Look::line(Ink::LINE, 1.0));
     scene.axis.draw(&mut pen, case.words.clock, floor + 2.0);
 
-    let mut legend = legend(case, &scene, &plan);
+    let mut legend = legend::shapes(case, &scene, &plan);
     let language = options.language;
     legend.extend(
         (!band.is_empty()).then(|| say!(language, "Band: the value in that order.", "色带：按此顺序得到的值。")),
     );
     legend.extend((!arrows.is_empty()).then(|| say!(language, "Arrow: has to come before.", "箭头：必须先于。")));
-    legend.extend(omissions(case, &scene));
+    legend.extend(legend::omissions(case, &scene));
     Picture { pen, height: floor + 26.0, stops, window: scene.window, whole: scene.whole, legend }
-}
-
-fn plan(case: &Case, scene: &mut Scene) -> Plan {
-    let points = order::points(case, scene);
-    let (mut labels, whole): (Vec<_>, Vec<_>) = scene.bars.iter().map(|bar| bars::lines(case, scene, bar)).unzip();
-    let numbers_fit = points.iter().filter(|point| point.has_room).count() * 10 >= points.len() * 9;
-    let has_labels = numbers_fit && labels.iter().filter(|lines| !lines.is_empty()).count() * 2 >= labels.len();
-    let is_named = |bar: usize| case.index.names(scene.bars[bar].operation);
-    let is_culprit = |bar: usize| case.index.culprits.contains(&scene.bars[bar].operation);
-    let needs_callout =
-        |&bar: &usize| is_named(bar) && !whole[bar] && (is_culprit(bar) || !has_labels || labels[bar].is_empty());
-    let mut callouts: Vec<_> = (0..labels.len()).filter(needs_callout).collect();
-    callouts.sort_by_key(|&bar| !is_culprit(bar));
-    for (bar, lines) in labels.iter_mut().enumerate() {
-        if !(has_labels || (is_named(bar) && whole[bar])) {
-            lines.clear();
-        }
-    }
-    let has_numbers = numbers_fit && !points.is_empty();
-    let is_tall = scene.rows.len() > 10;
-    let most_lines = labels.iter().map(Vec::len).max().unwrap_or(0).max(1);
-    let height = most_lines as f64 * bars::LINE_HEIGHT
-        + if is_tall {
-            3.0
-        } else if has_labels {
-            14.0
-        } else {
-            7.0
-        };
-    let gap = match (case.index.links.is_empty(), is_tall) {
-        (false, false) => 34.0,
-        (true, false) => 14.0,
-        (_, true) => 6.0,
-    };
-    let top = if scene.line.is_some() { 22.0 } else { 0.0 };
-    let (mut y, mut rows) = (top + if case.index.links.is_empty() { 8.0 } else { 22.0 }, Vec::new());
-    for row in 0..scene.rows.len() {
-        y += if callouts.iter().any(|&bar| scene.bars[bar].row == row) { 15.0 } else { 0.0 };
-        rows.push(y + height / 2.0);
-        let is_numbered = has_numbers && points.iter().any(|point| scene.bars[point.bar].row == row);
-        y += height + gap + if is_numbered { NUMBER_HEIGHT } else { 0.0 };
-    }
-    for bar in &mut scene.bars {
-        bar.area = Area { y: rows[bar.row] - height / 2.0, height, ..bar.area };
-    }
-    Plan { points, has_numbers, labels, callouts, rows, top, bottom: y }
 }
 
 fn draw_bars(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan, inks: &[Ink]) -> Vec<Stop> {
@@ -229,41 +174,10 @@ fn draw_callouts(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan) {
             true => (Ink::BAD, if scene.line.is_some() { [ends, middle, begins] } else { [middle, ends, begins] }),
             false => (Ink::TEXT, [middle, ends, begins]),
         };
-        if pen.tag(&places.map(|x| (x, y)), bars::FONT, ink, &label) {
+        // A label that meets another one yields to a shorter form of itself.
+        let short = bars::FONT.cut(&label, bar.area.width.max(half));
+        if [label, short].iter().any(|label| pen.tag(&places.map(|x| (x, y)), bars::FONT, ink, label)) {
             pen.line(&[(middle, y + 6.0), (middle, bar.area.y)], Look::line(ink, 1.5));
         }
     }
-}
-
-fn legend(case: &Case, scene: &Scene, plan: &Plan) -> Vec<String> {
-    let language = case.words.language;
-    let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(case, scene, bar)).collect();
-    let explain = |kind| match kind {
-        Kind::Changes => say!(language, "Filled: writes.", "实心：写。"),
-        Kind::Looks => say!(language, "Outlined: changes nothing.", "空心：不改变状态。"),
-        Kind::Open if scene.line.is_some() => {
-            say!(language, "Dashed: not answered by the line.", "虚线框：到红线时尚无应答。")
-        }
-        Kind::Open => say!(language, "Dashed: never answered.", "虚线框：没有应答。"),
-        Kind::Failed => say!(language, "Struck out: failed.", "斜线：失败。"),
-        Kind::Culprit => say!(language, "Thick red edge: breaks the promise.", "红色粗框：违反承诺。"),
-    };
-    let points = match plan.has_numbers {
-        true => say!(language, "Number: place in the order.", "数字：在顺序中的位置。"),
-        false => say!(language, "Dot: takes effect.", "圆点：生效的时刻。"),
-    };
-    kinds.into_iter().map(explain).chain((!plan.points.is_empty()).then_some(points)).collect()
-}
-
-fn omissions(case: &Case, scene: &Scene) -> Vec<String> {
-    let (language, keys, left_out) = (case.words.language, case.index.keys.len(), scene.left_out);
-    let key = scene.key.filter(|_| keys > 1).map(key_name);
-    let sentences = [
-        (!scene.axis.is_to_scale())
-            .then(|| say!(language, "Time keeps its order, not its scale.", "时间轴只保持先后，不按比例。")),
-        key.map(|key| say!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")),
-        Some(window::told(case.words.clock, scene.window, scene.whole)),
-        (left_out > 0).then(|| say!(language, "Operations left out: {left_out}.", "另有 {left_out} 个操作未画出。")),
-    ];
-    sentences.into_iter().flatten().collect()
 }

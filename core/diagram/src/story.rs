@@ -31,11 +31,12 @@ pub(crate) fn tell(recording: &Recording, judged: Option<Story>, language: Langu
     let mut story = match (&recording.broken, judged) {
         (Some(broken), judged) => {
             let moment = Clock::of(recording, language).moment(broken.at);
-            let when = say!(language, "The promise breaks at {moment}.", "承诺在 {moment} 被打破。");
+            let summary = say!(language, "The promise breaks at {moment}.", "承诺在 {moment} 被打破。");
             let (reasons, facts) = judged.map_or_else(Default::default, |story| {
-                (story.reasons, [story.headline].into_iter().chain(story.facts).collect())
+                (story.reasons, [story.headline].into_iter().chain(story.facts).collect::<Vec<_>>())
             });
-            let summary = language.paragraph([when, traffic(recording, language)]);
+            let facts =
+                facts.into_iter().chain((!recording.lanes.is_empty()).then(|| traffic(recording, language))).collect();
             Story { holds: Some(false), headline: broken.text.of(language).to_owned(), summary, reasons, facts }
         }
         (None, Some(story)) => story,
@@ -60,7 +61,7 @@ pub(crate) fn of_verdict(words: &Words, consistency: Consistency, verdict: &Verd
     let has_adjective = !matches!(consistency, Consistency::Session(_)) && !called.ends_with("memory");
     let not = match has_adjective {
         true => say!(language, "Not {called}", "不满足{name}"),
-        false => say!(language, "{name} broken", "不满足{name}"),
+        false => say!(language, "{name} is broken", "不满足{name}"),
     };
     let not = if consistency == Consistency::Fencing { say!(language, "Not fenced", "防护失效") } else { not };
     let mut story = Story { summary: sentence.of(language).to_owned(), ..Story::default() };
@@ -70,14 +71,14 @@ pub(crate) fn of_verdict(words: &Words, consistency: Consistency, verdict: &Verd
         story.summary = misfit::summary(words, consistency, verdict);
         story.reasons = misfit::reasons(words, consistency, misfit);
     }
-    for finding in &verdict.findings {
+    for finding in findings::distinct(&verdict.findings) {
         because.get_or_insert_with(|| findings::headline(words, finding));
         story.reasons.extend(findings::reasons(words, finding));
     }
     story.headline = match (verdict.holds, because) {
         (Holds::Yes, _) if consistency == Consistency::Fencing => say!(language, "Fenced.", "防护有效。"),
         (Holds::Yes, _) if has_adjective => capitalised(&say!(language, "{called}.", "满足{name}。")),
-        (Holds::Yes, _) => say!(language, "{name} kept.", "满足{name}。"),
+        (Holds::Yes, _) => say!(language, "{name} is kept.", "满足{name}。"),
         (Holds::Unknown, _) => say!(language, "{name}: the checker cannot tell.", "{name}：检查器无法判定。"),
         (Holds::No, Some(because)) => say!(language, "{not}: {because}.", "{not}：{because}。"),
         (Holds::No, None) => say!(language, "{not}.", "{not}。"),
@@ -96,9 +97,7 @@ pub(crate) fn of_verdict(words: &Words, consistency: Consistency, verdict: &Verd
 
 fn traffic(recording: &Recording, language: Language) -> String {
     let (messages, lanes) = (recording.messages.len(), recording.lanes.len());
-    if lanes == 0 {
-        return String::new();
-    }
+
     let (sent, nodes) = (count(messages, "message"), count(lanes, "node"));
     match recording.messages.iter().filter(|message| message.arrived.is_none()).count() {
         0 => say!(language, "{nodes}, {sent}.", "{lanes} 个节点，{messages} 条消息。"),

@@ -47,6 +47,15 @@ impl Font {
         lines
     }
 
+    /// The same, but a second line is no short remainder of the first.
+    pub fn wrap_evenly(self, text: &str, room: f64, most: usize) -> Vec<String> {
+        let lines = self.wrap(text, room, most);
+        let longest_word =
+            text.split(|letter| letter == ' ' || is_wide(letter)).map(|word| self.width(word)).fold(0.0, f64::max);
+        let even = self.wrap(text, (self.width(text) * 0.65).max(longest_word + 1.0).min(room), most);
+        if lines.len() == 2 && even.len() == 2 { even } else { lines }
+    }
+
     /// A line ends at a space or beside a Chinese character, and within a word only where it has neither.
     fn line_end(self, text: &str, room: f64) -> usize {
         let (mut used, mut last_break, mut before) = (0.0, None, ' ');

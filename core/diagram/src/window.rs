@@ -15,14 +15,9 @@ pub(crate) struct Budget {
 }
 
 impl Budget {
-    /// `starts` are the rising times at which things begin, and `focus` is what has to be seen, above all its end.
-    pub fn window(
-        self,
-        starts: &[i64],
-        whole: (i64, i64),
-        focus: Option<(i64, i64)>,
-        asked: Option<(i64, i64)>,
-    ) -> (i64, i64) {
+    /// `starts` are the rising times at which things begin, and `focus` the times that matter. The last of these is
+    /// always in the window, and the others as far as the budget reaches back from it.
+    pub fn window(self, starts: &[i64], whole: (i64, i64), focus: &[i64], asked: Option<(i64, i64)>) -> (i64, i64) {
         let before = |time: i64| starts.partition_point(|start| *start < time);
         let up_to = |time: i64| starts.partition_point(|start| *start <= time);
         let between = |first: usize, end: usize| {
@@ -38,13 +33,13 @@ impl Budget {
                 (starts[first + excess / 2], starts[end - 1 - excess.div_ceil(2)])
             };
         }
-        match focus {
+        match focus.last() {
             _ if starts.len() <= self.whole => whole,
             None => between(0, self.part),
-            Some((from, to)) => {
+            Some(&to) => {
                 let end = (up_to(to) + self.part / 8).max(self.part).min(starts.len());
-                let first = before(from).clamp(end.saturating_sub(self.whole), end - self.part);
-                between(first, end)
+                let within_reach = focus.iter().map(|&time| before(time)).filter(|first| first + self.whole >= end);
+                between(within_reach.fold(end - self.part, usize::min), end)
             }
         }
     }

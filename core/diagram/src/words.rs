@@ -82,6 +82,7 @@ impl<'h> Words<'h> {
         match operation.action {
             _ if value.is_empty() => key,
             Action::Read | Action::Write(_) => format!("{key} = {value}"),
+            Action::Acquire | Action::Release => format!("{key}, {value}"),
             _ => format!("{key}: {value}"),
         }
     }

@@ -1,6 +1,6 @@
 //! A message as an arrow, with its label and its sentence.
 
-use super::layout::{Columns, Event, Layout};
+use super::layout::{Columns, Event, Layout, STUB_FALL};
 use super::scene::Scene;
 use crate::Message;
 use crate::clock::Clock;
@@ -38,9 +38,8 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         let ink = if kind.is_empty() { Ink::SOFT } else { Ink::class(known.unwrap_or(kinds.len())) };
         kinds.extend((known.is_none() && !kind.is_empty()).then_some(kind));
         let (start, goal) = (columns.x(scene.column(message.from)), columns.x(scene.column(message.to)));
-        // A stub is longer and steeper for each column that it would cross, so those of a broadcast fan out.
-        let far = ((goal - start).abs() / columns.width).min(4.0);
-        let stub = ((goal - start).signum() * (columns.width * 0.3).min(36.0) * (0.85 + 0.15 * far), 5.0 * far - 1.0);
+        // The stubs of a broadcast coincide, one to each side.
+        let stub = ((goal - start).signum() * (columns.width * 0.3).min(30.0), STUB_FALL);
         let height = |event| layout.heights.get(&event).copied();
         let (from, to, end) = match (height(Event::Send(index)), height(Event::Arrive(index))) {
             (Some(sent), Some(arrived)) if message.from == message.to => ((start, sent), (goal, arrived), End::Returns),

@@ -14,6 +14,7 @@ pub(super) const NOTE_LINE: f64 = 13.5;
 /// The least that an arrow falls, and the room for its label.
 const FALL: f64 = 12.0;
 const LABEL: f64 = 14.0;
+pub(super) const STUB_FALL: f64 = 10.0;
 
 /// The numbers are places in the scene's lists.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -24,6 +25,17 @@ pub(super) enum Event {
     End(usize),
     Mark(usize),
     Broken,
+}
+
+/// The parts of one moment, in their order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Phase {
+    Arrivals,
+    Ends,
+    Words,
+    Chain,
+    Sends,
+    Last,
 }
 
 /// The places of the lanes.
@@ -85,8 +97,9 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, language: Langu
                 let y =
                     shared.copied().unwrap_or(free[column] + if message.label.is_empty() { 0.0 } else { LABEL / 2.0 });
                 last_sent[column] = Some(index);
-                free[column] = free[column].max(y + LABEL / 2.0);
-                (y, y)
+                let end = y + if scene.arrival(message).is_none() { STUB_FALL } else { 0.0 };
+                free[column] = free[column].max(end + LABEL / 2.0);
+                (y, end)
             }
             Event::Arrive(index) => {
                 let column = scene.column(scene.messages[index].to);
@@ -129,7 +142,7 @@ fn words<'r>(scene: &Scene<'r>, event: Event) -> (usize, &'r Text, Tone) {
 /// A note takes its height from every column that it reaches into.
 fn note(columns: Columns, column: usize, (text, tone): (&str, Tone), free: &mut [f64]) -> Note {
     let font = Font { size: 11.0, bold: tone != Tone::Plain };
-    let lines = font.wrap(&shortened(text, 200), (columns.width - 14.0).clamp(88.0, 260.0), 3);
+    let lines = font.wrap_evenly(&shortened(text, 200), (columns.width - 14.0).clamp(100.0, 260.0), 3);
     let width = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
     let x = (columns.x(column) - width / 2.0).min(columns.right() - width - 1.5).max(columns.left + 1.5);
     let place = |x: f64| (((x - columns.left) / columns.width) as usize).min(columns.count - 1);
@@ -144,22 +157,35 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
     let (from, to) = scene.window;
     // Messages that arrive in the moment of their sending form a chain, in the order of their list.
     let instant = scene.messages.iter().enumerate().filter(|(_, it)| scene.arrival(it) == Some(it.sent));
-    let chain_ends: BTreeMap<_, _> = instant.map(|(index, it)| (it.sent, index)).collect();
+    let chain_ends: BTreeMap<_, _> = instant.clone().map(|(index, it)| (it.sent, index)).collect();
+    let last_arrivals: BTreeMap<_, _> = instant.map(|(index, it)| ((it.sent, it.to), index)).collect();
     let mut events = Vec::new();
     for (index, message) in scene.messages.iter().enumerate() {
         let is_in_chain = chain_ends.get(&message.sent).is_some_and(|end| index <= *end);
         if message.sent >= from {
-            events.push((message.sent, if is_in_chain { 1 } else { 6 }, index, Event::Send(index)));
+            events.push((
+                message.sent,
+                if is_in_chain { Phase::Chain } else { Phase::Sends },
+                index,
+                Event::Send(index),
+            ));
         }
-        events.extend(scene.arrival(message).map(|at| (at, u8::from(at == message.sent), index, Event::Arrive(index))));
+        let phase = |at| if at == message.sent { Phase::Chain } else { Phase::Arrivals };
+        events.extend(scene.arrival(message).map(|at| (at, phase(at), index, Event::Arrive(index))));
     }
+    // Words follow the last message of the chain that reaches their lane, or else precede the chain.
+    let after_arrivals = |at: i64, lane: usize, event: Event| match last_arrivals.get(&(at, lane)) {
+        Some(&message) => (at, Phase::Chain, message, event),
+        None => (at, Phase::Words, 0, event),
+    };
     for (index, span) in scene.spans.iter().enumerate() {
         let (begins, ends) = (span.from.max(from), span.to.max(span.from));
-        events.push((begins, 3, index, Event::Begin(index)));
-        events.extend((ends <= to).then_some((ends, if ends > begins { 2 } else { 5 }, index, Event::End(index))));
+        events.push(after_arrivals(begins, span.lane, Event::Begin(index)));
+        let phase = if ends > begins { Phase::Ends } else { Phase::Last };
+        events.extend((ends <= to).then_some((ends, phase, index, Event::End(index))));
     }
-    events.extend(scene.marks.iter().enumerate().map(|(index, mark)| (mark.at, 4, index, Event::Mark(index))));
-    events.extend(scene.broken.map(|at| (at, 7, 0, Event::Broken)));
+    events.extend(scene.marks.iter().enumerate().map(|(index, it)| after_arrivals(it.at, it.lane, Event::Mark(index))));
+    events.extend(scene.broken.map(|at| (at, Phase::Last, usize::MAX, Event::Broken)));
     events.sort_unstable();
     events.into_iter().map(|(time, _, _, event)| (time, event)).collect()
 }

@@ -27,12 +27,7 @@ pub(super) struct Scene<'r> {
 
 impl<'r> Scene<'r> {
     /// None when nothing happens on any lane.
-    pub fn new(
-        recording: &'r Recording,
-        cited: &'r [Mark],
-        focus: Option<(i64, i64)>,
-        options: &Options,
-    ) -> Option<Self> {
+    pub fn new(recording: &'r Recording, cited: &'r [Mark], mut focus: Vec<i64>, options: &Options) -> Option<Self> {
         let exists = |lane: usize| lane < recording.lanes.len();
         let mut messages: Vec<_> = recording.messages.iter().filter(|it| exists(it.from) && exists(it.to)).collect();
         let mut marks: Vec<_> = cited.iter().chain(&recording.marks).filter(|it| exists(it.lane)).collect();
@@ -43,9 +38,9 @@ impl<'r> Scene<'r> {
         let broken = recording.broken.as_ref().map(|broken| broken.at);
         let ends = messages.iter().filter_map(|it| it.arrived).chain(spans.iter().map(|it| it.to)).chain(broken);
         let whole = (broken.into_iter().fold(*starts.first()?, i64::min), ends.fold(*starts.last()?, i64::max));
-        let first_bad = || marks.iter().find(|mark| mark.tone == Tone::Bad).map(|mark| mark.at);
-        let focus = broken.map(|at| (at, at)).or(focus).or_else(|| first_bad().map(|at| (at, at)));
-        let window = BUDGET.window(&starts, whole, focus, options.window);
+        let first_bad = marks.iter().find(|mark| focus.is_empty() && mark.tone == Tone::Bad).map(|mark| mark.at);
+        focus.extend(broken.or(first_bad));
+        let window = BUDGET.window(&starts, whole, &focus, options.window);
 
         let inside = |time: i64| (window.0..=window.1).contains(&time);
         messages.retain(|it| inside(it.sent) || it.arrived.is_some_and(inside));

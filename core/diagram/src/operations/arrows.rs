@@ -30,17 +30,18 @@ pub(super) fn arrows(case: &Case, scene: &Scene) -> Vec<(Curve, String)> {
 
 pub(super) fn draw_line(pen: &mut Pen, curve: Curve) {
     pen.curve(curve, Look::line(Ink::BAD, 1.8));
-    pen.head(curve[2], curve[3], Ink::BAD);
+    pen.head(along(curve, 0.92), curve[3], Ink::BAD);
 }
 
-pub(super) fn draw_label(pen: &mut Pen, [a, b, c, d]: Curve, label: &str) {
-    let font = Font::bold(11.5);
-    let along = |t: f64| {
-        let s = 1.0 - t;
-        let mix = |a, b, c, d| s * s * s * a + 3.0 * s * s * t * b + 3.0 * s * t * t * c + t * t * t * d;
-        (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
-    };
-    pen.tag(&[0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(along), font, Ink::BAD, &font.cut(label, 90.0));
+pub(super) fn draw_label(pen: &mut Pen, curve: Curve, label: &str) {
+    let (font, places) = (Font::bold(11.5), [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|part| along(curve, part)));
+    pen.tag(&places, font, Ink::BAD, &font.cut(label, 90.0));
+}
+
+fn along([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
+    let s = 1.0 - t;
+    let mix = |a, b, c, d| s * s * s * a + 3.0 * s * s * t * b + 3.0 * s * t * t * c + t * t * t * d;
+    (mix(a.0, b.0, c.0, d.0), mix(a.1, b.1, c.1, d.1))
 }
 
 /// Arrows that lead down keep to the left of their bars and those that lead up to the right, so a pair does not merge.
@@ -50,6 +51,11 @@ fn curve(from: &Bar, to: &Bar) -> Curve {
         let (y, bend) = if one.x < other.x { (one.y - 2.0, -20.0) } else { (one.bottom() + 2.0, 20.0) };
         let (start, end) = (one.middle().0, other.middle().0);
         return [(start, y), (start, y + bend), (end, y + bend), (end, y)];
+    }
+    if one.right() + 24.0 < other.x {
+        let (start, end) = ((one.right() + 1.0, one.middle().1), (other.x - 2.0, other.middle().1));
+        let middle = f64::midpoint(start.0, end.0);
+        return [start, (middle, start.1), (middle, end.1), end];
     }
     let (part, start, end) = match from.row < to.row {
         true => (0.3, one.bottom() + 1.0, other.y - 2.0),

@@ -11,6 +11,8 @@ pub(super) const FONT: Font = Font::bold(12.0);
 pub(super) const LINE_HEIGHT: f64 = 15.0;
 /// The most lines on the bar of a transaction.
 const LINES_MAX: usize = 4;
+/// In a picture of at most so many bars, a verb may stand above its value.
+const FEW: usize = 40;
 
 /// How a bar looks. Each kind differs from the others in more than its colour.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,18 +54,22 @@ pub(super) fn changes(operation: &Operation) -> bool {
 pub(super) fn label(case: &Case, operation: usize) -> String {
     let label = case.words.label(operation);
     match case.index.tokens.get(&operation) {
-        Some(token) => say!(case.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
+        Some((token, _)) => say!(case.words.language, "{label}, token {token}", "{label}, 令牌 {token}"),
         None => label,
     }
 }
 
 /// The lines of the longest label that fits on the bar, and whether that is the whole one.
 pub(super) fn lines(case: &Case, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
-    let (words, operation, room) = (case.words, bar.operation, face(scene, bar).width - 7.0);
+    let (words, operation, room) = (case.words, bar.operation, face(scene, bar).width - 5.0);
     let whole = label(case, operation);
     let parts: Vec<_> = whole.split(", ").map(str::to_owned).collect();
-    let mut forms = vec![vec![whole]];
-    forms.extend((parts.len() <= LINES_MAX).then_some(parts));
+    let mut forms = vec![vec![whole.clone()]];
+    forms.extend((parts.len() <= LINES_MAX).then(|| parts.clone()));
+    let may_stack = scene.bars.len() <= FEW && parts.len() <= 2 && face(scene, bar) == bar.area;
+    if let Some((verb, object)) = parts[0].split_once(' ').filter(|_| may_stack) {
+        forms.push([verb, object].into_iter().map(str::to_owned).chain(parts[1..].iter().cloned()).collect());
+    }
     let complete = forms.len();
     let (object, value) = (words.object(operation), words.value(operation));
     forms.extend([words.label(operation), object.clone(), object.replace(" = ", "=")].map(|line| vec![line]));
@@ -71,7 +77,7 @@ pub(super) fn lines(case: &Case, scene: &Scene, bar: &Bar) -> (Vec<String>, bool
     let fits = |form: &Vec<String>| form.iter().all(|line| !line.is_empty() && FONT.width(line) <= room);
     match forms.iter().position(fits) {
         Some(found) => (forms.swap_remove(found), found < complete),
-        None if room > 70.0 => (vec![FONT.cut(&forms[0][0], room)], false),
+        None if room > 70.0 => (vec![FONT.cut(&whole, room)], false),
         None => (Vec::new(), false),
     }
 }

@@ -15,8 +15,8 @@ pub(crate) struct Index {
     pub keys: Vec<Value>,
     /// By operation, the colour of its value. It does not change when the window moves.
     pub inks: Vec<Ink>,
-    /// By operation, the fencing token that a write carries.
-    pub tokens: BTreeMap<usize, i64>,
+    /// By operation, the fencing token that a write carries, and the operation that got it.
+    pub tokens: BTreeMap<usize, (i64, usize)>,
     /// The operations that break the promise; the headline's is the first.
     pub culprits: Vec<usize>,
     /// Other operations that the story names.
@@ -53,6 +53,10 @@ impl Index {
         index.keys = first.into_iter().chain(keys.into_iter().filter(|key| Some(*key) != first)).cloned().collect();
         if consistency == Consistency::Fencing {
             index.tokens = tokens(history);
+            // A write has the colour of the grant whose token it carries.
+            for (&write, &(_, grant)) in &index.tokens {
+                index.inks[write] = index.inks[grant];
+            }
         }
         index
     }
@@ -122,11 +126,11 @@ fn value(operation: &Operation) -> Option<&Value> {
 }
 
 /// A write carries the last token of its client.
-fn tokens(history: &History) -> BTreeMap<usize, i64> {
+fn tokens(history: &History) -> BTreeMap<usize, (i64, usize)> {
     let (mut held, mut tokens) = (BTreeMap::new(), BTreeMap::new());
     for (index, operation) in history.operations.iter().enumerate() {
         match (&operation.action, operation.answer()) {
-            (Action::Acquire, Some(&Value::Int(token))) => drop(held.insert(operation.client, token)),
+            (Action::Acquire, Some(&Value::Int(token))) => drop(held.insert(operation.client, (token, index))),
             (Action::Write(_) | Action::Append(_) | Action::Cas(..), _) => {
                 tokens.extend(held.get(&operation.client).map(|token| (index, *token)));
             }

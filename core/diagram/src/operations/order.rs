@@ -1,10 +1,11 @@
 //! The order as points on the bars, and what the object holds along it as a band.
 
 use super::Case;
-use super::scene::{ROW_FONT, Scene};
+use super::bars::changes;
+use super::scene::{Bar, ROW_FONT, Scene};
 use crate::pen::{Area, Ink, Look, Pen};
 use crate::typeset::Font;
-use switchyard_history::{Model, Value};
+use switchyard_history::{History, Model, Operation, Value, Verdict};
 
 const NUMBER_FONT: Font = Font::bold(11.0);
 pub(super) const NUMBER_HEIGHT: f64 = 17.0;
@@ -27,12 +28,23 @@ pub(super) struct Stretch {
     labels: [String; 2],
 }
 
+/// The verdict without the reads in its order that are answered after the misfit. The search places them because they
+/// fit, but their answers are not known at the line, and the order is as valid without them.
+pub(crate) fn up_to_the_line(history: &History, verdict: &Verdict) -> Verdict {
+    let mut verdict = verdict.clone();
+    if let Some(line) = verdict.misfit.as_ref().and_then(|misfit| history.operations[misfit.operation].answered) {
+        let counts = |operation: &Operation| changes(operation) || operation.answered.is_some_and(|at| at <= line);
+        verdict.order.retain(|point| counts(&history.operations[point.operation]));
+    }
+    verdict
+}
+
 /// The points in the window, in their order.
 ///
 /// A verdict's points often share one moment. Here each is put in the middle between a pass that pushes them apart to
 /// the right and one that pushes them to the left; both keep the order, and every point within its bar.
 pub(super) fn points(case: &Case, scene: &Scene) -> Vec<Point> {
-    let place = |(bar, it): (usize, &super::scene::Bar)| Some((it.place?, bar));
+    let place = |(bar, it): (usize, &Bar)| Some((it.place?, bar));
     let mut placed: Vec<_> = scene.bars.iter().enumerate().filter_map(place).collect();
     placed.retain(|((_, at), _)| at.is_none_or(|at| (scene.window.0..=scene.window.1).contains(&at)));
     placed.sort_unstable();
@@ -82,7 +94,7 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink
     let before = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..before] {
         history.model.apply(&mut state, &history.operations[operation]);
-        ink = if super::bars::changes(&history.operations[operation]) { case.index.inks[operation] } else { ink };
+        ink = if changes(&history.operations[operation]) { case.index.inks[operation] } else { ink };
     }
     let mut band = vec![stretch(scene.axis.left, ink, &state)];
     for (place, &(operation, at)) in
@@ -90,7 +102,7 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink
     {
         history.model.apply(&mut state, &history.operations[operation]);
         let point = points.binary_search_by_key(&(place + 1), |point| point.number).ok().map(|found| &points[found]);
-        if super::bars::changes(&history.operations[operation]) {
+        if changes(&history.operations[operation]) {
             let last = band[band.len() - 1].from;
             let from = point.map_or(scene.axis.x(at), |point| point.x).max(last);
             ink = case.index.inks[operation];

@@ -8,7 +8,7 @@ use crate::typeset::Font;
 use crate::window::Budget;
 use crate::words::{key_name, spans_keys};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_history::{Consistency, Operation, Value};
+use switchyard_history::{Consistency, Model, Operation, Value};
 
 const BARS_MAX: usize = 400;
 const ROWS_MAX: usize = 60;
@@ -52,8 +52,8 @@ impl<'h> Scene<'h> {
         let ends = all.iter().map(|&operation| end(&operations[operation]));
         let whole = (starts[0], ends.fold(starts[0], i64::max));
         let budget = Budget { whole: 120, part: ((width / 24.0) as usize).clamp(16, 60), most: BARS_MAX };
-        let focus = case.focus().filter(|_| index.culprits.iter().any(is_shown));
-        let window = budget.window(&starts, whole, focus, options.window);
+        let focus = if index.culprits.iter().any(is_shown) { case.focus() } else { Vec::new() };
+        let window = budget.window(&starts, whole, &focus, options.window);
 
         let mut places = vec![None; operations.len()];
         for (place, point) in case.verdict.order.iter().filter(|point| is_shown(&point.operation)).enumerate() {
@@ -72,7 +72,7 @@ impl<'h> Scene<'h> {
 
         let names = rows.iter().map(|&client| case.words.row(client)).chain([case.band_name(key)]);
         let left = names.map(|name| ROW_FONT.width(&name)).fold(8.0, f64::max).min(width * 0.18) + 10.0;
-        let axis = axis(operations, &kept, window, (left, width - 4.0));
+        let axis = axis(case, &kept, window, (left, width - 4.0));
         let row = |operation: usize| rows.partition_point(|client| *client < operations[operation].client);
         let bar = |&operation: &usize| Bar {
             operation,
@@ -122,14 +122,16 @@ fn bounded(case: &Case, inside: &[usize]) -> (Vec<usize>, Vec<usize>) {
 }
 
 /// Time is to scale unless long pauses would leave the bars too narrow. Which bars overlap is the same either way.
-fn axis(operations: &[Operation], shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
+fn axis(case: &Case, shown: &[usize], window: (i64, i64), edges: (f64, f64)) -> Axis {
+    let operations = &case.words.history.operations;
     let answered = || shown.iter().filter_map(|&index| Some([operations[index].called, operations[index].answered?]));
     let narrow = |axis: &Axis| {
         let mut widths: Vec<_> = answered().map(|[from, to]| axis.x(to) - axis.x(from)).collect();
         widths.sort_by(f64::total_cmp);
         widths.get(widths.len() / 4).copied().unwrap_or(f64::MAX)
     };
-    let moments = shown.iter().flat_map(|&index| [operations[index].called, end(&operations[index])]);
-    let (to_scale, even) = (Axis::new([], window, edges), Axis::new(moments, window, edges));
-    if narrow(&to_scale) < 60.0 && narrow(&even) > 1.6 * narrow(&to_scale) { even } else { to_scale }
+    let intervals: Vec<_> = shown.iter().map(|&index| [operations[index].called, end(&operations[index])]).collect();
+    let (to_scale, even) = (Axis::to_scale(window, edges), Axis::even(&intervals, window, edges));
+    let enough = if case.words.keyed || case.words.history.model == Model::Transactions { 90.0 } else { 54.0 };
+    if narrow(&to_scale) < enough && narrow(&even) > 1.4 * narrow(&to_scale) { even } else { to_scale }
 }

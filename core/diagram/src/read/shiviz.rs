@@ -13,9 +13,10 @@ use switchyard_history::{Error, Place};
 
 /// A log has its first clock within so many lines.
 const HEAD: usize = 200;
-/// Matching takes the product of the sizes of expression and text, so both are bounded.
-const EXPRESSION_BYTES_MAX: usize = 16_000;
-const MATCHED_BYTES_MAX: usize = 2_000_000;
+/// Matching takes at worst the product of the bytes of the compiled expression and of the text, for each group.
+const WORK_MAX: u64 = 8_000_000_000;
+const EXPRESSION_BYTES_MAX: u64 = 64_000;
+const GROUPS_MAX: usize = 24;
 const EVENT_LINES_MAX: usize = 4;
 
 pub(super) fn is_log(text: &str) -> bool {
@@ -65,21 +66,18 @@ fn by_layout(text: &str) -> Result<Log, Error> {
 
 /// The log, and whether more executions follow.
 fn by_expression(text: &str) -> Result<(Log, bool), Error> {
-    if text.len() > MATCHED_BYTES_MAX {
-        let most = MATCHED_BYTES_MAX / 1_000_000;
-        return Err(error(START, format!("the log is too long: expected at most {most} MB, or no expression")));
-    }
     let lines: Vec<_> = text.lines().collect();
-    let expression = compile(lines[0], START)?;
+    let height = (lines[0].matches("\\n").count() + 1).min(EVENT_LINES_MAX);
+    let size = (WORK_MAX / (text.len() as u64 * height as u64)).min(EXPRESSION_BYTES_MAX) as usize;
+    let expression = compile(lines[0], START, size)?;
     let is_missing = |group: &&str| !expression.capture_names().any(|name| name == Some(group));
     if let Some(group) = ["host", "clock", "event"].into_iter().find(is_missing) {
         return Err(error(START, format!("the expression lacks a group: expected (?<{group}>…)")));
     }
-    let height = (lines[0].matches("\\n").count() + 1).min(EVENT_LINES_MAX);
     let lines_from = |number: usize| lines[number..lines.len().min(number + height)].join("\n");
     // A file that was put together by hand may lack the second line.
     let second = lines.get(1).filter(|line| !line.trim().is_empty() && !expression.is_match(&lines_from(1)));
-    let delimiter = second.map(|line| compile(line, Place { line: 2, column: 1 })).transpose()?;
+    let delimiter = second.map(|line| compile(line, Place { line: 2, column: 1 }, size)).transpose()?;
     let (mut log, mut number) = (Log::default(), 1 + usize::from(delimiter.is_some()));
     while number < lines.len() {
         if !log.is_empty() && delimiter.as_ref().is_some_and(|delimiter| delimiter.is_match(lines[number])) {
@@ -105,7 +103,7 @@ fn by_expression(text: &str) -> Result<(Log, bool), Error> {
 }
 
 /// ShiViz's expressions are JavaScript's, in which a brace that counts nothing stands for itself.
-fn compile(source: &str, place: Place) -> Result<Regex, Error> {
+fn compile(source: &str, place: Place, size: usize) -> Result<Regex, Error> {
     let (mut pattern, mut is_escaped, mut is_counting) = (String::new(), false, false);
     for (offset, letter) in source.trim().char_indices() {
         if !is_escaped && matches!(letter, '{' | '}') {
@@ -116,14 +114,20 @@ fn compile(source: &str, place: Place) -> Result<Regex, Error> {
         is_escaped = letter == '\\' && !is_escaped;
         pattern.push(letter);
     }
-    let built = RegexBuilder::new(&pattern).multi_line(true).size_limit(EXPRESSION_BYTES_MAX).build();
-    built.map_err(|cause| error(place, format!("expected a regular expression: {cause}")))
+    let build = |size| RegexBuilder::new(&pattern).multi_line(true).size_limit(size).build();
+    build(EXPRESSION_BYTES_MAX as usize)
+        .map_err(|cause| error(place, format!("expected a regular expression: {cause}")))?;
+    let affordable = build(size).ok().filter(|expression| expression.captures_len() <= GROUPS_MAX);
+    affordable
+        .ok_or_else(|| error(place, "matching would take too long: expected a simpler expression or a shorter log"))
 }
 
-/// The word before the first brace, and the line from that brace on.
+/// The host before the first brace, and the line from that brace on. Loggers put brackets and a path around a host.
 fn split(line: &str) -> Option<(&str, &str)> {
     let (before, json) = line.split_at(line.find('{')?);
-    Some((before.split_whitespace().next_back().filter(|_| before.ends_with([' ', '\t']))?, json))
+    let word = before.split_whitespace().next_back().filter(|_| before.ends_with([' ', '\t']))?;
+    let inner = word.strip_prefix('[').and_then(|word| word.strip_suffix(']')?.rsplit('/').next());
+    Some((inner.filter(|_| !json.contains(word)).unwrap_or(word), json))
 }
 
 /// A clock at the beginning of a text, and what follows it.

@@ -8,6 +8,18 @@ use switchyard_history::verdict::{Anomaly, Dependency, Edge, Finding};
 /// The most steps of a cycle that are told.
 const STEPS_MAX: usize = 8;
 
+/// One cycle can be an example of several anomalies. It is told once, as the first and most particular of them.
+pub(super) fn distinct(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
+    let repeats = |finding: &Finding, earlier: &Finding| match (finding, earlier) {
+        (Finding::Anomaly { edges, .. }, Finding::Anomaly { edges: told, .. }) => {
+            edges.len() == told.len() && edges.iter().take(STEPS_MAX).all(|edge| told.contains(edge))
+        }
+        _ => false,
+    };
+    let is_new = move |&(place, finding): &(usize, &Finding)| !findings[..place].iter().any(|it| repeats(finding, it));
+    findings.iter().enumerate().filter(is_new).map(|(_, finding)| finding)
+}
+
 /// A clause for the headline.
 pub(super) fn headline(words: &Words, finding: &Finding) -> String {
     let language = words.language;
@@ -124,15 +136,26 @@ pub(super) fn reasons(words: &Words, finding: &Finding) -> Vec<(String, String)>
         Finding::Anomaly { anomaly, ref edges } => {
             let (name, sentence) = meaning(anomaly, language);
             let head = (say!(language, "Why {name}?", "为何是{name}？"), sentence);
-            return [head].into_iter().chain(edges.iter().take(STEPS_MAX).map(|it| edge(words, it))).collect();
+            let edges = &edges[..edges.len().min(STEPS_MAX)];
+            return [head].into_iter().chain(edges.iter().map(|it| edge(words, it, edges))).collect();
         }
     };
     vec![reason]
 }
 
-fn edge(words: &Words, edge: &Edge) -> (String, String) {
+/// A transaction goes by the name of its client, unless that has another one in the cycle.
+fn edge(words: &Words, edge: &Edge, cycle: &[Edge]) -> (String, String) {
     let (language, key) = (words.language, key_name(&edge.key));
-    let (from, to) = (words.name(edge.from), words.name(edge.to));
+    let name = |index: usize| {
+        let is_sibling =
+            |other: usize| other != index && words.operation(other).client == words.operation(index).client;
+        let client = words.client(index);
+        match cycle.iter().any(|edge| is_sibling(edge.from) || is_sibling(edge.to)) {
+            true => words.name(index),
+            false => say!(language, "{client}'s transaction", "{client} 的事务"),
+        }
+    };
+    let (from, to) = (name(edge.from), name(edge.to));
     let (first, second) = (words.client(edge.from), words.client(edge.to));
     let order = say!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
     let place = say!(language, "Where?", "发生在哪里？");
@@ -151,7 +174,7 @@ fn edge(words: &Words, edge: &Edge) -> (String, String) {
             order,
             say!(
                 language,
-                "rw: {from} reads {key} without the write of {to}.",
+                "rw: {from} reads {key} before {to} changes it.",
                 "rw：{from}读 {key} 时没有看到 {to}的写。"
             ),
         ),

@@ -1,0 +1,76 @@
+//! Space-time diagrams.
+
+use crate::samples::{STALE, elections, timed};
+use crate::seen::{at, parse, part, path, rect, stop, words};
+use switchyard_diagram::View::Messages;
+use switchyard_diagram::{Judged, Mark, Message, Recording, Scale, Text, Tone};
+
+fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
+    Message { from, to, sent, arrived, label: "Ping".to_owned() }
+}
+
+#[test]
+fn within_one_step_a_cause_stands_above_its_effect() {
+    let mark = |lane, words| Mark { lane, at: 1, text: Text::same(words), tone: Tone::Plain };
+    let recording = Recording {
+        scale: Scale::Steps,
+        lanes: vec!["a".into(), "b".into()],
+        messages: vec![message(0, 1, 1, Some(1)), message(1, 0, 1, Some(2))],
+        marks: vec![mark(1, "hears"), mark(0, "asks")],
+        ..Recording::default()
+    };
+    let drawing = at(&Judged::new(recording, None).unwrap(), Messages, 390);
+    let expected = [
+        "At step 1, a: asks.",
+        "At step 1, a sends Ping to b; it arrives at step 1.",
+        "At step 1, b: hears.",
+        "At step 1, b sends Ping to a; it arrives at step 2.",
+    ];
+    assert_eq!(drawing.stops.iter().map(|stop| &stop.sentence).collect::<Vec<_>>(), expected);
+    let document = parse(&drawing);
+    let [asks, hears] = [0, 2].map(|id| rect(stop(&document, id)));
+    let [there, back] = [1, 3].map(|id| path(stop(&document, id)));
+    assert!([asks[3], there[1], there[3], hears[1], hears[3], back[1], back[3]].is_sorted());
+}
+
+#[test]
+fn a_schedule_is_shown_whole_with_its_words_on_a_phone() {
+    let judged = elections(5, 16);
+    let drawing = at(&judged, Messages, 390);
+    let Recording { messages, marks, spans, .. } = &judged.recording;
+    assert_eq!(drawing.stops.len(), messages.len() + marks.len() + spans.len() + 1);
+    assert!(drawing.stops.is_sorted_by_key(|stop| stop.at));
+    let document = parse(&drawing);
+    let labels = words(document.root());
+    assert_eq!(["RequestVote", "Vote"].map(|kind| labels.iter().filter(|label| *label == kind).count()), [5, 5]);
+    assert!(part(&document, "line").is_some() && labels.contains(&"leads as well".to_owned()));
+}
+
+#[test]
+fn a_long_run_shows_a_window_up_to_the_broken_promise() {
+    let drawing = at(&elections(5, 3000), Messages, 700);
+    assert!(drawing.stops.len() < 130 && drawing.window.0 > 2900 && drawing.window.1 == 3000);
+    assert_eq!(drawing.stops.last().unwrap().sentence, "Two nodes lead in one term.");
+}
+
+#[test]
+fn a_crowd_of_undelivered_messages_is_counted_and_left_out() {
+    let drawing = at(&elections(5, 40), Messages, 700);
+    assert!(drawing.legend.contains("Undelivered messages left out: "), "{}", drawing.legend);
+    assert!(drawing.stops.iter().all(|stop| !stop.sentence.contains("not delivered")));
+}
+
+#[test]
+fn the_misfit_is_marked_on_the_lane_of_its_client() {
+    let (lanes, messages) = (vec!["B".into(), "n1".into()], vec![message(0, 1, 71_000, Some(75_000))]);
+    let judged = Judged::new(Recording { lanes, messages, ..timed(STALE).recording }, None).unwrap();
+    assert_eq!(at(&judged, Messages, 700).stops.last().unwrap().sentence, "At 83 ms, B: read 2.");
+}
+
+#[test]
+fn thousands_of_lanes_at_one_instant_make_a_small_picture() {
+    let lanes = (0..3000).map(|lane| format!("node {lane}")).collect();
+    let messages = (0..9000).map(|it| message(it % 2, it / 2, 5, Some(5))).collect();
+    let drawing = at(&Judged::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(), Messages, 390);
+    assert!(drawing.svg.len() < 30_000 && drawing.legend.contains("left out for lack of room"));
+}

@@ -1,0 +1,87 @@
+//! Histories as bars.
+
+use crate::samples::{STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, register, timed};
+use crate::seen::{self, all, at, number, parse, part, rect, stop, words};
+use switchyard_diagram::Options;
+use switchyard_diagram::View::Operations;
+
+#[test]
+fn each_number_stands_on_its_bar_over_the_value_that_the_bar_has() {
+    let drawing = at(&timed(STALE), Operations, 700);
+    let document = parse(&drawing);
+    let band = part(&document, "band").unwrap();
+    assert_eq!(words(band), ["x", "x = 0", "x = 1", "x = 2", "x = 3"]);
+    let numbers: Vec<_> = all(part(&document, "order").unwrap(), "text").map(|text| number(text, "x")).collect();
+    assert!(numbers.len() == 10 && numbers.is_sorted(), "{numbers:?}");
+    for (place, x) in numbers.into_iter().enumerate() {
+        let (bar, [left, _, right, _]) = (stop(&document, place), rect(stop(&document, place)));
+        assert!(left <= x && x <= right && drawing.stops[place].sentence.contains(&format!("Number {} ", place + 1)));
+        let value = all(band, "rect").filter(|stretch| number(*stretch, "x") <= x).count() - 1;
+        assert!(words(bar)[0].ends_with(&value.to_string()), "{:?} over {value}", words(bar));
+    }
+    assert_eq!(drawing.stops[10].sentence, "B: read 2, from 71 ms to 83 ms. It fits nowhere.");
+    let line = seen::path(part(&document, "line").unwrap())[0];
+    assert!((line - rect(stop(&document, 10))[2]).abs() < 0.2);
+}
+
+#[test]
+fn of_a_hundred_operations_text_leaves_first_then_numbers_and_the_rest_stays() {
+    let (judged, mut stages) = (timed(&register(5, 100, Some(88))), Vec::new());
+    for width in [1600, 1100, 700, 600, 500, 390, 320] {
+        let drawing = at(&judged, Operations, width);
+        let document = parse(&drawing);
+        assert_eq!(drawing.stops.len(), 100);
+        let labelled = (0..100).filter(|&id| !words(stop(&document, id)).is_empty()).count();
+        stages.push((labelled > 3, !words(part(&document, "order").unwrap()).is_empty()));
+        assert!(words(part(&document, "line").unwrap()).contains(&"from here no order is left".to_owned()));
+        assert!(all(part(&document, "band").unwrap(), "rect").count() > 30 && part(&document, "culprit").is_some());
+        assert!(words(document.root()).contains(&"read 1".to_owned()), "{width}");
+        assert!((0..100).map(|id| rect(stop(&document, id))).all(|[left, _, right, _]| right - left >= 3.0));
+    }
+    stages.dedup();
+    assert_eq!(stages, [(true, true), (false, true), (false, false)]);
+}
+
+#[test]
+fn a_long_history_shows_a_window_around_the_misfit_that_can_be_moved() {
+    let judged = timed(&register(50, 20_000, Some(15_000)));
+    let chosen = at(&judged, Operations, 700);
+    assert!(chosen.stops.iter().any(|stop| stop.sentence.ends_with("It fits nowhere.")));
+    assert!(chosen.stops.len() < 130 && chosen.whole.0 < chosen.window.0 && chosen.window.1 < chosen.whole.1);
+    let moved = |window| judged.draw(&Options { window: Some(window), ..Options::default() });
+    let early = moved((100_000, 120_000));
+    assert_eq!(early.window, (100_000, 120_000));
+    assert!(part(&parse(&early), "band").is_some() && part(&parse(&early), "line").is_none());
+    assert!((20..30).contains(&early.stops.len()) && early.legend.contains("Shown: 100 ms to 120 ms"));
+    let everything = moved((i64::MAX, i64::MIN));
+    assert!((390..=460).contains(&everything.stops.len()) && everything.svg.len() < 300_000);
+}
+
+#[test]
+fn linearizability_shows_one_key_and_sequential_consistency_all() {
+    let history = "A,write,a,1,0,1\nB,write,b,1,0,1\nB,write,b,2,2,3\nA,read,b,1,4,5";
+    let one = judged(history, "linearizable");
+    assert_eq!((one.keys(), one.shows_one_key()), (vec!["b".to_owned(), "a".to_owned()], true));
+    let bars = |key: &str| one.draw(&Options { key: Some(key.to_owned()), ..Options::default() }).stops.len();
+    assert_eq!([bars("a"), bars("b"), bars("none")], [1, 3, 3]);
+    let drawing = at(&judged(TWO_KEYS, "sequential"), Operations, 700);
+    let labels = words(parse(&drawing).root());
+    assert!(["write x = 1", "read y = 0"].iter().all(|label| labels.contains(&(*label).to_owned())), "{labels:?}");
+}
+
+#[test]
+fn findings_are_arrows_between_their_operations() {
+    let drawing = at(&judged(WRITE_SKEW, "serializable"), Operations, 390);
+    assert_eq!(drawing.svg.matches(r#"data-part="arrow""#).count(), 2);
+    assert!(drawing.svg.contains(">rw x<") && drawing.svg.contains(">rw y<"));
+    let drawing = at(&judged(UNFENCED, "fencing"), Operations, 390);
+    assert!(words(part(&parse(&drawing), "culprit").unwrap()).contains(&"token 33".to_owned()));
+}
+
+#[test]
+fn long_pauses_do_not_crush_the_bars() {
+    let drawing = at(&judged("A,write,x,1,0,1\nB,read,x,1,5000,5001\nA,read,x,1,90000,90001", ""), Operations, 390);
+    let document = parse(&drawing);
+    assert_eq!([0, 1, 2].map(|id| words(stop(&document, id)).concat()), ["write 1", "read 1", "read 1"]);
+    assert!(drawing.legend.contains("not its scale"));
+}

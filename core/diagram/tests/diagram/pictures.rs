@@ -1,0 +1,151 @@
+//! What holds for every picture.
+
+use crate::samples::{self, Dice, curve, judged};
+use crate::seen::{all, assert_is_tidy, parse, words};
+use switchyard_diagram::{Broken, Judged, Language, Mark, Message, Options, Recording, Scale, Span, Text, Theme, Tone};
+use switchyard_diagram::{View, chances, point_of_no_return, read};
+use switchyard_history::Consistency;
+
+#[test]
+fn no_text_meets_another_or_leaves_the_picture() {
+    let settings = [
+        (320, Theme::Page, Language::En),
+        (390, Theme::Dark, Language::Zh),
+        (700, Theme::Light, Language::En),
+        (1100, Theme::Page, Language::Zh),
+    ];
+    let samples = samples::all();
+    for (width, theme, language) in settings {
+        let options = Options { width, theme, language, ..Options::default() };
+        for (name, judged) in &samples {
+            assert_is_tidy(
+                &judged.draw(&Options { view: judged.views()[0], ..options.clone() }),
+                &format!("{name} {width}"),
+            );
+        }
+        assert_is_tidy(&chances(&curve(&[40, 3, 9, 40]), Scale::Nanoseconds, &options), "chances");
+    }
+}
+
+#[test]
+fn a_page_gets_the_tokens_of_its_style_sheet_and_a_file_their_values() {
+    let tokens = include_str!("../../../../static/tokens.css");
+    let values =
+        |token: &str| -> Vec<_> { tokens.split(&format!(" {token}: ")).skip(1).map(|rest| &rest[..7]).collect() };
+    for (name, judged) in samples::all().into_iter().filter(|(name, _)| *name != "long") {
+        let draw = |theme| judged.draw(&Options { view: judged.views()[0], theme, ..Options::default() });
+        let (page, light, dark) = (draw(Theme::Page), draw(Theme::Light), draw(Theme::Dark));
+        assert!(!page.svg.contains("style") && !page.svg.contains("=\"#") && !light.svg.contains("var("), "{name}");
+        let used: std::collections::BTreeSet<_> =
+            page.svg.split("var(").skip(1).filter_map(|it| it.split(')').next()).collect();
+        for token in used {
+            assert!(light.svg.contains(values(token)[0]) && dark.svg.contains(values(token)[1]), "{name}: {token}");
+        }
+        let (document, headline) = (parse(&light), judged.story(Language::En).headline);
+        assert_eq!(all(document.root(), "title").next().unwrap().text(), Some(&*headline));
+        assert!(all(document.root(), "desc").count() == 1 && words(document.root()).join(" ").starts_with(&headline));
+    }
+}
+
+#[test]
+fn markup_in_names_and_values_stays_text() {
+    let words = "<b>&\"'\u{1}\u{ffff}]]>";
+    let mut recording = judged("<b>&,write,<i>,<u>&amp;,0,1\n<b>&,read,<i>,</text>,2,3", "").recording;
+    recording.lanes = vec![words.into(), "b".into()];
+    recording.messages.push(Message { from: 0, to: 1, sent: 0, arrived: Some(1), label: words.into() });
+    recording.marks.push(Mark { lane: 0, at: 1, text: Text::same(words), tone: Tone::Bad });
+    recording.broken = Some(Broken { promise: "p", at: 1, text: Text::same(words) });
+    let judged = Judged::new(recording, None).unwrap();
+    for (view, theme) in judged.views().into_iter().flat_map(|view| [(view, Theme::Page), (view, Theme::Print)]) {
+        let drawing = judged.draw(&Options { view, theme, ..Options::default() });
+        let known = ["svg", "title", "desc", "g", "rect", "path", "circle", "text"];
+        let document = parse(&drawing);
+        assert!(document.descendants().filter(|it| it.is_element()).all(|it| known.contains(&it.tag_name().name())));
+        assert!(crate::seen::words(document.root()).iter().any(|text| text.starts_with("<b>&")));
+    }
+}
+
+const TIMES: [i64; 8] = [i64::MIN, -1, 0, 1, 2, 7, i64::MAX - 1, i64::MAX];
+
+fn options(dice: &mut Dice, view: View) -> Options {
+    let window = (dice.below(3) == 0).then(|| (TIMES[dice.below(8)], [3, 20, i64::MAX][dice.below(3)]));
+    let (width, language) = ([0, 390, 700, u32::MAX][dice.below(4)], [Language::En, Language::Zh][dice.below(2)]);
+    Options { view, width, language, window, theme: [Theme::Page, Theme::Light][dice.below(2)], key: None }
+}
+
+#[test]
+fn random_histories_are_drawn_tidily_under_every_promise() {
+    let (mut dice, mut verdicts) = (Dice(1), [0, 0]);
+    for round in 0..300 {
+        let (mut table, mut free) = ("client,operation,key,value,called,answered,result\n".to_owned(), [0; 4]);
+        for written in 1..2 + dice.below(14) {
+            let (client, key) = (dice.below(4), ["x", "x", "y"][dice.below(3)]);
+            let called = free[client] + dice.below(6);
+            free[client] = called + dice.below(9);
+            let (verb, value) = if dice.below(2) == 0 { ("write", written) } else { ("read", dice.below(written)) };
+            let end = [",unknown".to_owned(), format!("{},fail", free[client])].get(dice.below(9)).cloned();
+            table +=
+                &format!("c{client},{verb},{key},{value},{called},{}\n", end.unwrap_or(format!("{},ok", free[client])));
+        }
+        let mut recording = read(&table).unwrap();
+        if round % 7 == 0 {
+            // Stretched over all of i64, in the same order.
+            let stretch = |time: i64| (i128::from(i64::MIN) + i128::from(time) * (1 << 59)).min(i64::MAX.into()) as i64;
+            for operation in &mut recording.history.as_mut().unwrap().operations {
+                (operation.called, operation.answered) = (stretch(operation.called), operation.answered.map(stretch));
+            }
+            recording.scale = Scale::Microseconds;
+        }
+        let consistency = Consistency::ALL[if round % 2 == 0 { 0 } else { dice.below(12) }].1;
+        let Ok(judged) = Judged::new(recording, Some(consistency)) else { continue };
+        verdicts[usize::from(judged.story(Language::En).holds == Some(true))] += 1;
+        let options = options(&mut dice, View::Operations);
+        assert_is_tidy(&judged.draw(&options), &format!("{consistency:?} {options:?}\n{table}"));
+    }
+    assert!(verdicts.iter().all(|count| *count > 30), "{verdicts:?}");
+}
+
+#[test]
+fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
+    let mut dice = Dice(2);
+    for _ in 0..200 {
+        let lanes = dice.below(12);
+        let scale = [Scale::Plain, Scale::Steps, Scale::Microseconds][dice.below(3)];
+        let mut recording =
+            Recording { scale, lanes: (0..lanes).map(|it| "lane".repeat(it)).collect(), ..Recording::default() };
+        for _ in 0..dice.below(12) {
+            let [from, to] = [(); 2].map(|()| dice.below(lanes + 1));
+            let [at, end] = [(); 2].map(|()| TIMES[dice.below(8)]);
+            let label = ["word ", "字", "W"][dice.below(3)].repeat(dice.below(30));
+            let (text, tone) = (Text::same(&*label), [Tone::Plain, Tone::Bad][dice.below(2)]);
+            match dice.below(5) {
+                0 => recording.marks.push(Mark { lane: from, at, text, tone }),
+                1 => recording.spans.push(Span { lane: from, from: at, to: end, text, tone }),
+                2 => recording.broken = Some(Broken { promise: "p", at, text }),
+                lost => {
+                    recording.messages.push(Message { from, to, sent: at, arrived: (lost == 3).then_some(end), label })
+                }
+            }
+        }
+        let (options, name) = (options(&mut dice, View::Messages), format!("{recording:?}"));
+        assert_is_tidy(&Judged::new(recording, None).unwrap().draw(&options), &format!("{options:?} {name}"));
+    }
+}
+
+#[test]
+fn the_point_of_no_return_begins_the_last_certainty_or_ends_the_steepest_rise() {
+    let cases: [(&[u32], _); 5] = [
+        (&[1, 40, 39, 40, 40], Some(3)),
+        (&[40, 40], Some(0)),
+        (&[1, 5, 30, 35], Some(2)),
+        (&[9, 9, 2], None),
+        (&[], None),
+    ];
+    for (hits, turn) in cases {
+        assert_eq!(point_of_no_return(&curve(hits)), turn, "{hits:?}");
+    }
+    let drawing = chances(&curve(&[3, 40, 40]), Scale::Microseconds, &Options::default());
+    let expected = "From 20 ms, 40 of 40 futures go wrong. Just before: n1 crashes. This is the point of no return.";
+    assert_eq!(drawing.stops[1].sentence, expected);
+    assert!(chances(&[], Scale::Steps, &Options::default()).svg.contains("No futures were sampled."));
+}
