@@ -13,9 +13,9 @@ mod clients;
 mod telling;
 
 use crate::{Expect, Model, Property, fingerprint};
-use arrayvec::ArrayVec;
 use clients::Clients;
 use server::Server;
+use tinyvec::ArrayVec;
 
 /// How many servers there are.
 pub const SERVERS: u8 = 3;
@@ -44,23 +44,23 @@ impl Default for Paxos {
 }
 
 /// The servers, the clients with their history, and the network.
-#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State {
     servers: [Server; SERVERS as usize],
     clients: Clients,
     /// Invariant: sorted, so that the order of sending does not tell states apart.
-    network: ArrayVec<Envelope, IN_FLIGHT_MAX>,
+    network: ArrayVec<[Envelope; IN_FLIGHT_MAX]>,
 }
 
 /// A message in flight; as a step, its delivery. Nodes are numbered from 0, servers first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Envelope {
     from: u8,
     to: u8,
     message: Message,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Message {
     Put(Value),
     Prepare(Ballot),
@@ -70,6 +70,7 @@ enum Message {
     Accepted(Ballot),
     Decided(Proposal),
     PutOk,
+    #[default]
     Get,
     GetOk(Value),
 }
@@ -87,27 +88,32 @@ struct Proposal {
 }
 
 /// What one step sends, and to which nodes.
-type Outbox = ArrayVec<(u8, Message), { SERVERS as usize }>;
+type Outbox = ArrayVec<[(u8, Message); SERVERS as usize]>;
 
 impl Paxos {
     fn size(&self) -> u8 {
         self.clients.clamp(CLIENTS_MIN, CLIENTS_MAX)
     }
 
-    /// `None` if the receiver ignores the message.
+    /// `None` if the receiver ignores the message. Most are ignored, so the state is copied only after that is known.
+    #[inline(always)]
     fn deliver(&self, state: &State, envelope: &Envelope) -> Option<(State, Outbox)> {
-        let (mut servers, mut clients) = (state.servers, state.clients);
-        let outbox = match servers.get_mut(usize::from(envelope.to)) {
+        let to = usize::from(envelope.to);
+        let (mut server, mut clients) = (state.servers.get(to).copied(), state.clients);
+        let outbox = match &mut server {
             Some(server) => server.on_message(self, envelope)?,
             None => clients.on_message(envelope)?,
         };
-        let mut network = state.network.clone();
-        network.remove(network.iter().position(|other| other == envelope)?);
+        let mut next = State { clients, ..*state };
+        if let Some(server) = server {
+            next.servers[to] = server;
+        }
+        next.network.remove(state.network.iter().position(|other| other == envelope)?);
         for &(to, message) in &outbox {
             let sent = Envelope { from: envelope.to, to, message };
-            network.insert(network.partition_point(|other| *other < sent), sent);
+            next.network.insert(next.network.partition_point(|other| *other < sent), sent);
         }
-        Some((State { servers, clients, network }, outbox))
+        Some((next, outbox))
     }
 }
 

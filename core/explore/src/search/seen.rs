@@ -1,22 +1,26 @@
-//! A set of 64-bit numbers at about nine bytes each.
+//! A set of 64-bit numbers at about ten bytes each.
 //!
 //! The table of `std` doubles, and holds both copies while it does: up to 31 bytes for each number. This one is split into
 //! shards that grow one at a time, by an eighth. Each is an ordered hash table (Amble and Knuth, 1974) with linear
-//! probing, in which a look-up stays short although nine slots in ten are full.
+//! probing, in which a look-up stays short although seven slots in eight are full.
 
 use crate::fingerprint::spread;
 
 const SHARD_BITS: u32 = 6;
 /// Above every entry, since the low bits of an entry are 0.
 const EMPTY: u64 = u64::MAX;
+/// How many slots are added after the homes at a time.
+const OVERFLOW: usize = 32;
 
 pub struct Seen {
     shards: Vec<Shard>,
+    /// How many more entries fit before the shards grow.
+    room: usize,
 }
 
 impl Seen {
     pub fn new() -> Self {
-        Self { shards: vec![Shard::default(); 1 << SHARD_BITS] }
+        Self { shards: vec![Shard::default(); 1 << SHARD_BITS], room: 0 }
     }
 
     #[inline]
@@ -28,8 +32,20 @@ impl Seen {
     /// True if the key is new.
     #[inline]
     pub fn insert(&mut self, key: u64) -> bool {
+        if self.room == 0 {
+            self.grow();
+        }
         let (shard, entry) = split(key);
-        self.shards[shard].insert(entry)
+        let is_new = self.shards[shard].insert(entry);
+        self.room -= usize::from(is_new);
+        is_new
+    }
+
+    /// Shards grow in their order, so the blocks that they free are neighbours, and the allocator can use them again.
+    fn grow(&mut self) {
+        let more = self.shards[0].homes / 8 + 16;
+        self.shards.iter_mut().for_each(|shard| shard.grow(more));
+        self.room = more * self.shards.len() / 8 * 7;
     }
 }
 
@@ -46,7 +62,6 @@ struct Shard {
     slots: Vec<u64>,
     /// How many slots are homes. The slots after them take what overflows.
     homes: usize,
-    entries: usize,
 }
 
 impl Shard {
@@ -66,21 +81,17 @@ impl Shard {
     }
 
     fn insert(&mut self, entry: u64) -> bool {
-        if self.entries >= self.homes - self.homes / 10 {
-            self.grow();
-        }
         let Err(at) = self.find(entry) else { return false };
         let gap = self.slots[at..].iter().position(|slot| *slot == EMPTY).map_or(self.slots.len(), |run| at + run);
         self.reach(gap);
         self.slots.copy_within(at..gap, at + 1);
         self.slots[at] = entry;
-        self.entries += 1;
         true
     }
 
-    fn grow(&mut self) {
-        self.homes += self.homes / 8 + 8;
-        let old = std::mem::replace(&mut self.slots, vec![EMPTY; self.homes]);
+    fn grow(&mut self, more: usize) {
+        self.homes += more;
+        let old = std::mem::replace(&mut self.slots, vec![EMPTY; self.homes + OVERFLOW]);
         let mut free = 0;
         for entry in old.into_iter().filter(|slot| *slot != EMPTY) {
             let at = self.home(entry).max(free);
@@ -94,8 +105,8 @@ impl Shard {
     #[inline]
     fn reach(&mut self, at: usize) {
         if at == self.slots.len() {
-            self.slots.reserve_exact(8);
-            self.slots.extend([EMPTY; 8]);
+            self.slots.reserve_exact(OVERFLOW);
+            self.slots.extend([EMPTY; OVERFLOW]);
         }
     }
 }
