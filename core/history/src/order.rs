@@ -17,7 +17,7 @@ mod key;
 use crate::verdict::{Caveat, Point};
 use crate::{Error, History, Holds, Outcome, Value, Verdict, Work};
 use key::Key;
-use search::{End, Search};
+use search::{DeadEnd, End, Search};
 use std::collections::BTreeMap;
 
 /// The work that a key gets for each of its operations in the first round: enough for a search with few wrong turns.
@@ -39,34 +39,41 @@ enum Keeps {
 /// # Errors
 /// At an operation that the model does not know.
 pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error> {
-    let mut keys: BTreeMap<&Value, Vec<usize>> = BTreeMap::new();
+    let mut keys: BTreeMap<(u64, &Value), Vec<usize>> = BTreeMap::new();
     for index in relevant(history)? {
-        keys.entry(&history.operations[index].key).or_default().push(index);
+        let key = &history.operations[index].key;
+        keys.entry((key.abbreviation(), key)).or_insert_with(|| Vec::with_capacity(16)).push(index);
     }
-    let mut open: Vec<_> = keys.values().map(|key| Key::new(history, key)).collect();
-    let (mut order, mut share) = (Vec::new(), FIRST_ROUND);
+    let mut open: Vec<_> = keys.values().map(|chosen| (&chosen[..], None::<Key>)).collect();
+    let (mut order, mut share) = (Vec::with_capacity(history.operations.len()), FIRST_ROUND);
+    let answered = |end: &DeadEnd| history.operations[end.operation].answered;
     while !open.is_empty() {
-        let mut stuck = Vec::new();
-        for mut key in std::mem::take(&mut open) {
+        let mut first: Option<DeadEnd> = None;
+        for (chosen, key) in std::mem::take(&mut open) {
+            let mut key =
+                key.unwrap_or_else(|| Key::new(history, called_by(history, chosen, first.as_ref().and_then(answered))));
             match key.take_turn(&mut work, share) {
                 Some(End::Found(found)) => order.extend(points(history, &found)),
-                Some(End::Stuck(dead_end)) => stuck.push(dead_end),
-                None => open.push(key),
+                Some(End::Stuck(end)) => first = first.into_iter().chain([end]).min_by_key(answered),
+                None => open.push((chosen, Some(key))),
             }
         }
-        if let Some(first) = stuck.into_iter().min_by_key(|end| history.operations[end.operation].answered) {
+        if let Some(first) = first {
             let misfit = Some(misfit::explain(history, &first, Keeps::RealTime));
             return Ok(Verdict { order: points(history, &first.prefix), misfit, ..Verdict::plain(Holds::No) });
         }
         if work.0 == 0 && !open.is_empty() {
-            let wall = open.iter().filter_map(|key| key.wall).min_by_key(|&wall| history.operations[wall].answered);
+            let wall = open
+                .iter()
+                .filter_map(|(_, key)| key.as_ref()?.wall)
+                .min_by_key(|&wall| history.operations[wall].answered);
             let holds = if wall.is_some() { Holds::No } else { Holds::Unknown };
             let misfit = wall.map(|wall| misfit::explain_wall(history, wall));
             return Ok(Verdict { holds, misfit, ..Verdict::unknown(Caveat::OutOfWork) });
         }
         share = share.saturating_mul(2);
     }
-    order.sort_by_key(|point| point.at);
+    order.sort_by_cached_key(|point| point.at.unwrap_or_default());
     Ok(Verdict { order, ..Verdict::plain(Holds::Yes) })
 }
 
@@ -106,6 +113,11 @@ fn relevant(history: &History) -> Result<Vec<usize>, Error> {
         }
     }
     Ok(relevant)
+}
+
+/// Those of `chosen` that can take part in a violation up to `time`. Beside a known violation only an earlier one matters.
+fn called_by<'h>(history: &History, chosen: &'h [usize], time: Option<i64>) -> &'h [usize] {
+    time.map_or(chosen, |time| &chosen[..chosen.partition_point(|&index| history.operations[index].called <= time)])
 }
 
 /// Puts each operation in the middle between the earliest and the latest moment that `order` leaves it. Both bounds

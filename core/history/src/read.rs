@@ -21,7 +21,8 @@ const START: Place = Place { line: 1, column: 1 };
 /// Reads a history. Its model and its initial value are guesses, which a caller who knows better replaces.
 ///
 /// # Errors
-/// With line and column, when the text is no history or has no operation.
+/// With line and column, when the text is no history or has no operation. Events of Jepsen's nemesis alone are a
+/// history without operations.
 pub fn read(text: &str) -> Result<History, Error> {
     if text.len() > BYTES_MAX {
         return Err(START.error(format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000)));
@@ -31,13 +32,10 @@ pub fn read(text: &str) -> Result<History, Error> {
     let mut history = if edn::has_maps(text) {
         jepsen::maps(text)?
     } else if jepsen::is_log(text) {
-        jepsen::log(text)?
+        with_operations(jepsen::log(text)?)?
     } else {
-        table::read(text)?
+        with_operations(table::read(text)?)?
     };
-    if history.operations.is_empty() {
-        return Err(START.error("there is no operation of a client here: expected a history"));
-    }
     history.model = model_of(&history.operations);
     history.initial = initial_of(&history);
     Ok(history)
@@ -51,6 +49,13 @@ impl Value {
     pub fn read(text: &str) -> Result<Self, Error> {
         edn::only(text, START)
     }
+}
+
+fn with_operations(history: History) -> Result<History, Error> {
+    if history.operations.is_empty() {
+        return Err(START.error("there is no operation of a client here: expected a history"));
+    }
+    Ok(history)
 }
 
 fn model_of(operations: &[Operation]) -> Model {

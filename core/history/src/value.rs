@@ -58,6 +58,17 @@ impl Value {
         }
     }
 
+    /// An abbreviated key: it never contradicts the order of values, and settles most comparisons of texts.
+    pub(crate) fn abbreviation(&self) -> u64 {
+        match self {
+            Self::Nil | Self::Flag(_) | Self::Int(_) => 0,
+            Self::Text(text) => {
+                text.bytes().zip((0..8).rev()).map(|(byte, place)| u64::from(byte) << (8 * place)).sum()
+            }
+            Self::List(_) | Self::Map(_) => u64::MAX,
+        }
+    }
+
     /// The [`Work`](crate::Work) of a copy: a unit for every four bytes.
     pub(crate) fn weight(&self) -> usize {
         8 + match self {

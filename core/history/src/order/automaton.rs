@@ -44,16 +44,10 @@ pub(super) struct Automaton<'h> {
 
 impl<'h> Automaton<'h> {
     pub(super) fn new(history: &'h History, chosen: &[usize]) -> Self {
-        let (suffixes, numbers, values, asked) = Default::default();
-        Self {
-            model: history.model,
-            prefixes: Prefixes::new(history, chosen),
-            suffixes,
-            numbers,
-            values,
-            asked,
-            debt: 0,
-        }
+        let prefixes = Prefixes::new(history, chosen);
+        let suffixes = Vec::with_capacity(if prefixes.is_some() { chosen.len() } else { 0 });
+        let (numbers, values, asked) = Default::default();
+        Self { model: history.model, prefixes, suffixes, numbers, values, asked, debt: 0 }
     }
 
     pub(super) fn rule(&mut self, operation: &'h Operation) -> Rule {

@@ -1,15 +1,14 @@
 //! Operations as the search wants them: the answered ones in lanes, the others apart.
 //!
-//! A lane is a chain of operations that every order keeps, so only its first can be next. It begins as one client's.
-//! Under real time a client continues the lane of one who had finished before, since Jepsen gives a client a new number
-//! after every time-out.
+//! A lane is a chain of operations that every order keeps, so only its first can be next. Without real time it is one
+//! client's. With real time an operation continues any lane that has ended before its call, so there are only as many
+//! lanes as operations overlap.
 
 use super::Keeps;
 use super::automaton::{Automaton, Rule};
 use super::prefixes::State;
 use crate::{Action, History, Value};
-use std::cmp::Reverse;
-use std::collections::{BTreeMap, BinaryHeap};
+use std::collections::BTreeMap;
 
 /// No item; it sorts behind all.
 pub(super) const NONE: usize = usize::MAX;
@@ -45,19 +44,23 @@ pub(super) struct Items {
 }
 
 impl Items {
+    /// `chosen` ascends, and under real time it has one key.
     pub(super) fn new<'h>(history: &'h History, chosen: &[usize], keeps: Keeps, automaton: &mut Automaton<'h>) -> Self {
         let operations = &history.operations;
-        let mut sorted: Vec<_> = chosen.iter().map(|&at| (operations[at].answered.unwrap_or(i64::MAX), at)).collect();
-        sorted.sort_unstable();
-        let (mut objects, mut states) = (BTreeMap::new(), Vec::new());
-        let item = |&(answered, index): &(i64, usize)| {
-            let operation = &operations[index];
-            let object = *objects.entry(&operation.key).or_insert_with(|| {
+        let answer = |(call, &index): (usize, &usize)| (operations[index].answered.unwrap_or(i64::MAX), call);
+        let mut by_answer: Vec<_> = chosen.iter().enumerate().map(answer).collect();
+        by_answer.sort_unstable();
+        let (mut objects, mut states, mut by_call) = (BTreeMap::new(), Vec::new(), vec![0; chosen.len()]);
+        let item = |(place, &(answered, call)): (usize, &(i64, usize))| {
+            by_call[call] = place;
+            let operation = &operations[chosen[call]];
+            let object =
+                if keeps == Keeps::RealTime { 0 } else { *objects.entry(&operation.key).or_insert(states.len()) };
+            if object == states.len() {
                 states.push(automaton.state(&history.start(&operation.key)));
-                states.len() - 1
-            });
+            }
             Item {
-                operation: index,
+                operation: chosen[call],
                 object,
                 rule: automaton.rule(operation),
                 only_looks: operation.only_looks(),
@@ -69,54 +72,49 @@ impl Items {
                 twin: NONE,
             }
         };
-        let all: Vec<_> = sorted.iter().map(item).collect();
+        let all: Vec<_> = by_answer.iter().enumerate().map(item).collect();
         let answered = all.partition_point(|item| operations[item.operation].answered.is_some());
         let mut items = Self { all, answered, heads: Vec::new(), states };
-        let client = |place: &usize| operations[sorted[*place].1].client;
-        let mut by_client: Vec<_> = (0..answered).collect();
-        by_client.sort_by_key(client);
-        let clients: Vec<_> = by_client.chunk_by(|one, other| client(one) == client(other)).collect();
-        items.link_unanswered(history, &clients);
-        items.link_lanes(clients);
+        items.link(history, &by_call);
         items
     }
 
-    fn link_lanes(&mut self, mut clients: Vec<&[usize]>) {
-        clients.sort_by_key(|chain| self.all[chain[0]].called);
-        let mut ends: BinaryHeap<Reverse<usize>> = BinaryHeap::new();
-        for chain in clients {
-            let first = chain[0];
-            let lane = match ends.peek() {
-                Some(&Reverse(end)) if self.all[end].precedes(&self.all[first]) => {
-                    ends.pop();
-                    self.all[end].next = first;
-                    self.all[end].lane
-                }
-                _ => {
-                    self.heads.push(first);
-                    self.heads.len() - 1
-                }
+    fn link(&mut self, history: &History, by_call: &[usize]) {
+        let mut last_of_client: BTreeMap<usize, usize> = BTreeMap::new();
+        let mut twins: BTreeMap<(&Value, &Action), usize> = BTreeMap::new();
+        // Every item before this one has a next one.
+        let mut first_end = 0;
+        for &place in by_call {
+            let operation = &history.operations[self.all[place].operation];
+            let is_answered = place < self.answered;
+            let last = if is_answered {
+                last_of_client.insert(operation.client, place)
+            } else {
+                last_of_client.get(&operation.client).copied()
             };
-            for (place, &item) in chain.iter().enumerate() {
-                self.all[item].lane = lane;
-                self.all[item].next = chain.get(place + 1).copied().unwrap_or(NONE);
+            // What does not precede this call precedes no earlier one, so `own` is still the end of its lane.
+            let own = last.filter(|&last| !self.all[last].precedes(&self.all[place]));
+            if is_answered {
+                while self.all[first_end].next != NONE {
+                    first_end += 1;
+                }
+                self.append(own.or(self.all[first_end].precedes(&self.all[place]).then_some(first_end)), place);
+            } else if let Some(own) = own {
+                self.all[place].after = own;
+            } else {
+                self.all[place].twin = twins.insert((&operation.key, &operation.action), place).unwrap_or(NONE);
             }
-            ends.extend(chain.last().copied().map(Reverse));
         }
     }
 
-    fn link_unanswered(&mut self, history: &History, clients: &[&[usize]]) {
-        let mut twins: BTreeMap<(&Value, &Action), usize> = BTreeMap::new();
-        for place in self.answered..self.all.len() {
-            let item = self.all[place];
-            let operation = &history.operations[item.operation];
-            let client = |chain: &&[usize]| history.operations[self.all[chain[0]].operation].client;
-            let chain = clients.binary_search_by_key(&operation.client, client).map_or(&[][..], |found| clients[found]);
-            let earlier = &chain[..chain.partition_point(|&other| self.all[other].operation < item.operation)];
-            match earlier.last().filter(|&&last| !self.all[last].precedes(&item)) {
-                Some(&last) => self.all[place].after = last,
-                None => self.all[place].twin = twins.insert((&operation.key, &operation.action), place).unwrap_or(NONE),
-            }
+    /// Puts an item after the end of a lane, or into a new one.
+    fn append(&mut self, end: Option<usize>, place: usize) {
+        if let Some(end) = end {
+            self.all[end].next = place;
+            self.all[place].lane = self.all[end].lane;
+        } else {
+            self.all[place].lane = self.heads.len();
+            self.heads.push(place);
         }
     }
 }

@@ -9,6 +9,7 @@
 pub(super) type Print = u128;
 
 const NONE: u32 = u32::MAX;
+const CHAINS_MIN: usize = 64;
 
 /// Random-looking bits for a number, by two rounds of SplitMix64's finaliser.
 pub(super) fn print(number: u64) -> Print {
@@ -57,8 +58,10 @@ impl Memory {
     }
 
     fn grow(&mut self) {
-        let chains = (self.heads.len() * 4).max(64);
+        let chains = (self.heads.len() * 4).max(CHAINS_MIN);
         self.heads = vec![NONE; chains];
+        self.prints.reserve(CHAINS_MIN);
+        self.links.reserve(CHAINS_MIN);
         for (visit, print) in self.prints.iter().enumerate() {
             self.links[visit] = std::mem::replace(&mut self.heads[*print as usize & (chains - 1)], visit as u32);
         }

@@ -32,7 +32,8 @@ impl<'h> Prefixes<'h> {
             Value::List(_) => of_lists,
             other => *other == Value::Nil,
         };
-        let mut sought = vec![&Value::Nil];
+        let mut sought = Vec::with_capacity(chosen.len() + 1);
+        sought.push(Cow::Borrowed(&[][..]));
         for operation in operations() {
             let (read, written) = match &operation.action {
                 Action::Read => (operation.answer(), None),
@@ -44,9 +45,8 @@ impl<'h> Prefixes<'h> {
             if !values.all(fits) || makes_list(operation) == Some(!of_lists) {
                 return None;
             }
-            sought.extend(read);
+            sought.extend(read.map(spelling));
         }
-        let mut sought: Vec<_> = sought.into_iter().map(spelling).collect();
         sought.sort_unstable();
         sought.dedup();
         let (mut starts, mut end) = (Vec::with_capacity(sought.len()), 0 as State);
@@ -63,7 +63,10 @@ impl<'h> Prefixes<'h> {
     }
 
     pub(super) fn state(&self, value: &Value) -> State {
-        self.append(0, &spelling(value)).0
+        let bytes = spelling(value);
+        let place = self.sought.partition_point(|other| *other < bytes);
+        let found = self.sought.get(place).is_some_and(|other| other.starts_with(&bytes));
+        if found { self.starts[place] + bytes.len() as State } else { UNREAD }
     }
 
     /// The state after an append, and the work that it took to find.

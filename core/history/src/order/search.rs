@@ -86,9 +86,9 @@ impl<'h> Search<'h> {
             placed: 0,
             print: 0,
             path: Vec::with_capacity(chosen.len()),
-            moves: Vec::new(),
+            moves: Vec::with_capacity(chosen.len()),
             memory: Memory::default(),
-            furthest: Furthest::default(),
+            furthest: Furthest { path: Vec::with_capacity(chosen.len()), ..Furthest::default() },
             has_begun: false,
             is_generous: false,
         }

@@ -3,10 +3,10 @@
 //! `:ok` happened, `:fail` did not, `:info` may have. The order of the events is the order of time, as it is for
 //! Knossos: `:time` is taken only where it agrees with that, since threads stamp it before they write.
 
-use super::START;
 use super::edn::Reader;
 use super::events::{Call, Events};
 use super::words::{self, Verb};
+use super::{START, with_operations};
 use crate::{Error, History, Model, Outcome, Place, Value};
 
 /// `:time` counts nanoseconds, and is shown in milliseconds.
@@ -36,12 +36,15 @@ pub(super) fn maps(text: &str) -> Result<History, Error> {
     let closer = reader.open_list();
     while reader.has_more(closer, 0)? {
         let place = reader.place();
-        events.extend(event_of_map(&reader.value(0)?, place).map_err(|message| place.error(message))?);
+        events.push(event_of_map(&reader.value(0)?, place).map_err(|message| place.error(message))?);
     }
     if reader.has_more(None, 0)? {
         return Err(reader.place().error("expected nothing after the list of events"));
     }
-    pair(events)
+    // A run in which only the nemesis acted is a history, and keeps every promise. Knossos's test data has one.
+    let has_only_faults = !events.is_empty() && events.iter().all(Option::is_none);
+    let history = pair(events.into_iter().flatten().collect())?;
+    if has_only_faults { Ok(history) } else { with_operations(history) }
 }
 
 pub(super) fn is_log(text: &str) -> bool {

@@ -59,6 +59,16 @@ fn the_operations_say_the_model_and_how_it_starts() {
 }
 
 #[test]
+fn a_run_in_which_only_the_nemesis_acted_keeps_every_promise() {
+    let history = read("[{:process :nemesis, :type :info, :f :kill, :value nil}]").unwrap();
+    for (name, consistency, _) in Consistency::ALL {
+        let verdict = judge(&history, &Question { consistency, ..Question::about(&history) }).unwrap();
+        assert_eq!(verdict.holds, Holds::Yes, "{name}");
+        assert!(tell(&history, consistency, &verdict)[1].starts_with("0 operations"), "{name}");
+    }
+}
+
+#[test]
 fn an_error_names_line_and_column() {
     let deep = format!("{{:value {}", "[".repeat(100_000));
     let tags = format!("{{:value {}", "#_".repeat(100_000));
