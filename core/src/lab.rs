@@ -19,6 +19,7 @@
 //! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
 //! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as the textbooks have them |
+//! | [`store`] | a replicated store with clients, locks and recipes, in time |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
 //! | `subject` | any of it behind one set of questions |
 
@@ -32,6 +33,7 @@ mod replicas;
 mod walk;
 mod schedule;
 mod model;
+pub mod store;
 mod experiment;
 mod builtin;
 mod subject;

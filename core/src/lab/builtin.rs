@@ -1,5 +1,6 @@
 //! What the laboratory comes with. The files are in `static/lab/scenarios/`.
 
+use super::store;
 use crate::scenario::from_text;
 use serde::Deserialize;
 use std::sync::LazyLock;
@@ -80,7 +81,13 @@ impl Builtin {
 
 /// Every built-in, group by group.
 pub fn builtins() -> impl Iterator<Item = &'static Builtin> {
-    static ALL: LazyLock<Vec<Builtin>> = LazyLock::new(|| OWN.into_iter().collect());
+    static ALL: LazyLock<Vec<Builtin>> = LazyLock::new(|| {
+        let of_stores = store::BUILTINS.iter().map(|&(name, coordinates, text, title, summary)| {
+            let group = if coordinates { Group::Coordination } else { Group::Consistency };
+            Builtin { name, group, text, chinese: [title, summary] }
+        });
+        of_stores.chain(OWN).collect()
+    });
     ALL.iter()
 }
 

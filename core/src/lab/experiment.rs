@@ -3,13 +3,15 @@
 //! A link is `x1.` and base64url of a text packed by zlib. The text is anything that the laboratory opens.
 
 use super::model::Textbook;
+use super::replicas::Step;
 use super::schedule::{Schedule, is_default};
+use super::store::Store;
 use crate::link::{LINK_LIMIT, pack, unpack};
 use crate::scenario::{Problem, ScenarioError, checked, to_yaml};
 use serde::{Deserialize, Serialize};
 
 /// The keys that tell an experiment from a scenario of the scheduler. A file has one of them.
-pub(super) const SYSTEMS: [&str; 2] = ["schedule", "model"];
+pub(super) const SYSTEMS: [&str; 3] = ["store", "schedule", "model"];
 const LINK_PREFIX: &str = "x1.";
 /// The longest text that gets a link: browsers take addresses of about 2 MB.
 const LINKED_MAX: usize = 1_000_000;
@@ -29,12 +31,23 @@ pub struct Experiment {
     /// Where the chance of a store's run comes from.
     #[serde(default, skip_serializing_if = "is_default")]
     pub seed: u64,
+    /// A store with its clients.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub store: Option<Store>,
     /// A protocol's replicas under chosen steps.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub schedule: Option<Schedule>,
     /// A model from a textbook.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub model: Option<Textbook>,
+}
+
+/// What an experiment is about.
+#[derive(Clone, Copy)]
+pub(super) enum System<'a> {
+    Store(&'a Store),
+    Schedule(&'a Schedule),
+    Model(&'a Textbook),
 }
 
 impl Experiment {
@@ -47,17 +60,39 @@ impl Experiment {
     }
 
     fn check(&self) -> Result<(), Problem> {
-        match (&self.schedule, &self.model) {
-            (Some(schedule), None) => schedule.check(),
-            (None, Some(model)) => model.check(),
-            _ => Err(Problem { path: String::new(), message: format!("expected one of {}", SYSTEMS.join(", ")) }),
+        match self.system()? {
+            System::Store(store) => store.check().map_err(|error| {
+                let (path, message) = error.split_once(": ").unwrap_or(("", &error));
+                Problem { path: format!("store.{path}"), message: message.to_owned() }
+            }),
+            System::Schedule(schedule) => schedule.check(),
+            System::Model(model) => model.check(),
         }
+    }
+
+    pub(super) fn system(&self) -> Result<System<'_>, Problem> {
+        let given = [
+            self.store.as_ref().map(System::Store),
+            self.schedule.as_ref().map(System::Schedule),
+            self.model.as_ref().map(System::Model),
+        ];
+        let mut given = given.into_iter().flatten();
+        let only = given.next().filter(|_| given.next().is_none());
+        only.ok_or_else(|| Problem {
+            path: String::new(),
+            message: format!("expected exactly one of {}", SYSTEMS.join(", ")),
+        })
     }
 
     /// As a file.
     #[must_use]
     pub fn to_yaml(&self) -> String {
         to_yaml(self)
+    }
+
+    /// The same schedule with other steps.
+    pub(super) fn with_steps(&self, steps: Vec<Step>) -> Self {
+        Self { schedule: self.schedule.clone().map(|schedule| Schedule { steps, ..schedule }), ..self.another() }
     }
 
     /// The frame for another run of the same system. The summary is about this run, and stays behind.

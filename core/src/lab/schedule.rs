@@ -76,6 +76,14 @@ impl Budget {
     }
 }
 
+/// The first walk of a hunt that meets its condition, shortened.
+pub(super) struct Walked {
+    pub seed: u64,
+    pub steps_before: usize,
+    pub steps: Vec<Step>,
+    pub storyboard: Vec<Text>,
+}
+
 pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
@@ -154,22 +162,21 @@ impl Schedule {
         (self.control.key() == "raft").then(|| etcd_trace(self.start(true), &self.steps))
     }
 
-    /// The first seed whose walk meets the condition, the length of that walk, its shortest form, and that in sentences.
     pub(super) fn hunt(
         &self,
         condition: &str,
         seeds: Range<u64>,
         progress: &mut dyn FnMut(u64) -> bool,
-    ) -> Result<Option<(u64, usize, Self, Vec<Text>)>, String> {
+    ) -> Result<Option<Walked>, String> {
         let start = self.start(false);
         let condition = Condition::parse(condition, &start.names())?;
         let mut seeds = (0..).zip(seeds).take_while(|(tried, _)| progress(*tried)).map(|(_, seed)| seed);
         let walked = |seed| Some((seed, walk(start.clone(), &condition, WALK, &mut Rng::stream(seed, "walk"))?));
         Ok(seeds.find_map(walked).map(|(seed, steps)| {
-            let (before, steps) = (steps.len(), shorten(&start, steps, &condition));
+            let (steps_before, steps) = (steps.len(), shorten(&start, steps, &condition));
             let broken = replay(&start, &steps, &condition).and_then(|(end, _)| end.broken).map(|(promise, _)| promise);
             let storyboard = steps.iter().map(Step::told).chain([condition.met(broken)]).collect();
-            (seed, before, Self { steps, ..self.clone() }, storyboard)
+            Walked { seed, steps_before, steps, storyboard }
         }))
     }
 

@@ -1,10 +1,11 @@
 //! Anything that the laboratory opens, behind one set of questions.
 
 use super::builtin::{Builtin, builtins};
-use super::experiment::{self, Experiment, SYSTEMS, to_link};
+use super::experiment::{self, Experiment, SYSTEMS, System, to_link};
 use super::report::{About, Catch, Exploration};
-use super::schedule::Schedule;
+use super::schedule::Walked;
 use super::script;
+use super::store::Caught;
 use crate::clock::Time;
 use crate::scenario::Scenario;
 use crate::scenario::yaml::top_keys;
@@ -93,7 +94,11 @@ impl Subject {
             Kind::Experiment(it) => About {
                 text,
                 link: link(),
-                conditions: it.schedule.as_ref().map(Schedule::conditions).unwrap_or_default(),
+                conditions: match self.system() {
+                    Some((_, System::Store(store))) => store.conditions(),
+                    Some((_, System::Schedule(schedule))) => schedule.conditions(),
+                    _ => Vec::new(),
+                },
                 explorable: it.schedule.is_some() || it.model.is_some(),
                 ..head(&it.title, &it.summary)
             },
@@ -116,12 +121,14 @@ impl Subject {
     /// What happens in it; `None` for a scenario of the scheduler, which the playground shows.
     ///
     /// # Errors
-    /// None at present: whatever opens has a recording.
+    /// What is wrong with an experiment.
     pub fn recording(&self) -> Result<Option<Recording>, String> {
         Ok(match &self.kind {
-            Kind::Experiment(it) => {
-                it.schedule.as_ref().map(Schedule::recording).or_else(|| Some(it.model.as_ref()?.recording()))
-            }
+            Kind::Experiment(it) => Some(match it.system().map_err(|problem| problem.message)? {
+                System::Store(store) => store.run(it.seed),
+                System::Schedule(schedule) => schedule.recording(),
+                System::Model(model) => model.recording(),
+            }),
             Kind::Scenario(_) => None,
             Kind::Recorded(recording) => Some((**recording).clone()),
         })
@@ -138,20 +145,31 @@ impl Subject {
         seeds: Range<u64>,
         progress: &mut dyn FnMut(u64) -> bool,
     ) -> Result<Option<Catch>, String> {
-        let (found, seed, steps_before, steps, storyboard) = match (&self.kind, self.schedule()) {
-            (Kind::Scenario(scenario), _) => return script::hunt(scenario, condition, seeds, progress),
-            (Kind::Experiment(it), Some(schedule)) => {
-                let Some((seed, before, found, story)) = schedule.hunt(condition, seeds, progress)? else {
-                    return Ok(None);
-                };
-                let steps = found.steps.len();
-                (Experiment { schedule: Some(found), ..it.another() }, seed, before, steps, story)
-            }
-            _ => return Err(NO_CHANCE.to_owned()),
+        let catch = |found: Experiment, seed, [steps_before, steps]: [usize; 2], storyboard| {
+            let text = found.to_yaml();
+            let link = to_link(&text).unwrap_or_default();
+            Catch { seed, steps_before, steps, text, link, on_playground: false, storyboard }
         };
-        let text = found.to_yaml();
-        let link = to_link(&text).unwrap_or_default();
-        Ok(Some(Catch { seed, steps_before, steps, text, link, on_playground: false, storyboard }))
+        match (&self.kind, self.system()) {
+            (Kind::Scenario(scenario), _) => script::hunt(scenario, condition, seeds, progress),
+            (_, Some((it, System::Store(store)))) => Ok(store.hunt(condition, seeds, progress)?.map(|caught| {
+                let Caught { found_at, seed, store, steps_before, steps, storyboard } = caught;
+                catch(
+                    Experiment { seed, store: Some(store), ..it.another() },
+                    found_at,
+                    [steps_before, steps],
+                    storyboard,
+                )
+            })),
+            (_, Some((it, System::Schedule(schedule)))) => {
+                Ok(schedule.hunt(condition, seeds, progress)?.map(|walked| {
+                    let Walked { seed, steps_before, steps, storyboard } = walked;
+                    let counts = [steps_before, steps.len()];
+                    catch(it.with_steps(steps), seed, counts, storyboard)
+                }))
+            }
+            _ => Err(NO_CHANCE.to_owned()),
+        }
     }
 
     /// Visits every order of steps within `limits`. `progress` cancels by answering false.
@@ -159,18 +177,17 @@ impl Subject {
     /// # Errors
     /// That it has no steps to choose from.
     pub fn explore(&self, limits: &Limits, progress: &mut dyn FnMut(Progress) -> bool) -> Result<Exploration, String> {
-        let nothing = || "only a schedule or a model can be explored: hunt in this one".to_owned();
-        let Kind::Experiment(it) = &self.kind else { return Err(nothing()) };
-        if let Some(model) = &it.model {
-            return Ok(
-                model.explore(limits, progress, |model| Experiment { model: Some(model), ..it.another() }.to_yaml())
-            );
+        match self.system() {
+            Some((it, System::Model(model))) => {
+                Ok(model.explore(limits, progress, |model| Experiment { model: Some(model), ..it.another() }.to_yaml()))
+            }
+            Some((it, System::Schedule(schedule))) => {
+                let (space, states) = (schedule.space()?, limits.states.min(REPLICA_STATES_MAX));
+                let report = explore(&space, &Limits { states, ..*limits }, progress);
+                Ok(Exploration::of(report, space.names(), |steps| it.with_steps(steps).to_yaml()))
+            }
+            _ => Err("only a schedule or a model has steps to choose from".to_owned()),
         }
-        let schedule = it.schedule.as_ref().ok_or_else(nothing)?;
-        let (space, limits) = (schedule.space()?, Limits { states: limits.states.min(REPLICA_STATES_MAX), ..*limits });
-        let written =
-            |steps| Experiment { schedule: Some(Schedule { steps, ..schedule.clone() }), ..it.another() }.to_yaml();
-        Ok(Exploration::of(explore(&space, &limits, progress), space.names(), written))
     }
 
     /// For moments before `condition` first holds: in how many of `samples` other futures it comes to hold, too.
@@ -179,9 +196,12 @@ impl Subject {
     /// What is wrong with the condition, or that it does not hold in this run.
     pub fn futures(&self, condition: &str, samples: u32) -> Result<(Vec<Chance>, Scale), String> {
         let samples = samples.clamp(1, SAMPLES_MAX);
-        match (&self.kind, self.schedule()) {
+        match (&self.kind, self.system()) {
             (Kind::Scenario(scenario), _) => Ok((script::futures(scenario, condition, samples)?, Scale::Microseconds)),
-            (_, Some(schedule)) => Ok((schedule.futures(condition, samples)?, Scale::Steps)),
+            (_, Some((it, System::Store(store)))) => {
+                Ok((store.futures(it.seed, condition, samples)?, Scale::Microseconds))
+            }
+            (_, Some((_, System::Schedule(schedule)))) => Ok((schedule.futures(condition, samples)?, Scale::Steps)),
             _ => Err(NO_CHANCE.to_owned()),
         }
     }
@@ -189,11 +209,12 @@ impl Subject {
     /// A schedule of Raft as lines of JSON for etcd's TLA+ trace specification; `None` for anything else.
     #[must_use]
     pub fn etcd_trace(&self) -> Option<String> {
-        self.schedule()?.etcd_trace()
+        self.system()?.0.schedule.as_ref()?.etcd_trace()
     }
 
-    fn schedule(&self) -> Option<&Schedule> {
-        if let Kind::Experiment(it) = &self.kind { it.schedule.as_ref() } else { None }
+    fn system(&self) -> Option<(&Experiment, System<'_>)> {
+        let Kind::Experiment(experiment) = &self.kind else { return None };
+        Some((experiment, experiment.system().ok()?))
     }
 }
 

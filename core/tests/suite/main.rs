@@ -28,6 +28,7 @@ mod importing;
 mod jobs;
 mod kube;
 mod kubernetes;
+mod lab;
 mod logs;
 mod lying;
 mod manifests;

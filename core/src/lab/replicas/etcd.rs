@@ -59,7 +59,14 @@ fn number(id: ReplicaId) -> String {
 
 fn traced(from: ReplicaId, to: ReplicaId, message: &AnyMessage<u8, Register>) -> Option<Traced> {
     let AnyMessage::Raft(message) = message else { return None };
-    let of = |r#type, call| Traced { r#type, call, term: message.term(), from: number(from), to: number(to), ..Traced::default() };
+    let of = |r#type, call| Traced {
+        r#type,
+        call,
+        term: message.term(),
+        from: number(from),
+        to: number(to),
+        ..Traced::default()
+    };
     Some(match *message {
         Message::RequestVote { last_log_index, last_log_term, campaign, .. } if campaign != Campaign::PreVote => {
             Traced { index: last_log_index, log_term: last_log_term, ..of("MsgVote", "RequestVoteRequest") }
@@ -67,7 +74,9 @@ fn traced(from: ReplicaId, to: ReplicaId, message: &AnyMessage<u8, Register>) ->
         Message::RequestVoteReply { granted, pre_vote: false, .. } => {
             Traced { reject: !granted, ..of("MsgVoteResp", "RequestVoteResponse") }
         }
-        Message::AppendEntries { prev_log_index: index, prev_log_term: log_term, ref entries, leader_commit, .. } => {
+        Message::AppendEntries {
+            prev_log_index: index, prev_log_term: log_term, ref entries, leader_commit, ..
+        } => {
             // The specification has the commit index that the receiver can take.
             let (entries, commit) = (entries.len(), leader_commit.min(index.plus(entries.len())));
             Traced { index, log_term, entries, commit, ..of("MsgApp", "AppendEntriesRequest") }
@@ -106,7 +115,14 @@ impl Tracer {
     /// One handler here is several actions there, and each line has the state that its action leaves.
     fn changed(&mut self, id: ReplicaId, before: Status, now: Status, vote: Option<ReplicaId>) {
         let is_new = (before.role, before.term) != (now.role, now.term);
-        let own = |r#type, call| Traced { r#type, call, term: now.term, from: number(id), to: number(id), ..Traced::default() };
+        let own = |r#type, call| Traced {
+            r#type,
+            call,
+            term: now.term,
+            from: number(id),
+            to: number(id),
+            ..Traced::default()
+        };
         let (mut status, place) = (Status { role: now.role, term: now.term, ..before }, id.index());
         if now.role == Role::Follower && is_new && (before.role != Role::PreCandidate || before.term != now.term) {
             self.known[place] = (status, vote.filter(|_| before.term == now.term));
@@ -152,7 +168,8 @@ impl Tracer {
         };
         let state = json!({"term": term, "vote": vote.map_or("0".to_owned(), number), "commit": commit});
         let conf = [self.voters.iter().map(number).collect(), Vec::new()];
-        let mut event = json!({"name": name, "nid": number(id), "state": state, "role": role, "log": last, "conf": conf});
+        let mut event =
+            json!({"name": name, "nid": number(id), "state": state, "role": role, "log": last, "conf": conf});
         if let Some(message) = message {
             event["msg"] = json!(message);
         }

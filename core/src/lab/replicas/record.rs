@@ -1,12 +1,12 @@
 //! From the steps of a schedule to what is drawn.
 
 use super::node::Register;
-use std::sync::Arc;
 use super::step::name;
 use super::{Replicas, Step};
 use crate::consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status, profile};
 use crate::ids::ReplicaId;
 use crate::lab::promise::Promise;
+use std::sync::Arc;
 use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
 use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
 

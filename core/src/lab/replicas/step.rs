@@ -186,7 +186,10 @@ impl Step {
             }
             Self::Duplicate(Pick { kind, from, to, .. }) => {
                 let (from, to) = (name(*from), name(*to));
-                text!("The network duplicates {from}'s {kind} to {to}.", "{from} 发往 {to} 的 {kind} 被网络复制了一份。")
+                text!(
+                    "The network duplicates {from}'s {kind} to {to}.",
+                    "{from} 发往 {to} 的 {kind} 被网络复制了一份。"
+                )
             }
             Self::Drop(from, to) => {
                 let (from, to) = (name(*from), name(*to));
@@ -217,7 +220,10 @@ impl Pick {
         let (kind, from, to) = (&self.kind, name(self.from), name(self.to));
         match self.older {
             0 => text!("{from}'s {kind} reaches {to}", "{from} 的 {kind} 到达 {to}"),
-            _ => text!("{from}'s {kind} overtakes an earlier one and reaches {to}", "{from} 的 {kind} 超过前一条，先到达 {to}"),
+            _ => text!(
+                "{from}'s {kind} overtakes an earlier one and reaches {to}",
+                "{from} 的 {kind} 超过前一条，先到达 {to}"
+            ),
         }
     }
 }

@@ -1,0 +1,245 @@
+//! The laboratory through its one door: hunts, explorations, futures, files and links.
+
+use serde_json::Value;
+use switchyard::consensus::Consensus;
+use switchyard::lab::{Catch, Exploration, Limits, Subject, builtins};
+use switchyard::policy::Family as _;
+use switchyard_diagram::{Judged, Language, Recording};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn open(text: &str) -> Subject {
+    Subject::open(text).unwrap()
+}
+
+fn recording(text: &str) -> Recording {
+    open(text).recording().unwrap().unwrap()
+}
+
+/// The key of the promise that a run breaks.
+fn breach(text: &str) -> Option<&'static str> {
+    let recording = recording(text);
+    let broken = recording.broken.as_ref().map(|broken| broken.promise);
+    let holds = Judged::new(recording, None).unwrap().story(Language::En).holds;
+    broken.or((holds == Some(false)).then_some("linearizability"))
+}
+
+fn hunt(subject: &Subject, condition: &str, seeds: u64) -> Option<Catch> {
+    subject.hunt(condition, 0..seeds, &mut |_| true).unwrap()
+}
+
+fn explore(subject: &Subject) -> Exploration {
+    subject.explore(&Limits::default(), &mut |_| true).unwrap()
+}
+
+/// Each broken rule with the length of its published schedule, the promise that breaks, and the first seed that shows it.
+/// The seeds are the same on every host.
+const RULES: [(&str, usize, &str, u64); 9] = [
+    ("raft-commit-old-term", 26, "leader_completeness", 2_648),
+    ("raft-no-consistency-check", 7, "log_matching", 0),
+    ("raft-duplicate-vote-counted", 10, "election_safety", 18),
+    ("raft-read-before-own-commit", 13, "linearizability", 2_081),
+    ("raft-learner-counted", 10, "leader_completeness", 1),
+    ("paxos-ignore-accepted", 10, "state_machine_safety", 5),
+    ("paxos-ballot-not-unique", 10, "leader_completeness", 14),
+    ("zab-no-trunc", 7, "state_machine_safety", 64),
+    ("zab-commit-ld-zxid", 4, "commit_consistency", 13),
+];
+
+#[test]
+fn the_hunter_finds_each_broken_rule_and_shrinks_it_to_no_more_steps_than_its_published_schedule() {
+    for (name, steps, promise, seed) in RULES {
+        let text = open(name).about().text;
+        let (setting, _) = text.split_once("  steps:").unwrap();
+        let catch = hunt(&open(setting), "a promise is broken", 5_000).unwrap();
+        assert!(catch.steps <= steps && catch.seed == seed, "{name}: {catch:?}");
+        assert_eq!([breach(&catch.link), breach(name)], [Some(promise); 2], "{name}");
+        assert_eq!(catch.storyboard.len(), catch.steps + 1);
+        let protocol = name.split('-').next().unwrap();
+        let sound = Subject::open_with(&catch.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
+        let sound = Judged::new(sound.unwrap().recording().unwrap().unwrap(), None).unwrap();
+        assert_ne!(sound.story(Language::En).holds, Some(false), "{name}");
+    }
+}
+
+#[test]
+fn sound_protocols_keep_their_promises_in_any_order() {
+    let plain = Consensus::TABLE[1..].iter().map(|entry| entry.key).filter(|key| *key != "zab");
+    let others = ["{zab: {reads: log, snapshot_entries: 2}}", "{raft: {reads: lease, snapshot_entries: 2}}"];
+    for control in plain.chain(others) {
+        let subject = open(&format!("{{version: 1, schedule: {{control: {control}}}}}"));
+        assert_eq!(hunt(&subject, "", 500), None, "{control}");
+        assert!(hunt(&subject, "commit of n2 >= 2", 500).is_some(), "{control}: the walks get nowhere");
+    }
+}
+
+#[test]
+fn zookeepers_local_reads_are_stale() {
+    let catch = hunt(&open("{version: 1, schedule: {control: zab}}"), "a read was stale", 2_000).unwrap();
+    assert_eq!(breach(&catch.text), Some("linearizability"));
+}
+
+#[test]
+fn the_hunter_finds_the_faults_under_which_raft_makes_no_progress_and_none_with_the_remedy() {
+    let remedies = [
+        ("live-partial-5", &[("control.raft.pre_vote", "true"), ("control.raft.leader_stickiness", "true")][..]),
+        ("live-stuck-candidate", &[("control.raft.mistake", "none")]),
+    ];
+    for (name, remedy) in remedies {
+        let condition = open(name).about().conditions.remove(0).en;
+        let catch = hunt(&open(name), &condition, 100).unwrap();
+        assert!(catch.steps <= 3 && catch.on_playground, "{name}: {catch:?}");
+        assert_eq!(hunt(&Subject::open_with(name, remedy).unwrap(), &condition, catch.seed + 10), None, "{name}");
+    }
+}
+
+#[test]
+fn quorums_that_meet_are_not_linearizable_without_the_write_back() {
+    let catch = hunt(&open("dynamo"), "not linearizable", 2_000).unwrap();
+    assert_eq!((catch.steps, breach(&catch.link), breach("dynamo")), (3, Some("linearizability"), None));
+    assert_eq!(hunt(&open("dynamo-write-back"), "not linearizable", 300), None);
+}
+
+#[test]
+fn a_sentence_about_a_figure_is_hunted_in_the_scheduler() {
+    let calm = "{version: 1, until: 20s, nodes: [{count: 2}], policies: {balance: round_robin},
+        workload: [{arrivals: {deterministic: {every: 200ms}}, service: {fixed: 100ms}}]}";
+    let catch = hunt(&open(calm), "p99 above 2 s", 200).unwrap();
+    assert!(catch.steps >= 1 && catch.steps < catch.steps_before, "{catch:?}");
+    let mut world = switchyard::world::World::new(&switchyard::link::decode(&catch.link).unwrap().scenario).unwrap();
+    world.run(switchyard::link::decode(&catch.link).unwrap().at, &mut ());
+    assert!(switchyard::expect::figure(&world.view(), "all.response.p99") > Some(2.0));
+}
+
+#[test]
+fn a_cancelled_hunt_ends() {
+    for name in ["raft-two-campaigns", "dynamo-write-back", "leader-crash"] {
+        assert_eq!(open(name).hunt("", 0..u64::MAX, &mut |tried| tried < 3), Ok(None), "{name}");
+    }
+}
+
+#[test]
+fn the_textbooks_models_have_the_states_that_other_checkers_count() {
+    for (managers, states) in [("3", 288), ("5", 8_832)] {
+        let subject = Subject::open_with("two-phase-commit", &[("model.two_phase_commit.managers", managers)]);
+        assert_eq!(explore(&subject.unwrap()).states, states);
+    }
+    let paxos = explore(&open("paxos-two-clients"));
+    assert!(paxos.states == 16_668 && paxos.properties.iter().all(|it| it.holds == Some(true)), "{paxos:?}");
+    let hasty = explore(&open("two-phase-commit-hasty")).properties.remove(0);
+    assert_eq!((hasty.holds, breach(&hasty.text.unwrap())), (Some(false), Some("consistent")));
+}
+
+#[test]
+fn every_order_of_one_campaign_is_visited_in_each_protocol() {
+    for key in Consensus::TABLE[1..].iter().map(|entry| entry.key) {
+        let text = format!("{{version: 1, schedule: {{control: {{{key}: {{nodes: 2}}}}, at_most: {{campaigns: 1}}}}}}");
+        let text = if key == "primary_backup" { text.replace("nodes: 2", "") } else { text };
+        let found = explore(&open(&text));
+        let mut promises = found.properties.iter().filter(|outcome| outcome.expect == "always");
+        assert!(found.complete && found.states > 2 && promises.all(|it| it.holds == Some(true)), "{key}: {found:?}");
+    }
+}
+
+#[test]
+fn the_shortest_counterexample_opens_as_a_run() {
+    let sets = [("schedule.control.raft.mistake", "vote_twice")];
+    let safety = explore(&Subject::open_with("raft-two-campaigns", &sets).unwrap()).properties.remove(0);
+    // Two campaigns, and a request and a vote for each.
+    assert_eq!((safety.holds, safety.steps), (Some(false), 6));
+    assert_eq!(breach(&safety.text.unwrap()), Some("election_safety"));
+}
+
+#[test]
+fn a_split_vote_refutes_that_a_leader_is_eventually_elected() {
+    let with = |campaigns| {
+        let sets = [
+            ("schedule.eventually", "[1 leader]"),
+            ("schedule.at_most", campaigns),
+            ("schedule.control.raft.nodes", "2"),
+        ];
+        let found = explore(&Subject::open_with("raft-two-campaigns", &sets).unwrap());
+        found.properties.into_iter().find(|outcome| outcome.expect == "eventually").unwrap().holds
+    };
+    assert_eq!([with("{campaigns: 1}"), with("{campaigns: 2}")], [Some(true), Some(false)]);
+}
+
+#[test]
+fn futures_are_open_before_the_fault_and_bound_after_it() {
+    let text = "{version: 1, until: 5s, control: raft, nodes: [], script: [{at: 2s, crash: leader}]}";
+    let (curve, _) = open(text).futures("time > 2s and on leader change", 10).unwrap();
+    let (before, after): (Vec<_>, Vec<_>) = curve.iter().partition(|chance| chance.at < 2_000_000);
+    assert!(before.iter().all(|chance| chance.hits == 0) && before.len() > 10, "{curve:?}");
+    assert!(after[0].hits >= 8 && after[0].causes[0].en == "2s: leader crashes.", "{curve:?}");
+    let (curve, _) = open("zab-commit-ld-zxid").futures("", 200).unwrap();
+    assert!(curve[0].hits < 10 && curve[3].hits > curve[0].hits && curve[4].hits == 200, "{curve:?}");
+    assert!(open("raft-two-campaigns").futures("", 10).unwrap_err().contains("does not happen"));
+}
+
+#[test]
+fn futures_of_one_past_differ() {
+    let tasks = "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 1}}, service: {exponential: {mean: 1s}}, limit: 200}]}";
+    let (curve, _) = open(tasks).futures("queue of w1 > 5", 40).unwrap();
+    assert!(curve.iter().any(|chance| (1..40).contains(&chance.hits)), "{curve:?}");
+}
+
+#[test]
+fn every_built_in_opens_in_both_languages_and_comes_back_from_its_link() {
+    for builtin in builtins() {
+        let (name, about) = (builtin.name, open(builtin.name).about());
+        assert!(!about.summary.en.is_empty() && !about.summary.zh.is_ascii(), "{name}");
+        assert!(switchyard::builtin::scenario(name).is_none(), "the playground has a {name}, too");
+        let Some(shown) = open(name).recording().unwrap() else { continue };
+        assert!(shown.facts.iter().all(|fact| !fact.en.contains("cannot be taken")), "{name}: {:?}", shown.facts);
+        assert_eq!(recording(&format!("https://example.org/lab/#{}", about.link.unwrap())), shown, "{name}");
+    }
+}
+
+/// Links of this format open for ever.
+#[test]
+fn a_link_of_format_x1_opens() {
+    let link = "#x1.eNpVjEEKwzAMBL-iB_jSlFz8lVKCKotU2JaDrbbQ4L9X116WgZ3d8819SNMIlwCDnpxehSOc1NR6K05ffHhqSzwirAGqDMPsDrVaxTakzGlOXxsfrtwI64GyK6hfGpbsALqAXgN8uhj_F-t9zh926i3n";
+    assert_eq!(breach(link), Some("commit_consistency"));
+}
+
+#[test]
+fn what_is_wrong_is_said_with_its_place() {
+    let schedule = |rest: &str| format!("version: 1\nschedule:\n  control: raft\n  {rest}");
+    for (text, said) in [
+        (schedule("steps: [campain n1]"), "line 4"),
+        (schedule("steps: [campaign n0]"), "expected a replica such as n1"),
+        (schedule("always: [n7 leads]"), "schedule.always.0"),
+        (schedule("learners: 200"), "at most 9 replicas"),
+        (schedule("\nmodel: {paxos: {clients: 1}}"), "exactly one of"),
+        ("version: 1\nschedule: {control: none}".to_owned(), "expected a protocol"),
+        ("version: 1\nmodel: {paxos: {clients: 9}}".to_owned(), "line 2, column 26, model.paxos.clients"),
+        ("version: 1\nstore: {clients: {count: 900}}".to_owned(), "line 2, column 26, store.clients.count"),
+        ("x1.eJw".to_owned(), "cut or changed"),
+    ] {
+        let error = Subject::open(&text).unwrap_err();
+        assert!(error.contains(said), "{text}: {error}");
+    }
+    let error = open("raft-two-campaigns").hunt("two leaders in one trem", 0..1, &mut |_| true).unwrap_err();
+    assert!(error.contains("two leaders in one term"), "{error}");
+    let skipped = recording(&schedule("steps: [write n9, deliver vote n1 n2]"));
+    assert_eq!(skipped.facts[1].en, "Step 2 cannot be taken: deliver vote n1 n2.");
+}
+
+#[test]
+fn a_trace_for_etcds_specification_receives_only_what_was_sent() {
+    let trace = open("raft-commit-old-term").etcd_trace().unwrap();
+    let events: Vec<_> =
+        trace.lines().map(|line| serde_json::from_str::<Value>(line).unwrap()["event"].take()).collect();
+    let names: Vec<_> = events.iter().map(|event| event["name"].as_str().unwrap()).collect();
+    assert_eq!(
+        names[2..7],
+        ["InitState", "BecomeCandidate", "SendRequestVoteResponse", "Ready", "ReceiveRequestVoteResponse"]
+    );
+    for (place, event) in events.iter().enumerate().filter(|(place, _)| names[*place].starts_with("Receive")) {
+        let sent = names[place].replace("Receive", "Send");
+        assert!(events[..place].iter().any(|it| it["name"] == sent && it["msg"] == event["msg"]), "{event}");
+        assert_eq!(event["nid"], event["msg"]["to"]);
+    }
+    assert!(["BecomeLeader", "Replicate", "Commit"].iter().all(|name| names.contains(name)));
+    assert_eq!(open("zab-no-trunc").etcd_trace(), None);
+}
