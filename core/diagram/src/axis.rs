@@ -57,11 +57,12 @@ impl Axis {
         let (first, last) = (self.knots[0], self.knots[self.knots.len() - 1]);
         let most = (((self.right - self.left) / 56.0) as usize).max(2);
         let ticks = if self.is_to_scale() { round_times(first, last, most) } else { self.knots.clone() };
-        let mut free = f64::MIN;
+        let (mut free, mut before) = (f64::MIN, String::new());
         for tick in ticks {
-            let (x, label) = (self.x(tick), clock.tick(tick));
+            let (x, label) = (self.x(tick), clock.rough_tick(tick, (first, last)));
             let half = font.width(&label) / 2.0;
-            if x - half >= free && pen.label(&[(x, y + 13.0)], font, Ink::SOFT, &label) {
+            if x - half >= free && label != before && pen.label(&[(x, y + 13.0)], font, Ink::SOFT, &label) {
+                before = label;
                 free = x.max(half) + half + if self.is_to_scale() { 8.0 } else { 28.0 };
                 pen.line(&[(x, y), (x, y + 4.0)], Look::line(Ink::STRONG, 1.0));
             }

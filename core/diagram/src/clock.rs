@@ -1,4 +1,4 @@
-//! Times and durations in words. They are exact: two different times never read the same.
+//! Times and durations in words. Those in sentences are exact: two different times never read the same.
 
 use crate::text::{count, say};
 use crate::{Language, Recording, Scale};
@@ -34,6 +34,13 @@ impl Clock {
             _ => (9, "s"),
         };
         format!("{} {unit}", decimal(nanoseconds, decimals))
+    }
+
+    /// For an axis whose ticks are not round: to about a hundredth of the window, or finer.
+    pub fn rough_tick(self, time: i64, window: (i64, i64)) -> String {
+        let unit = 10_i64.pow((window.1.abs_diff(window.0) / 100).max(1).ilog10());
+        let is_counted = matches!(self.scale, Scale::Steps) || (self.scale == Scale::Plain && self.decimals == 0);
+        self.tick(if is_counted { time } else { time.saturating_add(unit / 2).div_euclid(unit).saturating_mul(unit) })
     }
 
     /// For a sentence: `83 ms`, `step 3` or `time 7`. In Chinese it stands between spaces.

@@ -80,7 +80,9 @@ impl Judged {
     pub fn draw(&self, options: &Options) -> Drawing {
         let (language, case) = (options.language, self.case(options.language));
         let picture = match (options.view, case) {
-            (View::Operations, Some(case)) if !self.index.keys.is_empty() => operations::draw(&case, options),
+            (View::Operations, Some(case)) if !self.index.keys.is_empty() => {
+                operations::draw(&self.recording, &case, options)
+            }
             (View::Operations, _) => Picture::empty(options, &say!(language, "There are no operations.", "没有操作。")),
             (View::Messages, case) => {
                 let cited = case.map(|case| case.cited(&self.recording.lanes)).unwrap_or_default();

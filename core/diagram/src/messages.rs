@@ -3,6 +3,7 @@
 //! Marks and spans always have their words. A message has its label where there is a free place, and always a sentence.
 
 mod scene;
+mod notes;
 mod layout;
 mod arrows;
 
@@ -11,10 +12,10 @@ use crate::frame::{self, Picture};
 use crate::pen::{Area, Ink, Look, Pen};
 use crate::text::{say, shortened};
 use crate::typeset::Font;
-use crate::{Language, Mark, Options, Recording, Scale, Stop, Tone, window};
+use crate::{Mark, Message, Options, Recording, Scale, Stop, Text, Tone, window};
 use arrows::Arrow;
-use layout::{Columns, Event, Layout, NOTE_LINE, Note};
-use scene::Scene;
+use layout::{Event, Layout};
+use scene::{Columns, Scene};
 
 const NAME_FONT: Font = Font::bold(12.5);
 const TIME_FONT: Font = Font::plain(10.5);
@@ -39,11 +40,15 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
     let clock = Clock::of(recording, language);
     let times = scene.messages.iter().map(|it| it.sent).chain(scene.marks.iter().map(|it| it.at));
     let times = times.chain(scene.spans.iter().flat_map(|it| [it.from, it.to])).chain([scene.window.1]);
-    let left = times.map(|time| TIME_FONT.width(&clock.tick(time))).fold(12.0, f64::max).min(pen.width * 0.22) + 4.0;
+    let left = times
+        .map(|time| TIME_FONT.width(&clock.rough_tick(time, scene.window)))
+        .fold(12.0, f64::max)
+        .min(pen.width * 0.22)
+        + 4.0;
     let columns = Columns { left, width: (pen.width - left) / scene.lanes.len() as f64, count: scene.lanes.len() };
     let names: Vec<_> = scene.lanes.iter().map(|&lane| shortened(&recording.lanes[lane], 60)).collect();
     let top = draw_names(&mut pen, columns, &names, 0.0);
-    let layout = layout::lay_out(&scene, columns, top + 4.0, language);
+    let layout = layout::lay_out(&scene, columns, top + 4.0, clock);
     let arrows = arrows::arrows(&scene, &layout, columns);
     let diagram = Diagram { recording, scene, columns, layout, arrows, clock };
 
@@ -58,25 +63,28 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
 
 /// Names that are wider than their columns take turns on two lines. Returns the height below them.
 fn draw_names(pen: &mut Pen, columns: Columns, names: &[String], y: f64) -> f64 {
-    let lines = if names.iter().all(|name| NAME_FONT.width(name) < columns.width - 4.0) { 1 } else { 2 };
+    let fit = |font: Font| names.iter().all(|name| font.width(name) <= columns.width - 2.0);
+    let font = if fit(NAME_FONT) { NAME_FONT } else { Font::bold(10.5) };
+    let lines = if fit(font) { 1 } else { 2 };
     for (column, name) in names.iter().enumerate() {
         let x = columns.x(column);
-        let room = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (pen.width - x)) - 4.0;
-        pen.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), NAME_FONT, Ink::TEXT, &NAME_FONT.cut(name, room));
+        let room = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (pen.width - x)) - 1.0;
+        pen.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), font, Ink::TEXT, &font.cut(name, room));
     }
     y + 6.0 + 16.0 * lines as f64
 }
 
 impl Diagram<'_> {
     fn draw_grid(&self, pen: &mut Pen, top: f64) {
-        let (is_steps, mut free) = (self.clock.scale == Scale::Steps, 0.0);
-        let has_rules = is_steps && self.layout.moments.len() <= 60;
+        let (mut free, mut before) = (0.0, String::new());
+        let has_rules = self.clock.scale == Scale::Steps && self.layout.moments.len() <= 60;
         for &(time, y) in &self.layout.moments {
-            let tick = self.clock.tick(time);
-            if y >= free && TIME_FONT.width(&tick) < self.columns.left {
+            let tick = self.clock.rough_tick(time, self.scene.window);
+            if y >= free && tick != before && TIME_FONT.width(&tick) < self.columns.left {
                 let end = if has_rules { pen.width } else { self.columns.left };
                 pen.line(&[(0.0, y), (end, y)], Look::line(Ink::LINE, 1.0));
                 pen.text((0.0, y + 8.0), TIME_FONT, Ink::SOFT, &tick);
+                before = tick;
                 free = y + if has_rules { 13.0 } else { 44.0 };
             }
         }
@@ -97,13 +105,13 @@ impl Diagram<'_> {
             }
         }
         (0..self.scene.spans.len()).for_each(|span| self.draw_span(pen, span));
-        let (notes, lines): (Vec<_>, Vec<_>) =
+        let (words, lines): (Vec<_>, Vec<_>) =
             events.into_iter().zip(&stops).partition(|(event, _)| self.layout.notes.contains_key(event));
-        for (event, stop) in lines.into_iter().chain(notes) {
+        for (event, stop) in lines.into_iter().chain(words) {
             pen.stop(stop, |pen| match event {
                 Event::Send(index) | Event::Arrive(index) => self.arrows[index].draw(pen),
-                Event::Mark(index) => draw_note(pen, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0),
-                Event::Begin(index) => draw_note(pen, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0),
+                Event::Mark(index) => notes::draw(pen, &self.layout.notes[&event], self.scene.marks[index].tone, 9.0),
+                Event::Begin(index) => notes::draw(pen, &self.layout.notes[&event], self.scene.spans[index].tone, 1.0),
                 Event::Broken => pen.part("line", |pen| self.draw_broken(pen)),
                 Event::End(_) => {}
             });
@@ -115,7 +123,7 @@ impl Diagram<'_> {
     fn told(&self, event: Event) -> Option<(Option<usize>, String)> {
         let (scene, clock, language) = (&self.scene, self.clock, self.clock.language);
         let name = |lane: usize| shortened(&self.recording.lanes[lane], 60);
-        let words = |text: &crate::Text| shortened(text.of(language).trim_end_matches(['.', '。']), 300);
+        let words = |text: &Text| shortened(text.of(language).trim_end_matches(['.', '。']), 300);
         match event {
             Event::Arrive(index) if scene.messages[index].sent >= scene.window.0 => None,
             Event::Send(index) | Event::Arrive(index) => {
@@ -152,7 +160,7 @@ impl Diagram<'_> {
         let (area, ink) = (Area::new(x - 4.0, from, 8.0, to - from), Ink::of(span.tone));
         pen.rect(area, 1.0, Look::fill(Ink::PANEL));
         pen.rect(area, 1.0, Look::fill(ink).pale(0.22));
-        pen.rect(area, 1.0, outline(Look::default(), span.tone));
+        pen.rect(area, 1.0, notes::outline(Look::default(), span.tone));
     }
 
     fn draw_broken(&self, pen: &mut Pen) {
@@ -185,13 +193,16 @@ impl Diagram<'_> {
         let has_stubs = scene.messages.iter().any(|message| message.arrived.is_none());
         let mut legend = vec![time];
         legend.extend((!scene.messages.is_empty()).then(|| say!(language, "Arrow: a message.", "箭头：消息。")));
+        let is_cut_off = |it: &&Message| it.sent < scene.window.0 || it.arrived > Some(scene.window.1);
+        let cut_off = say!(language, "Stub: its other end is outside the picture.", "短线：另一端在图外。");
+        legend.extend(scene.messages.iter().any(is_cut_off).then_some(cut_off));
         legend.extend(has_stubs.then(|| say!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")));
         legend.extend(
             (!scene.spans.is_empty()).then(|| say!(language, "Bar: something that lasts.", "竖条：持续一段时间的事。")),
         );
         let tones = || scene.marks.iter().map(|it| it.tone).chain(scene.spans.iter().map(|it| it.tone));
         let used = [Tone::Good, Tone::Fault, Tone::Bad].into_iter().filter(|tone| tones().any(|it| it == *tone));
-        legend.extend(used.map(|tone| meaning(tone, language)));
+        legend.extend(used.map(|tone| notes::meaning(tone, language)));
         legend.push(window::told(self.clock, scene.window, scene.whole));
         if undelivered > 0 {
             legend.push(say!(
@@ -208,42 +219,5 @@ impl Diagram<'_> {
             ));
         }
         legend
-    }
-}
-
-fn draw_note(pen: &mut Pen, note: &Note, tone: Tone, radius: f64) {
-    let (fill, letters) = match tone {
-        Tone::Plain => (Ink::PANEL, Ink::TEXT),
-        Tone::Good => (Ink::GOOD, Ink::ON_CLASS),
-        Tone::Fault => (Ink::PANEL, Ink::of(tone)),
-        Tone::Bad => (Ink::BAD_WASH, Ink::BAD),
-    };
-    pen.rect(note.area, radius, outline(Look::fill(fill), tone));
-    for (place, line) in note.lines.iter().enumerate() {
-        pen.centred(
-            (note.area.middle().0, note.area.y + 2.5 + NOTE_LINE * (place as f64 + 0.5)),
-            note.font,
-            letters,
-            line,
-        );
-    }
-    pen.take(note.area);
-}
-
-fn outline(look: Look, tone: Tone) -> Look {
-    match tone {
-        Tone::Plain => look.edge(Ink::STRONG, 1.0),
-        Tone::Good => look.edge(Ink::GOOD, 1.0),
-        Tone::Fault => look.edge(Ink::of(tone), 1.4).dash("4 2"),
-        Tone::Bad => look.edge(Ink::BAD, 2.5),
-    }
-}
-
-fn meaning(tone: Tone, language: Language) -> String {
-    match tone {
-        Tone::Plain => String::new(),
-        Tone::Good => say!(language, "Filled: achieved.", "实心：达成。"),
-        Tone::Fault => say!(language, "Dashed edge: a fault.", "虚线框：故障。"),
-        Tone::Bad => say!(language, "Thick red edge: breaks the promise.", "红色粗框：违反承诺。"),
     }
 }

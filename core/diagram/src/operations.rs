@@ -9,6 +9,7 @@ mod bars;
 mod order;
 mod plan;
 mod arrows;
+mod faults;
 mod legend;
 
 pub(crate) use index::Index;
@@ -19,7 +20,7 @@ use crate::pen::{Area, Ink, Look, Pen};
 use crate::text::say;
 use crate::typeset::Font;
 use crate::words::{Words, key_name};
-use crate::{Mark, Options, Stop, Text, Tone};
+use crate::{Mark, Options, Recording, Stop, Text, Tone};
 use bars::Kind;
 use order::NUMBER_HEIGHT;
 use plan::Plan;
@@ -69,7 +70,7 @@ impl Case<'_> {
     }
 }
 
-pub(crate) fn draw(case: &Case, options: &Options) -> Picture {
+pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Picture {
     let mut pen = frame::pen(options);
     let mut scene = Scene::new(case, options, pen.width);
     let plan = Plan::new(case, &mut scene);
@@ -90,7 +91,12 @@ pub(crate) fn draw(case: &Case, options: &Options) -> Picture {
         let area = Area::new(left, plan.bottom + 2.0, end - left, 28.0);
         pen.part("band", |pen| order::draw_band(pen, &band, &case.band_name(scene.key), area));
     }
-    let stops = draw_bars(&mut pen, case, &scene, &plan, &inks);
+    let faults = faults::faults(recording, case, &scene);
+    let last_stops: Vec<_> = faults.iter().zip(scene.bars.len()..).map(|(it, id)| it.stop(case, &scene, id)).collect();
+    for (fault, stop) in faults.iter().zip(&last_stops) {
+        pen.stop(stop, |pen| fault.draw_line(pen, &scene, plan.rows[fault.row]));
+    }
+    let stops = [draw_bars(&mut pen, case, &scene, &plan, &inks), last_stops].concat();
     let arrows = arrows::arrows(case, &scene);
     arrows.iter().for_each(|(curve, _)| pen.part("arrow", |pen| arrows::draw_line(pen, *curve)));
     if let Some(line) = line.filter(|line| *line >= scene.window.0) {
@@ -99,6 +105,7 @@ pub(crate) fn draw(case: &Case, options: &Options) -> Picture {
     pen.part("order", |pen| draw_points(pen, &scene, &plan));
     arrows.iter().for_each(|(curve, label)| arrows::draw_label(&mut pen, *curve, label));
     draw_callouts(&mut pen, case, &scene, &plan);
+    faults.iter().for_each(|fault| fault.draw_label(&mut pen, case, &scene, plan.rows[fault.row]));
     pen.line(&[(left, floor + 2.0), (right, floor + 2.0)], Look::line(Ink::LINE, 1.0));
     scene.axis.draw(&mut pen, case.words.clock, floor + 2.0);
 
@@ -108,6 +115,7 @@ pub(crate) fn draw(case: &Case, options: &Options) -> Picture {
         (!band.is_empty()).then(|| say!(language, "Band: the value in that order.", "色带：按此顺序得到的值。")),
     );
     legend.extend((!arrows.is_empty()).then(|| say!(language, "Arrow: has to come before.", "箭头：必须先于。")));
+    legend.extend((!faults.is_empty()).then(|| say!(language, "Hatched line: a fault.", "竖纹线：故障。")));
     legend.extend(legend::omissions(case, &scene));
     Picture { pen, height: floor + 26.0, stops, window: scene.window, whole: scene.whole, legend }
 }
@@ -149,6 +157,13 @@ fn draw_plumb_lines(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan) {
 }
 
 fn draw_points(pen: &mut Pen, scene: &Scene, plan: &Plan) {
+    // An operation without an answer can take effect after its client has gone on.
+    for (point, area) in plan.points.iter().map(|point| (point, scene.bars[point.bar].area)) {
+        if point.x > area.right() + 1.0 {
+            let (x, y) = (area.middle().0, area.bottom() + if plan.has_numbers { 10.5 } else { 4.0 });
+            pen.line(&[(x, area.bottom()), (x, y), (point.x, y)], Look::line(Ink::TEXT, 1.0).dash("4 3"));
+        }
+    }
     for point in &plan.points {
         let y = scene.bars[point.bar].area.bottom();
         match plan.has_numbers && point.has_room {
@@ -159,7 +174,8 @@ fn draw_points(pen: &mut Pen, scene: &Scene, plan: &Plan) {
 }
 
 fn draw_line(pen: &mut Pen, case: &Case, (time, x): (i64, f64), (top, floor): (f64, f64)) {
-    let (font, words) = (Font::bold(12.5), say!(case.words.language, "from here no order is left", "从这里起无序可排"));
+    let (font, words) =
+        (Font::bold(12.5), say!(case.words.language, "from here no order is left", "此后再无可行的顺序"));
     pen.line(&[(x, top - 4.0), (x, floor + 6.0)], Look::line(Ink::BAD, 2.5));
     pen.label(&[(x, top - 13.0)], font, Ink::BAD, &words);
     pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Ink::BAD, &case.words.clock.tick(time));

@@ -3,6 +3,8 @@
 mod misfit;
 mod findings;
 
+pub(crate) use misfit::likeliest;
+
 use crate::clock::Clock;
 use crate::text::{capitalised, count, say};
 use crate::words::Words;

@@ -45,7 +45,7 @@ macro_rules! say {
     ($language:expr, $en:literal, $zh:literal $(,)?) => {
         match $language {
             $crate::Language::En => ::std::fmt::format(format_args!($en)),
-            $crate::Language::Zh => ::std::fmt::format(format_args!($zh)),
+            $crate::Language::Zh => $crate::text::closed_up(&::std::fmt::format(format_args!($zh))),
         }
     };
 }
@@ -57,6 +57,23 @@ impl Language {
         let sentences: Vec<_> = sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
         sentences.join(if self == Self::En { " " } else { "" })
     }
+}
+
+/// Chinese has a space beside a Latin name or a number, and none where what is filled in is Chinese too.
+pub(crate) fn closed_up(text: &str) -> String {
+    let mut closed = String::with_capacity(text.len());
+    for (place, word) in text.split(' ').enumerate() {
+        if place > 0 && !(closed.ends_with(is_wide) && word.starts_with(is_wide)) {
+            closed.push(' ');
+        }
+        closed += word;
+    }
+    closed
+}
+
+/// True for the characters of Chinese, which are as wide as they are high.
+pub(crate) fn is_wide(letter: char) -> bool {
+    letter >= '\u{2e80}'
 }
 
 /// An English number with its noun.

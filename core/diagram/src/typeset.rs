@@ -2,6 +2,8 @@
 //!
 //! The widths are those of a broad sans-serif face, so that a text that is reckoned to fit does in the usual ones.
 
+use crate::text::is_wide;
+
 /// Size and weight of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Font {
@@ -61,7 +63,9 @@ impl Font {
         let (mut used, mut last_break, mut before) = (0.0, None, ' ');
         for (place, letter) in text.char_indices() {
             let clings = "，。：；？！、）”".contains(letter) || "（“".contains(before);
-            if place > 0 && (letter == ' ' || ((is_wide(letter) || is_wide(before)) && !clings)) {
+            let is_unit =
+                before.is_ascii_digit() && [" ms", " µs", " ns"].iter().any(|unit| text[place..].starts_with(unit));
+            if place > 0 && (letter == ' ' || is_wide(letter) || is_wide(before)) && !clings && !is_unit {
                 last_break = Some(place);
             }
             used += self.advance(letter);
@@ -86,8 +90,4 @@ impl Font {
         };
         ems * self.size * if self.bold { 1.08 } else { 1.0 }
     }
-}
-
-fn is_wide(letter: char) -> bool {
-    letter >= '\u{2e80}'
 }

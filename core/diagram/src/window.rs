@@ -3,6 +3,9 @@
 use crate::clock::Clock;
 use crate::text::say;
 
+/// So many things after a violation are never a reason to cut a short recording.
+const TAIL_MAX: usize = 20;
+
 /// How many things a picture takes.
 #[derive(Clone, Copy)]
 pub(crate) struct Budget {
@@ -33,15 +36,17 @@ impl Budget {
                 (starts[first + excess / 2], starts[end - 1 - excess.div_ceil(2)])
             };
         }
-        match focus.last() {
-            _ if starts.len() <= self.whole => whole,
-            None => between(0, self.part),
-            Some(&to) => {
-                let end = (up_to(to) + self.part / 8).max(self.part).min(starts.len());
-                let within_reach = focus.iter().map(|&time| before(time)).filter(|first| first + self.whole >= end);
-                between(within_reach.fold(end - self.part, usize::min), end)
-            }
+        let Some(&last) = focus.last() else {
+            return if starts.len() <= self.whole { whole } else { between(0, self.part) };
+        };
+        // What follows a violation explains nothing, and may not take most of the picture.
+        let after = starts.len() - up_to(last);
+        if starts.len() <= self.whole && after <= TAIL_MAX.max(starts.len() * 2 / 5) {
+            return whole;
         }
+        let end = (up_to(last) + self.part / 8).min(starts.len());
+        let within_reach = focus.iter().map(|&time| before(time)).filter(|first| first + self.whole >= end);
+        between(within_reach.fold(end.saturating_sub(self.part), usize::min), end)
     }
 }
 

@@ -27,6 +27,7 @@ pub(crate) fn spans_keys(consistency: Consistency) -> bool {
 pub(crate) fn key_name(key: &Value) -> String {
     match key {
         Value::Int(_) => format!("#{key}"),
+        Value::Text(digits) if digits.parse::<u64>().is_ok() => format!("#{digits}"),
         Value::Text(path) if path.starts_with('/') => key.to_string().trim_matches('"').to_owned(),
         _ => key.to_string(),
     }
@@ -67,9 +68,16 @@ impl<'h> Words<'h> {
     pub fn label(&self, index: usize) -> String {
         let operation = self.operation(index);
         if let Action::Transaction(accesses) = &operation.action {
-            return self.accesses(accesses);
+            return self.accesses(operation, accesses);
         }
-        format!("{} {}", self.verb(operation), self.object(index)).trim_end().to_owned()
+        let (verb, object) = (self.verb(operation), self.object(index));
+        let has_only_an_answer =
+            matches!(operation.action, Action::Acquire | Action::Release) && object == self.value(index);
+        match object.is_empty() {
+            true => verb.to_owned(),
+            false if has_only_an_answer => format!("{verb}, {object}"),
+            false => format!("{verb} {object}"),
+        }
     }
 
     /// The label without its verb.
@@ -150,10 +158,11 @@ impl<'h> Words<'h> {
         }
     }
 
-    fn accesses(&self, all: &[Access]) -> String {
+    fn accesses(&self, operation: &Operation, all: &[Access]) -> String {
         let shown = all.iter().take(ACCESSES_MAX).map(|access| {
             let key = key_name(access.key());
             match access {
+                Access::Read(..) if operation.answer().is_none() => say!(self.language, "read {key}", "读 {key}"),
                 Access::Read(_, value) => say!(self.language, "read {key} = {value}", "读 {key} = {value}"),
                 Access::Write(_, value) => say!(self.language, "write {key} = {value}", "写 {key} = {value}"),
                 Access::Append(_, value) => say!(self.language, "append {value} to {key}", "向 {key} 追加 {value}"),

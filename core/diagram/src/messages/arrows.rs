@@ -1,7 +1,7 @@
 //! A message as an arrow, with its label and its sentence.
 
-use super::layout::{Columns, Event, Layout, STUB_FALL};
-use super::scene::Scene;
+use super::layout::{Event, Layout, STUB_FALL};
+use super::scene::{Columns, Scene};
 use crate::Message;
 use crate::clock::Clock;
 use crate::pen::{Ink, Look, Pen};
@@ -92,15 +92,14 @@ impl Arrow {
     pub fn label(&self, pen: &mut Pen, columns: Columns, label: &str) -> bool {
         let label = FONT.cut(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
         let (dx, dy, half) = (self.to.0 - self.from.0, self.to.1 - self.from.1, FONT.width(&label) / 2.0 + 2.0);
-        let near = (half + 5.0).min(if self.end == End::Arrives { (dx.abs() / 2.0).max(half - 6.0) } else { f64::MAX });
-        let place = |along: f64| {
-            let fall = if self.end == End::Arrives { dy * (along / dx.abs().max(1.0)).min(1.0) } else { 0.0 };
-            let lift = if dy.abs() * half < dx.abs() * 8.0 { dy * half / dx.abs() } else { 0.0 };
-            let x = (self.from.0 + along * dx.signum()).max(columns.left + half);
-            (x, self.from.1 + fall - 6.5 - if self.end == End::Arrives { lift } else { 0.0 })
+        let inside = |x: f64| x.max(columns.left + half);
+        let beside = |side: f64| (inside(self.from.0 + side * (half + 3.0)), self.from.1 - 6.5);
+        let over = |part: f64| {
+            let lift = (dy * half / dx.abs().max(1.0)).min(8.0);
+            (inside(self.from.0 + dx * part), self.from.1 + dy * part - 6.5 - lift)
         };
-        let further = [0.35, 0.5, 0.65, 0.8].map(|part| part * dx.abs()).into_iter().filter(|along| *along > near);
-        let places: Vec<_> = [near].into_iter().chain(further).map(place).collect();
+        let further = [0.35, 0.5, 0.65, 0.8].into_iter().filter(|_| self.end == End::Arrives).map(over);
+        let places: Vec<_> = [beside(dx.signum())].into_iter().chain(further).collect();
         pen.haloed(&places, FONT, self.ink, &label)
     }
 }

@@ -3,17 +3,17 @@
 //! Height keeps the order of time and not its scale: each moment begins below all of the one before, and takes the room
 //! that its words need. Within a moment, what arrives comes before what it causes.
 
-use super::scene::Scene;
-use crate::pen::Area;
-use crate::text::shortened;
-use crate::typeset::Font;
-use crate::{Language, Text, Tone};
+use super::notes::{self, Note};
+use super::scene::{Columns, Scene};
+use crate::clock::Clock;
+use crate::{Scale, Text, Tone};
 use std::collections::BTreeMap;
 
-pub(super) const NOTE_LINE: f64 = 13.5;
 /// The least that an arrow falls, and the room for its label.
 const FALL: f64 = 12.0;
 const LABEL: f64 = 14.0;
+/// Every step has room for its number.
+const STEP_MIN: f64 = 14.0;
 pub(super) const STUB_FALL: f64 = 10.0;
 
 /// The numbers are places in the scene's lists.
@@ -38,31 +38,6 @@ enum Phase {
     Last,
 }
 
-/// The places of the lanes.
-#[derive(Clone, Copy)]
-pub(super) struct Columns {
-    pub left: f64,
-    pub width: f64,
-    pub count: usize,
-}
-
-impl Columns {
-    pub fn x(self, column: usize) -> f64 {
-        self.left + self.width * (column as f64 + 0.5)
-    }
-
-    pub fn right(self) -> f64 {
-        self.left + self.width * self.count as f64
-    }
-}
-
-/// The words of a mark or of a span.
-pub(super) struct Note {
-    pub area: Area,
-    pub font: Font,
-    pub lines: Vec<String>,
-}
-
 #[derive(Default)]
 pub(super) struct Layout {
     /// In the order of the story, with their times.
@@ -74,15 +49,16 @@ pub(super) struct Layout {
     pub bottom: f64,
 }
 
-pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, language: Language) -> Layout {
+pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -> Layout {
     let mut layout = Layout { events: events(scene), ..Layout::default() };
     // By column, the height from which it is free, and the last message that it sent.
     let mut free = vec![top; columns.count];
     let mut last_sent: Vec<Option<usize>> = vec![None; columns.count];
     let mut reached = top;
+    let moment_min = if clock.scale == Scale::Steps { STEP_MIN } else { 0.0 };
     for &(time, event) in &layout.events {
         if layout.moments.last().is_none_or(|(last, _)| *last != time) {
-            reached += 5.0;
+            reached = (reached + 5.0).max(layout.moments.last().map_or(top, |(_, y)| y + moment_min));
             layout.moments.push((time, reached));
             free.iter_mut().for_each(|free| *free = free.max(reached + 5.0));
         }
@@ -95,7 +71,7 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, language: Langu
                 };
                 let shared = last_sent[column].filter(is_same).and_then(|last| layout.heights.get(&Event::Send(last)));
                 let y =
-                    shared.copied().unwrap_or(free[column] + if message.label.is_empty() { 0.0 } else { LABEL / 2.0 });
+                    shared.copied().unwrap_or(free[column] + if message.label.is_empty() { 0.0 } else { LABEL - 5.0 });
                 last_sent[column] = Some(index);
                 let end = y + if scene.arrival(message).is_none() { STUB_FALL } else { 0.0 };
                 free[column] = free[column].max(end + LABEL / 2.0);
@@ -113,7 +89,7 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, language: Langu
             }
             Event::Begin(_) | Event::Mark(_) => {
                 let (lane, text, tone) = words(scene, event);
-                let note = note(columns, scene.column(lane), (text.of(language), tone), &mut free);
+                let note = notes::place(columns, scene.column(lane), (text.of(clock.language), tone), &mut free);
                 let span = (note.area.y, note.area.bottom());
                 layout.notes.insert(event, note);
                 span
@@ -137,20 +113,6 @@ fn words<'r>(scene: &Scene<'r>, event: Event) -> (usize, &'r Text, Tone) {
         Event::Begin(index) => (scene.spans[index].lane, &scene.spans[index].text, scene.spans[index].tone),
         _ => unreachable!("only marks and beginnings have words"),
     }
-}
-
-/// A note takes its height from every column that it reaches into.
-fn note(columns: Columns, column: usize, (text, tone): (&str, Tone), free: &mut [f64]) -> Note {
-    let font = Font { size: 11.0, bold: tone != Tone::Plain };
-    let lines = font.wrap_evenly(&shortened(text, 200), (columns.width - 14.0).clamp(100.0, 260.0), 3);
-    let width = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
-    let x = (columns.x(column) - width / 2.0).min(columns.right() - width - 1.5).max(columns.left + 1.5);
-    let place = |x: f64| (((x - columns.left) / columns.width) as usize).min(columns.count - 1);
-    let covered = &mut free[place(x).min(column)..=place(x + width).max(column)];
-    let area =
-        Area::new(x, covered.iter().copied().fold(0.0, f64::max), width, lines.len().max(1) as f64 * NOTE_LINE + 5.0);
-    covered.fill(area.bottom() + 5.0);
-    Note { area, font, lines }
 }
 
 fn events(scene: &Scene) -> Vec<(i64, Event)> {

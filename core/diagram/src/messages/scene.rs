@@ -85,3 +85,21 @@ impl<'r> Scene<'r> {
         message.arrived.map(|at| at.max(message.sent)).filter(|at| *at <= self.window.1)
     }
 }
+
+/// The places of the lanes.
+#[derive(Clone, Copy)]
+pub(super) struct Columns {
+    pub left: f64,
+    pub width: f64,
+    pub count: usize,
+}
+
+impl Columns {
+    pub fn x(self, column: usize) -> f64 {
+        self.left + self.width * (column as f64 + 0.5)
+    }
+
+    pub fn right(self) -> f64 {
+        self.left + self.width * self.count as f64
+    }
+}

@@ -23,7 +23,7 @@ pub(super) fn arrows(case: &Case, scene: &Scene) -> Vec<(Curve, String)> {
             };
             format!("{kind} {}", key_name(key))
         });
-        Some((curve(bar(link.from)?, bar(link.to)?), label))
+        Some((curve(scene, bar(link.from)?, bar(link.to)?), label))
     };
     links.filter_map(arrow).collect()
 }
@@ -45,14 +45,16 @@ fn along([a, b, c, d]: Curve, t: f64) -> (f64, f64) {
 }
 
 /// Arrows that lead down keep to the left of their bars and those that lead up to the right, so a pair does not merge.
-fn curve(from: &Bar, to: &Bar) -> Curve {
+fn curve(scene: &Scene, from: &Bar, to: &Bar) -> Curve {
     let (one, other) = (from.area, to.area);
     if from.row == to.row {
         let (y, bend) = if one.x < other.x { (one.y - 2.0, -20.0) } else { (one.bottom() + 2.0, 20.0) };
         let (start, end) = (one.middle().0, other.middle().0);
         return [(start, y), (start, y + bend), (end, y + bend), (end, y)];
     }
-    if one.right() + 24.0 < other.x {
+    let is_in_the_way =
+        |bar: &Bar| [from.row, to.row].contains(&bar.row) && one.right() < bar.area.right() && bar.area.x < other.x;
+    if one.right() + 24.0 < other.x && !scene.bars.iter().any(is_in_the_way) {
         let (start, end) = ((one.right() + 1.0, one.middle().1), (other.x - 2.0, other.middle().1));
         let middle = f64::midpoint(start.0, end.0);
         return [start, (middle, start.1), (middle, end.1), end];

@@ -11,7 +11,7 @@ pub(super) const FONT: Font = Font::bold(12.0);
 pub(super) const LINE_HEIGHT: f64 = 15.0;
 /// The most lines on the bar of a transaction.
 const LINES_MAX: usize = 4;
-/// In a picture of at most so many bars, a verb may stand above its value.
+/// In a picture of at most so many bars, and a quarter as many rows, a verb may stand above its value.
 const FEW: usize = 40;
 
 /// How a bar looks. Each kind differs from the others in more than its colour.
@@ -66,7 +66,8 @@ pub(super) fn lines(case: &Case, scene: &Scene, bar: &Bar) -> (Vec<String>, bool
     let parts: Vec<_> = whole.split(", ").map(str::to_owned).collect();
     let mut forms = vec![vec![whole.clone()]];
     forms.extend((parts.len() <= LINES_MAX).then(|| parts.clone()));
-    let may_stack = scene.bars.len() <= FEW && parts.len() <= 2 && face(scene, bar) == bar.area;
+    let may_stack =
+        scene.bars.len() <= FEW && scene.rows.len() <= FEW / 4 && parts.len() <= 2 && face(scene, bar) == bar.area;
     if let Some((verb, object)) = parts[0].split_once(' ').filter(|_| may_stack) {
         forms.push([verb, object].into_iter().map(str::to_owned).chain(parts[1..].iter().cloned()).collect());
     }

@@ -1,6 +1,7 @@
 //! What every picture of a history needs to know, gathered once.
 
 use crate::pen::Ink;
+use crate::story::likeliest;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::verdict::{Dependency, Finding, Obstacle};
 use switchyard_history::{Action, Consistency, History, Operation, Value, Verdict};
@@ -38,8 +39,7 @@ impl Index {
         let mut index = Self { inks: inks(history), ..Self::default() };
         if let Some(misfit) = &verdict.misfit {
             index.culprits.push(misfit.operation);
-            let nearest = misfit.alternatives.iter().rfind(|alternative| alternative.obstacle != Obstacle::TooLate);
-            if let Some(alternative) = nearest.or(misfit.alternatives.first()) {
+            if let Some(alternative) = likeliest(misfit) {
                 index.witnesses.extend(alternative.source);
                 if let Obstacle::Between(other) = alternative.obstacle {
                     index.witnesses.insert(other);

@@ -106,11 +106,12 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink
             let last = band[band.len() - 1].from;
             let from = point.map_or(scene.axis.x(at), |point| point.x).max(last);
             ink = case.index.inks[operation];
-            // Stretches without a bar and without a pixel of their own would make the picture grow without bound.
-            if point.is_none() && from - last < 1.0 {
-                band.pop();
+            // Operations without a bar can be many, and their states long: they get no label and share pixels.
+            match point {
+                Some(_) => band.push(stretch(from, ink, &state)),
+                None if from - last < 1.0 && band[band.len() - 1].labels[0].is_empty() => {}
+                None => band.push(Stretch { from, ink, labels: Default::default() }),
             }
-            band.push(stretch(if point.is_none() && from - last < 1.0 { last } else { from }, ink, &state));
         } else if let Some(point) = point {
             inks[point.bar] = ink;
         }
@@ -126,7 +127,9 @@ pub(super) fn draw_band(pen: &mut Pen, band: &[Stretch], name: &str, area: Area)
         let width = to.min(area.right()) - stretch.from;
         let area = Area { x: stretch.from, width: if width > 3.0 { width - 1.0 } else { width }, ..area };
         pen.rect(area, 0.0, Look::fill(stretch.ink));
-        if let Some(label) = stretch.labels.iter().find(|label| font.width(label) + 3.0 <= area.width) {
+        if let Some(label) =
+            stretch.labels.iter().find(|label| !label.is_empty() && font.width(label) + 3.0 <= area.width)
+        {
             pen.centred(area.middle(), font, Ink::ON_CLASS, label);
         }
     }

@@ -4,6 +4,7 @@ use super::Case;
 use super::bars::{self, LINE_HEIGHT};
 use super::order::{self, NUMBER_HEIGHT, Point};
 use super::scene::Scene;
+use switchyard_history::Action;
 
 /// With at most so many bars, every one has a label: on it, or above it.
 const FEW_BARS: usize = 12;
@@ -27,7 +28,7 @@ impl Plan {
     /// Also gives the scene's bars their heights.
     pub fn new(case: &Case, scene: &mut Scene) -> Self {
         let points = order::points(case, scene);
-        let numbers_fit = points.iter().filter(|point| point.has_room).count() * 10 >= points.len() * 9;
+        let numbers_fit = points.iter().filter(|point| point.has_room).count() * 4 >= points.len() * 3;
         let has_numbers =
             (numbers_fit || scene.bars.len() <= FEW_BARS) && !points.is_empty() && scene.rows.len() <= FEW_ROWS;
         let (mut labels, is_whole): (Vec<_>, Vec<_>) =
@@ -38,7 +39,10 @@ impl Plan {
         for (place, (bar, lines)) in scene.bars.iter().zip(&mut labels).enumerate() {
             let (is_named, is_culprit) =
                 (case.index.names(bar.operation), case.index.culprits.contains(&bar.operation));
-            if !is_whole[place] && (is_named || (lines.is_empty() && is_whole.len() <= FEW_BARS)) {
+            // Filled or outlined says "write" or "read"; any other verb has to be spelled out.
+            let is_plain = matches!(case.words.operation(bar.operation).action, Action::Read | Action::Write(_));
+            let is_unclear = is_whole.len() <= FEW_BARS && (lines.is_empty() || !is_plain);
+            if !is_whole[place] && (is_named || is_unclear) {
                 callouts.push((!is_culprit, !is_named, place));
                 lines.clear();
             } else if !has_labels && !is_named {

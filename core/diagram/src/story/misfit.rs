@@ -6,7 +6,16 @@ use crate::words::Words;
 use switchyard_history::verdict::{Alternative, Misfit, Obstacle};
 use switchyard_history::{Action, Consistency, Model, Value, Verdict};
 
-/// A clause about the nearest source of the misfit's value.
+/// The source that a reader would suspect: the nearest that happened in time, else a failed one, else a late one.
+pub(crate) fn likeliest(misfit: &Misfit) -> Option<&Alternative> {
+    misfit.alternatives.iter().max_by_key(|alternative| match alternative.obstacle {
+        Obstacle::TooLate => 0,
+        Obstacle::Failed => 1,
+        Obstacle::Between(_) | Obstacle::OtherAnswers => 2,
+    })
+}
+
+/// A clause about the likeliest source of the misfit's value.
 pub(super) fn headline(words: &Words, misfit: &Misfit) -> String {
     let (language, index) = (words.language, misfit.operation);
     let (client, value, name) = (words.client(index), words.object(index), words.name(index));
@@ -14,8 +23,7 @@ pub(super) fn headline(words: &Words, misfit: &Misfit) -> String {
     if words.operation(index).action != Action::Read || misfit.needs.is_none() {
         return nowhere;
     }
-    let nearest = misfit.alternatives.iter().rfind(|alternative| alternative.obstacle != Obstacle::TooLate);
-    match nearest.or(misfit.alternatives.first()).map(|alternative| alternative.obstacle) {
+    match likeliest(misfit).map(|alternative| alternative.obstacle) {
         None => {
             say!(language, "{client} reads {value}, which no operation writes", "{client} 读到了从未写入的 {value}")
         }
@@ -108,8 +116,12 @@ pub(super) fn reasons(words: &Words, consistency: Consistency, misfit: &Misfit) 
     let value = words.state(&Value::Nil, needs);
     let value = if words.history.model == Model::Lock { format!("“{value}”") } else { value };
     let reason = |alternative: &Alternative| {
-        let question = match alternative.source.map(|source| words.name(source)) {
-            Some(source) => say!(language, "{value} from {source}?", "{value} 来自 {source}？"),
+        let called = |source| words.clock.moment(words.operation(source).called);
+        let question = match alternative.source.map(|source| (words.name(source), called(source))) {
+            Some((source, at)) if misfit.alternatives.len() > 1 => {
+                say!(language, "{value} from {source} at {at}?", "{value} 来自 {source}（{at}）？")
+            }
+            Some((source, _)) => say!(language, "{value} from {source}?", "{value} 来自 {source}？"),
             None => say!(language, "{value} from the start?", "{value} 是初始值？"),
         };
         (question, objection(words, consistency, misfit.operation, alternative))

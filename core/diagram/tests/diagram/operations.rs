@@ -2,8 +2,8 @@
 
 use crate::samples::{STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, register, timed};
 use crate::seen::{self, all, at, number, parse, part, rect, stop, words};
-use switchyard_diagram::Options;
 use switchyard_diagram::View::Operations;
+use switchyard_diagram::{Judged, Options, Recording, Span, Tone, text};
 
 #[test]
 fn each_number_stands_on_its_bar_over_the_value_that_the_bar_has() {
@@ -58,6 +58,18 @@ fn a_long_history_shows_a_window_around_the_misfit_that_can_be_moved() {
 }
 
 #[test]
+fn thousands_of_operations_at_one_instant_make_a_bounded_picture() {
+    let drawing = at(&judged(&"A,append,x,word,0,0\n".repeat(2000), ""), Operations, 700);
+    assert!(drawing.svg.len() < 250_000 && drawing.legend.contains("Operations left out: 1540."), "{}", drawing.legend);
+}
+
+#[test]
+fn what_follows_an_early_misfit_is_cut_off() {
+    let drawing = at(&timed(&register(5, 100, Some(20))), Operations, 700);
+    assert!((21..30).contains(&drawing.stops.len()) && drawing.window.0 == drawing.whole.0, "{:?}", drawing.window);
+}
+
+#[test]
 fn linearizability_shows_one_key_and_sequential_consistency_all() {
     let history = "A,write,a,1,0,1\nB,write,b,1,0,1\nB,write,b,2,2,3\nA,read,b,1,4,5";
     let one = judged(history, "linearizable");
@@ -76,6 +88,16 @@ fn findings_are_arrows_between_their_operations() {
     assert!(drawing.svg.contains(">rw x<") && drawing.svg.contains(">rw y<"));
     let drawing = at(&judged(UNFENCED, "fencing"), Operations, 390);
     assert!(words(part(&parse(&drawing), "culprit").unwrap()).contains(&"token 33".to_owned()));
+}
+
+#[test]
+fn a_pause_of_a_client_stands_in_its_row() {
+    let pause = |lane| Span { lane, from: 2, to: 8, text: text!("paused", "暂停"), tone: Tone::Fault };
+    let history = judged("A,write,x,1,0,1\nB,write,x,2,3,6\nA,read,x,2,9,10", "").recording;
+    let recording = Recording { lanes: vec!["n1".into(), "A".into()], spans: vec![pause(0), pause(1)], ..history };
+    let drawing = at(&Judged::new(recording, None).unwrap(), Operations, 700);
+    assert_eq!((drawing.stops.len(), drawing.stops[3].row), (4, 0));
+    assert!(drawing.stops[3].sentence == "A: paused, from time 2 to time 8." && drawing.svg.contains(">paused<"));
 }
 
 #[test]

@@ -109,7 +109,7 @@ fn random_histories_are_drawn_tidily_under_every_promise() {
 fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
     let mut dice = Dice(2);
     for _ in 0..200 {
-        let lanes = dice.below(12);
+        let lanes = dice.below(14);
         let scale = [Scale::Plain, Scale::Steps, Scale::Microseconds][dice.below(3)];
         let mut recording =
             Recording { scale, lanes: (0..lanes).map(|it| "lane".repeat(it)).collect(), ..Recording::default() };

@@ -27,6 +27,11 @@ fn the_headline_gives_the_plainest_reason() {
         ("A,read,x,7,0,1", "linearizable", "Not linearizable: A reads 7, which no operation writes."),
         ("A,read,x,7,0,1\nB,write,x,7,2,3", "linearizable", "Not linearizable: A reads 7 before it is written."),
         ("A,read,x,7,0,1\nB,write,x,7,2,3", "sequential", "Sequentially consistent."),
+        (
+            "client,operation,value,called,answered,result\nA,write,1,0,1,ok\nA,write,2,2,3,ok\nA,write,1,4,5,fail\nB,read,1,6,7,ok",
+            "linearizable",
+            "Not linearizable: B reads 1 after A has written 2.",
+        ),
         (behind, "linearizable", "Not linearizable: A reads 1 after it has written 2."),
         (behind, "read-your-writes", "Read your writes is broken: A's read 1 misses A's write 2."),
         (behind, "monotonic-reads", "Monotonic reads is kept."),

@@ -1,0 +1,49 @@
+//! Faults that last, such as a pause, along the row of the client that they befall. They explain its silence.
+
+use super::Case;
+use super::scene::Scene;
+use crate::pen::{Ink, Look, Pen};
+use crate::text::{say, shortened};
+use crate::typeset::Font;
+use crate::{Recording, Span, Stop, Tone};
+
+const FAULTS_MAX: usize = 20;
+const FONT: Font = Font::bold(11.5);
+
+/// A span, and the row that has the name of its lane.
+pub(super) struct Fault<'r> {
+    span: &'r Span,
+    pub row: usize,
+}
+
+pub(super) fn faults<'r>(recording: &'r Recording, case: &Case, scene: &Scene) -> Vec<Fault<'r>> {
+    let rows: Vec<_> = scene.rows.iter().map(|&client| case.words.row(client)).collect();
+    let is_shown = |span: &&Span| span.tone == Tone::Fault && span.from < scene.window.1 && span.to > scene.window.0;
+    let fault = |span: &'r Span| {
+        let lane = recording.lanes.get(span.lane)?;
+        Some(Fault { span, row: rows.iter().position(|row| row == lane)? })
+    };
+    recording.spans.iter().filter(is_shown).filter_map(fault).take(FAULTS_MAX).collect()
+}
+
+impl Fault<'_> {
+    pub fn stop(&self, case: &Case, scene: &Scene, id: usize) -> Stop {
+        let (words, span) = (case.words, self.span);
+        let (client, text) = (words.row(scene.rows[self.row]), shortened(span.text.of(words.language), 300));
+        let (from, to) = (words.clock.moment(span.from), words.clock.moment(span.to));
+        let sentence =
+            say!(words.language, "{client}: {text}, from {from} to {to}.", "{client}：{text}，{from} 至 {to}。");
+        Stop { id, row: self.row, at: span.from, sentence }
+    }
+
+    pub fn draw_line(&self, pen: &mut Pen, scene: &Scene, y: f64) {
+        let ends = [self.span.from, self.span.to].map(|time| (scene.axis.x(time), y));
+        pen.line(&ends, Look::line(Ink::of(Tone::Fault), 5.0).dash("2 3"));
+    }
+
+    pub fn draw_label(&self, pen: &mut Pen, case: &Case, scene: &Scene, y: f64) {
+        let (from, to) = (scene.axis.x(self.span.from), scene.axis.x(self.span.to));
+        let label = FONT.cut(&shortened(self.span.text.of(case.words.language), 60), (to - from).max(50.0));
+        pen.tag(&[0.5, 0.3, 0.7].map(|part| (from + (to - from) * part, y)), FONT, Ink::of(Tone::Fault), &label);
+    }
+}
