@@ -13,6 +13,9 @@ pub struct Recording {
     pub lanes: Vec<String>,
     /// In the order of time.
     pub marks: Vec<Mark>,
+    /// For each mark, the place of the message whose arrival led to it, if one did. Empty where that is not known.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub causes: Vec<Option<usize>>,
     /// In the order of sending.
     pub messages: Vec<Message>,
     /// In the order of their beginnings.

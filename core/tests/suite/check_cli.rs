@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n";
 
 /// The exit code, the output and the complaints of a call.
-fn call(words: &str, stdin: &str) -> (i32, String, String) {
+pub fn call(words: &str, stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command.args(words.split(' ')).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the program starts");

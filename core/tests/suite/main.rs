@@ -29,6 +29,7 @@ mod jobs;
 mod kube;
 mod kubernetes;
 mod lab;
+mod lab_cli;
 mod logs;
 mod lying;
 mod manifests;

@@ -146,7 +146,11 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         let phase = if ends > begins { Phase::Ends } else { Phase::Last };
         events.extend((ends <= to).then_some((ends, phase, index, Event::End(index))));
     }
-    events.extend(scene.marks.iter().enumerate().map(|(index, it)| after_arrivals(it.at, it.lane, Event::Mark(index))));
+    events.extend(scene.marks.iter().enumerate().map(|(index, it)| match scene.causes.get(index) {
+        None => after_arrivals(it.at, it.lane, Event::Mark(index)),
+        Some(&Some(cause)) if scene.messages[cause].sent == it.at => (it.at, Phase::Chain, cause, Event::Mark(index)),
+        Some(_) => (it.at, Phase::Words, 0, Event::Mark(index)),
+    }));
     events.extend(scene.broken.map(|at| (at, Phase::Last, usize::MAX, Event::Broken)));
     events.sort_unstable();
     events.into_iter().map(|(time, _, _, event)| (time, event)).collect()

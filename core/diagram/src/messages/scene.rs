@@ -3,6 +3,7 @@
 use crate::window::Budget;
 use crate::{Mark, Message, Options, Recording, Span, Tone};
 use std::collections::BTreeSet;
+use std::ptr;
 
 const BUDGET: Budget = Budget { whole: 240, part: 80, most: 400 };
 const LANES_MAX: usize = 40;
@@ -18,6 +19,8 @@ pub(super) struct Scene<'r> {
     pub lanes: Vec<usize>,
     pub messages: Vec<&'r Message>,
     pub marks: Vec<&'r Mark>,
+    /// For each of `marks`, where the recording knows causes: the place in `messages` of the one that led to it.
+    pub causes: Vec<Option<usize>>,
     pub spans: Vec<&'r Span>,
     /// When the promise breaks, if that is within the window.
     pub broken: Option<i64>,
@@ -73,7 +76,24 @@ impl<'r> Scene<'r> {
         spans.truncate(BUDGET.most);
         let others_left_out = all - messages.len() - marks.len() - spans.len();
         let (lanes, broken) = (lanes.into_iter().collect(), broken.filter(|at| inside(*at)));
-        Some(Self { window, whole, lanes, messages, marks, spans, broken, undelivered_left_out, others_left_out })
+        let cause = |mark: &&Mark| {
+            let (_, cause) = recording.marks.iter().zip(&recording.causes).find(|(it, _)| ptr::eq(*it, *mark))?;
+            let cause = recording.messages.get((*cause)?)?;
+            messages.iter().position(|it| ptr::eq(*it, cause))
+        };
+        let causes = if recording.causes.is_empty() { Vec::new() } else { marks.iter().map(cause).collect() };
+        Some(Self {
+            window,
+            whole,
+            lanes,
+            messages,
+            marks,
+            causes,
+            spans,
+            broken,
+            undelivered_left_out,
+            others_left_out,
+        })
     }
 
     pub fn column(&self, lane: usize) -> usize {

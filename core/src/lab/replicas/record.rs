@@ -31,16 +31,18 @@ struct Recorder<'a> {
     /// Each with its replica and its request, which is 0 for a write.
     operations: Vec<(ReplicaId, RequestId, Operation)>,
     at: i64,
+    /// The message that arrived last in this step.
+    cause: Option<usize>,
 }
 
 /// Takes `steps` from a start that keeps its events. A step that cannot be taken is left out, and a fact says so.
 pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
     let lanes = replicas.all().iter().map(name).collect();
     let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
-    let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0 };
+    let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
     recorder.take_in(&mut replicas);
     for (at, step) in (1..).zip(steps) {
-        recorder.at = at;
+        (recorder.at, recorder.cause) = (at, None);
         if !replicas.take(step) {
             let skipped = text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
             recorder.recording.facts.push(skipped);
@@ -66,7 +68,9 @@ impl Recorder<'_> {
                     let (from, to, label) = (from.index(), to.index(), message.name().name().to_owned());
                     self.recording.messages.push(Message { from, to, sent: at, arrived: None, label });
                 }
-                Event::Arrived(serial) => self.recording.messages[serial].arrived = Some(at),
+                Event::Arrived(serial) => {
+                    (self.recording.messages[serial].arrived, self.cause) = (Some(at), Some(serial))
+                }
                 Event::Changed(id, before, now, _) => self.changed(id, before, now),
                 Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Tone::Fault),
                 Event::WriteCalled(id, value) => {
@@ -117,6 +121,7 @@ impl Recorder<'_> {
 
     fn mark(&mut self, id: ReplicaId, text: Text, tone: Tone) {
         self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone });
+        self.recording.causes.push(self.cause);
     }
 
     /// Each operation has a client of its own: an earlier one may still be waiting.

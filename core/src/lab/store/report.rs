@@ -27,7 +27,18 @@ impl Sim<'_> {
         spans.retain(|span| span.from <= span.to);
         spans.sort_by_key(|span| span.from);
         let (lanes, marks) = (self.names.to_vec(), self.journal.marks);
-        Recording { scale: Scale::Microseconds, lanes, marks, messages, spans, history, question, broken, facts }
+        Recording {
+            scale: Scale::Microseconds,
+            causes: Vec::new(),
+            lanes,
+            marks,
+            messages,
+            spans,
+            history,
+            question,
+            broken,
+            facts,
+        }
     }
 
     /// Whether all replicas of each key are equal. None unless the run has settled with every fault mended: eventual
