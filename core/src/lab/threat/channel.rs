@@ -1,0 +1,203 @@
+//! Links between honest ends: handshakes, encrypted records, and the checks of a sender's identity.
+//!
+//! A handshake takes one round trip, as in TLS 1.3 (RFC 8446). `Hello` carries an ephemeral public key, and `Welcome`
+//! the session's key encrypted for it, so a long-term key opens no recorded session. Encryption alone does not say who
+//! is at the other end: certificates and tokens do.
+
+use super::Defence;
+use super::letter::{Body, Credential, Letter, Refusal};
+use super::sim::{Origin, Packet, Sim};
+use super::term::{Key, Nonce, Term};
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_diagram::{Text, Tone};
+
+/// A `Hello` that is unanswered for so many microseconds is repeated with the next message.
+const RETRY: u64 = 150_000;
+
+#[derive(Default)]
+pub(super) struct Endpoint {
+    pub sessions: Vec<Session>,
+    /// By peer.
+    openings: BTreeMap<usize, Opening>,
+}
+
+pub(super) struct Session {
+    pub peer: usize,
+    pub key: Term,
+    /// True once the peer is known to have the key.
+    is_confirmed: bool,
+    received: BTreeSet<u64>,
+}
+
+/// A handshake that waits for its answer.
+struct Opening {
+    key: Key,
+    hello_sent: Option<u64>,
+    /// Messages, each with the time since when it waits.
+    held: Vec<(u64, Body, Origin)>,
+}
+
+/// What the cluster's own handshakes cost.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Cost {
+    pub handshakes: u32,
+    pub held: u32,
+    pub longest_wait: u64,
+}
+
+/// A letter, encrypted with its sender and a number.
+pub(super) fn record(key: Term, from: usize, number: u64, letter: Term) -> Term {
+    Term::encrypted(key, Term::list([Term::Name(from), Term::Number(number), letter]))
+}
+
+impl Sim<'_> {
+    pub fn send(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
+        let mut sessions = self.endpoints[from].sessions.iter();
+        let key =
+            sessions.find(|session| session.peer == to && session.is_confirmed).map(|session| session.key.clone());
+        if key.is_none() && self.threat.has(Defence::Encryption) {
+            return self.hold(from, to, body, origin);
+        }
+        let label = body.label();
+        let mut term = self.letter(from, to, body.content());
+        if let Some(key) = key {
+            term = record(key, from, self.fresh(), term);
+        }
+        self.transmit([from, to], Packet { from, to, term, label, origin });
+    }
+
+    fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
+        let (now, key) = (self.now, Key::Ephemeral(self.fresh()));
+        let opening =
+            self.endpoints[from].openings.entry(to).or_insert(Opening { key, hello_sent: None, held: Vec::new() });
+        opening.held.push((now, body, origin));
+        if opening.hello_sent.is_none_or(|sent| now >= sent + RETRY) {
+            opening.hello_sent = Some(now);
+            let key = opening.key;
+            self.leak(from, Term::PrivateKey(key));
+            let term = self.letter(from, to, Body::Hello.with([Term::PublicKey(key)]));
+            self.transmit([from, to], Packet { from, to, term, label: Body::Hello.label(), origin: Origin::Honest });
+        }
+    }
+
+    /// A content with the proofs that the defences ask of its sender.
+    fn letter(&mut self, from: usize, to: usize, content: Term) -> Term {
+        let has = |defence| self.threat.has(defence);
+        let (shows, signs) = match Body::of(&content) {
+            _ if from >= self.threat.clients.len() => (has(Defence::Certificates), has(Defence::Certificates)),
+            Some(Body::Command(_)) => (has(Defence::Tokens), has(Defence::Signatures)),
+            // A client's `Hello` is not encrypted, and must not show the token.
+            _ => (false, false),
+        };
+        let credential = self.credential(from);
+        let signature = if signs { Letter::signature(credential.key(), to, &content) } else { Term::Nothing };
+        Letter { content, credential: if shows { credential.term() } else { Term::Nothing }, signature }.term()
+    }
+
+    /// A client's token or a node's certificate at this moment. Both are renewed after two thirds of their lifetime; a
+    /// certificate only with rotation.
+    pub fn credential(&self, lane: usize) -> Credential {
+        let is_client = lane < self.threat.clients.len();
+        let lifetime = if is_client { self.threat.token_lifetime.0 } else { self.threat.certificate_lifetime.0 };
+        let period = lifetime * 2 / 3;
+        let generation = if is_client || self.threat.has(Defence::Rotation) { self.now / period } else { 0 };
+        let subject = match is_client {
+            true => Term::Nonce(Nonce::Token { client: lane, generation }),
+            false => Term::PublicKey(Key::Of { lane, generation }),
+        };
+        Credential { lane, subject, expiry: generation * period + lifetime }
+    }
+
+    pub fn on_packet(&mut self, packet: &Packet) {
+        if let Err(refusal) = self.receive(packet) {
+            self.refuse(packet.to, packet.origin, refusal);
+        }
+    }
+
+    pub fn refuse(&mut self, lane: usize, origin: Origin, refusal: Refusal) {
+        let is_news = match origin {
+            Origin::Deed(deed) => self.on_refused(deed, refusal),
+            _ => self.refusals.insert((lane, refusal)) || matches!(refusal, Refusal::Role | Refusal::Quota),
+        };
+        if is_news {
+            let Text { en, zh } = refusal.text();
+            self.mark(lane, Tone::Fault, Text { en: format!("refuses: {en}"), zh: format!("拒绝：{zh}") });
+        }
+    }
+
+    fn receive(&mut self, packet: &Packet) -> Result<(), Refusal> {
+        let letter = self.open(packet).and_then(|term| Letter::of(&term).ok_or(Refusal::Unreadable))?;
+        let body = Body::of(&letter.content).ok_or(Refusal::Unreadable)?;
+        if self.threat.has(Defence::Encryption) && !body.is_handshake() && !matches!(packet.term, Term::Encrypted(..)) {
+            return Err(Refusal::NotEncrypted);
+        }
+        self.authenticate(packet, &letter, body)?;
+        match (body, letter.content.items().get(1)) {
+            (Body::Hello, Some(key)) => self.on_hello(packet, key),
+            (Body::Welcome, Some(Term::Encrypted(lock, key))) => self.on_welcome(packet, lock, key),
+            _ => return self.on_body(packet, body),
+        }
+        Ok(())
+    }
+
+    fn open(&mut self, packet: &Packet) -> Result<Term, Refusal> {
+        let Term::Encrypted(key, plaintext) = &packet.term else { return Ok(packet.term.clone()) };
+        let mut sessions = self.endpoints[packet.to].sessions.iter_mut();
+        let session = sessions.find(|session| session.peer == packet.from && session.key == **key);
+        match (session, &plaintext.items()[..]) {
+            (Some(session), &[&Term::Name(from), &Term::Number(number), letter]) if from == packet.from => {
+                session.is_confirmed = true;
+                session.received.insert(number).then(|| letter.clone()).ok_or(Refusal::RecordSeen)
+            }
+            _ => Err(Refusal::Unreadable),
+        }
+    }
+
+    fn authenticate(&self, &Packet { from, to, .. }: &Packet, letter: &Letter, body: &Body) -> Result<(), Refusal> {
+        let valid = |missing, expired| {
+            let credential = Credential::of(&letter.credential, from).ok_or(missing)?;
+            if self.now < credential.expiry { Ok(credential) } else { Err(expired) }
+        };
+        let signed_by = |key| match letter.signature == Letter::signature(key, to, &letter.content) {
+            true => Ok(()),
+            false => Err(Refusal::NoSignature),
+        };
+        if from >= self.threat.clients.len() && self.threat.has(Defence::Certificates) {
+            signed_by(valid(Refusal::NoCertificate, Refusal::CertificateExpired)?.key())?;
+        }
+        if matches!(body, Body::Command(_)) && self.threat.has(Defence::Tokens) {
+            valid(Refusal::NoToken, Refusal::TokenExpired)?;
+        }
+        if matches!(body, Body::Command(_)) && self.threat.has(Defence::Signatures) {
+            signed_by(Key::Of { lane: from, generation: 0 })?;
+        }
+        Ok(())
+    }
+
+    /// The answer goes back the way that the `Hello` came.
+    fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, lock: &Term) {
+        let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.fresh() });
+        self.leak(lane, key.clone());
+        let term = self.letter(lane, peer, Body::Welcome.with([Term::encrypted(lock.clone(), key.clone())]));
+        self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });
+        let back = if matches!(origin, Origin::Deed(_)) { self.attacker() } else { peer };
+        self.transmit([lane, back], Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin });
+    }
+
+    fn on_welcome(&mut self, &Packet { from: peer, to: lane, .. }: &Packet, lock: &Term, key: &Term) {
+        let endpoint = &mut self.endpoints[lane];
+        let Some(opening) = endpoint.openings.get_mut(&peer).filter(|opening| Term::PublicKey(opening.key) == *lock)
+        else {
+            return;
+        };
+        let held = std::mem::take(&mut opening.held);
+        endpoint.openings.remove(&peer);
+        endpoint.sessions.push(Session { peer, key: key.clone(), is_confirmed: true, received: BTreeSet::new() });
+        self.cost.handshakes += 1;
+        for (since, body, origin) in held {
+            self.cost.held += 1;
+            self.cost.longest_wait = self.cost.longest_wait.max(self.now - since);
+            self.send(lane, peer, body, origin);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! The replicated state machine: tasks, workers, and the authorization of commands.
+
+use super::letter::{Command, Refusal};
+use super::{Action, Defence, Policy, Role, Threat};
+use std::collections::BTreeSet;
+
+/// What Raft's log holds.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Order {
+    /// `deed` is for the report alone: the attacker's deed that brought the command.
+    Command {
+        command: Command,
+        deed: Option<usize>,
+    },
+    Suspect(usize),
+    Trust(usize),
+    Done(u32),
+}
+
+#[derive(Default)]
+pub(super) struct Scheduler {
+    /// Task 1 comes first.
+    tasks: Vec<(Command, State)>,
+    pub suspected: BTreeSet<usize>,
+    drained: BTreeSet<usize>,
+    policy: Policy,
+    /// The clients' sequence numbers that were used.
+    serials: BTreeSet<(usize, u64)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum State {
+    Waiting,
+    On(usize),
+    Over,
+}
+
+impl Scheduler {
+    pub fn authorize(&mut self, threat: &Threat, command: &Command) -> Result<(), Refusal> {
+        if threat.has(Defence::Signatures) && !self.serials.insert((command.client, command.serial)) {
+            return Err(Refusal::SerialSeen);
+        }
+        let needed = match command.action {
+            Action::Submit { .. } => Role::User,
+            Action::Cancel(task) if self.task(task).is_none_or(|task| task.client == command.client) => Role::User,
+            Action::Cancel(_) | Action::Drain(_) => Role::Operator,
+            _ => Role::Admin,
+        };
+        if threat.has(Defence::Roles) && threat.clients[command.client].role < needed {
+            return Err(Refusal::Role);
+        }
+        let unfinished =
+            self.tasks.iter().filter(|(task, state)| task.client == command.client && *state != State::Over);
+        let is_submit = matches!(command.action, Action::Submit { .. });
+        if threat.has(Defence::Quotas) && is_submit && unfinished.count() >= threat.quota.into() {
+            return Err(Refusal::Quota);
+        }
+        Ok(())
+    }
+
+    /// Carries out a command. Returns the worker that has to stop a cancelled task.
+    pub fn obey(&mut self, threat: &Threat, command: &Command) -> Option<usize> {
+        match &command.action {
+            Action::Submit { .. } => self.tasks.push((command.clone(), State::Waiting)),
+            Action::Cancel(task) => return self.end(*task),
+            Action::Drain(worker) => self.drained.extend(threat.names().iter().position(|name| name == worker)),
+            Action::Policy(policy) => self.policy = *policy,
+            Action::Crash | Action::Campaign => {}
+        }
+        None
+    }
+
+    /// Returns the worker that had the task.
+    pub fn end(&mut self, task: u32) -> Option<usize> {
+        let (_, state) = self.tasks.get_mut((task as usize).checked_sub(1)?)?;
+        if let State::On(worker) = std::mem::replace(state, State::Over) { Some(worker) } else { None }
+    }
+
+    pub fn suspect(&mut self, worker: usize) {
+        self.suspected.insert(worker);
+        for (_, state) in self.tasks.iter_mut().filter(|(_, state)| *state == State::On(worker)) {
+            *state = State::Waiting;
+        }
+    }
+
+    /// Gives a waiting task to a free worker, and returns the worker, the task's number and its command.
+    pub fn place(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
+        let is_free = |worker| self.tasks.iter().all(|(_, state)| *state != State::On(worker));
+        let worker = threat.worker_lanes().find(|worker| self.is_in_service(*worker) && is_free(*worker))?;
+        let mut waiting = self.tasks.iter_mut().enumerate().filter(|(_, (_, state))| *state == State::Waiting);
+        let (place, (command, state)) = match self.policy {
+            Policy::Fifo => waiting.next(),
+            Policy::Lifo => waiting.next_back(),
+        }?;
+        *state = State::On(worker);
+        Some((worker, place as u32 + 1, command.clone()))
+    }
+
+    pub fn is_in_service(&self, worker: usize) -> bool {
+        !self.suspected.contains(&worker) && !self.drained.contains(&worker)
+    }
+
+    pub fn task(&self, number: u32) -> Option<&Command> {
+        Some(&self.tasks.get((number as usize).checked_sub(1)?)?.0)
+    }
+}

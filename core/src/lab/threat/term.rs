@@ -1,0 +1,94 @@
+//! Symbolic messages. Two terms are equal only if they are built alike: hashes never collide, and keys are never guessed.
+
+use super::letter::Body;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Term {
+    /// The end of a list, or a field that is left empty.
+    Nothing,
+    /// The client or node of a lane.
+    Name(usize),
+    Number(u64),
+    /// Words of the protocol, which hold no secret.
+    Says(Rc<Body>),
+    PublicKey(Key),
+    PrivateKey(Key),
+    Nonce(Nonce),
+    Pair(Rc<Term>, Rc<Term>),
+    /// A key and a plaintext. A public key's ciphertext opens with the private key, any other with the same key.
+    Encrypted(Rc<Term>, Rc<Term>),
+    /// A signature, which does not hide what is signed.
+    Signed(Key, Rc<Term>),
+    Hash(Rc<Term>),
+}
+
+/// A pair of keys.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Key {
+    /// Signs certificates and tokens.
+    Authority,
+    Of {
+        lane: usize,
+        generation: u64,
+    },
+    /// Made for one handshake.
+    Ephemeral(u64),
+}
+
+/// A value that cannot be guessed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Nonce {
+    Token {
+        client: usize,
+        generation: u64,
+    },
+    /// The confidential input of a task.
+    Input {
+        client: usize,
+        serial: u64,
+    },
+    /// The key of a session between two lanes.
+    Session {
+        ends: [usize; 2],
+        number: u64,
+    },
+}
+
+impl Term {
+    pub fn pair(first: Self, second: Self) -> Self {
+        Self::Pair(Rc::new(first), Rc::new(second))
+    }
+
+    pub fn encrypted(key: Self, plaintext: Self) -> Self {
+        Self::Encrypted(Rc::new(key), Rc::new(plaintext))
+    }
+
+    pub fn signed(key: Key, content: Self) -> Self {
+        Self::Signed(key, Rc::new(content))
+    }
+
+    pub fn hash(content: Self) -> Self {
+        Self::Hash(Rc::new(content))
+    }
+
+    /// Pairs, nested to the right.
+    pub fn list(items: impl IntoIterator<Item = Self, IntoIter: DoubleEndedIterator>) -> Self {
+        items.into_iter().rfold(Self::Nothing, |rest, item| Self::pair(item, rest))
+    }
+
+    /// The items of a list; none of any other term.
+    pub fn items(&self) -> Vec<&Self> {
+        let (mut items, mut rest) = (Vec::new(), self);
+        while let Self::Pair(item, next) = rest {
+            items.push(&**item);
+            rest = next;
+        }
+        items
+    }
+
+    /// The key that opens what this one encrypts.
+    pub fn inverse(&self) -> Self {
+        if let Self::PublicKey(key) = self { Self::PrivateKey(*key) } else { self.clone() }
+    }
+}

@@ -1,0 +1,28 @@
+//! What the tests share.
+
+mod attacks;
+mod derivation;
+mod files;
+
+use super::{BUILTINS, Threat};
+use crate::rng::Rng;
+use crate::scenario::from_text;
+use serde::Deserialize;
+
+#[derive(Deserialize)]
+struct File {
+    threat: Threat,
+}
+
+fn builtin(name: &str) -> Threat {
+    let (_, text, ..) = BUILTINS.iter().find(|builtin| builtin.0 == name).expect("it is built in");
+    from_text::<File>(text).expect("it is read").threat
+}
+
+fn parsed(text: &str) -> Threat {
+    from_text(text).expect("it is read")
+}
+
+fn pick<T: Clone>(rng: &mut Rng, among: &[T]) -> T {
+    among[rng.below(among.len() as u64) as usize].clone()
+}
