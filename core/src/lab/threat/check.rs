@@ -8,7 +8,7 @@ use crate::scenario::Problem;
 use std::fmt::Display;
 use std::ops::{Range, RangeInclusive};
 
-const STEPS_MAX: usize = 64;
+const STEPS_MAX: usize = 32;
 const LIST_MAX: usize = 16;
 const NAME_CHARS_MAX: usize = 12;
 const MILLISECOND: Duration = Duration::from_millis(1);
@@ -22,7 +22,7 @@ impl Threat {
     /// # Errors
     /// The path of the first field that does not, and what was expected.
     pub fn check(&self) -> Result<(), Problem> {
-        within("until", self.until, MILLISECOND..=Duration::from_secs(5))?;
+        within("until", self.until, MILLISECOND..=Duration::from_secs(3))?;
         within("latency", self.latency, MILLISECOND..=Duration::from_millis(25))?;
         within("control_nodes", self.control_nodes, 1..=5)?;
         within("workers", self.workers, 1..=4)?;

@@ -1,8 +1,8 @@
 //! What the attacker can derive from the terms that it has seen.
 //!
-//! Analysis takes terms apart: a pair gives both halves, a signature its content, a ciphertext its plaintext once the key
-//! is derivable, a hash nothing. Synthesis builds pairs, ciphertexts and hashes from derivable parts, and signatures with
-//! a known private key. Names, numbers, the protocol's words and public keys are known from the start.
+//! Analysis takes terms apart: a pair gives both halves, a signature its content, a ciphertext its plaintext once the
+//! key is derivable, a hash nothing. Synthesis builds pairs, ciphertexts and hashes from derivable parts, and
+//! signatures with a known private key. Names, numbers, the protocol's words and public keys are known from the start.
 
 use super::term::Term;
 use std::collections::HashSet;

@@ -1,4 +1,4 @@
-//! Symbolic messages. Two terms are equal only if they are built alike: hashes never collide, and keys are never guessed.
+//! Symbolic messages. Terms are equal only if they are built alike: hashes never collide, and keys are never guessed.
 
 use super::letter::Body;
 use std::rc::Rc;

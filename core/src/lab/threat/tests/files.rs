@@ -29,7 +29,7 @@ fn defaults_are_left_out_and_unknown_fields_refused() {
 fn an_error_names_its_place() {
     for (text, expected) in [
         ("workers: 0", "threat.workers: expected 1 to 4, not 0"),
-        ("until: 1h", "threat.until: expected 1ms to 5s, not 1h"),
+        ("until: 6s", "threat.until: expected 1ms to 3s, not 6s"),
         ("clients: [{name: n1}]", "threat.clients.0.name: expected a name of its own, but `n1` is taken"),
         ("clients: [{name: '<b>'}]", "threat.clients.0.name: expected 1 to 12 letters or digits"),
         ("script: [{at: 0s, who: w1, does: campaign}]", "threat.script.0.who: expected one of n1, not `w1`"),
@@ -43,8 +43,8 @@ fn an_error_names_its_place() {
             "threat.attacker.script.0.tries.forge.command: expected submit, cancel, drain or policy",
         ),
         (
-            "attacker: {script: [{at: 0s, tries: {replay: w1}, times: 64}, {at: 0s, tries: {replay: w1}}]}",
-            "threat.attacker.script.1: expected at most 64 attempts in all",
+            "attacker: {script: [{at: 0s, tries: {replay: w1}, times: 32}, {at: 0s, tries: {replay: w1}}]}",
+            "threat.attacker.script.1: expected at most 32 attempts in all",
         ),
     ] {
         assert_eq!(parsed(text).check().map_err(|problem| problem.to_string()), Err(expected.to_owned()));
@@ -57,13 +57,13 @@ fn the_largest_scenario_runs_to_its_end_within_the_bound_on_events() {
     let submit =
         |place| format!("{{at: {}ms, who: A, does: {{submit: {{work: 1ms, secret: true}}}}}}", 150 + place * 9);
     let text = format!(
-        "{{until: 5s, latency: 25ms, control_nodes: 5, workers: 4, quota: 255, clients: [{{name: A}}], script: [{}],
+        "{{until: 3s, latency: 25ms, control_nodes: 5, workers: 4, quota: 255, clients: [{{name: A}}], script: [{}],
           attacker: {{captured: [n1, n2, n3, n4, n5], stolen_keys: [A],
-          script: [{{at: 300ms, tries: {{forge: {{of: A, command: {{submit: {{work: 1ms}}}}}}}}, times: 64, every: 1ms}}]}}}}",
-        (0..64).map(submit).collect::<Vec<_>>().join(", ")
+          script: [{{at: 300ms, tries: {{forge: {{of: A, command: {{submit: {{work: 1ms}}}}}}}}, times: 32, every: 1ms}}]}}}}",
+        (0..32).map(submit).collect::<Vec<_>>().join(", ")
     );
     let threat = Threat { defences: Defence::ALL.into(), ..parsed(&text) };
     assert_eq!(threat.check(), Ok(()));
     let sim = Sim::run(&threat, 1);
-    assert!(!sim.is_cut_short && sim.recording.spans.len() > 64);
+    assert!(!sim.is_cut_short && sim.recording.spans.len() > 32);
 }
