@@ -144,7 +144,7 @@ impl<M: Model> Search<'_, M> {
 
     /// Batches grow with the search: threads meet less often, and candidates stay a small share of the memory.
     fn batch_from(&self, first: usize) -> Range<usize> {
-        let size = (self.counts.states / 128).clamp(512, 8192) as usize;
+        let size = (self.counts.states / 128).clamp(2048, 8192) as usize;
         first..self.tree.width().min(first + size)
     }
 

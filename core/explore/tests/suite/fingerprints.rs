@@ -11,6 +11,12 @@ fn the_width_of_an_integer_does_not_change_its_fingerprint() {
 }
 
 #[test]
+fn a_fingerprint_is_the_one_that_wasm32_computes() {
+    let value = ("state", vec![Some(1_u16), None], 7_usize, -1_i32, [1_u32, 2, 3]);
+    assert_eq!(fingerprint(&value), 11_940_215_327_744_963_125);
+}
+
+#[test]
 fn runs_of_zeros_differ_by_their_length() {
     let prints: BTreeSet<_> = (0..40).map(|length| fingerprint(&"\0".repeat(length))).collect();
     assert_eq!(prints.len(), 40);

@@ -187,7 +187,7 @@ fn cancelling_stops_at_the_counts_that_were_last_told() {
         progress.states < 5000
     });
     assert_eq!((report.states, report.transitions, report.complete), (told.states, told.transitions, false));
-    assert!((5000..7000).contains(&report.states), "{}", report.states);
+    assert!((5000..12_000).contains(&report.states), "{}", report.states);
 }
 
 #[test]
