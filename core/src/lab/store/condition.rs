@@ -108,17 +108,23 @@ impl Sim<'_> {
         }
     }
 
-    /// True when the history breaks a promise. [`judge`] orders writes by their calls, so a session guarantee has to fail
-    /// in the store's own order too.
+    /// True when the run breaks a promise. Session guarantees are defined by the store's order of writes, which
+    /// [`judge`] does not have; the counters of write-back order only the writes of one key.
     pub fn fails(&self, question: Option<Question>) -> bool {
-        let Some((question, history)) = question.zip(self.history()) else { return false };
-        if let Consistency::Session(guarantees) = question.consistency
-            && session::check(&history, &self.write_order(&history), guarantees, question.work)
-                .is_ok_and(|verdict| verdict.holds != Holds::No)
-        {
-            return false;
+        match question.zip(self.history()) {
+            Some((Question { consistency: Consistency::Session(guarantees), work, .. }, history)) => {
+                let is_total = self.store.quorum.as_ref().is_none_or(|quorum| !quorum.write_back);
+                let verdict = session::check(&history, &self.write_order(&history), guarantees, work);
+                verdict.is_ok_and(|verdict| verdict.holds == Holds::No) && (is_total || self.shows_failure(question))
+            }
+            Some((question, history)) => is_refuted(&history, &question),
+            None => false,
         }
-        judge(&history, &question).is_ok_and(|verdict| verdict.holds == Holds::No)
+    }
+
+    /// True when the verdict on the history alone is no.
+    pub fn shows_failure(&self, question: Option<Question>) -> bool {
+        question.zip(self.history()).is_some_and(|(question, history)| is_refuted(&history, &question))
     }
 
     fn write_order(&self, history: &History) -> Vec<usize> {
@@ -132,4 +138,8 @@ impl Sim<'_> {
         order.sort_by_cached_key(rank);
         order
     }
+}
+
+fn is_refuted(history: &History, question: &Question) -> bool {
+    judge(history, question).is_ok_and(|verdict| verdict.holds == Holds::No)
 }

@@ -11,7 +11,7 @@ use switchyard_diagram::{Chance, Tone};
 /// The moments are the start and the ends of so many equal intervals.
 const INTERVALS: u64 = 20;
 /// What all futures together may cost, in the units of [`Sim::cost`]; a long run gets fewer samples.
-const BUDGET: u64 = 6_000_000;
+const BUDGET: u64 = 2_500_000;
 const CAUSES_MAX: usize = 6;
 
 impl Store {

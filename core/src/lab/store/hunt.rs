@@ -15,6 +15,8 @@ use switchyard_diagram::{Text, text};
 
 /// A storyboard tells the last so many things that happened.
 const STORYBOARD_MAX: usize = 40;
+/// What the search for the first moment may cost, in the units of [`Sim::cost`].
+const BISECTION_BUDGET: u64 = 500_000;
 
 /// A run in which a condition holds.
 #[derive(Clone, Debug, PartialEq)]
@@ -77,17 +79,20 @@ impl Store {
         sim.holds(condition).then(|| faulty.clone())
     }
 
-    /// The moment from which the condition holds for what has happened, to a millisecond; none if it does not in the end.
+    /// The moment from which the condition holds for what has happened; none if it does not in the end. It is exact to a
+    /// millisecond, unless the run is too long to be repeated that often.
     pub(super) fn first_moment(&self, seed: u64, condition: Condition) -> Option<Time> {
         let run = |end| {
             let mut sim = Sim::new(self, seed);
             sim.run_to(end);
-            sim.holds(condition).then_some(sim.now)
+            sim.holds(condition).then_some((sim.now, sim.cost()))
         };
-        let (mut low, mut high) = (0, run(Time::NEVER)?.0 / 1_000 + 1);
-        while low + 1 < high {
+        let (end, cost) = run(Time::NEVER)?;
+        let (mut low, mut high, mut repeats) = (0, end.0 / 1_000 + 1, BISECTION_BUDGET / cost.max(1));
+        while low + 1 < high && repeats > 0 {
             let middle = low.midpoint(high);
-            *(if run(Time(middle * 1_000)).is_some() { &mut high } else { &mut low }) = middle;
+            (low, high) = if run(Time(middle * 1_000)).is_some() { (low, middle) } else { (middle, high) };
+            repeats -= 1;
         }
         Some(Time(high * 1_000))
     }

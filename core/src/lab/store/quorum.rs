@@ -113,6 +113,7 @@ impl<'a> Sim<'a> {
         if round.is_storing {
             return;
         }
+        self.work += (round.newest.len() + versions.len()) as u64;
         merge(&mut round.newest, &versions, quorum.versions);
         round.answered.insert(lane);
         round.found.push((lane, versions));
@@ -151,7 +152,7 @@ impl<'a> Sim<'a> {
             Some(home) => self.quorums.hints[node].entry((home, key.to_owned())).or_default(),
             None => self.quorums.data[node].entry(key.to_owned()).or_default(),
         };
-        self.work += (kept.len() * versions.len()) as u64;
+        self.work += (kept.len() + versions.len()) as u64;
         if merge(kept, versions, rule) {
             let (value, home) = (shown(kept), home.map(|home| self.names[home].clone()));
             self.mark(lane, Tone::Plain, || match home {
@@ -263,7 +264,8 @@ pub(super) fn merge(kept: &mut Siblings, versions: &[Version], rule: Versions) -
     };
     let mut has_changed = false;
     for version in versions {
-        if !kept.iter().any(|old| replaces(old, version)) {
+        let is_kept = kept.iter().any(|old| old.stamp == version.stamp);
+        if !is_kept && !kept.iter().any(|old| replaces(old, version)) {
             kept.retain(|old| !replaces(version, old));
             kept.insert(kept.partition_point(|old| old.stamp < version.stamp), version.clone());
             has_changed = true;

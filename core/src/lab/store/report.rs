@@ -10,7 +10,7 @@ use super::{Kind, Level, Versions};
 use crate::clock::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_diagram::{Broken, Recording, Scale, Text, text};
-use switchyard_history::{Access, Action, Holds, Operation, Value, Work, judge, staleness};
+use switchyard_history::{Access, Action, Operation, Value, Work, staleness};
 
 impl Sim<'_> {
     pub fn recording(mut self) -> Recording {
@@ -96,13 +96,17 @@ impl Sim<'_> {
 
     /// The first broken promise that the verdict on the history does not tell.
     fn unshown_breach(&self) -> Option<Broken> {
-        let is_shown = |broken: &&Broken| broken.promise == FENCING && self.fails(self.question(WORK));
-        let diverged = (self.store.promised() == Level::Eventual && self.converged() == Some(false)).then(|| Broken {
-            promise: "eventual",
-            at: self.now.0 as i64,
-            text: differ(),
-        });
-        self.journal.broken.iter().find(|broken| !is_shown(broken)).cloned().or(diverged)
+        let (is_shown, promised) = (self.shows_failure(self.question(WORK)), self.store.promised());
+        let noted = self.journal.broken.iter().find(|broken| broken.promise != FENCING || !is_shown);
+        if noted.is_some() || is_shown || !self.members.is_empty() || !self.holds(Condition::Not(promised)) {
+            return noted.cloned();
+        }
+        let Text { en, zh } = promised.breach();
+        let (promise, text) = match promised {
+            Level::Eventual => ("eventual", differ()),
+            _ => ("session", text!("In the store's own order of writes, {en}.", "按存储自身的写入顺序，{zh}。")),
+        };
+        Some(Broken { promise, at: self.now.0 as i64, text })
     }
 
     fn facts(&self) -> Vec<Text> {
@@ -181,8 +185,7 @@ impl Sim<'_> {
             let Text { en, zh } = stronger.breach();
             facts.push(text!("A stronger promise would not hold: {en}.", "更强的承诺则不成立：{zh}。"));
         }
-        let verdict = self.question(WORK).and_then(|question| judge(&history, &question).ok());
-        if !is_broken && verdict.is_some_and(|verdict| verdict.holds == Holds::No) {
+        if !is_broken && self.shows_failure(self.question(WORK)) {
             facts.push(text!(
                 "The store ordered writes otherwise than they were called; in its own order the promise holds.",
                 "存储对写入的排序与调用顺序不同；按存储自身的顺序，该承诺成立。",

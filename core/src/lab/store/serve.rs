@@ -79,7 +79,8 @@ impl Sim<'_> {
         let (machine, mut woken) = (Arc::make_mut(&mut self.node_mut(lane).machine), Vec::new());
         machine.closed = machine.closed.max(*at);
         let reply = machine.apply(command, &mut woken);
-        self.work += reply.items.len() as u64;
+        // A create looks through the directory, like a list.
+        self.work += if matches!(command, Command::Create { .. }) { 16 } else { 2 * reply.items.len() as u64 };
         match command {
             Command::Data(op) if reply.succeeded => {
                 for (key, value) in op.writes() {

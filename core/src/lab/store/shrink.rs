@@ -10,7 +10,7 @@ use crate::clock::Time;
 use crate::rng::Rng;
 
 /// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest catch so far is the result.
-const BUDGET: u64 = 1_500_000;
+const BUDGET: u64 = 1_000_000;
 /// What other seeds may cost for a script without its faults, and for one without a single step.
 const RESEED_BUDGETS: [u64; 2] = [100_000, 4_000];
 /// Other seeds are tried once the script is this short.

@@ -22,7 +22,7 @@ use std::sync::Arc;
 use switchyard_history::store::lock::Resource;
 
 /// A run is cut off after this much work: a unit for each event, and for each item that an event copies.
-const WORK_MAX: u64 = 300_000;
+const WORK_MAX: u64 = 120_000;
 /// A run is cut off when the history has this many operations.
 const HISTORY_MAX: usize = 2_000;
 /// How long replicas get to catch up after the last operation and the last fault.

@@ -89,6 +89,16 @@ fn read_repair_mends_a_replica_that_missed_a_write() {
 }
 
 #[test]
+fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
+    let script =
+        "[{at: 0s, client: A, write: {x: 1}}, {at: 20ms, client: B, read: x}, {at: 40ms, client: B, write: {x: 2}}]";
+    let quorum = "{n: 1, r: 1, w: 1, ahead: {A: 1s}}";
+    let run = store(&format!("{{quorum: {quorum}, promise: writes_follow_reads, script: {script}}}")).run(1);
+    assert_eq!((answers(&run, "read"), verdict(&run)), (vec!["1".to_owned()], Holds::Yes));
+    assert_eq!(run.broken.unwrap().text.en, "In the store's own order of writes, writes follow reads is broken.");
+}
+
+#[test]
 fn version_vectors_lose_no_write_where_clocks_do() {
     let with = |versions| {
         store(&format!(

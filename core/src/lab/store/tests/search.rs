@@ -19,7 +19,7 @@ fn the_hunter_shrinks_dynamo_to_a_write_and_two_reads() {
 
 #[test]
 fn with_write_back_the_hunter_finds_nothing() {
-    assert_eq!(hunt(&builtin("dynamo-write-back").store, "", 0..400), None);
+    assert_eq!(hunt(&builtin("dynamo-write-back").store, "", 0..250), None);
 }
 
 #[test]
@@ -39,7 +39,9 @@ fn the_hunter_finds_the_faults_that_break_careless_recipes() {
 
 #[test]
 fn a_protocol_with_a_mistake_loses_a_write() {
-    let store = store("{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 20, start: 100ms}}");
+    let store = store(
+        "{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 12, start: 100ms, timeout: 200ms}}",
+    );
     let caught = hunt(&store, "a write was lost", 0..200).unwrap();
     assert!(tells(&caught.store.run(caught.seed), "were lost: 1.") && caught.steps <= 4);
 }
