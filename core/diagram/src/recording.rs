@@ -13,6 +13,9 @@ pub struct Recording {
     pub lanes: Vec<String>,
     /// In the order of time.
     pub marks: Vec<Mark>,
+    /// For each mark, the place of the message whose arrival led to it, if one did. Empty where that is not known.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub causes: Vec<Option<usize>>,
     /// In the order of sending.
     pub messages: Vec<Message>,
     /// In the order of their beginnings.
@@ -29,7 +32,7 @@ pub struct Recording {
 }
 
 /// The unit of a recording's times.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Scale {
     /// That of a file which does not name it.
@@ -44,7 +47,7 @@ pub enum Scale {
 }
 
 /// How something stands out.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Tone {
     /// Not at all.

@@ -1,0 +1,199 @@
+//! A history as bars: a row for each client, the order as points, and the object's value as a band.
+//!
+//! In a crowded picture the bars lose their labels first, and then the points their numbers. The line, the operations
+//! that break the promise and the band always stay.
+
+mod index;
+mod scene;
+mod bars;
+mod order;
+mod plan;
+mod arrows;
+mod faults;
+mod legend;
+
+pub(crate) use index::Index;
+pub(crate) use order::up_to_the_line;
+
+use crate::frame::{self, Picture};
+use crate::pen::{Area, Ink, Look, Pen};
+use crate::text::say;
+use crate::typeset::Font;
+use crate::words::{Words, key_name};
+use crate::{Mark, Options, Recording, Stop, Text, Tone};
+use bars::Kind;
+use order::NUMBER_HEIGHT;
+use plan::Plan;
+use scene::{ROW_FONT, Scene};
+use std::collections::BTreeSet;
+use switchyard_history::{Consistency, Value, Verdict};
+
+/// A history with all that is known about it.
+#[derive(Clone, Copy)]
+pub(crate) struct Case<'h> {
+    pub words: Words<'h>,
+    pub consistency: Consistency,
+    pub verdict: &'h Verdict,
+    pub index: &'h Index,
+}
+
+impl Case<'_> {
+    /// The calls of the operations that the story names, and last the answer that breaks the promise.
+    pub fn focus(&self) -> Vec<i64> {
+        let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };
+        let named = || self.index.witnesses.iter().chain(&self.index.culprits).map(|&it| self.words.operation(it));
+        let is_cycle = self.index.links.len() > 1 && self.consistency != Consistency::Fencing;
+        let last =
+            named().map(scene::end).max().filter(|_| is_cycle).unwrap_or(scene::end(self.words.operation(culprit)));
+        named().map(|operation| operation.called).chain([last]).collect()
+    }
+
+    /// The operations that the story names, as marks at their answers on the lanes that have their clients' names.
+    pub fn cited(&self, lanes: &[String]) -> Vec<Mark> {
+        let words = Words { keyed: self.index.keys.len() > 1, ..self.words };
+        let mark = |&operation: &usize| {
+            let client = words.row(words.operation(operation).client);
+            let tone = if self.index.culprits.contains(&operation) { Tone::Bad } else { Tone::Plain };
+            let (at, text) = (scene::end(words.operation(operation)), Text::same(words.label(operation)));
+            Some(Mark { lane: lanes.iter().position(|lane| *lane == client)?, at, text, tone })
+        };
+        let named: BTreeSet<_> = self.index.witnesses.iter().chain(&self.index.culprits).collect();
+        named.into_iter().filter_map(mark).collect()
+    }
+
+    fn band_name(&self, key: Option<&Value>) -> String {
+        match key {
+            _ if self.verdict.order.is_empty() => String::new(),
+            Some(Value::Nil) => say!(self.words.language, "value", "值"),
+            key => key.map(key_name).unwrap_or_default(),
+        }
+    }
+}
+
+pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Picture {
+    let mut pen = frame::pen(options);
+    let mut scene = Scene::new(case, options, pen.width);
+    let plan = Plan::new(case, &mut scene);
+    let mut inks: Vec<_> = scene.bars.iter().map(|bar| case.index.inks[bar.operation]).collect();
+    let band = order::band(case, &scene, &plan.points, &mut inks);
+    let (left, right) = (scene.axis.left, scene.axis.right);
+    let floor = plan.bottom + if band.is_empty() { 0.0 } else { 32.0 };
+    let line = scene.line.filter(|line| *line <= scene.window.1);
+    let end = line.map_or(right, |line| scene.axis.x(line));
+
+    pen.rect(Area::new(end, plan.top, right - end, floor - plan.top), 0.0, Look::fill(Ink::TEXT).pale(0.06));
+    for (&client, &y) in scene.rows.iter().zip(&plan.rows) {
+        pen.line(&[(left, y), (right, y)], Look::line(Ink::LINE, 1.0));
+        pen.text((0.0, y), ROW_FONT, Ink::TEXT, &ROW_FONT.cut(&case.words.row(client), left - 8.0));
+    }
+    if !band.is_empty() {
+        draw_plumb_lines(&mut pen, case, &scene, &plan);
+        let area = Area::new(left, plan.bottom + 2.0, end - left, 28.0);
+        pen.part("band", |pen| order::draw_band(pen, &band, &case.band_name(scene.key), area));
+    }
+    let faults = faults::faults(recording, case, &scene);
+    let last_stops: Vec<_> = faults.iter().zip(scene.bars.len()..).map(|(it, id)| it.stop(case, &scene, id)).collect();
+    for (fault, stop) in faults.iter().zip(&last_stops) {
+        pen.stop(stop, |pen| fault.draw_line(pen, &scene, plan.rows[fault.row]));
+    }
+    let stops = [draw_bars(&mut pen, case, &scene, &plan, &inks), last_stops].concat();
+    let arrows = arrows::arrows(case, &scene);
+    arrows.iter().for_each(|(curve, _)| pen.part("arrow", |pen| arrows::draw_line(pen, *curve)));
+    if let Some(line) = line.filter(|line| *line >= scene.window.0) {
+        pen.part("line", |pen| draw_line(pen, case, (line, end), (plan.top, floor)));
+    }
+    pen.part("order", |pen| draw_points(pen, &scene, &plan));
+    arrows.iter().for_each(|(curve, label)| arrows::draw_label(&mut pen, *curve, label));
+    draw_callouts(&mut pen, case, &scene, &plan);
+    faults.iter().for_each(|fault| fault.draw_label(&mut pen, case, &scene, plan.rows[fault.row]));
+    pen.line(&[(left, floor + 2.0), (right, floor + 2.0)], Look::line(Ink::LINE, 1.0));
+    scene.axis.draw(&mut pen, case.words.clock, floor + 2.0);
+
+    let mut legend = legend::shapes(case, &scene, &plan);
+    let language = options.language;
+    legend.extend(
+        (!band.is_empty()).then(|| say!(language, "Band: the value in that order.", "色带：按此顺序得到的值。")),
+    );
+    legend.extend((!arrows.is_empty()).then(|| say!(language, "Arrow: has to come before.", "箭头：必须先于。")));
+    legend.extend((!faults.is_empty()).then(|| say!(language, "Hatched line: a fault.", "竖纹线：故障。")));
+    legend.extend(legend::omissions(case, &scene));
+    Picture { pen, height: floor + 26.0, stops, window: scene.window, whole: scene.whole, legend }
+}
+
+fn draw_bars(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan, inks: &[Ink]) -> Vec<Stop> {
+    // The story follows the order, then comes to what breaks it, then to the rest.
+    let mut sequence: Vec<_> = (0..scene.bars.len()).collect();
+    if !case.verdict.order.is_empty() {
+        sequence.sort_by_key(|&bar| {
+            let bar = &scene.bars[bar];
+            (bar.place.map_or(usize::MAX, |(number, _)| number), !case.index.culprits.contains(&bar.operation))
+        });
+    }
+    let stop = |(id, place): (usize, usize)| {
+        let bar = &scene.bars[place];
+        let stop = Stop {
+            id,
+            row: bar.row,
+            at: case.words.operation(bar.operation).called,
+            sentence: bars::sentence(case, bar),
+        };
+        let kind = bars::kind(case, scene, bar);
+        let draw = |pen: &mut Pen| bars::draw(pen, scene, bar, (kind, inks[place]), &plan.labels[place]);
+        pen.stop(&stop, |pen| if kind == Kind::Culprit { pen.part("culprit", draw) } else { draw(pen) });
+        stop
+    };
+    sequence.into_iter().enumerate().map(stop).collect()
+}
+
+/// From each point down to the band; in a crowded picture only from those that change it.
+fn draw_plumb_lines(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan) {
+    for point in &plan.points {
+        let bar = &scene.bars[point.bar];
+        if plan.points.len() <= 24 || bars::changes(case.words.operation(bar.operation)) {
+            let look = Look::line(Ink::STRONG, 1.0).dash("2 3").pale(if plan.points.len() <= 24 { 1.0 } else { 0.5 });
+            pen.line(&[(point.x, bar.area.bottom()), (point.x, plan.bottom + 2.0)], look);
+        }
+    }
+}
+
+fn draw_points(pen: &mut Pen, scene: &Scene, plan: &Plan) {
+    // An operation without an answer can take effect after its client has gone on.
+    for (point, area) in plan.points.iter().map(|point| (point, scene.bars[point.bar].area)) {
+        if point.x > area.right() + 1.0 {
+            let (x, y) = (area.middle().0, area.bottom() + if plan.has_numbers { 10.5 } else { 4.0 });
+            pen.line(&[(x, area.bottom()), (x, y), (point.x, y)], Look::line(Ink::TEXT, 1.0).dash("4 3"));
+        }
+    }
+    for point in &plan.points {
+        let y = scene.bars[point.bar].area.bottom();
+        match plan.has_numbers && point.has_room {
+            true => order::draw_number(pen, (point.x, y + 2.0 + NUMBER_HEIGHT / 2.0), point.number),
+            false => pen.circle((point.x, y + 1.0), 2.6, Look::fill(Ink::TEXT).edge(Ink::PANEL, 0.8)),
+        }
+    }
+}
+
+fn draw_line(pen: &mut Pen, case: &Case, (time, x): (i64, f64), (top, floor): (f64, f64)) {
+    let (font, words) =
+        (Font::bold(12.5), say!(case.words.language, "from here no order is left", "此后再无可行的顺序"));
+    pen.line(&[(x, top - 4.0), (x, floor + 6.0)], Look::line(Ink::BAD, 2.5));
+    pen.label(&[(x, top - 13.0)], font, Ink::BAD, &words);
+    pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Ink::BAD, &case.words.clock.tick(time));
+}
+
+fn draw_callouts(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan) {
+    for bar in plan.callouts.iter().map(|&bar| &scene.bars[bar]) {
+        let label = bars::FONT.cut(&bars::label(case, bar.operation), (pen.width * 0.7).min(320.0));
+        let (half, y) = (bars::FONT.width(&label) / 2.0, bar.area.y - 11.0);
+        let (middle, ends, begins) = (bar.area.middle().0, bar.area.right() - half - 4.0, bar.area.x + half);
+        let (ink, places) = match case.index.culprits.contains(&bar.operation) {
+            true => (Ink::BAD, if scene.line.is_some() { [ends, middle, begins] } else { [middle, ends, begins] }),
+            false => (Ink::TEXT, [middle, ends, begins]),
+        };
+        // A label that meets another one yields to a shorter form of itself.
+        let short = bars::FONT.cut(&label, bar.area.width.max(half));
+        if [label, short].iter().any(|label| pen.tag(&places.map(|x| (x, y)), bars::FONT, ink, label)) {
+            pen.line(&[(middle, y + 6.0), (middle, bar.area.y)], Look::line(ink, 1.5));
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! How much of a long recording is shown.
+
+use crate::clock::Clock;
+use crate::text::say;
+
+/// So many things after a violation are never a reason to cut a short recording.
+const TAIL_MAX: usize = 20;
+
+/// How many things a picture takes.
+#[derive(Clone, Copy)]
+pub(crate) struct Budget {
+    /// A recording of at most so many is shown whole.
+    pub whole: usize,
+    /// Of a longer one, so many are shown.
+    pub part: usize,
+    /// A window that was asked for may hold so many.
+    pub most: usize,
+}
+
+impl Budget {
+    /// `starts` are the rising times at which things begin, and `focus` the times that matter. The last of these is
+    /// always in the window, and the others as far as the budget reaches back from it.
+    pub fn window(self, starts: &[i64], whole: (i64, i64), focus: &[i64], asked: Option<(i64, i64)>) -> (i64, i64) {
+        let before = |time: i64| starts.partition_point(|start| *start < time);
+        let up_to = |time: i64| starts.partition_point(|start| *start <= time);
+        let between = |first: usize, end: usize| {
+            (if first == 0 { whole.0 } else { starts[first] }, starts.get(end).copied().unwrap_or(whole.1))
+        };
+        if let Some((one, other)) = asked {
+            let (from, to) = (one.min(other).clamp(whole.0, whole.1), one.max(other).clamp(whole.0, whole.1));
+            let (first, end) = (before(from), up_to(to));
+            let excess = (end - first).saturating_sub(self.most);
+            return if excess == 0 {
+                (from, to)
+            } else {
+                (starts[first + excess / 2], starts[end - 1 - excess.div_ceil(2)])
+            };
+        }
+        let Some(&last) = focus.last() else {
+            return if starts.len() <= self.whole { whole } else { between(0, self.part) };
+        };
+        // What follows a violation explains nothing, and may not take most of the picture.
+        let after = starts.len() - up_to(last);
+        if starts.len() <= self.whole && after <= TAIL_MAX.max(starts.len() * 2 / 5) {
+            return whole;
+        }
+        let end = (up_to(last) + self.part / 8).min(starts.len());
+        let within_reach = focus.iter().map(|&time| before(time)).filter(|first| first + self.whole >= end);
+        between(within_reach.fold(end.saturating_sub(self.part), usize::min), end)
+    }
+}
+
+/// A sentence for the legend; empty when all is shown.
+pub(crate) fn told(clock: Clock, window: (i64, i64), whole: (i64, i64)) -> String {
+    let (from, to, end) = (clock.moment(window.0), clock.moment(window.1), clock.moment(whole.1));
+    match window == whole {
+        true => String::new(),
+        false => say!(
+            clock.language,
+            "Shown: {from} to {to}; the end is at {end}.",
+            "图中为 {from} 至 {to}，全程到 {end} 为止。"
+        ),
+    }
+}
