@@ -1,4 +1,4 @@
-//! Makes a catch small: delta debugging (Zeller and Hildebrandt 2002) over the steps of the script.
+//! Makes a catch small: delta debugging over the steps of the script.
 //!
 //! Drawn operations are written into the script first. When no step can go under the same seed, other seeds are tried for
 //! the script without it: a fault often stands for delays that chance can bring about alone.
@@ -7,6 +7,7 @@ use super::condition::Condition;
 use super::sim::Sim;
 use super::{Clients, Step, Store};
 use crate::clock::Time;
+use crate::lab::shrink::shrink;
 use crate::rng::Rng;
 
 /// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest catch so far is the result.
@@ -31,9 +32,9 @@ impl Shrinker {
 
     pub fn shrink(&mut self) {
         self.write_out();
-        self.remove_chunks();
+        self.remove_steps();
         while self.remove_with_another_seed() || self.lower_a_count() {
-            self.remove_chunks();
+            self.remove_steps();
         }
     }
 
@@ -67,26 +68,18 @@ impl Shrinker {
         self.attempt(&candidate, self.seed);
     }
 
-    fn without(&self, from: usize, count: usize) -> Store {
+    fn without(&self, place: usize) -> Store {
         let mut candidate = self.store.clone();
-        candidate.script.drain(from..(from + count).min(self.store.script.len()));
+        candidate.script.remove(place);
         candidate
     }
 
-    /// Removes halves, then quarters and so on, and single steps until none can go.
-    fn remove_chunks(&mut self) {
-        let mut size = self.store.script.len().div_ceil(2);
-        while size > 0 && self.spent < BUDGET {
-            let before = self.store.script.len();
-            for from in (0..before).step_by(size).rev() {
-                if self.spent < BUDGET {
-                    self.attempt(&self.without(from, size), self.seed);
-                }
-            }
-            if size > 1 || self.store.script.len() == before {
-                size /= 2;
-            }
-        }
+    fn remove_steps(&mut self) {
+        let whole = self.store.clone();
+        shrink((0..whole.script.len()).collect(), &mut |kept: &[usize]| {
+            let script = || kept.iter().map(|place| whole.script[*place].clone()).collect();
+            self.spent < BUDGET && self.attempt(&Store { script: script(), ..whole.clone() }, self.seed)
+        });
     }
 
     fn remove_with_another_seed(&mut self) -> bool {
@@ -95,7 +88,7 @@ impl Shrinker {
         faultless.script.retain(|step| step.client.is_some());
         steps <= RESEEDED_STEPS_MAX
             && ((1..steps).contains(&faultless.script.len()) && self.reseed(&faultless, for_all_faults)
-                || (0..steps).any(|place| self.reseed(&self.without(place, 1), for_one_step)))
+                || (0..steps).any(|place| self.reseed(&self.without(place), for_one_step)))
     }
 
     fn reseed(&mut self, candidate: &Store, budget: u64) -> bool {

@@ -1,7 +1,10 @@
 //! Each built-in shows what its summary says.
 
 use super::{BUILTINS, answers, judged, marks, shown, tells, verdict};
+use switchyard_diagram::{Judged, Language, Options};
 use switchyard_history::Holds::{No, Yes};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
 
 #[test]
 fn each_model_keeps_its_promise_and_breaks_a_stronger_one() {
@@ -111,4 +114,17 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
         assert!(run.messages.iter().all(|it| it.arrived.is_none_or(|at| at > it.sent) && it.to < run.lanes.len()));
         assert!(run.messages.iter().all(|message| message.label != "KeepAlive"), "{name}");
     }
+}
+
+#[test]
+fn each_is_drawn_with_the_expected_verdict() {
+    let broken = BUILTINS.iter().map(|builtin| builtin.0).filter(|name| {
+        let judged = Judged::new(shown(name), None).unwrap();
+        assert!(judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3, "{name}");
+        judged.story(Language::En).holds == Some(false)
+    });
+    // Without a question of its own, a history of an eventually consistent store is judged as a register's.
+    let expected = "eventual last-writer-wins version-vectors sloppy-quorum busy-register lock-without-fencing \
+        election-two-leaders";
+    assert_eq!(broken.collect::<Vec<_>>().join(" "), expected);
 }

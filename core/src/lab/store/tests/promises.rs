@@ -5,6 +5,8 @@ use crate::lab::store::Level;
 use crate::lab::store::condition::Condition;
 use std::ops::Range;
 use switchyard_history::Holds;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const CONTROLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 
