@@ -1,8 +1,9 @@
 //! A replicated store with clients, as a timed simulation whose history is judged.
 //!
-//! The store sits on one node, on the log of any protocol, or on quorums without a leader. Clients read and write, or run a
-//! recipe such as a lock. Every draw is a function of the seed, a place and a moment, so taking a step out of the script
-//! leaves the delays of the others alone; shrinking rests on that. `store/README.md` has the fields and the rules.
+//! The store sits on one node, on the log of any protocol, or on quorums without a leader. Clients read and write, or
+//! run a recipe such as a lock. Every draw is a function of the seed, a place and a moment, so taking a step out of the
+//! script leaves the delays of the others alone; shrinking rests on that. `store/README.md` has the fields and the
+//! rules.
 
 mod level;
 mod settings;

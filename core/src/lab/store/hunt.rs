@@ -36,8 +36,8 @@ pub struct Caught {
 }
 
 impl Store {
-    /// Tries the seeds in order, and shrinks the first catch. `progress` gets the number of seeds tried, and returns false
-    /// to cancel.
+    /// Tries the seeds in order, and shrinks the first catch. `progress` gets the number of seeds tried, and returns
+    /// false to cancel.
     ///
     /// # Errors
     /// What [`Self::check`] says, or that the condition is none of [`Self::conditions`].
@@ -79,8 +79,8 @@ impl Store {
         sim.holds(condition).then(|| faulty.clone())
     }
 
-    /// The moment from which the condition holds for what has happened; none if it does not in the end. It is exact to a
-    /// millisecond, unless the run is too long to be repeated that often.
+    /// The moment from which the condition holds for what has happened; none if it does not in the end. It is exact to
+    /// a millisecond, unless the run is too long to be repeated that often.
     pub(super) fn first_moment(&self, seed: u64, condition: Condition) -> Option<Time> {
         let run = |end| {
             let mut sim = Sim::new(self, seed);
@@ -133,8 +133,8 @@ impl Store {
             3 => [Step { cut: Some(Way { from: pick(rng, lanes), to: node }), ..step() }, heal],
             4 => [Step { slow: Some(Slow { from: pick(rng, lanes), to: node, by }), ..step() }, heal],
             _ => {
-                // In half of the partitions the clients hear both sides. The first name and the last are apart, so neither
-                // side is empty.
+                // In half of the partitions the clients hear both sides. The first name and the last are apart, so
+                // neither side is empty.
                 let lanes = if nodes.len() > 1 && rng.below(2) == 0 { nodes } else { lanes };
                 let mut sides = vec![Vec::new(), Vec::new()];
                 for (place, name) in lanes.iter().enumerate() {

@@ -6,8 +6,8 @@
 //! 4. Otherwise watch the item before, or for a semaphore all of them, and go back to 3.
 //! 5. Work for `hold`; under a lock, write to the resource; close the session.
 //!
-//! The holder of a lock does not look at its lease before it writes: a pause between the look and the write would defeat
-//! that anyway (Kleppmann, *How to do distributed locking*, 2016).
+//! The holder of a lock does not look at its lease before it writes: a pause between the look and the write would
+//! defeat that anyway (Kleppmann, *How to do distributed locking*, 2016).
 
 use super::Kind;
 use super::call::Call;

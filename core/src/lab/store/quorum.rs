@@ -1,8 +1,8 @@
 //! Replication without a leader (DeCandia et al., *Dynamo*, 2007), coordinated by the client.
 //!
 //! A key lives on the first `n` nodes of its walk round the ring. A write goes to all of them and waits for `w`; a read
-//! waits for `r` and returns the newest. With `write_back` both have two phases, query and store (Attiya, Bar-Noy and Dolev
-//! 1995), and `r + w > n` then makes the register linearizable. Anti-entropy and deletes are left out.
+//! waits for `r` and returns the newest. With `write_back` both have two phases, query and store (Attiya, Bar-Noy and
+//! Dolev 1995), and `r + w > n` then makes the register linearizable. Anti-entropy and deletes are left out.
 
 use super::machine::int;
 use super::network::Packet;

@@ -1,8 +1,8 @@
-//! Recipes: programs that clients run against the store. The barrier, the queue and the configuration are here; those in
-//! which clients wait in a line are in [`super::line`].
+//! Recipes: programs that clients run against the store. The barrier, the queue and the configuration are here; those
+//! in which clients wait in a line are in [`super::line`].
 //!
-//! A client that waits has left a watch. An event can be lost with a link or a leader, so the client also looks again after
-//! `ttl`, as a real one does when it reconnects. A call that can be repeated safely is repeated after a timeout.
+//! A client that waits has left a watch. An event can be lost with a link or a leader, so the client also looks again
+//! after `ttl`, as a real one does when it reconnects. A call that can be repeated safely is repeated after a timeout.
 
 use super::call::Call;
 use super::machine::{Command, Item, Reply, Session, int};
@@ -210,7 +210,8 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /// Items stay, and a client adds its next one only after it has passed; so their number tells when all have arrived.
+    /// Items stay, and a client adds its next one only after it has passed; so their number tells when all have
+    /// arrived.
     fn at_barrier(&mut self, client: usize, items: &[Item]) {
         let (round, since) = (self.members[client].session.number, self.members[client].since);
         if items.len() < round as usize * self.clients.len() {

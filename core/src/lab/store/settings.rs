@@ -74,7 +74,8 @@ pub struct Quorum {
     /// After a read has answered, the replicas that were behind get the newest version.
     #[serde(default, skip_serializing_if = "is_default")]
     pub read_repair: bool,
-    /// A read stores what it found at `w` replicas before it answers, and a write first asks `r` for the highest version.
+    /// A read stores what it found at `w` replicas before it answers, and a write first asks `r` for the highest
+    /// version.
     #[serde(default, skip_serializing_if = "is_default")]
     pub write_back: bool,
     /// Other nodes stand in for silent replicas, and hand the writes over later.

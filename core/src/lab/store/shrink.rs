@@ -1,7 +1,7 @@
 //! Makes a catch small: delta debugging over the steps of the script.
 //!
-//! Drawn operations are written into the script first. When no step can go under the same seed, other seeds are tried for
-//! the script without it: a fault often stands for delays that chance can bring about alone.
+//! Drawn operations are written into the script first. When no step can go under the same seed, other seeds are tried
+//! for the script without it: a fault often stands for delays that chance can bring about alone.
 
 use super::condition::Condition;
 use super::sim::Sim;
@@ -118,8 +118,8 @@ impl Shrinker {
     }
 }
 
-/// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4 … 2,048 ms; an odd one
-/// scatters the steps over at most 128 ms, in any order.
+/// Closes the gaps that a fault has left in a script. An even seed shortens each to at most 1, 2, 4 … 2,048 ms; an odd
+/// one scatters the steps over at most 128 ms, in any order and among any clients.
 fn closer(store: &Store, seed: u64) -> Store {
     let (mut closer, mut rng) = (store.clone(), Rng::stream(seed, "gaps"));
     let start = store.script.first().map_or(0, |step| step.at.0);
@@ -130,6 +130,10 @@ fn closer(store: &Store, seed: u64) -> Store {
         }
     } else {
         closer.script.iter_mut().for_each(|step| step.at = Time(start + 1_000 * rng.below(16 << (seed / 2 % 4))));
+        let names = store.lanes();
+        for client in closer.script.iter_mut().filter_map(|step| step.client.as_mut()) {
+            client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);
+        }
         closer.script.sort_by_key(|step| step.at);
     }
     closer

@@ -1,8 +1,8 @@
 //! The event loop. A [`Sim`] can be cloned at any moment, and another seed gives the clone another future.
 //!
-//! Clients, nodes and the resource are lanes, in that order. At one instant faults come first, then messages and timers,
-//! then the calls of the clients in their order; so an operation that is written into the script runs as it did when it
-//! was drawn.
+//! Clients, nodes and the resource are lanes, in that order. At one instant faults come first, then messages and
+//! timers, then the calls of the clients in their order; so an operation that is written into the script runs as it did
+//! when it was drawn.
 
 use super::call::Call;
 use super::host::{Node, Proposal};
