@@ -1,8 +1,8 @@
 //! Replication without a leader (DeCandia et al., *Dynamo*, 2007), coordinated by the client.
 //!
 //! A key lives on the first `n` nodes of its walk round the ring. A write goes to all of them and waits for `w`; a read
-//! waits for `r` and returns the newest. With `write_back` both have two phases, query and store (Attiya, Bar-Noy and Dolev
-//! 1995), and `r + w > n` then makes the register linearizable. Anti-entropy and deletes are left out.
+//! waits for `r` and returns the newest. With `write_back` both have two phases, query and store (Attiya, Bar-Noy and
+//! Dolev 1995), and `r + w > n` then makes the register linearizable. Anti-entropy and deletes are left out.
 
 use super::machine::int;
 use super::network::Packet;
@@ -113,6 +113,7 @@ impl<'a> Sim<'a> {
         if round.is_storing {
             return;
         }
+        self.work += (round.newest.len() + versions.len()) as u64;
         merge(&mut round.newest, &versions, quorum.versions);
         round.answered.insert(lane);
         round.found.push((lane, versions));
@@ -151,7 +152,7 @@ impl<'a> Sim<'a> {
             Some(home) => self.quorums.hints[node].entry((home, key.to_owned())).or_default(),
             None => self.quorums.data[node].entry(key.to_owned()).or_default(),
         };
-        self.work += (kept.len() * versions.len()) as u64;
+        self.work += (kept.len() + versions.len()) as u64;
         if merge(kept, versions, rule) {
             let (value, home) = (shown(kept), home.map(|home| self.names[home].clone()));
             self.mark(lane, Tone::Plain, || match home {
@@ -263,7 +264,8 @@ pub(super) fn merge(kept: &mut Siblings, versions: &[Version], rule: Versions) -
     };
     let mut has_changed = false;
     for version in versions {
-        if !kept.iter().any(|old| replaces(old, version)) {
+        let is_kept = kept.iter().any(|old| old.stamp == version.stamp);
+        if !is_kept && !kept.iter().any(|old| replaces(old, version)) {
             kept.retain(|old| !replaces(version, old));
             kept.insert(kept.partition_point(|old| old.stamp < version.stamp), version.clone());
             has_changed = true;

@@ -5,6 +5,8 @@ use crate::lab::store::Level;
 use crate::lab::store::condition::Condition;
 use std::ops::Range;
 use switchyard_history::Holds;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const CONTROLS: [&str; 7] = ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 
@@ -86,6 +88,16 @@ fn read_repair_mends_a_replica_that_missed_a_write() {
     };
     assert_eq!(run(false).broken.map(|broken| broken.promise), Some("eventual"));
     assert!(run(true).broken.is_none() && marks(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
+}
+
+#[test]
+fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
+    let script =
+        "[{at: 0s, client: A, write: {x: 1}}, {at: 20ms, client: B, read: x}, {at: 40ms, client: B, write: {x: 2}}]";
+    let quorum = "{n: 1, r: 1, w: 1, ahead: {A: 1s}}";
+    let run = store(&format!("{{quorum: {quorum}, promise: writes_follow_reads, script: {script}}}")).run(1);
+    assert_eq!((answers(&run, "read"), verdict(&run)), (vec!["1".to_owned()], Holds::Yes));
+    assert_eq!(run.broken.unwrap().text.en, "In the store's own order of writes, writes follow reads is broken.");
 }
 
 #[test]
