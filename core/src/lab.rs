@@ -20,6 +20,7 @@
 //! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as the textbooks have them |
 //! | [`store`] | a replicated store with clients, locks and recipes, in time |
+//! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
 //! | `subject` | any of it behind one set of questions |
 
@@ -34,6 +35,7 @@ mod walk;
 mod schedule;
 mod model;
 pub mod store;
+pub mod threat;
 mod experiment;
 mod builtin;
 mod subject;

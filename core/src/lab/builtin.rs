@@ -1,6 +1,6 @@
 //! What the laboratory comes with. The files are in `static/lab/scenarios/`.
 
-use super::store;
+use super::{store, threat};
 use crate::scenario::from_text;
 use serde::Deserialize;
 use std::sync::LazyLock;
@@ -17,11 +17,13 @@ pub enum Group {
     BrokenRules,
     /// Settings that are small enough for all their orders.
     Models,
+    /// Attacks, and the defences against them.
+    Threats,
 }
 
 impl Group {
     /// All of them, in the order in which they are offered.
-    pub const ALL: [Self; 4] = [Self::Consistency, Self::Coordination, Self::BrokenRules, Self::Models];
+    pub const ALL: [Self; 5] = [Self::Consistency, Self::Coordination, Self::BrokenRules, Self::Models, Self::Threats];
 
     /// Its heading.
     #[must_use]
@@ -31,6 +33,7 @@ impl Group {
             Self::Coordination => text!("Locks and coordination", "锁与协调"),
             Self::BrokenRules => text!("Broken rules", "打破规则"),
             Self::Models => text!("All orders", "穷举所有顺序"),
+            Self::Threats => text!("Attacks and defences", "攻击与防御"),
         }
     }
 }
@@ -86,7 +89,13 @@ pub fn builtins() -> impl Iterator<Item = &'static Builtin> {
             let group = if coordinates { Group::Coordination } else { Group::Consistency };
             Builtin { name, group, text, chinese: [title, summary] }
         });
-        of_stores.chain(OWN).collect()
+        let of_threats = threat::BUILTINS.iter().map(|&(name, text, title, summary)| Builtin {
+            name,
+            group: Group::Threats,
+            text,
+            chinese: [title, summary],
+        });
+        of_stores.chain(OWN).chain(of_threats).collect()
     });
     ALL.iter()
 }
@@ -122,7 +131,7 @@ const OWN: [Builtin; 15] = table! {
     BrokenRules "zab-commit-ld-zxid" "Zab：COMMIT-LD 带错了 zxid"
         "领导者让刚加入的跟随者提交它确认过的内容，而不是领导者已提交的内容。跟随者于是交付了尚未获得多数确认的事务。";
     BrokenRules "live-partial-5" "Raft：部分连通，领导者坐不稳"
-        "没有预投票，也不检查多数。搜索一下：只要断开一条链路，领导者就会不停地更替。";
+        "没有预投票，也不检查多数。搜索一下：只要有一个节点只发得出、收不到，领导者就会不停地更替。";
     BrokenRules "live-stuck-candidate" "Raft：被关在门外的候选者"
         "任期过时的心跳得不到答复。搜索一下：一个曾被隔离的节点任期更高，网络恢复后却再也回不来。";
     Models "two-phase-commit" "两阶段提交"

@@ -6,12 +6,13 @@ use super::model::Textbook;
 use super::replicas::Step;
 use super::schedule::{Schedule, is_default};
 use super::store::Store;
+use super::threat::Threat;
 use crate::link::{LINK_LIMIT, pack, unpack};
 use crate::scenario::{Problem, ScenarioError, checked, to_yaml};
 use serde::{Deserialize, Serialize};
 
 /// The keys that tell an experiment from a scenario of the scheduler. A file has one of them.
-pub(super) const SYSTEMS: [&str; 3] = ["store", "schedule", "model"];
+pub(super) const SYSTEMS: [&str; 4] = ["store", "schedule", "model", "threat"];
 const LINK_PREFIX: &str = "x1.";
 /// The longest text that gets a link: browsers take addresses of about 2 MB.
 const LINKED_MAX: usize = 1_000_000;
@@ -28,7 +29,7 @@ pub struct Experiment {
     /// One or two sentences for the reader.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
-    /// Where the chance of a store's run comes from.
+    /// Where the chance of a store or a threat comes from.
     #[serde(default, skip_serializing_if = "is_default")]
     pub seed: u64,
     /// A store with its clients.
@@ -40,6 +41,9 @@ pub struct Experiment {
     /// A model from a textbook.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub model: Option<Textbook>,
+    /// A scheduler and its attacker.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub threat: Option<Threat>,
 }
 
 /// What an experiment is about.
@@ -48,6 +52,7 @@ pub(super) enum System<'a> {
     Store(&'a Store),
     Schedule(&'a Schedule),
     Model(&'a Textbook),
+    Threat(&'a Threat),
 }
 
 impl Experiment {
@@ -67,6 +72,7 @@ impl Experiment {
             }),
             System::Schedule(schedule) => schedule.check(),
             System::Model(model) => model.check(),
+            System::Threat(threat) => threat.check(),
         }
     }
 
@@ -75,6 +81,7 @@ impl Experiment {
             self.store.as_ref().map(System::Store),
             self.schedule.as_ref().map(System::Schedule),
             self.model.as_ref().map(System::Model),
+            self.threat.as_ref().map(System::Threat),
         ];
         let mut given = given.into_iter().flatten();
         let only = given.next().filter(|_| given.next().is_none());

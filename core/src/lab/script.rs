@@ -200,6 +200,9 @@ fn told(step: &Step) -> Text {
             text!("The clock of {node} runs at {rate}×.", "{node} 的时钟以 {rate} 倍速运行。")
         }
         Input::Cut(Way { from, to }) => text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。"),
+        Input::Impair(Impair { from, to, loss: 1.0.., .. }) => {
+            text!("Messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
+        }
         Input::Impair(Impair { from, to, delay, .. }) => {
             text!("Messages from {from} to {to} are up to {delay} late.", "{from} 发往 {to} 的消息最多延迟 {delay}。")
         }

@@ -32,8 +32,12 @@ pub const AGAINST_SAFETY: [Kind; 11] = [
 ];
 
 /// Turns that try its reads and its progress.
-pub const AGAINST_CLIENTS: [Kind; 6] = [
+pub const AGAINST_CLIENTS: [Kind; 7] = [
     Storm::cut_link,
+    |storm| {
+        let deaf = |to| Impair { from: "all".to_owned(), to, loss: 1.0, duplicate: 0.0, delay: Duration::ZERO };
+        storm.on_node(|node| Input::Impair(deaf(node)));
+    },
     Storm::read_after_timeout,
     |storm| storm.on_node(Input::Read),
     |storm| storm.on_node(Input::Isolate),

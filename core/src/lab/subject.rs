@@ -128,6 +128,7 @@ impl Subject {
                 System::Store(store) => store.run(it.seed),
                 System::Schedule(schedule) => schedule.recording(),
                 System::Model(model) => model.recording(),
+                System::Threat(threat) => threat.run(it.seed),
             }),
             Kind::Scenario(_) => None,
             Kind::Recorded(recording) => Some((**recording).clone()),
@@ -218,4 +219,4 @@ impl Subject {
     }
 }
 
-const NO_CHANCE: &str = "there is no chance in it: expected a store, a schedule or a scenario of the scheduler";
+const NO_CHANCE: &str = "it cannot be searched: expected a store, a schedule or a scenario of the scheduler";

@@ -19,7 +19,7 @@ fn the_exit_code_says_whether_a_promise_is_broken() {
         ("hunt zab-no-trunc --seeds 64", 0, "Not found in 64 seeds"),
         ("hunt zab-no-trunk", 1, "zab-no-trunc"),
         ("hunt dynamo linearisable", 1, "not linearizable"),
-        ("hunt two-phase-commit", 1, "no chance"),
+        ("hunt two-phase-commit", 1, "cannot be searched"),
         ("explore two-phase-commit", 0, "All 8832 states"),
         ("explore two-phase-commit --depth 3", 4, "The first"),
         ("explore two-phase-commit-hasty", 3, "broken after 5 steps"),
