@@ -12,8 +12,9 @@ use crate::rng::Rng;
 
 /// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest catch so far is the result.
 const BUDGET: u64 = 1_000_000;
-/// What other seeds may cost for a script without its faults, and for one without a single step.
-const RESEED_BUDGETS: [u64; 2] = [100_000, 4_000];
+/// What other seeds may cost for a script without one step, and for one without all its faults.
+const STEP_BUDGET: u64 = 4_000;
+const FAULTS_BUDGET: u64 = 50_000;
 /// Other seeds are tried once the script is this short.
 const RESEEDED_STEPS_MAX: usize = 12;
 
@@ -33,7 +34,7 @@ impl Shrinker {
     pub fn shrink(&mut self) {
         self.write_out();
         self.remove_steps();
-        while self.remove_with_another_seed() || self.lower_a_count() {
+        while self.lower_a_count() || self.remove_with_another_seed() {
             self.remove_steps();
         }
     }
@@ -83,12 +84,13 @@ impl Shrinker {
     }
 
     fn remove_with_another_seed(&mut self) -> bool {
-        let ([for_all_faults, for_one_step], steps) = (RESEED_BUDGETS, self.store.script.len());
-        let mut faultless = self.store.clone();
+        let (steps, mut faultless) = (self.store.script.len(), self.store.clone());
         faultless.script.retain(|step| step.client.is_some());
+        // Quorums have no timer that a fault must outlast, so slow messages can nearly always stand for it.
+        let budget = if self.store.quorum.is_some() { BUDGET } else { FAULTS_BUDGET };
         steps <= RESEEDED_STEPS_MAX
-            && ((1..steps).contains(&faultless.script.len()) && self.reseed(&faultless, for_all_faults)
-                || (0..steps).any(|place| self.reseed(&self.without(place), for_one_step)))
+            && ((0..steps).any(|place| self.reseed(&self.without(place), STEP_BUDGET))
+                || (1..steps).contains(&faultless.script.len()) && self.reseed(&faultless, budget))
     }
 
     fn reseed(&mut self, candidate: &Store, budget: u64) -> bool {
