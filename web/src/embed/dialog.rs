@@ -9,6 +9,7 @@ use super::{Embed, LONGEST, Wanted};
 use crate::background::{Background, Job, News};
 use crate::export::save;
 use crate::figures::stamp;
+use crate::rules::Rules;
 use crate::sheet::Leaf;
 use crate::still::{self, Dress, Order};
 use crate::text::{Lang, Text};
@@ -258,6 +259,7 @@ impl Component for Dialog {
         let scene = cx.props();
         html! {
             <Leaf scene={scene.clone()} title={Text::QuoteTitle} name="embed-sheet">
+                <Rules text={include_str!("../../../static/quote.css")} />
                 <div class="export quote">
                     <div class="export-choices">{ self.choices(cx) }</div>
                     { self.preview(cx) }

@@ -4,6 +4,8 @@
 //! key is derivable, a hash nothing. Synthesis builds pairs, ciphertexts and hashes from derivable parts, and
 //! signatures with a known private key. Names, numbers, the protocol's words and public keys are known from the start.
 
+#![expect(clippy::disallowed_types, reason = "the set is asked what it contains, and never gone through")]
+
 use super::term::Term;
 use std::collections::HashSet;
 use std::rc::Rc;
