@@ -13,7 +13,8 @@
 //   <switchyard-figure scenario="leader-crash" views="stage,lanes">...</switchyard-figure>
 //
 // Attributes: scenario (a built-in's name, the address of a YAML file, the YAML itself, or a link's text), exercise, views,
-// at, autoplay, controls, theme, language, height; at a <div> each with `data-` before it. Events: ready, event, solved, error.
+// at, autoplay, controls, theme, language, height, consistency; at a <div> each with `data-` before it. The views `operations`
+// and `messages` are the laboratory's, and take its scenarios and histories. Events: ready, event, solved, error.
 // Methods: play(), pause(), seek("12.5s"), act("crash: w1"), reset(), state(): promises of the state; a <div> has the element
 // with them as its property `figure`. The program is fetched when the figure is in sight and started, by a frame from where
 // this script comes from; all figures of a page share what it fetched.
@@ -48,7 +49,7 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(style);
 
 class SwitchyardFigure extends HTMLElement {
-  static observedAttributes = ["scenario", "height", ...passed];
+  static observedAttributes = ["scenario", "height", "consistency", ...passed];
   // Style sheets see one state: `:state(running)`.
   #internals = this.attachInternals();
   #asked = new Map();
@@ -164,6 +165,11 @@ class SwitchyardFigure extends HTMLElement {
       const answer = await fetch(new URL(scenario, document.baseURI));
       if (!answer.ok) throw new Error(`${scenario}: ${answer.status}`);
       scenario = await answer.text();
+    }
+    if (["operations", "messages"].includes(asked.get("views"))) {
+      const query = new URLSearchParams({ embed: "", view: asked.get("views"), language: this.words === words.zh ? "zh" : "en" });
+      for (const name of ["theme", "consistency"]) if (this.hasAttribute(name)) query.set(name, this.getAttribute(name));
+      return `${new URL("lab/", base)}?${query}#${encodeURIComponent(scenario)}`;
     }
     if (scenario) asked.set("scenario", scenario);
     return `${new URL("embed/", base)}#${asked}`;

@@ -1,5 +1,5 @@
-// Has the site kept for times without a network, by sw.js, and offers a new version where one is ready. It is never forced
-// on anybody: the page goes on with what it began with until its reader asks for the other, or until all its tabs are closed.
+// Has the site kept for times without a network, by sw.js, and offers a new version where one is ready. It is never forced:
+// the page keeps its version until its reader asks for the other, or all its tabs are closed.
 const workers = navigator.serviceWorker;
 const HOUR = 3_600_000;
 const style = `
@@ -72,10 +72,10 @@ async function start() {
   });
   const keep = async (group) => (await workers.ready).active?.postMessage({ keep: group });
   keep(language());
-  // Whoever has run the program once has it from then on.
+  // A program that has run is kept.
   if (document.querySelector("#playground, switchyard-figure:state(running)")) keep("program");
   else document.addEventListener("ready", () => keep("program"), { capture: true, once: true });
 }
 
 // Some browsers have no workers, some readers ask to be sent little, and some hosts have no sw.js: the page is whole without.
-if (workers && !navigator.connection?.saveData) start().catch(() => {});
+if (workers && !navigator.connection?.saveData && !document.querySelector("[data-embed] #lab")) start().catch(() => {});

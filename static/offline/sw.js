@@ -1,7 +1,7 @@
 // Keeps the site in the browser, for times without a network. The build writes what there is before this: VERSION, and FILES
 // in groups, each a path with its digest. What all pages share comes at the first visit, and then the groups that a page asks
-// for: what there is to read in its language, and the program where somebody runs it. The pages that start the program come
-// last: a kept door has the whole program behind it. All that is kept is of one version; a newer one waits until the reader
+// for: what there is to read in its language, and each program once it has run. The pages that start a program come
+// last: a kept door has its whole program behind it. All that is kept is of one version; a newer one waits until the reader
 // wants it.
 //
 // Its own and not Workbox's: that comes as modules for a bundler of JavaScript, which nothing else here needs.
@@ -10,7 +10,7 @@ const base = new URL(scope).pathname;
 const NAME = `switchyard ${scope} `;
 const own = NAME + VERSION;
 const known = new Set(Object.values(FILES).flatMap((group) => group.map(([path]) => path)));
-const asked = { en: ["en"], zh: ["zh"], program: ["program", "doors"] };
+const asked = { en: ["en"], zh: ["zh"], program: ["program", "doors"], lab: ["lab", "labDoor"] };
 // The content of such a file never changes.
 const hashed = (path) => /-[0-9a-f]{16}[._]/.test(path);
 const addressOf = (path) => new URL(path, scope).href;

@@ -35,6 +35,7 @@ mod module;
 mod files;
 mod containers;
 mod cluster;
+mod lab;
 mod funnel;
 mod graph;
 mod focus;

@@ -11,7 +11,7 @@ use crate::access::{axe, look};
 use crate::harness::{Page, root, visit};
 
 /// Pages that are made by the program and say so where it cannot run.
-const PROGRAMS: [&str; 2] = ["play/index.html", "embed/index.html"];
+const PROGRAMS: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.html"];
 
 /// Every page that is read, by its path in the site.
 fn pages() -> Result<Vec<String>> {

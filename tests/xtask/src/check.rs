@@ -111,13 +111,9 @@ impl Checks {
     }
 
     fn wasm(&mut self, browser: &Browser) {
-        let mut lints = with(
-            self.cargo(&["clippy"]),
-            &WASM,
-            &["-p", "switchyard", "-p", "switchyard-web", "-p", "switchyard-module"],
-        );
-        lints.args(DENY_WARNINGS);
-        self.check("clippy, core, page and module in wasm: about a minute the first time", lints);
+        let mut lints = with(self.cargo(&["clippy"]), &WASM, &["-p", "switchyard"]);
+        lints.args(site::PACKAGES.iter().flat_map(|package| ["-p", package])).args(DENY_WARNINGS);
+        self.check("clippy, core, pages and module in wasm: about a minute the first time", lints);
         let mut lints = with(self.cargo(&["clippy"]), &WASM, &["-p", "switchyard-tests", "--all-targets"]);
         lints.args(DENY_WARNINGS);
         self.check("clippy, tests in wasm: seconds", lints);

@@ -13,6 +13,7 @@ pub mod pages;
 pub mod parts;
 pub mod shorten;
 pub mod module;
+pub mod lab;
 pub mod optimise;
 pub mod sizes;
 pub mod server;

@@ -8,6 +8,7 @@ use base64::{Engine as _, engine::general_purpose::STANDARD};
 use sha2::{Digest as _, Sha256};
 
 use crate::{
+    lab,
     pages::{HEADERS, PLAIN},
     site::SHOTS,
     sizes,
@@ -117,11 +118,16 @@ fn lists(files: &[(String, Vec<u8>)]) -> Result<String> {
     };
     let group = |name: &str| match name {
         _ if DOORS.contains(&name) => "doors",
+        lab::DOOR => "labDoor",
+        _ if name.starts_with(lab::FOLDER) => "lab",
         _ if name.starts_with(PROGRAM) || named(name) => "program",
         _ => LANGUAGES.iter().find(|folder| format!("/{name}").contains(&format!("/{folder}/"))).unwrap_or(&"shared"),
     };
-    let mut groups: BTreeMap<_, String> =
-        ["shared", "program", "doors"].iter().chain(&LANGUAGES).map(|name| (*name, String::new())).collect();
+    let mut groups: BTreeMap<_, String> = ["shared", "program", "doors", "lab", "labDoor"]
+        .iter()
+        .chain(&LANGUAGES)
+        .map(|name| (*name, String::new()))
+        .collect();
     let mut all = Sha256::new();
     for (name, content) in files {
         let digest = Sha256::digest(content);
@@ -163,6 +169,8 @@ mod tests {
             file("index.html", "icon.png"),
             file("icon.png", ""),
             file("boot.js", ""),
+            file("lab/index.html", ""),
+            file("lab/worker.wasm", ""),
             file("learn/en/a.html", ""),
             file("zh/index.html", ""),
             file("play/index.html", "../boot.js ../icon.png"),
@@ -171,8 +179,8 @@ mod tests {
         let text = lists(&files)?;
         let names: Vec<_> = text.split(['"', ' ', '\n']).filter(|part| part.contains(['.', ':'])).collect();
         let expected =
-            "doors: embed/index.html play/index.html en: learn/en/a.html program: boot.js switchyard-later.wasm
-            shared: index.html icon.png zh: zh/index.html";
+            "doors: embed/index.html play/index.html en: learn/en/a.html lab: lab/worker.wasm labDoor: lab/index.html
+            program: boot.js switchyard-later.wasm shared: index.html icon.png zh: zh/index.html";
         assert_eq!(names, expected.split_whitespace().collect::<Vec<_>>());
         // The digest of nothing.
         assert!(text.contains("[\"boot.js\", \"sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\"]"), "{text}");

@@ -68,7 +68,8 @@ pub fn write(root: &Path, site: &Path, program: &str, worker: &str) -> Result<St
 }
 
 /// A style sheet without comments and indentation. No string in the page's sheets looks like a comment.
-fn stripped(sheet: &str) -> String {
+#[must_use]
+pub fn stripped(sheet: &str) -> String {
     let code: String = sheet.split("*/").map(|part| part.split_once("/*").map_or(part, |(code, _)| code)).collect();
     code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect()
 }

@@ -33,6 +33,10 @@ pub enum Program {
     Worker,
     /// The ES module.
     Module,
+    /// The laboratory's page.
+    Lab,
+    /// The background worker of the laboratory.
+    LabWorker,
 }
 
 impl Program {
@@ -42,6 +46,8 @@ impl Program {
             Self::Page => "switchyard-web",
             Self::Worker => "switchyard-worker",
             Self::Module => "switchyard_module",
+            Self::Lab => "switchyard-lab",
+            Self::LabWorker => "switchyard-lab-worker",
         }
     }
 
@@ -116,7 +122,8 @@ pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<Bound> {
     bindgen.input_path(linked(root, profile, program)).out_name(name).demangle(false).remove_producers_section(true);
     match program {
         Program::Page => bindgen.web(true)?.typescript(false),
-        Program::Worker => bindgen.no_modules(true)?.typescript(false).remove_name_section(true),
+        Program::Lab => bindgen.web(true)?.typescript(false).remove_name_section(true),
+        Program::Worker | Program::LabWorker => bindgen.no_modules(true)?.typescript(false).remove_name_section(true),
         Program::Module => {
             bindgen.web(true)?.typescript(true).remove_name_section(true).omit_default_module_path(false)
         }

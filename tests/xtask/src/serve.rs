@@ -61,7 +61,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
         follow(root, &dist, &coming, seen);
     }
     println!(
-        "Next come the lessons, the ES module, and the program in its fast and small form: 10 to 15 minutes, once."
+        "Next come the lessons, the laboratory, the ES module, and the program in its fast and small form: 10 to 15 minutes, once."
     );
     match write_rest(root, &dist) {
         Ok(()) => {

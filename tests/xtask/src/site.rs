@@ -9,7 +9,7 @@ use std::{
 use anyhow::{Context, Result, ensure};
 
 use crate::{
-    module, offline, optimise, playground,
+    lab, module, offline, optimise, playground,
     programs::{Profile, compile, renamed},
     single,
     sizes::{self, Sizes},
@@ -27,7 +27,7 @@ pub fn dist(root: &Path) -> PathBuf {
 pub const SHOTS: &str = "shots";
 
 /// The packages that are compiled to wasm for it.
-pub const PACKAGES: [&str; 2] = ["switchyard-web", "switchyard-module"];
+pub const PACKAGES: [&str; 4] = ["switchyard-web", "switchyard-module", "switchyard-lab", "switchyard-lab-worker"];
 
 /// A site in the making.
 pub struct Site {
@@ -77,7 +77,7 @@ impl Site {
         step("writing the books: 2 to 3 minutes the first time, then half a minute", || run(&mut command))
     }
 
-    /// Writes the playground, the module, and what is made of the finished pages.
+    /// Writes the playground, the module, the laboratory, and what is made of the finished pages.
     ///
     /// # Errors
     /// When a program does not compile, or a page is not as expected.
@@ -85,6 +85,7 @@ impl Site {
         compile(&self.root, self.profile, &PACKAGES)?;
         playground::write(&self.root, &self.folder, self.profile)?;
         module::write(&self.root, &self.folder, self.profile)?;
+        lab::write(&self.root, &self.folder, self.profile)?;
         if self.profile == Profile::Release {
             optimise::all(&self.root, &self.folder)?;
         }
@@ -140,7 +141,7 @@ fn forget(root: &Path) -> Result<()> {
 pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     tools::add_wasm_target(root)?;
     forget(root)?;
-    compile(root, profile, &PACKAGES[1..])?;
+    compile(root, profile, &PACKAGES[1..2])?;
     module::write(root, &dist(root), profile)?;
     let folder = dist(root).join(module::FOLDER);
     if profile == Profile::Release {

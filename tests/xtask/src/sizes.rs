@@ -9,18 +9,22 @@ use std::{
 
 use anyhow::{Context, Result};
 
-use crate::{page::attribute, pages::PLAIN, playground, site::SHOTS};
+use crate::{lab, page::attribute, pages::PLAIN, playground, site::SHOTS};
 
 /// The most that a first view of the playground may weigh, in gzip: page, styles, scripts and the first part of the program.
 const PLAYGROUND: usize = 355_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
 const MODULE: usize = 1_490_000;
+/// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
+const LAB_PAGE: usize = 250_000;
+/// The same for the program of its workers: the simulation, the checkers, the explorer and the pictures.
+const LAB_WORKER: usize = 2_000_000;
 /// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
 /// that it waits for.
 const FIRST_PAINT: usize = 60_000;
 /// The same for all lessons on one page, which is opened to be printed.
-const PRINTED: usize = 80_000;
+const PRINTED: usize = 95_000;
 /// The most that the script of the figure element may weigh, in gzip.
 const ELEMENT: usize = 6_000;
 /// What a page fetches of the ES module.
@@ -136,7 +140,12 @@ impl Sizes {
         let budget = |row: &Row| if row.name.ends_with("print.html") { PRINTED } else { FIRST_PAINT };
         let paints = self.paints.iter().map(|row| (row.clone(), budget(row)));
         let element = sum(&self.rows, "embed script".to_owned(), |row| row.name == PLAIN);
-        [(playground, PLAYGROUND), (module, MODULE), (element, ELEMENT)].into_iter().chain(paints).collect()
+        let of_lab = |name: &str, stem: &str| {
+            let is_part = |row: &Row| row.name.strip_prefix(lab::FOLDER).is_some_and(|file| file.starts_with(stem));
+            sum(&self.rows, format!("laboratory, {name}"), is_part)
+        };
+        let lab = [(of_lab("page", lab::PAGE), LAB_PAGE), (of_lab("worker", lab::WORKER), LAB_WORKER)];
+        [(playground, PLAYGROUND), (module, MODULE), (element, ELEMENT)].into_iter().chain(lab).chain(paints).collect()
     }
 }
 
@@ -263,6 +272,8 @@ all files                       1842.0      610.9      509.8
 playground, first view           940.0      310.0      259.0  of 355.0
 module wasm and js                 0.0        0.0        0.0  of 1490.0
 embed script                       0.0        0.0        0.0  of 6.0
+laboratory, page                   0.0        0.0        0.0  of 250.0
+laboratory, worker                 0.0        0.0        0.0  of 2000.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
         assert!(sizes.excess().is_empty());

@@ -1,0 +1,36 @@
+// Before the first paint: theme and language as the address asks or as they were chosen last time, and whether the page is a
+// figure in another. When the program cannot be loaded, a sentence that says so.
+(() => {
+  "use strict";
+  const root = document.documentElement;
+  const asked = new URLSearchParams(location.search);
+  const stored = (key) => {
+    try {
+      return localStorage.getItem(`switchyard.${key}`);
+    } catch (_) {
+      // A page without storage has the system's theme and the browser's language.
+      return null;
+    }
+  };
+  const theme = ["light", "dark"].includes(asked.get("theme")) ? asked.get("theme") : stored("theme");
+  if (theme) root.dataset.theme = theme;
+  const chinese = (asked.get("language") || stored("lang") || navigator.language).startsWith("zh");
+  root.lang = chinese ? "zh-CN" : "en";
+  if (asked.has("embed")) root.dataset.embed = "";
+  // The programs are kept for times without a network once the laboratory was visited, and not before.
+  else if (navigator.serviceWorker) navigator.serviceWorker.ready.then((kept) => kept.active.postMessage({ keep: "lab" }));
+
+  const words = chinese
+    ? "实验室无法启动：浏览器没有加载它的程序（WebAssembly 可能被禁用，或网络中断）。请重新加载页面。"
+    : "The laboratory could not start: the browser did not load its program. WebAssembly may be switched off here, or the network is down. Reload to try again.";
+  const fail = (reason) => {
+    // The program takes the box away when it starts.
+    const box = document.getElementById("failed");
+    if (!box) return;
+    box.textContent = `${words} ${(reason && reason.message) || reason || ""}`.trim();
+    box.hidden = false;
+    if (parent !== window) parent.postMessage({ switchyard: 1, event: "error", fatal: true, message: box.textContent }, "*");
+  };
+  addEventListener("unhandledrejection", (event) => fail(event.reason));
+  addEventListener("error", (event) => fail(event.message), true);
+})();

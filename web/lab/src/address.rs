@@ -1,0 +1,99 @@
+//! The address: `lab/?view=messages&consistency=causal&key=x#NAME`. The subject stands after the `#`, which no server sees.
+//!
+//! `embed`, `theme` and `language` are read by `static/lab/boot.js`, before the first paint.
+
+use switchyard_diagram::{Language, View};
+
+/// What the query chooses.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Query {
+    /// Operations or messages.
+    pub view: Option<View>,
+    /// The key of a promise.
+    pub consistency: Option<String>,
+    /// One key of the history.
+    pub key: Option<String>,
+}
+
+/// A view as addresses and snippets write it.
+pub fn view_key(view: View) -> &'static str {
+    match view {
+        View::Operations => "operations",
+        View::Messages => "messages",
+    }
+}
+
+impl Query {
+    /// Reads a query, with or without its `?`. What it does not know is left out.
+    pub fn read(query: &str) -> Self {
+        let value = |name: &str| {
+            let mut pairs = form_urlencoded::parse(query.trim_start_matches('?').as_bytes());
+            pairs.find(|(key, value)| key == name && !value.is_empty()).map(|(_, value)| value.into_owned())
+        };
+        let view = value("view");
+        Self {
+            view: [View::Operations, View::Messages].into_iter().find(|it| view.as_deref() == Some(view_key(*it))),
+            consistency: value("consistency"),
+            key: value("key"),
+        }
+    }
+
+    fn pairs(&self) -> String {
+        let values = [
+            ("view", self.view.map(view_key)),
+            ("consistency", self.consistency.as_deref()),
+            ("key", self.key.as_deref()),
+        ];
+        let pairs = values.into_iter().filter_map(|(name, value)| Some((name, value?)));
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
+    }
+
+    /// The address of a subject on the page at `page`.
+    pub fn address(&self, page: &str, link: &str) -> String {
+        let part = |sign: char, text: &str| if text.is_empty() { String::new() } else { format!("{sign}{text}") };
+        format!("{page}{}{}", part('?', &self.pairs()), part('#', link))
+    }
+
+    /// HTML that shows a subject in another page: a figure where its script runs, and a frame where it does not.
+    pub fn snippet(&self, page: &str, link: &str, title: &str, language: Language) -> String {
+        let site = page.rsplit_once("lab/").map_or(page, |(site, _)| site);
+        let spoken = say!(language, "en", "zh");
+        let pairs = self.pairs();
+        let frame = format!("{page}?embed&language={spoken}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
+        let promise = self.consistency.as_deref().map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
+        let (view, promise) = (view_key(self.view.unwrap_or(View::Operations)), promise.unwrap_or_default());
+        let [site, link, title, frame] = [site, link, title, &frame].map(escaped);
+        format!(
+            "<div data-switchyard=\"{link}\" data-views=\"{view}\"{promise} data-language=\"{spoken}\" data-autoplay=\"true\">\n\
+             <details><summary>{title}</summary><iframe src=\"{frame}\" title=\"{title}\" width=\"100%\" height=\"640\" loading=\"lazy\"></iframe></details>\n\
+             <script async src=\"{site}embed.js\"></script>\n</div>"
+        )
+    }
+}
+
+/// A text within HTML, on one line: an empty line would end a snippet in Markdown.
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\n', " ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_reads_back_as_it_was_written() {
+        let query = Query { view: Some(View::Messages), consistency: Some("causal".into()), key: Some("a&b #".into()) };
+        let address = query.address("lab/", "x1.a");
+        assert_eq!(address, "lab/?view=messages&consistency=causal&key=a%26b+%23#x1.a");
+        assert_eq!(Query::read(&address["lab/".len()..address.len() - "#x1.a".len()]), query);
+        assert_eq!(Query::read("?embed&view=stage&key=").address("lab/", ""), "lab/");
+    }
+
+    #[test]
+    fn a_title_stays_text_in_the_snippet() {
+        let snippet = Query::default().snippet("https://example.org/lab/lab/", "lock", "\"><b>\n\n", Language::Zh);
+        assert!(snippet.contains("<summary>&quot;&gt;&lt;b&gt;  </summary>"), "{snippet}");
+        assert!(snippet.contains("src=\"https://example.org/lab/lab/?embed&amp;language=zh#lock\""), "{snippet}");
+        assert!(snippet.contains("src=\"https://example.org/lab/embed.js\""), "{snippet}");
+    }
+}

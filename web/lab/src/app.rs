@@ -1,0 +1,382 @@
+//! The state of the page: what is wished for, and what is shown.
+//!
+//! One request for a picture is on its way at a time. Wishes that change meanwhile, as when a window is resized, become one
+//! further request. A source that is refused leaves the last picture in its place.
+
+mod figure;
+mod frame;
+
+use crate::address::Query;
+use crate::browser::{self, Resizes};
+use crate::controls::lost;
+use crate::host;
+use crate::line::{Line, Source};
+use crate::protocol::{About, Catalogue, Reply, Request, Shown, Wish};
+use gloo_events::{EventListener, EventListenerOptions};
+use std::rc::Rc;
+use switchyard_diagram::{Drawing, Language, Theme};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{DragEvent, Element, Event, File, MessageEvent};
+use yew::{Component, Context, Html, NodeRef};
+
+/// The most bytes of a file, as on the command line.
+const FILE_MAX: f64 = 10_000_000.0;
+/// The width of a picture that is saved.
+const SAVED_WIDTH: u32 = 960;
+
+/// Where a source comes from.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Origin {
+    /// The address, which need not be written again.
+    Address,
+    /// The list of built-ins.
+    Chooser,
+    /// A file of this name.
+    File(String),
+    /// The editor, which shows its own errors.
+    Editor,
+    /// A search. The searches stay with the subject that they were started on.
+    Search,
+}
+
+/// A source, and how it is looked at.
+#[derive(Clone, PartialEq)]
+struct Look {
+    source: Source,
+    origin: Origin,
+    query: Query,
+    window: Option<(i64, i64)>,
+}
+
+/// What is on the screen.
+struct Seen {
+    look: Look,
+    /// Without its drawing.
+    shown: Shown,
+    drawing: Option<Rc<Drawing>>,
+}
+
+/// What the searches are about.
+struct Searched {
+    source: Source,
+    about: About,
+    condition: String,
+    /// Counts subjects: the searches of another one begin anew.
+    number: usize,
+}
+
+/// What happens to the page.
+pub enum Message {
+    Open(Source, Origin),
+    OpenFile(File),
+    Unreadable(String),
+    Navigated,
+    Choose(Query),
+    Window(Option<(i64, i64)>),
+    Condition(String),
+    Resized,
+    SwitchLanguage,
+    SwitchEditor,
+    SaveFigure,
+    SaveText,
+    Heard(Reply),
+    Ordered(MessageEvent),
+}
+
+/// The page.
+pub struct Lab {
+    language: Language,
+    embedded: bool,
+    editing: bool,
+    catalogue: Catalogue,
+    wished: Look,
+    /// The request for a picture that is on its way.
+    asked: Option<(Look, Wish)>,
+    seen: Option<Seen>,
+    searched: Option<Searched>,
+    error: Option<(Origin, String)>,
+    line: Option<Line>,
+    /// The element whose width the picture has.
+    sheet: NodeRef,
+    width: u32,
+    /// What gets the focus after the next render.
+    focus: Option<&'static str>,
+    _resizes: Option<Resizes>,
+    _listeners: [EventListener; 4],
+}
+
+fn addressed() -> Look {
+    let query = Query::read(&browser::window().location().search().unwrap_or_default());
+    Look { source: browser::fragment(), origin: Origin::Address, query, window: None }
+}
+
+impl Component for Lab {
+    type Message = Message;
+    type Properties = ();
+
+    fn create(cx: &Context<Self>) -> Self {
+        let on = |name: &'static str, message: fn(&Event) -> Option<Message>| {
+            let (link, options) = (cx.link().clone(), EventListenerOptions::enable_prevent_default());
+            EventListener::new_with_options(&browser::window(), name, options, move |event| {
+                link.send_message_batch(message(event).into_iter().collect());
+            })
+        };
+        let listeners = [
+            on("popstate", |_| Some(Message::Navigated)),
+            on("message", |event| Some(Message::Ordered(event.clone().unchecked_into()))),
+            on("dragover", |event| dragged(event).and(None)),
+            on("drop", |event| dragged(event).map(Message::OpenFile)),
+        ];
+        Self {
+            language: browser::language(),
+            embedded: browser::is_embedded(),
+            editing: false,
+            catalogue: Catalogue::default(),
+            wished: addressed(),
+            asked: None,
+            seen: None,
+            searched: None,
+            error: None,
+            line: None,
+            sheet: NodeRef::default(),
+            width: 0,
+            focus: None,
+            _resizes: None,
+            _listeners: listeners,
+        }
+    }
+
+    fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Open(source, origin) => {
+                // An edited history is held against the same promise.
+                let consistency = self.wished.query.consistency.clone().filter(|_| origin == Origin::Editor);
+                let query = Query { consistency, ..Query::default() };
+                self.wish(cx, Look { source, origin, query, window: None });
+            }
+            Message::OpenFile(file) => cx.link().send_future(read(file, self.language)),
+            Message::Unreadable(error) => self.error = Some((Origin::Chooser, error)),
+            Message::Navigated => self.wish(cx, addressed()),
+            Message::Choose(query) => self.wish(cx, Look { query, window: None, ..self.wished.clone() }),
+            Message::Window(window) => self.wish(cx, Look { window, ..self.wished.clone() }),
+            Message::Condition(condition) => {
+                self.searched.iter_mut().for_each(|it| it.condition.clone_from(&condition))
+            }
+            Message::Resized => return self.on_resize(cx),
+            Message::SwitchLanguage => {
+                self.language = if self.language == Language::En { Language::Zh } else { Language::En };
+                browser::set_language(self.language);
+                self.ask(cx);
+            }
+            Message::SwitchEditor => {
+                self.editing = !self.editing;
+                self.focus = self.editing.then_some("#editor");
+            }
+            Message::SaveFigure => self.ask_for_figure(cx),
+            Message::SaveText => self.save_text(),
+            Message::Heard(reply) => self.on_reply(cx, reply),
+            Message::Ordered(event) => {
+                if self.embedded {
+                    host::answer(&event, self.seen.as_ref().and_then(|seen| seen.shown.story.as_ref()));
+                }
+                return false;
+            }
+        }
+        true
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        if self.embedded { self.embedded_page(cx) } else { self.page(cx) }
+    }
+
+    fn rendered(&mut self, cx: &Context<Self>, first: bool) {
+        if first && let Some(sheet) = self.sheet.cast::<Element>() {
+            self._resizes = Resizes::of(&sheet, cx.link().callback(|()| Message::Resized));
+            // A browser reports no sizes in a frame that is hidden or out of sight.
+            cx.link().send_message(Message::Resized);
+        }
+        if let Some(selector) = self.focus.take() {
+            browser::focus(selector);
+        }
+        if self.embedded {
+            host::tell_height();
+        }
+    }
+}
+
+impl Lab {
+    fn wish(&mut self, cx: &Context<Self>, look: Look) {
+        self.wished = look;
+        self.error = None;
+        self.ask(cx);
+    }
+
+    fn request(&self, look: &Look) -> Wish {
+        let Query { view, consistency, key } = look.query.clone();
+        let (window, width, language) = (look.window, self.width, self.language);
+        Wish { consistency, view, key, window, width, language, theme: Theme::Page }
+    }
+
+    fn line(&mut self, cx: &Context<Self>) -> &Line {
+        self.line.get_or_insert_with(|| Line::open(cx.link().callback(Message::Heard)))
+    }
+
+    fn ask(&mut self, cx: &Context<Self>) {
+        if self.asked.is_none() {
+            let (look, wish) = (self.wished.clone(), self.request(&self.wished));
+            self.line(cx).ask(&Request::Show(wish.clone()), &look.source);
+            self.asked = Some((look, wish));
+        }
+    }
+
+    fn on_resize(&mut self, cx: &Context<Self>) -> bool {
+        if self.embedded {
+            host::tell_height();
+        }
+        let width = self.sheet.cast::<Element>().map_or(0, |sheet| sheet.client_width()).max(240).unsigned_abs();
+        let changed = std::mem::replace(&mut self.width, width) != width;
+        if changed && (self.seen.is_some() || self.error.is_none()) {
+            self.ask(cx);
+        }
+        changed
+    }
+
+    fn on_reply(&mut self, cx: &Context<Self>, reply: Reply) {
+        let outcome = match reply {
+            Reply::Ready(catalogue) => return self.catalogue = catalogue,
+            Reply::Figure(svg) => return self.save(&svg.into(), "svg"),
+            Reply::Shown(shown) => Ok(*shown),
+            Reply::Refused(error) => Err(error),
+            Reply::Lost(reason) => {
+                self.line = None;
+                Err(lost(self.language, &reason))
+            }
+            _ => return,
+        };
+        let (look, wish) = self.asked.take().unwrap_or_else(|| (self.wished.clone(), self.request(&self.wished)));
+        let outdated = look != self.wished;
+        let redraw = outcome.is_ok() && wish != self.request(&self.wished);
+        match outcome {
+            _ if outdated => {}
+            Ok(shown) => self.show(look, shown),
+            Err(error) => self.refuse(look.origin, error),
+        }
+        if outdated || redraw {
+            self.ask(cx);
+        }
+    }
+
+    fn show(&mut self, look: Look, mut shown: Shown) {
+        let is_new = self.seen.as_ref().is_none_or(|seen| seen.look.source != look.source);
+        if is_new && look.origin == Origin::Search {
+            self.focus = Some("#headline");
+        } else if is_new && self.searched.as_ref().is_none_or(|searched| searched.source != look.source) {
+            let condition = shown.about.conditions.first().map(|it| it.en.clone()).unwrap_or_default();
+            let number = self.searched.as_ref().map_or(0, |searched| searched.number + 1);
+            self.searched =
+                Some(Searched { source: look.source.clone(), about: shown.about.clone(), condition, number });
+        }
+        if self.embedded && self.seen.is_none() {
+            host::tell_ready(shown.story.as_ref());
+        }
+        let entry = is_new && look.origin != Origin::Address;
+        let drawing = shown.drawing.take().map(Rc::new);
+        self.seen = Some(Seen { look, shown, drawing });
+        browser::document().set_title(&format!("{} · Switchyard", self.title()));
+        if !self.embedded {
+            self.write_address(entry);
+        }
+    }
+
+    fn refuse(&mut self, origin: Origin, error: String) {
+        let error = if let Origin::File(name) = &origin { format!("{name}: {error}") } else { error };
+        match &self.seen {
+            Some(seen) => self.wished = seen.look.clone(),
+            None if self.embedded => host::tell_failure(&error),
+            None => {}
+        }
+        self.error = Some((origin, error));
+    }
+
+    /// What stands after the `#`.
+    fn link(&self) -> Option<&str> {
+        self.seen.as_ref()?.shown.about.link.as_deref()
+    }
+
+    /// The whole address of what is seen.
+    fn address(&self) -> Option<String> {
+        Some(self.seen.as_ref()?.look.query.address(&browser::page(), self.link()?))
+    }
+
+    /// Another subject is an `entry` of the browser's history; another look at the same one is not.
+    fn write_address(&self, entry: bool) {
+        let address = self.address().unwrap_or_else(browser::page);
+        let window = browser::window();
+        if let Ok(history) = window.history()
+            && window.location().href().is_ok_and(|there| there != address)
+        {
+            let write =
+                if entry { web_sys::History::push_state_with_url } else { web_sys::History::replace_state_with_url };
+            let _ = write(&history, &JsValue::NULL, "", Some(&address));
+        }
+    }
+
+    fn title(&self) -> &str {
+        match &self.seen {
+            Some(Seen { look: Look { origin: Origin::File(name), .. }, .. }) => name,
+            Some(seen) => seen.shown.about.title.of(self.language),
+            None => "",
+        }
+    }
+
+    fn ask_for_figure(&mut self, cx: &Context<Self>) {
+        let Some(seen) = &self.seen else { return };
+        let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
+        let wish = Wish { theme, width: SAVED_WIDTH, ..self.request(&seen.look) };
+        let source = seen.look.source.clone();
+        self.line(cx).ask(&Request::Figure(wish), &source);
+    }
+
+    fn save_text(&mut self) {
+        let Some(Seen { look, shown, .. }) = &self.seen else { return };
+        let about = &shown.about;
+        let is_scenario = about.on_playground || about.explorable || !about.conditions.is_empty();
+        let text = about.text.as_deref().map_or_else(|| look.source.clone(), Source::from);
+        self.save(&text, if is_scenario { "yaml" } else { "txt" });
+    }
+
+    fn save(&mut self, text: &Source, ending: &str) {
+        let name = self.link().filter(|link| !link.contains('.')).unwrap_or("switchyard");
+        if let Err(error) = browser::save(text, &format!("{name}.{ending}")) {
+            self.error = Some((Origin::Chooser, browser::message(&error)));
+        }
+    }
+}
+
+/// The first file of a drop. A drag of files is kept from the browser, which would leave the page for them.
+fn dragged(event: &Event) -> Option<File> {
+    let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
+    if data.types().includes(&"Files".into(), 0) {
+        event.prevent_default();
+    }
+    data.files()?.get(0)
+}
+
+async fn read(file: File, language: Language) -> Message {
+    let name = file.name();
+    if file.size() > FILE_MAX {
+        return Message::Unreadable(say!(
+            language,
+            "{name}: the file has more than 10 MB.",
+            "{name}：文件超过 10 MB。"
+        ));
+    }
+    match JsFuture::from(file.text()).await {
+        Ok(_) if file.size() == 0.0 => {
+            Message::Unreadable(say!(language, "{name}: the file is empty.", "{name}：文件是空的。"))
+        }
+        Ok(text) => Message::Open(text.unchecked_into(), Origin::File(name)),
+        Err(error) => Message::Unreadable(format!("{name}: {}", browser::message(&error))),
+    }
+}

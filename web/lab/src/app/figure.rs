@@ -1,0 +1,154 @@
+//! The figure: headline, choices, picture and reasons.
+
+use super::{Lab, Message, Seen};
+use crate::address::{Query, view_key};
+use crate::controls::{Select, icon, verdict_sign};
+use crate::picture::Picture;
+use crate::window::Move;
+use std::rc::Rc;
+use switchyard_diagram::{Drawing, Story, View};
+use yew::{Context, Html, html};
+
+/// A picture with no more stops than this needs no closer look.
+const FEW: usize = 12;
+
+impl Lab {
+    /// What stands on the sheet.
+    pub(super) fn figure(&self, cx: &Context<Self>) -> Html {
+        let language = self.language;
+        let Some(seen) = &self.seen else {
+            let words = match self.error {
+                Some(_) => say!(language, "There is nothing to show.", "没有可显示的内容。"),
+                None => say!(language, "Loading the laboratory …", "正在加载实验室……"),
+            };
+            return html! { <h2 id="headline" class="loading" tabindex="-1">{ words }</h2> };
+        };
+        let Some(story) = &seen.shown.story else { return self.elsewhere() };
+        html! {
+            <>
+                <div class="verdict" role="status">
+                    <h2 id="headline" data-testid="headline" tabindex="-1">
+                        if story.holds.is_some() { { verdict_sign(story.holds) } }
+                        <span>{ &story.headline }</span>
+                    </h2>
+                    <p class="soft" data-testid="summary">{ &story.summary }</p>
+                </div>
+                if !self.embedded { { self.choices(cx, seen) } }
+                if let Some(drawing) = &seen.drawing {
+                    <Picture id="picture" label={story.headline.clone()} drawing={Rc::clone(drawing)} {language} />
+                }
+                { reasons(story) }
+                if let Some(drawing) = &seen.drawing { <p class="legend">{ &drawing.legend }</p> }
+            </>
+        }
+    }
+
+    /// A scenario of the scheduler is hunted here, and watched on the playground.
+    fn elsewhere(&self) -> Html {
+        let language = self.language;
+        html! {
+            <div class="verdict">
+                <h2 id="headline" data-testid="headline" tabindex="-1">{ say!(language, "This is a scenario of the scheduler.", "这是调度器的场景。") }</h2>
+                <p class="soft">{ say!(language, "The laboratory searches its runs, and the playground shows them.", "实验室负责搜索它的运行，实验台负责显示。") }</p>
+                if let Some(link) = self.link() {
+                    <p><a class="button" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在实验台中打开") }</a></p>
+                }
+            </div>
+        }
+    }
+
+    fn choices(&self, cx: &Context<Self>, seen: &Seen) -> Html {
+        let (language, shown) = (self.language, &seen.shown);
+        let choose = |change: fn(&mut Query, String)| {
+            let query = self.wished.query.clone();
+            cx.link().callback(move |value| {
+                let mut query = query.clone();
+                change(&mut query, value);
+                Message::Choose(query)
+            })
+        };
+        let consistency =
+            shown.consistency.as_ref().map(|judged| self.wished.query.consistency.as_ref().unwrap_or(judged));
+        let promise = self.catalogue.promises.iter().find(|promise| Some(&promise.key) == consistency);
+        let key = self.wished.query.key.as_ref().filter(|key| shown.keys.contains(key)).cloned().unwrap_or_default();
+        html! {
+            <div class="choices">
+                <div class="row">
+                    if shown.views.len() > 1 {
+                        <div class="views" role="group" aria-label={say!(language, "View", "视图")}>
+                            { for shown.views.iter().map(|view| self.view_button(cx, *view, shown.view)) }
+                        </div>
+                    }
+                    if let Some(promise) = promise {
+                        <span class="field">
+                            <label for="promise">{ say!(language, "Promise", "承诺") }</label>
+                            <Select id="promise" value={promise.key.clone()} choose={choose(|query, key| query.consistency = Some(key))}>
+                                { for self.catalogue.promises.iter().map(|it| html! { <option value={it.key.clone()}>{ it.name.of(language) }</option> }) }
+                            </Select>
+                        </span>
+                    }
+                    if shown.keys.len() > 1 && shown.view == Some(View::Operations) {
+                        <span class="field">
+                            <label for="key">{ say!(language, "Key", "键") }</label>
+                            <Select id="key" value={key} choose={choose(|query, key| query.key = Some(key).filter(|key| !key.is_empty()))}>
+                                <option value="">{ say!(language, "automatic", "自动") }</option>
+                                { for shown.keys.iter().map(|key| html! { <option value={key.clone()}>{ key }</option> }) }
+                            </Select>
+                        </span>
+                    }
+                    if let Some(drawing) = &seen.drawing { { self.moves(cx, drawing) } }
+                </div>
+                if let Some(promise) = promise { <p class="soft" data-testid="definition">{ promise.definition.of(language) }</p> }
+            </div>
+        }
+    }
+
+    fn view_button(&self, cx: &Context<Self>, view: View, shown: Option<View>) -> Html {
+        let query = Query { view: Some(view), ..self.wished.query.clone() };
+        let onclick = cx.link().callback(move |_| Message::Choose(query.clone()));
+        let name = match view {
+            View::Operations => say!(self.language, "Operations", "操作"),
+            View::Messages => say!(self.language, "Messages", "消息"),
+        };
+        html! { <button data-testid={view_key(view)} aria-pressed={(shown == Some(view)).to_string()} {onclick}>{ name }</button> }
+    }
+
+    fn moves(&self, cx: &Context<Self>, drawing: &Drawing) -> Html {
+        let language = self.language;
+        let is_whole = Move::Wider.of(drawing.window, drawing.whole).is_none();
+        if is_whole && drawing.stops.len() <= FEW && self.wished.window.is_none() {
+            return Html::default();
+        }
+        // A button that is `disabled` would lose the focus at the end of the history.
+        let button = |id: &'static str, label: String, path, window: Option<Option<(i64, i64)>>| {
+            let onclick = cx.link().batch_callback(move |_| window.map(Message::Window));
+            html! {
+                <button data-testid={id} title={label.clone()} aria-label={label} aria-disabled={window.is_none().to_string()} {onclick}>{ icon(path) }</button>
+            }
+        };
+        let after = |change: Move| change.of(drawing.window, drawing.whole).map(Some);
+        html! {
+            <div class="moves" role="group" aria-label={say!(language, "Time", "时间")}>
+                { button("earlier", say!(language, "Earlier", "更早"), "M10 3 5 8l5 5", after(Move::Earlier)) }
+                { button("later", say!(language, "Later", "更晚"), "M6 3l5 5-5 5", after(Move::Later)) }
+                { button("wider", say!(language, "Zoom out", "缩小"), "M3 8h10", after(Move::Wider)) }
+                { button("closer", say!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::Closer)) }
+                { button("reset", say!(language, "As at first", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.wished.window.map(|_| None)) }
+            </div>
+        }
+    }
+}
+
+fn reasons(story: &Story) -> Html {
+    let reason = |(question, answer): &(String, String)| html! { <div><dt>{ question }</dt><dd>{ answer }</dd></div> };
+    html! {
+        <>
+            if !story.reasons.is_empty() {
+                <dl class="reasons" data-testid="reasons">{ for story.reasons.iter().map(reason) }</dl>
+            }
+            if !story.facts.is_empty() {
+                <ul class="facts" data-testid="facts">{ for story.facts.iter().map(|fact| html! { <li>{ fact }</li> }) }</ul>
+            }
+        </>
+    }
+}

@@ -1,0 +1,200 @@
+//! Where the parts of the page stand: the bar on top, the subject, the figure, and the searches beside it.
+
+use super::{Lab, Message, Origin, Searched, Seen};
+use crate::address::Query;
+use crate::browser;
+use crate::controls::{Select, icon, problem};
+use crate::editor::Editor;
+use crate::explore::Explore;
+use crate::futures::Futures;
+use crate::hunt::Hunt;
+use crate::share::Share;
+use switchyard_diagram::Text;
+use web_sys::HtmlInputElement;
+use yew::{Context, Event, Html, MouseEvent, TargetCast, html};
+
+impl Lab {
+    /// The whole page.
+    pub(super) fn page(&self, cx: &Context<Self>) -> Html {
+        let language = self.language;
+        let (in_editor, elsewhere) = match &self.error {
+            Some((Origin::Editor, error)) if self.editing => (Some(error.clone()), None),
+            error => (None, error.as_ref().map(|(_, error)| error)),
+        };
+        let text = self.seen.as_ref().and_then(|seen| seen.shown.about.text.clone()).unwrap_or_default();
+        let run = cx.link().callback(|text: String| Message::Open(text.into(), Origin::Editor));
+        html! {
+            <>
+                { self.top(cx) }
+                <main class="parts">
+                    <div class="bench">
+                        { self.subject(cx) }
+                        if let Some(error) = elsewhere { { problem("error", error) } }
+                        <section class="card" aria-labelledby="headline" aria-busy={self.asked.is_some().to_string()}>
+                            <div ref={&self.sheet}>{ self.figure(cx) }</div>
+                        </section>
+                        if self.editing { <Editor {text} error={in_editor} {language} {run} /> }
+                        if let (Some(seen), Some(searched)) = (&self.seen, &self.searched) { { self.futures(seen, searched) } }
+                    </div>
+                    <div class="side">
+                        if let Some(searched) = &self.searched { { self.searches(cx, searched) } }
+                        if let Some(seen) = &self.seen { { self.share(cx, seen) } }
+                        { self.files() }
+                    </div>
+                </main>
+            </>
+        }
+    }
+
+    /// The figure alone, for a frame in another page.
+    pub(super) fn embedded_page(&self, cx: &Context<Self>) -> Html {
+        html! {
+            <main class="embedded">
+                <div ref={&self.sheet}>
+                    if let Some((_, error)) = &self.error { { problem("error", error) } }
+                    { self.figure(cx) }
+                    if let Some(address) = self.address() {
+                        <p class="open"><a href={address} target="_blank" rel="noopener" data-testid="open-lab">
+                            { say!(self.language, "Open in Switchyard", "在 Switchyard 中打开") }
+                        </a></p>
+                    }
+                </div>
+            </main>
+        }
+    }
+
+    fn top(&self, cx: &Context<Self>) -> Html {
+        let language = self.language;
+        // The address belongs to the subject, so the focus moves without it.
+        let skip = |event: MouseEvent| {
+            event.prevent_default();
+            browser::focus("#headline");
+        };
+        let theme = say!(language, "Light or dark", "浅色或深色");
+        html! {
+            <header class="top">
+                <a class="skip" href="#headline" onclick={skip}>{ say!(language, "Skip to the picture", "跳到图") }</a>
+                <a class="logo" href={say!(language, "../", "../zh/")} aria-label="Switchyard">
+                    <svg viewBox="0 0 24 24" aria-hidden="true">
+                        <path d="M3 5h18M3 19h18M6 19 18 5" fill="none" stroke="var(--accent)" stroke-width="2.4" stroke-linecap="round" />
+                        <circle cx="12" cy="12" r="2.6" fill="var(--class-2)" />
+                    </svg>
+                    <span>{ "Switchyard" }</span>
+                </a>
+                <h1>{ say!(language, "Laboratory", "实验室") }</h1>
+                <nav class="tools" aria-label="Switchyard">
+                    <a class="wide" href="../play/">{ say!(language, "Playground", "实验台") }</a>
+                    <a href={say!(language, "../learn/en/linearizable.html", "../learn/zh/linearizable.html")}>{ say!(language, "Lesson", "课程") }</a>
+                    <button data-testid="language" lang={say!(language, "zh-CN", "en")} onclick={cx.link().callback(|_| Message::SwitchLanguage)}>
+                        { say!(language, "中文", "English") }
+                    </button>
+                    <button data-testid="theme" title={theme.clone()} aria-label={theme} onclick={|_| browser::switch_theme()}>
+                        <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z" /></svg>
+                    </button>
+                </nav>
+            </header>
+        }
+    }
+
+    /// The chooser of built-ins, the buttons for files and text, and what the subject is about.
+    fn subject(&self, cx: &Context<Self>) -> Html {
+        let language = self.language;
+        let line =
+            |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.of(language) }</option> };
+        let group = |(title, lines): &(Text, Vec<(String, Text)>)| {
+            html! { <optgroup label={title.of(language).to_owned()}>{ for lines.iter().map(line) }</optgroup> }
+        };
+        let chosen = match self.wished.origin {
+            Origin::Chooser => self.wished.source.as_string(),
+            _ => self.link().map(str::to_owned),
+        };
+        let mut builtins = self.catalogue.groups.iter().flat_map(|(_, lines)| lines);
+        let value = chosen.filter(|chosen| builtins.any(|(name, _)| name == chosen)).unwrap_or_default();
+        let choose = cx.link().callback(|name: String| Message::Open(name.into(), Origin::Chooser));
+        let onchange = cx.link().batch_callback(|event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            let file = input.files()?.get(0);
+            // The same file may be chosen again after a change.
+            input.set_value("");
+            file.map(Message::OpenFile)
+        });
+        let summary = self.seen.as_ref().map_or("", |seen| seen.shown.about.summary.of(language));
+        let is_finding = self.seen.as_ref().is_some_and(|seen| seen.look.origin == Origin::Search);
+        let searched = self.searched.as_ref().filter(|_| is_finding);
+        html! {
+            <div class="subject">
+                <div class="row">
+                    <label class="unseen" for="scenario">{ say!(language, "Scenario", "场景") }</label>
+                    <Select id="scenario" value={value.clone()} {choose}>
+                        <option value="" disabled=true hidden={!value.is_empty()}>{ self.title() }</option>
+                        { for self.catalogue.groups.iter().map(group) }
+                    </Select>
+                    <label class="button">
+                        { icon("M2 12.5v-9h4l1.5 2H14v7z") }{ say!(language, "Open a file", "打开文件") }
+                        <input class="unseen" type="file" data-testid="open" {onchange} />
+                    </label>
+                    <button data-testid="edit" aria-expanded={self.editing.to_string()} onclick={cx.link().callback(|_| Message::SwitchEditor)}>
+                        { icon("M2.5 13.5l.8-3.2 7.7-7.8 2.5 2.5-7.8 7.7z") }{ say!(language, "Edit", "编辑") }
+                    </button>
+                </div>
+                <p class="soft" data-testid="about">
+                    if let Some(source) = searched.map(|searched| searched.source.clone()) {
+                        { say!(language, "The search found this run. ", "这是搜索找到的运行。") }
+                        <button class="link" data-testid="back" onclick={cx.link().callback(move |_| Message::Open(source.clone(), Origin::Address))}>
+                            { say!(language, "Back to the scenario", "返回原场景") }
+                        </button>
+                    } else {
+                        { summary }
+                    }
+                </p>
+            </div>
+        }
+    }
+
+    fn searches(&self, cx: &Context<Self>, Searched { source, about, condition, number }: &Searched) -> Html {
+        let language = self.language;
+        let show = cx.link().callback(|text: String| Message::Open(text.into(), Origin::Search));
+        let choose = cx.link().callback(Message::Condition);
+        html! {
+            <div key={*number} class="searches">
+                if !about.conditions.is_empty() {
+                    <Hunt source={source.clone()} conditions={about.conditions.clone()} condition={condition.clone()} {language} {choose} show={&show} />
+                }
+                if about.explorable { <Explore source={source.clone()} {language} {show} /> }
+            </div>
+        }
+    }
+
+    /// Futures are sampled from a run that has chance in it; a schedule or a model has none.
+    fn futures(&self, seen: &Seen, Searched { about, condition, .. }: &Searched) -> Html {
+        let run = &seen.shown.about;
+        if run.conditions.is_empty() || run.explorable || condition.is_empty() {
+            return Html::default();
+        }
+        let suggested = about.conditions.iter().find(|it| it.en == *condition);
+        let worded = suggested.map_or(condition.as_str(), |it| it.of(self.language)).to_owned();
+        html! { <Futures source={seen.look.source.clone()} condition={condition.clone()} {worded} wish={self.request(&seen.look)} /> }
+    }
+
+    fn share(&self, cx: &Context<Self>, seen: &Seen) -> Html {
+        let query = Query { view: seen.shown.view, ..seen.look.query.clone() };
+        let link = self.link().filter(|_| seen.drawing.is_some());
+        let snippet = link.map(|link| query.snippet(&browser::page(), link, self.title(), self.language));
+        let save_figure = seen.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));
+        let save_text = cx.link().callback(|_| Message::SaveText);
+        html! { <Share address={self.address()} {snippet} {save_figure} {save_text} language={self.language} /> }
+    }
+
+    fn files(&self) -> Html {
+        html! {
+            <section aria-labelledby="files-title">
+                <h2 id="files-title">{ say!(self.language, "Your own files", "你自己的文件") }</h2>
+                <p class="soft">{ say!(
+                    self.language,
+                    "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV table, a ShiViz log, an OpenTelemetry trace, or a scenario. It is read in this browser and sent nowhere.",
+                    "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 表格，ShiViz 日志，OpenTelemetry 追踪数据，或者场景文件。文件只在本浏览器中读取，不会发往别处。"
+                ) }</p>
+            </section>
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! The subject's text, to be changed and run again.
+
+use crate::controls::problem;
+use switchyard_diagram::Language;
+use web_sys::HtmlTextAreaElement;
+use yew::{
+    Callback, Html, InputEvent, KeyboardEvent, Properties, TargetCast, component, html, use_effect_with, use_node_ref,
+    use_state_eq,
+};
+
+/// What is edited.
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The text that is shown; a draft begins anew when it changes.
+    pub text: String,
+    /// Why the draft that was run last is refused.
+    pub error: Option<String>,
+    /// Of the labels.
+    pub language: Language,
+    /// The draft is to be run.
+    pub run: Callback<String>,
+}
+
+/// The text with the numbers of its lines. An error marks its line and puts the caret there.
+#[component]
+pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
+    let (node, draft) = (use_node_ref(), use_state_eq(|| text.clone()));
+    let reset = draft.setter();
+    use_effect_with(text.clone(), move |text| reset.set(text.clone()));
+    let lines = draft.split('\n').count();
+    let wrong = error.as_deref().and_then(line_of).filter(|line| (1..=lines).contains(line));
+    let field = node.clone();
+    use_effect_with((wrong, error.clone()), move |(wrong, _)| {
+        if let (Some(line), Some(field)) = (wrong, field.cast::<HtmlTextAreaElement>()) {
+            let before = field.value().split_inclusive('\n').take(line - 1).flat_map(str::encode_utf16).count() as u32;
+            let _ = field.set_selection_range(before, before).and_then(|()| field.focus());
+        }
+    });
+    let write = draft.setter();
+    let oninput = move |event: InputEvent| write.set(event.target_unchecked_into::<HtmlTextAreaElement>().value());
+    let run = {
+        let draft = draft.clone();
+        run.reform(move |()| (*draft).clone())
+    };
+    let onclick = run.reform(|_| ());
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+            run.emit(());
+        }
+    };
+    let numbers = |from: usize, to: usize| (from..=to).map(|line| format!("{line}\n")).collect::<String>();
+    let marked = wrong.unwrap_or(lines + 1);
+    html! {
+        <section class="card editing" aria-labelledby="editor-title">
+            <h2 id="editor-title">{ say!(language, "Text", "文本") }</h2>
+            <p class="soft">{ say!(
+                language,
+                "A scenario in YAML, a link of the playground, or a history: client,operation,key,value,called,answered.",
+                "可以是 YAML 场景、实验台的链接，或一段历史：client,operation,key,value,called,answered。"
+            ) }</p>
+            <div class="editor">
+                <pre aria-hidden="true">
+                    { numbers(1, marked - 1) }
+                    if let Some(line) = wrong { <mark data-testid="wrong-line">{ numbers(line, line) }</mark> }
+                    { numbers(marked + 1, lines) }
+                </pre>
+                <textarea ref={node} id="editor" data-testid="editor" aria-labelledby="editor-title" aria-invalid={error.is_some().to_string()}
+                    rows={(lines + 1).max(6).to_string()} wrap="off" spellcheck="false" autocapitalize="off" value={(*draft).clone()} {oninput} {onkeydown} />
+            </div>
+            if let Some(error) = error { { problem("editor-error", error) } }
+            <p class="row">
+                <button class="main" data-testid="run" {onclick}>{ say!(language, "Run", "运行") }</button>
+                <span class="soft keys"><kbd>{ "Ctrl" }</kbd>{ " + " }<kbd>{ "Enter" }</kbd></span>
+            </p>
+        </section>
+    }
+}
+
+/// The line that an error names.
+fn line_of(error: &str) -> Option<usize> {
+    error.split("line ").skip(1).find_map(|rest| rest.split(|sign: char| !sign.is_ascii_digit()).next()?.parse().ok())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_error_names_its_line() {
+        let errors = ["line 4, column 2: store.nodes", "the deadline is wrong (line 12)", "no line at all"];
+        assert_eq!(errors.map(line_of), [Some(4), Some(12), None]);
+    }
+}

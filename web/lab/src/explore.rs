@@ -1,0 +1,182 @@
+//! The explorer: a worker of its own visits every order of a small setting.
+
+use crate::controls::{Number, count, lost, number, problem, verdict_sign};
+use crate::line::{Line, Source};
+use crate::protocol::{Exploration, Outcome, Reply, Request};
+use switchyard_diagram::Language;
+use yew::{Callback, Component, Context, Html, NodeRef, Properties, SubmitEvent, html};
+
+/// How many states are visited unless the reader says otherwise, and at most: a worker has 4 GB or less.
+const STATES: u64 = 1_000_000;
+const STATES_MAX: u64 = 20_000_000;
+const DEPTH_MAX: u64 = 10_000;
+
+/// What is explored.
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The scenario.
+    pub source: Source,
+    /// Of the labels.
+    pub language: Language,
+    /// A path is to be shown.
+    pub show: Callback<String>,
+}
+
+/// What happens to an exploration.
+pub enum Message {
+    /// The button: it starts an exploration, or cancels the one that runs.
+    Pressed,
+    /// The worker's reply.
+    Heard(Reply),
+}
+
+/// The form, and the exploration that it started last.
+#[derive(Default)]
+pub struct Explore {
+    depth: NodeRef,
+    states: NodeRef,
+    state: State,
+}
+
+#[derive(Default)]
+enum State {
+    #[default]
+    Idle,
+    Running {
+        _line: Line,
+        seen: Exploration,
+    },
+    Cancelled(u64),
+    Over(Exploration),
+    Failed(String),
+}
+
+impl Component for Explore {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        Self::default()
+    }
+
+    fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
+        self.state = match (std::mem::take(&mut self.state), message) {
+            (State::Running { seen, .. }, Message::Pressed) => State::Cancelled(seen.states),
+            (_, Message::Pressed) => self.start(cx),
+            (State::Running { _line, .. }, Message::Heard(Reply::Exploring(seen))) => State::Running { _line, seen },
+            (_, Message::Heard(Reply::Explored(exploration))) => State::Over(exploration),
+            (_, Message::Heard(Reply::Refused(error))) => State::Failed(error),
+            (_, Message::Heard(Reply::Lost(reason))) => State::Failed(lost(cx.props().language, &reason)),
+            (state, Message::Heard(_)) => state,
+        };
+        true
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let language = cx.props().language;
+        let onsubmit = cx.link().callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Message::Pressed
+        });
+        let running = matches!(self.state, State::Running { .. });
+        let result = match &self.state {
+            State::Over(exploration) => explored(cx.props(), exploration),
+            State::Cancelled(states) => {
+                let states = count(*states);
+                html! { <p class="result">{ say!(language, "Cancelled. States visited: {states}.", "已取消。已访问 {states} 个状态。") }</p> }
+            }
+            _ => Html::default(),
+        };
+        html! {
+            <section aria-labelledby="explore-title">
+                <h2 id="explore-title">{ say!(language, "Explore every order", "遍历所有次序") }</h2>
+                <p class="soft">{ say!(
+                    language,
+                    "Visits every state that can be reached, nearest first, so a counterexample is a shortest one.",
+                    "由近及远访问所有可达的状态，因此找到的反例一定最短。"
+                ) }</p>
+                <form class="fields" {onsubmit} novalidate={running}>
+                    <Number node={&self.states} id="states" label={say!(language, "States", "状态数")} usual={count(STATES)} most={STATES_MAX} />
+                    <Number node={&self.depth} id="depth" label={say!(language, "Depth", "深度")} usual={say!(language, "any", "不限")} most={DEPTH_MAX} />
+                    <button class={(!running).then_some("main")} data-testid="explore">
+                        { if running { say!(language, "Cancel", "取消") } else { say!(language, "Explore", "遍历") } }
+                    </button>
+                </form>
+                if let State::Running { seen, .. } = &self.state { { progress(seen, language) } }
+                <div role="status" data-testid="explore-result">{ result }</div>
+                if let State::Failed(error) = &self.state { { problem("explore-error", error) } }
+            </section>
+        }
+    }
+}
+
+impl Explore {
+    fn start(&self, cx: &Context<Self>) -> State {
+        let depth = number(&self.depth).map(|depth| depth.min(DEPTH_MAX) as u32);
+        let states = number(&self.states).unwrap_or(STATES).min(STATES_MAX);
+        let line = Line::open(cx.link().callback(Message::Heard));
+        line.ask(&Request::Explore { depth, states }, &cx.props().source);
+        State::Running { _line: line, seen: Exploration::default() }
+    }
+}
+
+fn progress(seen: &Exploration, language: Language) -> Html {
+    let (states, depth) = (count(seen.states), seen.depth);
+    html! {
+        <label class="progress" data-testid="explore-progress">
+            <progress />{ say!(language, "{states} states, depth {depth}", "{states} 个状态，深度 {depth}") }
+        </label>
+    }
+}
+
+fn explored(props: &Props, exploration: &Exploration) -> Html {
+    let language = props.language;
+    let refuted = exploration.properties.iter().any(|it| it.holds == Some(false) && it.text.is_some());
+    let title = match (refuted, exploration.complete) {
+        (true, _) => say!(language, "There is a counterexample", "存在反例"),
+        (false, true) => say!(language, "Every state was visited", "已访问全部状态"),
+        (false, false) => say!(language, "Stopped at a limit", "已达到上限"),
+    };
+    html! {
+        <div class="result">
+            <h3>{ title }</h3>
+            <dl class="measured">
+                <div><dt>{ say!(language, "states", "状态") }</dt><dd>{ count(exploration.states) }</dd></div>
+                <div><dt>{ say!(language, "transitions", "转移") }</dt><dd>{ count(exploration.transitions) }</dd></div>
+                <div><dt>{ say!(language, "depth", "深度") }</dt><dd>{ exploration.depth }</dd></div>
+            </dl>
+            <ul class="properties">{ for exploration.properties.iter().map(|outcome| property(props, outcome)) }</ul>
+        </div>
+    }
+}
+
+fn property(props: &Props, outcome: &Outcome) -> Html {
+    let (language, steps) = (props.language, outcome.steps);
+    let expected = match outcome.expect.as_str() {
+        "sometimes" => say!(language, "Sometimes", "有时成立"),
+        "eventually" => say!(language, "Eventually", "最终成立"),
+        _ => say!(language, "Always", "始终成立"),
+    };
+    let verdict = match outcome.holds {
+        Some(true) => say!(language, "{expected}: yes", "{expected}：是"),
+        Some(false) => say!(language, "{expected}: no", "{expected}：否"),
+        None => say!(language, "{expected}: not decided", "{expected}：未能判定"),
+    };
+    let (id, path) = match outcome.holds {
+        Some(false) => {
+            ("counterexample", say!(language, "Show the {steps}-step counterexample", "显示反例（{steps} 步）"))
+        }
+        _ => ("example", say!(language, "Show the {steps}-step example", "显示例子（{steps} 步）")),
+    };
+    html! {
+        <li>
+            { verdict_sign(outcome.holds) }
+            <div>
+                { outcome.name.of(language) }<small>{ verdict }</small>
+                if let Some(text) = outcome.text.clone() {
+                    <button data-testid={id} onclick={props.show.reform(move |_| text.clone())}>{ path }</button>
+                }
+            </div>
+        </li>
+    }
+}

@@ -1,0 +1,236 @@
+//! The seed hunter: workers try ranges of seeds side by side until a condition comes true.
+
+mod ranges;
+
+use crate::browser;
+use crate::controls::{Number, count, lost, number, problem};
+use crate::line::{Line, Source};
+use crate::protocol::{Catch, Reply, Request};
+use js_sys::Date;
+use ranges::Ranges;
+use switchyard_diagram::{Language, Text};
+use web_sys::HtmlInputElement;
+use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, Properties, SubmitEvent, TargetCast, html};
+
+/// How many seeds are tried unless the reader says otherwise, and at most.
+const SEEDS: u64 = 100_000;
+const SEEDS_MAX: u64 = 1_000_000_000;
+/// Each worker has a copy of the core in memory.
+const WORKERS_MAX: usize = 8;
+
+/// What is hunted.
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The scenario.
+    pub source: Source,
+    /// The conditions that it suggests.
+    pub conditions: Vec<Text>,
+    /// The chosen one, in English.
+    pub condition: String,
+    /// Of the labels.
+    pub language: Language,
+    /// Another condition was chosen or typed.
+    pub choose: Callback<String>,
+    /// A catch is to be shown.
+    pub show: Callback<String>,
+}
+
+/// What happens to a hunt.
+pub enum Message {
+    /// The button: it starts a hunt, or cancels the one that runs.
+    Pressed,
+    /// A worker's reply.
+    Heard(usize, Reply),
+}
+
+/// The form, and the hunt that it started last.
+#[derive(Default)]
+pub struct Hunt {
+    seeds: NodeRef,
+    workers: NodeRef,
+    state: State,
+}
+
+#[derive(Default)]
+enum State {
+    #[default]
+    Idle,
+    Running {
+        lines: Vec<Line>,
+        ranges: Ranges,
+        condition: String,
+        began: f64,
+    },
+    Over {
+        ranges: Ranges,
+        seconds: f64,
+    },
+    Failed(String),
+}
+
+fn cores() -> usize {
+    (browser::window().navigator().hardware_concurrency() as usize).clamp(1, WORKERS_MAX)
+}
+
+/// One core is left to the page.
+fn usual_workers() -> usize {
+    (cores() - 1).max(1)
+}
+
+impl Component for Hunt {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        Self::default()
+    }
+
+    fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Pressed if matches!(self.state, State::Running { .. }) => self.end(),
+            Message::Pressed => self.start(cx),
+            Message::Heard(worker, reply) => self.on_reply(cx, worker, reply),
+        }
+        true
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let language = cx.props().language;
+        let onsubmit = cx.link().callback(|event: SubmitEvent| {
+            event.prevent_default();
+            Message::Pressed
+        });
+        let running = matches!(self.state, State::Running { .. });
+        html! {
+            <section aria-labelledby="hunt-title">
+                <h2 id="hunt-title">{ say!(language, "Hunt for a run", "搜寻一次运行") }</h2>
+                <p class="soft">{ say!(
+                    language,
+                    "Tries seed after seed until the condition comes true, then makes that run as short as it can.",
+                    "逐个尝试随机种子，直到条件成立，再把那次运行尽量缩短。"
+                ) }</p>
+                <form {onsubmit} novalidate={running}>
+                    { conditions(cx.props(), running) }
+                    <div class="fields">
+                        <Number node={&self.seeds} id="seeds" label={say!(language, "Seeds", "种子数")} usual={count(SEEDS)} most={SEEDS_MAX} />
+                        <Number node={&self.workers} id="workers" label={say!(language, "Workers", "线程数")} usual={usual_workers().to_string()} most={cores() as u64} />
+                        <button class={(!running).then_some("main")} data-testid="hunt">
+                            { if running { say!(language, "Cancel", "取消") } else { say!(language, "Hunt", "搜寻") } }
+                        </button>
+                    </div>
+                </form>
+                if let State::Running { ranges, .. } = &self.state { { progress(ranges, language) } }
+                <div role="status" data-testid="hunt-result">{ self.result(cx.props()) }</div>
+                if let State::Failed(error) = &self.state { { problem("hunt-error", error) } }
+            </section>
+        }
+    }
+}
+
+impl Hunt {
+    fn start(&mut self, cx: &Context<Self>) {
+        let workers = number(&self.workers).map_or_else(usual_workers, |workers| (workers as usize).clamp(1, cores()));
+        let line = |worker| Line::open(cx.link().callback(move |reply| Message::Heard(worker, reply)));
+        self.state = State::Running {
+            lines: (0..workers).map(line).collect(),
+            ranges: Ranges::new(number(&self.seeds).unwrap_or(SEEDS).min(SEEDS_MAX), workers),
+            condition: cx.props().condition.clone(),
+            began: Date::now(),
+        };
+    }
+
+    fn on_reply(&mut self, cx: &Context<Self>, worker: usize, reply: Reply) {
+        let State::Running { lines, ranges, condition, .. } = &mut self.state else { return };
+        match reply {
+            Reply::Ready(_) => {}
+            Reply::Hunted(catch) => ranges.finish(worker, catch),
+            Reply::Tried(tried) => return ranges.advance(worker, tried),
+            Reply::Refused(error) => return self.state = State::Failed(error),
+            Reply::Lost(reason) => return self.state = State::Failed(lost(cx.props().language, &reason)),
+            _ => return,
+        }
+        if let Some(seeds) = ranges.assign(worker) {
+            lines[worker].ask(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
+        } else if ranges.is_over() {
+            if let Some(catch) = ranges.best().filter(|catch| catch.playground.is_none()) {
+                cx.props().show.emit(catch.text.clone());
+            }
+            self.end();
+        }
+    }
+
+    /// Ends the workers.
+    fn end(&mut self) {
+        if let State::Running { ranges, began, .. } = std::mem::take(&mut self.state) {
+            self.state = State::Over { ranges, seconds: (Date::now() - began) / 1000.0 };
+        }
+    }
+
+    fn result(&self, props: &Props) -> Html {
+        let State::Over { ranges, seconds } = &self.state else { return Html::default() };
+        let (language, tried) = (props.language, count(ranges.tried()));
+        let words = match (ranges.is_over(), ranges.best()) {
+            (true, Some(catch)) => return caught(props, catch, *seconds),
+            (true, None) => say!(
+                language,
+                "Not found. Seeds tried: {tried}, in {seconds:.1} s. That is evidence, and no proof.",
+                "没有找到。已尝试 {tried} 个种子，用时 {seconds:.1} 秒。这是证据，但不是证明。"
+            ),
+            (false, _) => say!(language, "Cancelled. Seeds tried: {tried}.", "已取消。已尝试 {tried} 个种子。"),
+        };
+        html! { <p class="result">{ words }</p> }
+    }
+}
+
+fn conditions(props: &Props, running: bool) -> Html {
+    let language = props.language;
+    let suggested = props.conditions.iter().any(|it| it.en == props.condition);
+    let line = |condition: &Text| {
+        let sentence = condition.en.clone();
+        let onchange = props.choose.reform(move |_| sentence.clone());
+        html! {
+            <label><input type="radio" name="condition" checked={condition.en == props.condition} {onchange} />{ condition.of(language) }</label>
+        }
+    };
+    let oninput = props.choose.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
+    let own = say!(language, "Or a sentence of your own", "或者用英文自己写一个条件");
+    html! {
+        <fieldset class="conditions" disabled={running}>
+            <legend class="unseen">{ say!(language, "Condition", "条件") }</legend>
+            { for props.conditions.iter().map(line) }
+            <input type="text" data-testid="condition" aria-label={own.clone()} placeholder={own} maxlength="500" required={!suggested}
+                autocapitalize="off" spellcheck="false" {oninput} />
+        </fieldset>
+    }
+}
+
+fn progress(ranges: &Ranges, language: Language) -> Html {
+    let (tried, all) = (count(ranges.tried()), count(ranges.end()));
+    html! {
+        <label class="progress" data-testid="hunt-progress">
+            <progress max={ranges.end().to_string()} value={ranges.tried().to_string()} />
+            { say!(language, "{tried} of {all} seeds", "已尝试 {tried} 个种子，共 {all} 个") }
+        </label>
+    }
+}
+
+fn caught(props: &Props, catch: &Catch, seconds: f64) -> Html {
+    let Catch { seed, steps_before, steps, .. } = catch;
+    let (language, text) = (props.language, catch.text.clone());
+    html! {
+        <div class="result">
+            <h3>{ say!(language, "Found with seed {seed}", "用种子 {seed} 找到了") }</h3>
+            <dl class="measured">
+                <div><dt>{ say!(language, "seeds", "种子数") }</dt><dd>{ count(seed + 1) }</dd></div>
+                <div><dt>{ say!(language, "seconds", "秒") }</dt><dd>{ format!("{seconds:.1}") }</dd></div>
+                <div><dt>{ say!(language, "steps, shrunk", "步数（缩短前后）") }</dt><dd>{ format!("{steps_before} → {steps}") }</dd></div>
+            </dl>
+            <ol class="storyboard">{ for catch.storyboard.iter().map(|step| html! { <li>{ step.of(language) }</li> }) }</ol>
+            if let Some(link) = &catch.playground {
+                <a class="button main" data-testid="catch" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在实验台中打开") }</a>
+            } else {
+                <button data-testid="catch" onclick={props.show.reform(move |_| text.clone())}>{ say!(language, "Show this run", "显示这次运行") }</button>
+            }
+        </div>
+    }
+}

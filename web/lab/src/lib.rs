@@ -1,0 +1,46 @@
+//! The laboratory's page, `lab/` on the site.
+//!
+//! The page runs, judges and draws nothing. Workers do (`worker/`), so this program is small and a search blocks no frame.
+//!
+//! | module | job |
+//! | --- | --- |
+//! | [`protocol`], `line` | requests and replies, and the page's end of a worker |
+//! | `address` | what the address says, and the snippet for other pages |
+//! | `app` | the state of the page, and its frame |
+//! | `picture`, `window` | a drawing with its stops, and the part of time that it shows |
+//! | `editor`, `share` | the text of the subject, and what leaves the page |
+//! | `hunt`, `explore`, `futures` | the three searches |
+//! | `host` | messages to and from the page around an embedded figure |
+//! | `controls`, `browser` | shared fields, and the browser's interfaces |
+
+/// The words of one language, from two format strings that name their arguments.
+macro_rules! say {
+    ($language:expr, $en:literal, $zh:literal $(,)?) => {
+        match $language {
+            switchyard_diagram::Language::En => std::fmt::format(format_args!($en)),
+            switchyard_diagram::Language::Zh => std::fmt::format(format_args!($zh)),
+        }
+    };
+}
+
+pub mod protocol;
+mod line;
+mod address;
+mod app;
+mod picture;
+mod window;
+mod editor;
+mod share;
+mod hunt;
+mod explore;
+mod futures;
+mod host;
+mod controls;
+mod browser;
+
+/// Puts the page in the place of the frame that was painted before the program came.
+pub fn start() {
+    if let Some(root) = browser::element("#lab") {
+        yew::Renderer::<app::Lab>::with_root(root).render();
+    }
+}

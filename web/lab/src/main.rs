@@ -1,0 +1,5 @@
+//! The program of the laboratory's page.
+
+fn main() {
+    switchyard_lab::start();
+}

@@ -1,0 +1,71 @@
+//! What leaves the page: the link, the picture, the text, and the snippet for other pages.
+
+use crate::browser;
+use switchyard_diagram::Language;
+use yew::{Callback, Html, MouseEvent, Properties, component, html, use_state_eq};
+
+/// What there is to share.
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The address of what is shown, unless that is too long for one.
+    pub address: Option<String>,
+    /// HTML for other pages, where there is a picture and an address.
+    pub snippet: Option<String>,
+    /// Saves the picture, where there is one.
+    pub save_figure: Option<Callback<MouseEvent>>,
+    /// Saves the text.
+    pub save_text: Callback<MouseEvent>,
+    /// Of the labels.
+    pub language: Language,
+}
+
+/// The buttons, and the snippet.
+#[component]
+pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Props) -> Html {
+    // The text that was to be copied, and whether the clipboard took it.
+    let copied = use_state_eq(|| None::<(String, bool)>);
+    let copy = |text: &String| {
+        let (text, copied) = (text.clone(), copied.setter());
+        move |_| {
+            let (text, copied) = (text.clone(), copied.clone());
+            wasm_bindgen_futures::spawn_local(async move {
+                let done = browser::copy(&text).await;
+                copied.set(Some((text, done)));
+            });
+        }
+    };
+    let current = copied.as_ref().filter(|(text, _)| [address, snippet].iter().any(|it| it.as_ref() == Some(text)));
+    let note = match (current, address) {
+        (Some((_, true)), _) => say!(language, "Copied.", "已复制。"),
+        (Some((_, false)), _) => say!(
+            language,
+            "The browser refuses the clipboard here. Copy it from the address bar or the field.",
+            "浏览器不允许此页使用剪贴板。请从地址栏或文本框中复制。"
+        ),
+        (None, None) => say!(language, "This is too long for a link.", "内容太长，无法放进链接。"),
+        (None, Some(_)) => String::new(),
+    };
+    html! {
+        <section aria-labelledby="share-title">
+            <h2 id="share-title">{ say!(language, "Share", "分享") }</h2>
+            <p class="row">
+                if let Some(address) = address {
+                    <button data-testid="copy-link" onclick={copy(address)}>{ say!(language, "Copy link", "复制链接") }</button>
+                }
+                if let Some(save) = save_figure {
+                    <button data-testid="save-figure" onclick={save}>{ say!(language, "Save SVG", "保存 SVG") }</button>
+                }
+                <button data-testid="save-text" onclick={save_text}>{ say!(language, "Save text", "保存文本") }</button>
+            </p>
+            if let Some(snippet) = snippet {
+                <details>
+                    <summary data-testid="embed">{ say!(language, "Embed in another page", "嵌入其他网页") }</summary>
+                    <textarea class="snippet" data-testid="snippet" readonly=true rows="7" value={snippet.clone()}
+                        aria-label={say!(language, "HTML for your page", "用于你的网页的 HTML")} />
+                    <button onclick={copy(snippet)}>{ say!(language, "Copy HTML", "复制 HTML") }</button>
+                </details>
+            }
+            <p class="soft" role="status" data-testid="share-note">{ note }</p>
+        </section>
+    }
+}

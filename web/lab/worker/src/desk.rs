@@ -1,0 +1,196 @@
+//! An open subject, with what was computed about it last. Nothing here needs a browser.
+
+use crate::search;
+use switchyard::lab::{Group, Subject, builtins};
+use switchyard_diagram::{Chance, Judged, Options, Scale, Story, View, chances, definition, text};
+use switchyard_history::{Consistency, Question};
+use switchyard_lab::protocol::{About, Catalogue, Promise, Reply, Request, Shown, Wish};
+
+/// What the page opens with.
+const FIRST: &str = "lock-without-fencing";
+/// The most bytes that the editor takes: a browser lays a text field out within one frame.
+const EDITED_MAX: usize = 100_000;
+/// The most keys that the page lists.
+const KEYS_MAX: usize = 200;
+/// How many futures are sampled from each moment.
+const SAMPLES: u32 = 40;
+
+/// The built-ins and the promises.
+pub fn catalogue() -> Catalogue {
+    let group = |group: Group| {
+        let members = builtins().filter(|builtin| builtin.group == group);
+        (group.title(), members.map(|builtin| (builtin.name.to_owned(), builtin.title())).collect::<Vec<_>>())
+    };
+    let promise = |(key, consistency, _): (&str, Consistency, &str)| {
+        let (name, definition) = definition(consistency);
+        Promise { key: key.to_owned(), name, definition }
+    };
+    Catalogue {
+        groups: Group::ALL.into_iter().map(group).filter(|(_, members)| !members.is_empty()).collect(),
+        promises: Consistency::ALL.map(promise).into(),
+    }
+}
+
+/// A subject.
+pub struct Desk {
+    subject: Subject,
+    about: About,
+    /// The promise that was asked for last, with what came of it.
+    judged: Option<(Option<Consistency>, Judgement)>,
+    /// The condition that was asked for last, with its curve.
+    curve: Option<(String, Vec<Chance>, Scale)>,
+}
+
+enum Judgement {
+    /// A scenario of the scheduler has no recording.
+    Nothing,
+    Judged(Box<Judged>),
+    /// The promise is not defined for this history, and why.
+    Undefined(Consistency, String),
+}
+
+impl Desk {
+    /// Opens a built-in's name, a link or a file's text; nothing at all stands for the first built-in.
+    pub fn open(source: &str) -> Result<Self, String> {
+        let first = builtins().find(|builtin| builtin.name == FIRST).or_else(|| builtins().next());
+        let source = first.filter(|_| source.is_empty()).map_or(source, |builtin| builtin.name);
+        let subject = Subject::open(source)?;
+        let known = subject.about();
+        let name = builtins().find(|builtin| builtin.name == source).map(|builtin| builtin.name.to_owned());
+        let about = About {
+            title: known.title,
+            summary: known.summary,
+            text: Some(known.text).filter(|text| text.len() <= EDITED_MAX),
+            link: name.or(known.link),
+            on_playground: known.on_playground,
+            conditions: known.conditions,
+            explorable: known.explorable,
+        };
+        Ok(Self { subject, about, judged: None, curve: None })
+    }
+
+    /// The last reply to a request; `report` gets those before it.
+    pub fn answer(&mut self, request: Request, report: &mut dyn FnMut(Reply)) -> Result<Reply, String> {
+        Ok(match request {
+            Request::Show(wish) => Reply::Shown(Box::new(self.show(&wish)?)),
+            Request::Figure(wish) => Reply::Figure(self.show(&wish)?.drawing.ok_or("there is no picture")?.svg),
+            Request::Hunt { condition, seeds } => {
+                Reply::Hunted(search::hunt(&self.subject, &condition, seeds, report)?)
+            }
+            Request::Explore { depth, states } => {
+                Reply::Explored(search::explore(&self.subject, depth, states, report)?)
+            }
+            Request::Futures { condition, wish } => {
+                let (curve, scale) = match self.curve.take() {
+                    Some((known, curve, scale)) if known == condition => (curve, scale),
+                    _ => self.subject.futures(&condition, SAMPLES)?,
+                };
+                let drawing =
+                    chances(&curve, scale, &Options { key: None, window: None, ..options(&wish, View::Operations) });
+                self.curve = Some((condition, curve, scale));
+                Reply::Futures(drawing)
+            }
+        })
+    }
+
+    fn show(&mut self, wish: &Wish) -> Result<Shown, String> {
+        let wished = wish.consistency.as_deref().map(promise).transpose()?;
+        let judgement = match self.judged.take() {
+            Some((known, judgement)) if known == wished => judgement,
+            _ => self.judge(wished)?,
+        };
+        let mut shown = Shown { about: self.about.clone(), ..Shown::default() };
+        match &judgement {
+            Judgement::Nothing => {}
+            Judgement::Undefined(consistency, reason) => {
+                shown.consistency = Some(consistency.words().0.to_owned());
+                let headline = text!("This promise cannot be checked on this history.", "无法用这一承诺检查这段历史。");
+                let (headline, summary) = (headline.of(wish.language).to_owned(), reason.clone());
+                shown.story = Some(Story { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
+            }
+            Judgement::Judged(judged) => {
+                shown.consistency = asked(&judged.recording, wished).map(|it| it.words().0.to_owned());
+                shown.story = Some(judged.story(wish.language));
+                shown.views = judged.views();
+                shown.view = wish.view.filter(|view| shown.views.contains(view)).or(shown.views.first().copied());
+                shown.keys = judged.keys();
+                let key = wish.key.clone().filter(|key| shown.keys.contains(key));
+                shown.keys.truncate(KEYS_MAX);
+                shown.drawing = shown.view.map(|view| judged.draw(&Options { key, ..options(wish, view) }));
+            }
+        }
+        self.judged = Some((wished, judgement));
+        Ok(shown)
+    }
+
+    fn judge(&self, wished: Option<Consistency>) -> Result<Judgement, String> {
+        let Some(recording) = self.subject.recording()? else { return Ok(Judgement::Nothing) };
+        let asked = asked(&recording, wished);
+        match (Judged::new(recording, wished), asked) {
+            (Ok(judged), _) => Ok(Judgement::Judged(Box::new(judged))),
+            (Err(error), Some(asked)) => Ok(Judgement::Undefined(asked, error.to_string())),
+            (Err(error), None) => Err(error.to_string()),
+        }
+    }
+}
+
+/// The promise that a recording's history is held against.
+fn asked(recording: &switchyard_diagram::Recording, wished: Option<Consistency>) -> Option<Consistency> {
+    let history = recording.history.as_ref()?;
+    Some(wished.unwrap_or_else(|| recording.question.unwrap_or_else(|| Question::about(history)).consistency))
+}
+
+fn promise(key: &str) -> Result<Consistency, String> {
+    let keys = || Consistency::ALL.map(|(key, ..)| key).join(", ");
+    Consistency::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
+}
+
+fn options(wish: &Wish, view: View) -> Options {
+    let Wish { key, window, width, language, theme, .. } = wish.clone();
+    Options { view, width, language, theme, key, window }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_diagram::{Language, Theme};
+
+    const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50\n";
+
+    fn wish(consistency: Option<&str>) -> Wish {
+        let consistency = consistency.map(str::to_owned);
+        Wish {
+            consistency,
+            view: None,
+            key: None,
+            window: None,
+            width: 600,
+            language: Language::En,
+            theme: Theme::Page,
+        }
+    }
+
+    #[test]
+    fn a_history_is_judged_again_under_another_promise() -> Result<(), String> {
+        let mut desk = Desk::open(STALE)?;
+        for (asked, judged, holds) in [(None, "linearizable", false), (Some("sequential"), "sequential", true)] {
+            let shown = desk.show(&wish(asked))?;
+            assert_eq!(
+                (shown.consistency.as_deref(), shown.story.and_then(|it| it.holds)),
+                (Some(judged), Some(holds))
+            );
+            assert_eq!(shown.drawing.map(|drawing| drawing.stops.len()), Some(3));
+        }
+        assert!(desk.show(&wish(Some("strong"))).is_err_and(|error| error.contains("linearizable, sequential")));
+        Ok(())
+    }
+
+    #[test]
+    fn an_empty_address_opens_a_built_in_by_its_name() -> Result<(), String> {
+        let link = Desk::open("")?.about.link;
+        assert!(
+            catalogue().groups.iter().flat_map(|(_, members)| members).any(|(name, _)| Some(name) == link.as_ref())
+        );
+        Ok(())
+    }
+}

@@ -1,0 +1,44 @@
+//! The core's searches, with their progress and results as the page reads them. The page cancels one by ending its worker.
+
+use std::ops::Range;
+use switchyard::lab::{self, Subject};
+use switchyard_explore::{Limits, Progress};
+use switchyard_lab::protocol::{Catch, Exploration, Outcome, Reply};
+
+/// The lowest of the seeds with which the condition comes true.
+pub fn hunt(
+    subject: &Subject,
+    condition: &str,
+    seeds: Range<u64>,
+    report: &mut dyn FnMut(Reply),
+) -> Result<Option<Catch>, String> {
+    let catch = subject.hunt(condition, seeds, &mut |tried| {
+        report(Reply::Tried(tried));
+        true
+    })?;
+    Ok(catch.map(|lab::Catch { seed, steps_before, steps, text, link, on_playground, storyboard, .. }| Catch {
+        seed,
+        steps_before,
+        steps,
+        text,
+        playground: on_playground.then_some(link),
+        storyboard,
+    }))
+}
+
+/// Every order within the limits.
+pub fn explore(
+    subject: &Subject,
+    depth: Option<u32>,
+    states: u64,
+    report: &mut dyn FnMut(Reply),
+) -> Result<Exploration, String> {
+    let mut progress = |Progress { states, transitions, depth, .. }| {
+        report(Reply::Exploring(Exploration { states, transitions, depth, ..Exploration::default() }));
+        true
+    };
+    let lab::Exploration { states, transitions, depth, complete, properties, .. } =
+        subject.explore(&Limits { depth, states, threads: 1 }, &mut progress)?;
+    let outcome = |lab::Outcome { name, expect, holds, steps, text, .. }| Outcome { name, expect, holds, steps, text };
+    Ok(Exploration { states, transitions, depth, complete, properties: properties.into_iter().map(outcome).collect() })
+}
