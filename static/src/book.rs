@@ -44,11 +44,12 @@ pub struct Book {
 pub const BOOKS: [Book; 3] = [learn::BOOK, reference::BOOK, guide::BOOK];
 
 /// What the template says in every book.
-const WORDS: [Word; 9] = [
+const WORDS: [Word; 10] = [
     ("home", "", "zh/"),
     ("skip", "Skip to the text", "跳到正文"),
     ("books", "Books", "手册"),
     ("playground", "Playground", "实验台"),
+    ("laboratory", "Laboratory", "实验室"),
     ("search", "Search", "搜索"),
     ("none", "Nothing found.", "没有找到。"),
     ("theme", "Light or dark", "浅色或深色"),

@@ -20,7 +20,7 @@ use switchyard::session::Session;
 use switchyard_web::text::Lang;
 
 /// The words of the frame, by the names that stand there in double brackets.
-const WORDS: [(&str, &str, &str); 13] = [
+const WORDS: [(&str, &str, &str); 14] = [
     (
         "title",
         "Switchyard: watch a cluster agree, schedule, fail and recover",
@@ -33,6 +33,7 @@ const WORDS: [(&str, &str, &str); 13] = [
     ),
     ("skip", "Skip to the content", "跳到正文"),
     ("playground", "Playground", "实验台"),
+    ("laboratory", "Laboratory", "实验室"),
     ("lessons", "Lessons", "课程"),
     ("reference", "Reference", "参考"),
     ("teachers", "For teachers", "教师指南"),

@@ -11,6 +11,7 @@ pub mod element;
 pub mod glyph;
 pub mod funnel;
 pub mod figure;
+pub mod history;
 pub mod question;
 pub mod exercise;
 pub mod chapter;
@@ -29,8 +30,8 @@ pub const BOOK: Book = Book {
         ("book", "Lessons", "课程"),
         (
             "tagline",
-            "Eight lessons on scheduling and consensus, in which every figure is a run.",
-            "八课讲调度与共识，每幅图都是一次真实的运行。",
+            "Nine lessons on scheduling, consensus and consistency, in which every figure is computed.",
+            "九课讲调度、共识与一致性，每幅图都由程序算出。",
         ),
         ("contents", "Lessons", "课程"),
         ("search-here", "Search the lessons", "搜索课程"),

@@ -62,7 +62,7 @@ fn element() -> [BTreeSet<String>; 3] {
 #[test]
 fn every_attribute_method_and_event_of_the_element_is_in_the_tables_and_nothing_else() {
     let [attributes, methods, events] = element();
-    assert!(attributes.len() == 9 && methods.len() == 7 && events.len() == 4, "{attributes:?} {methods:?} {events:?}");
+    assert!(attributes.len() == 10 && methods.len() == 7 && events.len() == 4, "{attributes:?} {methods:?} {events:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         let tables: BTreeSet<_> =
@@ -124,7 +124,8 @@ fn views_and_bounds_are_as_the_program_has_them() {
         let text = chapter(folder, "figure");
         let row = text.lines().find(|line| line.starts_with("| `views`")).expect("a row about views");
         let named: BTreeSet<_> = row.split('`').skip(1).step_by(2).collect();
-        let known: BTreeSet<_> = Tab::ALL.iter().map(|tab| tab.key()).chain(["stage", "views"]).collect();
+        let known: BTreeSet<_> =
+            Tab::ALL.iter().map(|tab| tab.key()).chain(["stage", "views", "operations", "messages"]).collect();
         assert_eq!(named, known, "{folder}");
         for number in ["`120`", "`4000`", "`200`"] {
             assert!(text.contains(number), "{folder}: {number}");

@@ -10,6 +10,7 @@ use switchyard_site::LANGUAGES;
 use switchyard_site::learn::chapter::{FIGURE, filled};
 use switchyard_site::learn::element::{replace, replace_blocks};
 use switchyard_site::learn::exercise::Written;
+use switchyard_site::learn::history;
 use switchyard_site::learn::marker;
 use switchyard_site::learn::question::Question;
 use switchyard_site::learn::runs::Runs;
@@ -18,6 +19,8 @@ use switchyard_web::text::Lang;
 
 /// The lessons in their order; each has the exercise of its own name.
 const LESSONS: [&str; 8] = ["queues", "starvation", "choices", "packing", "log", "election", "partition", "once"];
+/// The lesson after them. Its figures are histories, and it has neither runs nor an exercise.
+const HISTORIES: &str = "linearizable";
 
 fn runs() -> Runs {
     Runs::new(sources().join("scenarios"))
@@ -135,7 +138,7 @@ fn both_languages_have_the_same_figures_questions_and_measured_numbers() {
 #[test]
 fn a_digit_in_prose_comes_from_a_run_or_from_a_source() {
     for (lang, folder) in LANGUAGES {
-        for key in LESSONS.into_iter().chain(["index"]) {
+        for key in LESSONS.into_iter().chain([HISTORIES, "index"]) {
             let prose = parts(&markdown(folder, key)).prose;
             let cited = section(&prose, if lang == Lang::En { "Sources" } else { "出处" });
             for line in prose.replace(cited, "").lines() {
@@ -186,6 +189,20 @@ fn every_run_of_every_lesson_meets_its_claims_in_both_languages() {
 }
 
 #[test]
+fn both_languages_show_the_same_histories_with_the_verdicts_that_they_expect() {
+    let [english, chinese] = LANGUAGES.map(|(lang, folder)| {
+        let (text, mut figures) = (markdown(folder, HISTORIES), Vec::new());
+        let written = replace(&text, history::ELEMENT, |element| {
+            figures.push(["history", "consistency", "holds"].map(|name| element.get(name).to_owned()));
+            history::html(element, "a", lang)
+        });
+        written.unwrap_or_else(|error| panic!("{folder}: {error:#}"));
+        figures
+    });
+    assert!(english.len() == 5 && english == chinese, "{english:?} {chinese:?}");
+}
+
+#[test]
 fn questions_that_a_run_does_not_decide_are_refused() {
     let ask = |text: &str| Question::parse(text).and_then(|question| question.truth(&runs(), Lang::En));
     let question = |first: &str, second: &str| {
@@ -214,7 +231,7 @@ fn the_contents_list_every_lesson_by_its_title() {
         };
         let summary = markdown(folder, "SUMMARY");
         let listed: Vec<_> = summary.lines().filter(|line| line.starts_with("- ")).skip(1).collect();
-        assert_eq!(listed, LESSONS.map(title));
+        assert_eq!(listed, LESSONS.into_iter().chain([HISTORIES]).map(title).collect::<Vec<_>>());
         let start = markdown(folder, "index");
         for line in listed {
             assert!(start.contains(&line[2..]), "{folder}/index.md: {line}");

@@ -6,6 +6,7 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
+use switchyard::lab::Subject;
 use switchyard::link;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::{self, BOOKS};
@@ -62,11 +63,11 @@ fn each_language_has_pages_of_the_same_names() {
         assert_eq!(english.contains(OsStr::new("print.html")), book.printed, "{}", book.folder);
     }
     let lessons = pages().into_keys().filter(|file| file.starts_with(SITE.join("learn/en"))).count();
-    assert_eq!(lessons, 10, "the start, eight lessons, and all on one page");
+    assert_eq!(lessons, 11, "the start, nine lessons, and all on one page");
 }
 
-/// What is built elsewhere: the start, the playground, the element.
-const OTHERS: [&str; 5] = ["", "zh/", "play/", "embed/", "figure.js"];
+/// What is built elsewhere: the start, the playground, the laboratory, the element.
+const OTHERS: [&str; 6] = ["", "zh/", "play/", "lab/", "embed/", "figure.js"];
 
 /// The way from a page to the root of the site.
 fn root_of(file: &Path) -> String {
@@ -81,14 +82,14 @@ fn every_link_inside_the_site_leads_somewhere() {
             let target = attribute(rest, if name == "script" { "src" } else { "href" });
             let Some(target) = target.filter(|target| !target.contains(':')) else { continue };
             let (path, fragment) = target.split_once('#').unwrap_or((target, ""));
-            let root = root_of(file);
+            let (path, root) = (path.split('?').next().unwrap_or(path), root_of(file));
             if OTHERS.iter().any(|other| path == format!("{root}{other}")) {
-                // The playground's links have to be good ones.
-                assert!(
-                    ["", "jobs"].contains(&fragment) || link::decode(fragment).is_ok(),
-                    "{}: {target}",
-                    file.display()
-                );
+                // The links of the playground and of the laboratory have to be good ones.
+                let opens = match path.ends_with("lab/") {
+                    true => Subject::open(fragment).is_ok(),
+                    false => fragment == "jobs" || link::decode(fragment).is_ok(),
+                };
+                assert!(fragment.is_empty() || opens, "{}: {target}", file.display());
                 continue;
             }
             let there = if path.is_empty() { file.clone() } else { file.parent().unwrap().join(path) };

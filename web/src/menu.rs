@@ -36,6 +36,7 @@ pub fn menu(scene: &Scene) -> Html {
         <Leaf scene={scene.clone()} title={Text::Menu} name="menu-sheet">
             { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, name)| entry(scene, key, name)) }</ul> }) }
             <ul class="menu">
+                <li><a class="plain" href="../lab/">{ icon("find") }<span>{ scene.say(Text::Laboratory) }</span></a></li>
                 <li><button class="plain" data-testid="menu-closer" onclick={scene.on(Command::Divide(closer))}>
                     { icon(if ui.layout.closer { "down" } else { "up" }) }<span>{ scene.say(look) }</span></button></li>
                 <li><button class="plain" data-testid="theme" onclick={scene.on(Command::Dress(ui.theme.next()))}>

@@ -4,7 +4,7 @@ use super::element::{replace, replace_blocks};
 use super::exercise::Written;
 use super::question::Question;
 use super::runs::Runs;
-use super::{figure, marker};
+use super::{figure, history, marker};
 use anyhow::Result;
 use switchyard_web::text::Lang;
 
@@ -28,6 +28,7 @@ pub fn filled(key: &str, markdown: &str, runs: &Runs, lang: Lang) -> Result<Stri
     })?;
     let text = marker::fill(&text, runs, lang)?;
     let text = replace(&text, FIGURE, |element| figure::html(element, &place("f"), runs, lang))?;
+    let text = replace(&text, history::ELEMENT, |element| history::html(element, &place("h"), lang))?;
     // Last, as an exercise is a figure of its own.
     let text = replace_blocks(&text, "exercise", |block| Written::parse(block)?.html(lang))?;
     Ok(codes.iter().enumerate().fold(text, |text, (number, code)| text.replace(&veil(number), code)))

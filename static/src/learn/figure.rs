@@ -87,19 +87,27 @@ pub fn html(element: &Element<'_>, place: &str, runs: &Runs, lang: Lang) -> Resu
         if let Some(value) = value {
             run.sets.push((knob.to_owned(), (*value).to_owned()));
             let name = names.get(number).map_or_else(|| value_name(knob, value, lang), |name| (*name).to_owned());
-            let (checked, name) = (if number == 0 { " checked" } else { "" }, escaped(&name));
-            choices += &format!(
-                "<label><input type=\"radio\" name=\"{place}\" value=\"{number}\"{checked}><span>{name}</span></label>"
-            );
+            choices += &choice(place, number, &name);
         }
         stills += &format!("<div class=\"variant v{number}\">{}</div>", variant(element, &run, at, runs, lang)?);
     }
+    Ok(framed(element, &choices, &stills, lang))
+}
+
+/// One button of the knob of the figure at `place`.
+pub(super) fn choice(place: &str, number: usize, name: &str) -> String {
+    let (checked, name) = (if number == 0 { " checked" } else { "" }, escaped(name));
+    format!("<label><input type=\"radio\" name=\"{place}\" value=\"{number}\"{checked}><span>{name}</span></label>")
+}
+
+/// The stills between their knob and their caption.
+pub(super) fn framed(element: &Element<'_>, choices: &str, stills: &str, lang: Lang) -> String {
     let label = if element.get("label").is_empty() { Word::Knob.say(lang) } else { element.get("label") };
     let knob = match choices.is_empty() {
         true => String::new(),
         false => format!("<fieldset class=\"knob\"><legend>{}</legend>{choices}</fieldset>", escaped(label)),
     };
-    Ok(format!("<figure class=\"live\">{knob}{stills}<figcaption>{}</figcaption></figure>", element.inner))
+    format!("<figure class=\"live\">{knob}{stills}<figcaption>{}</figcaption></figure>", element.inner)
 }
 
 /// One value's still.
@@ -172,6 +180,6 @@ fn measured(element: &Element<'_>, run: &Run, runs: &Runs, lang: Lang) -> Result
 }
 
 /// The parts of a list.
-fn parts(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn parts(text: &str) -> impl Iterator<Item = &str> {
     text.split('|').map(str::trim).filter(|part| !part.is_empty())
 }

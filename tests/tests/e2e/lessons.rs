@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 use crate::access::{axe, look};
 use crate::harness::{Page, visit, visit_under};
 
-const PAGES: [&str; 9] =
-    ["index", "queues", "starvation", "choices", "packing", "log", "election", "partition", "once"];
+const PAGES: [&str; 10] =
+    ["index", "queues", "starvation", "choices", "packing", "log", "election", "partition", "once", "linearizable"];
 
 /// Everything that a page loaded, and whether it is wider than its window.
 const LOADED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";

@@ -11,7 +11,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use switchyard::link;
+use switchyard::{lab::Subject, link};
 use switchyard_web::embed::Wanted;
 use url::Url;
 use xtask::{site, sizes};
@@ -67,6 +67,9 @@ impl Site {
         match said.program {
             Some(said::Program::Playground) if fragment == "jobs" => {}
             Some(said::Program::Playground) if link::is_link(&fragment) => drop(link::decode(&fragment)?),
+            Some(said::Program::Laboratory) if !fragment.is_empty() => {
+                Subject::open(&fragment).map_err(anyhow::Error::msg)?;
+            }
             Some(said::Program::Embed) => {
                 let said = [to.fragment(), to.query()].map(|text| text.unwrap_or_default().as_bytes());
                 let value = |key: &str| {

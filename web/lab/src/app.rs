@@ -341,7 +341,7 @@ impl Lab {
     fn save_text(&mut self) {
         let Some(Seen { look, shown, .. }) = &self.seen else { return };
         let about = &shown.about;
-        let is_scenario = about.on_playground || about.explorable || !about.conditions.is_empty();
+        let is_scenario = about.playground.is_some() || about.explorable || !about.conditions.is_empty();
         let text = about.text.as_deref().map_or_else(|| look.source.clone(), Source::from);
         self.save(&text, if is_scenario { "yaml" } else { "txt" });
     }

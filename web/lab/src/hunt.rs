@@ -152,7 +152,7 @@ impl Hunt {
         if let Some(seeds) = ranges.assign(worker) {
             lines[worker].ask(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
         } else if ranges.is_over() {
-            if let Some(catch) = ranges.best().filter(|catch| catch.playground.is_none()) {
+            if let Some(catch) = ranges.best() {
                 cx.props().show.emit(catch.text.clone());
             }
             self.end();

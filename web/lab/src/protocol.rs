@@ -112,8 +112,8 @@ pub struct About {
     pub text: Option<String>,
     /// What stands after the `#` of its address, unless that is too long.
     pub link: Option<String>,
-    /// Whether it is a scenario of the scheduler, which the playground shows.
-    pub on_playground: bool,
+    /// The same on the playground, for a scenario of the scheduler.
+    pub playground: Option<String>,
     /// Conditions to hunt for; none if it cannot be hunted.
     pub conditions: Vec<Text>,
     /// Whether all its orders can be explored.
@@ -133,7 +133,7 @@ pub struct Shown {
     pub views: Vec<View>,
     /// The view of the drawing.
     pub view: Option<View>,
-    /// The history's first keys, the misfit's before all.
+    /// The history's first keys, the misfit's before all; none where the picture has all keys.
     pub keys: Vec<String>,
     /// The key of the promise that the history was held against; none without a history.
     pub consistency: Option<String>,

@@ -27,6 +27,8 @@ pub enum Program {
     Playground,
     /// A figure for other pages: parameters.
     Embed,
+    /// The laboratory: a fragment is a subject.
+    Laboratory,
 }
 
 /// What one file says.
@@ -117,6 +119,7 @@ impl Said {
         };
         if let Some(id) = value("id") {
             self.program = self.program.or((id == "playground").then_some(Program::Playground));
+            self.program = self.program.or((id == "lab").then_some(Program::Laboratory));
             self.ids.insert(id);
         }
         if value("data-embed").is_some() && &*tag.name == "html" {

@@ -23,7 +23,7 @@ impl Lab {
             };
             return html! { <h2 id="headline" class="loading" tabindex="-1">{ words }</h2> };
         };
-        let Some(story) = &seen.shown.story else { return self.elsewhere() };
+        let Some(story) = &seen.shown.story else { return self.elsewhere(seen) };
         html! {
             <>
                 <div class="verdict" role="status">
@@ -44,13 +44,13 @@ impl Lab {
     }
 
     /// A scenario of the scheduler is hunted here, and watched on the playground.
-    fn elsewhere(&self) -> Html {
+    fn elsewhere(&self, seen: &Seen) -> Html {
         let language = self.language;
         html! {
             <div class="verdict">
                 <h2 id="headline" data-testid="headline" tabindex="-1">{ say!(language, "This is a scenario of the scheduler.", "这是调度器的场景。") }</h2>
                 <p class="soft">{ say!(language, "The laboratory searches its runs, and the playground shows them.", "实验室负责搜索它的运行，实验台负责显示。") }</p>
-                if let Some(link) = self.link() {
+                if let Some(link) = &seen.shown.about.playground {
                     <p><a class="button" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在实验台中打开") }</a></p>
                 }
             </div>

@@ -61,8 +61,8 @@ impl Desk {
             title: known.title,
             summary: known.summary,
             text: Some(known.text).filter(|text| text.len() <= EDITED_MAX),
+            playground: known.link.clone().filter(|_| known.on_playground),
             link: name.or(known.link),
-            on_playground: known.on_playground,
             conditions: known.conditions,
             explorable: known.explorable,
         };
@@ -109,14 +109,13 @@ impl Desk {
                 shown.story = Some(Story { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
             }
             Judgement::Judged(judged) => {
-                shown.consistency = asked(&judged.recording, wished).map(|it| it.words().0.to_owned());
+                shown.consistency = judged.consistency.map(|it| it.words().0.to_owned());
                 shown.story = Some(judged.story(wish.language));
                 shown.views = judged.views();
                 shown.view = wish.view.filter(|view| shown.views.contains(view)).or(shown.views.first().copied());
-                shown.keys = judged.keys();
-                let key = wish.key.clone().filter(|key| shown.keys.contains(key));
+                shown.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
                 shown.keys.truncate(KEYS_MAX);
-                shown.drawing = shown.view.map(|view| judged.draw(&Options { key, ..options(wish, view) }));
+                shown.drawing = shown.view.map(|view| judged.draw(&options(wish, view)));
             }
         }
         self.judged = Some((wished, judgement));

@@ -25,7 +25,8 @@ sections! { $ frame:
     Quote: "Embed", "嵌入";
     QuoteHint: "Put this figure into a page of yours", "把此图放进你的网页";
     Lessons: "Lessons", "课程";
-    LessonsHint: "Eight short lessons with figures, questions and exercises", "八节短课，配有图、问题与练习";
+    LessonsHint: "Nine short lessons with figures, questions and exercises", "九节短课，配有图、问题与练习";
+    Laboratory: "Laboratory", "实验室";
     Race: "Race", "竞赛";
     RaceHint: "Race policies: the same tasks, side by side", "策略竞赛：用同样的任务并排比较";
     Export: "Figure", "图";

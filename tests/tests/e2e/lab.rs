@@ -1,0 +1,196 @@
+//! The laboratory: verdicts, the reader's own histories, the story by keyboard, both searches, a phone, and a figure elsewhere.
+
+use anyhow::{Result, ensure};
+use fantoccini::key::Key;
+use serde_json::json;
+
+use crate::{
+    access::{axe, look},
+    embed::{Host, figure},
+    harness::{Page, visit},
+};
+
+const STALE: &str = "<b>A,write,x,1,0,10\n<b>A,write,x,2,20,30\n<img src=x>,read,x,1,40,50\n";
+
+const DROP: &str = "
+const data = new DataTransfer();
+data.items.add(new File([arguments[1]], arguments[0]));
+document.querySelector('main').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";
+
+const WIDER: &str = "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
+/// Notes how long the page's scripts run in every frame that takes more than 50 ms.
+const WATCH_FRAMES: &str = "window.blocked = [];
+new PerformanceObserver((list) => blocked.push(...list.getEntries().flatMap((frame) => frame.scripts.map((it) => it.duration))))
+  .observe({ type: 'long-animation-frame' });";
+
+async fn open(page: &Page, rest: &str) -> Result<()> {
+    page.client.goto("about:blank").await?;
+    page.client.goto(&format!("{}lab/{rest}", page.address)).await?;
+    page.find("headline").await.map(drop)
+}
+
+/// [`Page::click`] would look for some of these names in the playground's menu.
+async fn click(page: &Page, id: &str) -> Result<()> {
+    page.until(&format!("{id} to take a click"), async || Ok(page.find(id).await?.click().await.ok())).await
+}
+
+async fn count(page: &Page, selector: &str) -> Result<usize> {
+    page.ask("return document.querySelectorAll(arguments[0]).length", vec![json!(selector)]).await
+}
+
+/// Nothing scrolls sideways, and axe-core finds nothing.
+async fn is_sound(page: &Page, what: &str) -> Result<()> {
+    let idle = async || Ok((count(page, "[aria-busy='true']").await? == 0).then_some(()));
+    page.until("the picture", idle).await?;
+    ensure!(page.ask::<i32>(WIDER, Vec::new()).await? <= 0, "{what}: it scrolls sideways");
+    match axe()? {
+        Some(axe) => look(page, &axe, what).await,
+        None => Ok(()),
+    }
+}
+
+#[tokio::test]
+async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
+    visit("lab_lock", async |page| {
+        open(page, "").await?;
+        ensure!(page.client.current_url().await?.fragment() == Some("lock-without-fencing"), "another address");
+        ensure!(count(page, "#headline .bad").await? == 1, "{:?}", page.text("headline").await?);
+        is_sound(page, "the lock").await?;
+        page.choose("scenario", "lock-with-fencing").await?;
+        page.until("another verdict", async || Ok((count(page, "#headline .good").await? == 1).then_some(()))).await?;
+        page.client.back().await?;
+        page.until("the first verdict", async || Ok((count(page, "#headline .bad").await? == 1).then_some(()))).await?;
+        click(page, "theme").await?;
+        click(page, "language").await?;
+        page.says("headline", &["。"]).await?;
+        is_sound(page, "the lock, dark and in Chinese").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_dropped_history_is_judged_told_by_keyboard_edited_and_shared() -> Result<()> {
+    visit("lab_history", async |page| {
+        open(page, "").await?;
+        page.ask::<()>(DROP, vec![json!("stale.csv"), json!(STALE)]).await?;
+        page.says("headline", &["Not linearizable", "<img src=x>"]).await?;
+        ensure!(count(page, "main img, main b").await? == 0, "a name became markup");
+
+        page.ask::<()>("document.querySelector('[data-testid=picture]').focus()", Vec::new()).await?;
+        page.press(&[Key::Right]).await?;
+        let first = page.says("picture-sentence", &["<b>A"]).await?;
+        page.press(&[Key::End]).await?;
+        let last = page.says("picture-sentence", &["<img src=x>"]).await?;
+        ensure!(count(page, ".picture .at").await? == 1, "the stop is not marked");
+        click(page, "picture-words").await?;
+        page.says("picture-list", &[&first, &last]).await?;
+
+        page.choose("promise", "sequential").await?;
+        let verdict = page.says("headline", &["Sequentially consistent"]).await?;
+        let address = page.client.current_url().await?;
+        page.client.goto("about:blank").await?;
+        page.client.goto(address.as_str()).await?;
+        page.says("headline", &[&verdict]).await?;
+
+        click(page, "edit").await?;
+        page.fill("editor", &STALE.replace("20,30", "soon,30")).await?;
+        click(page, "run").await?;
+        page.says("editor-error", &["line 2"]).await?;
+        page.says("wrong-line", &["2"]).await?;
+        is_sound(page, "the editor with an error").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_catch() -> Result<()> {
+    visit("lab_hunt", async |page| {
+        open(page, "#lock-with-fencing").await?;
+        page.fill("seeds", "1000000000").await?;
+        page.ask::<()>(WATCH_FRAMES, Vec::new()).await?;
+        click(page, "hunt").await?;
+        let tried = "return document.querySelector('progress')?.value ?? 0";
+        page.until("seeds", async || Ok((page.ask::<f64>(tried, Vec::new()).await? >= 200.0).then_some(()))).await?;
+        click(page, "hunt").await?;
+        page.says("hunt-result", &["Cancelled"]).await?;
+        let blocked: Vec<f64> = page.ask("return blocked", Vec::new()).await?;
+        ensure!(blocked.iter().all(|ms| *ms <= 50.0), "scripts ran for {blocked:?} ms");
+
+        page.choose("scenario", "dynamo").await?;
+        page.until("another hunt", async || Ok(page.text("hunt-result").await?.filter(String::is_empty))).await?;
+        click(page, "hunt").await?;
+        page.says("hunt-result", &["Found with seed"]).await?;
+        page.find("back").await?;
+        page.says("headline", &["Not linearizable"]).await?;
+        is_sound(page, "a catch").await?;
+        click(page, "futures").await?;
+        page.find("curve").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_explorer_counts_states_and_its_counterexample_opens_as_a_run() -> Result<()> {
+    visit("lab_explore", async |page| {
+        open(page, "#two-phase-commit").await?;
+        click(page, "explore").await?;
+        page.says("explore-result", &["Every state was visited", "8,832"]).await?;
+        open(page, "#two-phase-commit-hasty").await?;
+        click(page, "explore").await?;
+        click(page, "counterexample").await?;
+        page.find("back").await?;
+        ensure!(count(page, "#headline .bad").await? == 1, "{:?}", page.text("headline").await?);
+        ensure!(count(page, ".picture [data-stop]").await? > 3, "the counterexample is not drawn");
+        is_sound(page, "a counterexample").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_busy_register_is_drawn_for_a_phone() -> Result<()> {
+    visit("lab_phone", async |page| {
+        page.size(390, 800).await?;
+        open(page, "#busy-register").await?;
+        is_sound(page, "390 px").await?;
+        let shrunk = "const svg = document.querySelector('.picture svg');
+            return svg.viewBox.baseVal.width - svg.getBoundingClientRect().width";
+        ensure!(page.ask::<f64>(shrunk, Vec::new()).await?.abs() < 1.0, "the picture is drawn for another width");
+        let picture = page.text("picture").await?;
+        click(page, "closer").await?;
+        page.until("a closer look", async || Ok((page.text("picture").await? != picture).then_some(()))).await?;
+        click(page, "reset").await?;
+        page.until("the first look", async || Ok((page.text("picture").await? == picture).then_some(()))).await?;
+        page.size(320, 640).await?;
+        is_sound(page, "320 px").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_snippet_and_the_lesson_show_the_laboratorys_figure() -> Result<()> {
+    visit("lab_embed", async |page| {
+        open(page, "#lock-without-fencing").await?;
+        let headline = page.text("headline").await?;
+        let snippet = page.find("snippet").await?.prop("value").await?.unwrap_or_default();
+        let host = Host::serve("lab", "", &snippet)?;
+        page.client.goto(&host.server.address()).await?;
+        let worn = "return !!document.querySelector('div[data-switchyard]').figure";
+        page.until("the element", async || Ok(page.ask::<bool>(worn, Vec::new()).await?.then_some(()))).await?;
+        let state = figure(page, "state()").await?;
+        ensure!(state["value"] == json!({ "holds": false, "headline": headline }), "{state}");
+
+        page.client.goto(&format!("{}learn/en/linearizable.html", page.address)).await?;
+        let state = figure(page, "state()").await?;
+        ensure!(state["value"]["holds"] == json!(true), "{state}");
+        let fits = "const frame = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe');
+            return Math.abs(frame.contentDocument.querySelector('#lab').offsetHeight - frame.clientHeight) <= 2";
+        page.until("the frame to fit", async || Ok(page.ask::<bool>(fits, Vec::new()).await?.then_some(()))).await?;
+        Ok(())
+    })
+    .await
+}
