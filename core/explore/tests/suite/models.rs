@@ -1,0 +1,138 @@
+//! Two-phase commit and Paxos.
+
+use crate::reference::levels;
+use std::collections::BTreeSet;
+use std::fmt::Debug;
+use switchyard_explore::paxos::Paxos;
+use switchyard_explore::two_phase_commit::{Step, TwoPhaseCommit};
+use switchyard_explore::{Limits, Model, Report, Told, explore};
+
+fn all_of<M: Model>(model: &M) -> Report<M::Step> {
+    explore(model, &Limits::default(), &mut |_| true)
+}
+
+fn verdicts<S>(report: &Report<S>) -> Vec<Option<bool>> {
+    report.findings.iter().map(|finding| finding.holds(report.complete)).collect()
+}
+
+fn commit(managers: u8) -> TwoPhaseCommit {
+    TwoPhaseCommit { managers, ..TwoPhaseCommit::default() }
+}
+
+fn renamed(step: Step, names: &[u8]) -> Step {
+    let name = |manager: u8| names[usize::from(manager)];
+    match step {
+        Step::Prepare(manager) => Step::Prepare(name(manager)),
+        Step::Refuse(manager) => Step::Refuse(name(manager)),
+        Step::Count(manager) => Step::Count(name(manager)),
+        Step::Learn(manager, decision) => Step::Learn(name(manager), decision),
+        Step::Decide(_) => step,
+    }
+}
+
+/// The first property's path in words. Checks on the way that words are unique, and that what arrives was sent.
+fn counterexample<M: Told<Step: Debug>>(model: &M) -> Vec<String> {
+    let mut state = model.start();
+    let mut in_flight = BTreeSet::from_iter(model.sent_at_start());
+    let mut story = Vec::new();
+    for step in all_of(model).findings.remove(0).path.expect("a counterexample") {
+        let mut steps = Vec::new();
+        model.steps(&state, &mut steps);
+        let words: BTreeSet<_> = steps.iter().map(|step| model.tell(&state, step).words).collect();
+        assert_eq!(words.len(), steps.len(), "{words:?}");
+        let telling = model.tell(&state, &step);
+        assert!(telling.lane < model.lanes().len());
+        if let Some((from, label)) = telling.received {
+            assert!(in_flight.remove(&(from, telling.lane, label)), "{step:?} was not sent");
+        }
+        in_flight.extend(telling.sent.into_iter().map(|(to, label)| (telling.lane, to, label)));
+        story.push(telling.becomes.map_or(telling.words.clone(), |(what, _)| format!("{}: {what}", telling.words)));
+        state = model.next(&state, &step).expect("a step of a path leads somewhere");
+    }
+    assert!(!model.holds(0, &state));
+    story
+}
+
+#[test]
+fn two_phase_commit_has_the_published_numbers_of_states() {
+    for (managers, states) in [(3, 288), (5, 8_832), (7, 296_448)] {
+        let report = all_of(&commit(managers));
+        assert_eq!((report.states, verdicts(&report)), (states, vec![Some(true); 3]));
+        // Each manager prepares, is counted and learns; the coordinator decides once.
+        assert_eq!(report.findings[1].path.as_ref().map(Vec::len), Some(3 * usize::from(managers) + 1));
+    }
+}
+
+#[test]
+fn paxos_has_as_many_states_as_the_example_of_stateright() {
+    let report = all_of(&Paxos::default());
+    assert_eq!((report.states, verdicts(&report)), (16_668, vec![Some(true); 2]));
+    assert_eq!(report.findings[1].path.as_ref().map(Vec::len), Some(8));
+}
+
+#[test]
+fn no_two_states_of_paxos_share_a_fingerprint() {
+    let paxos = Paxos::default();
+    assert_eq!(all_of(&paxos).states, levels(&paxos, |_| true).concat().len() as u64);
+}
+
+/// Renames the managers in every way, and takes each step in all those copies at once: their states are one orbit.
+#[test]
+fn symmetry_leaves_one_state_of_each_orbit() {
+    for managers in 1..=4_u8 {
+        let model = commit(managers);
+        let size = u32::from(managers);
+        let names = |code: u32| (0..size).map(|place| (code / size.pow(place) % size) as u8).collect::<Vec<_>>();
+        let is_permutation = |names: &Vec<u8>| (0..managers).all(|name| names.contains(&name));
+        let mut renamings: Vec<_> = (0..size.pow(size)).map(names).filter(is_permutation).collect();
+        // The first copy keeps its names.
+        renamings.sort();
+        let (mut seen, mut orbits) = (BTreeSet::new(), BTreeSet::new());
+        let mut open = vec![vec![model.start(); renamings.len()]];
+        while let Some(copies) = open.pop() {
+            if !seen.insert(copies[0]) {
+                continue;
+            }
+            orbits.insert(copies.iter().min().copied());
+            let mut steps = Vec::new();
+            model.steps(&copies[0], &mut steps);
+            for step in steps {
+                let take = |(state, names): (_, &Vec<u8>)| model.next(state, &renamed(step, names)).unwrap();
+                open.push(copies.iter().zip(&renamings).map(take).collect());
+            }
+        }
+        assert_eq!(all_of(&model).states, seen.len() as u64);
+        let report = all_of(&TwoPhaseCommit { symmetry: true, ..model });
+        assert_eq!((report.states, verdicts(&report)), (orbits.len() as u64, vec![Some(true); 3]));
+    }
+}
+
+#[test]
+fn a_hasty_coordinator_commits_what_a_manager_has_aborted() {
+    let story = [
+        "prepare RM1: prepared",
+        "abort RM2: aborted",
+        "deliver Prepared RM1 TM",
+        "commit TM: decides to commit",
+        "deliver Commit TM RM1: committed",
+    ];
+    for symmetry in [false, true] {
+        assert_eq!(counterexample(&TwoPhaseCommit { managers: 3, symmetry, hasty: true }), story);
+    }
+}
+
+#[test]
+fn a_leader_that_insists_on_its_own_value_lets_each_client_read_the_other_s() {
+    let story = counterexample(&Paxos { clients: 2, own_value: true });
+    for line in ["deliver GetOk S2 C1: read B", "deliver GetOk S3 C2: read A"] {
+        assert!(story.iter().any(|told| told == line), "{story:#?}");
+    }
+}
+
+#[test]
+fn sizes_outside_the_bounds_count_as_the_nearest_bound() {
+    assert_eq!(all_of(&commit(0)), all_of(&commit(1)));
+    let most = TwoPhaseCommit { symmetry: true, ..commit(u8::MAX) };
+    assert_eq!((most.lanes().len(), verdicts(&all_of(&most))), (16, vec![Some(true); 3]));
+    assert_eq!(Paxos { clients: u8::MAX, own_value: false }.lanes(), ["S1", "S2", "S3", "C1", "C2", "C3"]);
+}
