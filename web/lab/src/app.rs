@@ -62,6 +62,7 @@ struct Searched {
     source: Source,
     about: About,
     condition: String,
+    typed: bool,
     /// Counts subjects: the searches of another one begin anew.
     number: usize,
 }
@@ -74,7 +75,7 @@ pub enum Message {
     Navigated,
     Choose(Query),
     Window(Option<(i64, i64)>),
-    Condition(String),
+    Condition((String, bool)),
     Resized,
     SwitchLanguage,
     SwitchEditor,
@@ -160,8 +161,10 @@ impl Component for Lab {
             Message::Navigated => self.wish(cx, addressed()),
             Message::Choose(query) => self.wish(cx, Look { query, window: None, ..self.wished.clone() }),
             Message::Window(window) => self.wish(cx, Look { window, ..self.wished.clone() }),
-            Message::Condition(condition) => {
-                self.searched.iter_mut().for_each(|it| it.condition.clone_from(&condition))
+            Message::Condition((condition, typed)) => {
+                if let Some(searched) = &mut self.searched {
+                    (searched.condition, searched.typed) = (condition, typed);
+                }
             }
             Message::Resized => return self.on_resize(cx),
             Message::SwitchLanguage => {
@@ -274,8 +277,13 @@ impl Lab {
         } else if is_new && self.searched.as_ref().is_none_or(|searched| searched.source != look.source) {
             let condition = shown.about.conditions.first().map(|it| it.en.clone()).unwrap_or_default();
             let number = self.searched.as_ref().map_or(0, |searched| searched.number + 1);
-            self.searched =
-                Some(Searched { source: look.source.clone(), about: shown.about.clone(), condition, number });
+            self.searched = Some(Searched {
+                source: look.source.clone(),
+                about: shown.about.clone(),
+                condition,
+                typed: false,
+                number,
+            });
         }
         if self.embedded && self.seen.is_none() {
             host::tell_ready(shown.story.as_ref());

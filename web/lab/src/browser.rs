@@ -31,6 +31,14 @@ pub fn focus(selector: &str) {
     }
 }
 
+/// Presses a button, which gets the focus.
+pub fn press(selector: &str) {
+    focus(selector);
+    if let Some(element) = element(selector) {
+        element.unchecked_ref::<HtmlElement>().click();
+    }
+}
+
 /// An attribute of `<html>`, where `boot.js` leaves what was chosen.
 fn chosen(name: &str) -> Option<String> {
     document().document_element()?.get_attribute(name)

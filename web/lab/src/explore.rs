@@ -98,7 +98,7 @@ impl Component for Explore {
                 <form class="fields" {onsubmit} novalidate={running}>
                     <Number node={&self.states} id="states" label={say!(language, "States", "状态数")} usual={count(STATES)} most={STATES_MAX} />
                     <Number node={&self.depth} id="depth" label={say!(language, "Depth", "深度")} usual={say!(language, "any", "不限")} most={DEPTH_MAX} />
-                    <button class={(!running).then_some("main")} data-testid="explore">
+                    <button class={(!running).then_some("main")} id="explore" data-testid="explore">
                         { if running { say!(language, "Cancel", "取消") } else { say!(language, "Explore", "遍历") } }
                     </button>
                 </form>

@@ -3,7 +3,7 @@
 mod ranges;
 
 use crate::browser;
-use crate::controls::{Number, count, lost, number, problem};
+use crate::controls::{Number, Select, count, lost, number, problem};
 use crate::line::{Line, Source};
 use crate::protocol::{Catch, Reply, Request};
 use js_sys::Date;
@@ -27,10 +27,12 @@ pub struct Props {
     pub conditions: Vec<Text>,
     /// The chosen one, in English.
     pub condition: String,
+    /// Whether it is typed, and not one of the suggestions.
+    pub typed: bool,
     /// Of the labels.
     pub language: Language,
-    /// Another condition was chosen or typed.
-    pub choose: Callback<String>,
+    /// Another condition was chosen, or typed (true).
+    pub choose: Callback<(String, bool)>,
     /// A catch is to be shown.
     pub show: Callback<String>,
 }
@@ -106,15 +108,15 @@ impl Component for Hunt {
                 <h2 id="hunt-title">{ say!(language, "Hunt for a run", "搜寻一次运行") }</h2>
                 <p class="soft">{ say!(
                     language,
-                    "Tries seed after seed until the condition comes true, then makes that run as short as it can.",
-                    "逐个尝试随机种子，直到条件成立，再把那次运行尽量缩短。"
+                    "Tries seed after seed, and shrinks the run that it finds.",
+                    "逐个尝试随机种子，再把找到的运行尽量缩短。"
                 ) }</p>
                 <form {onsubmit} novalidate={running}>
                     { conditions(cx.props(), running) }
                     <div class="fields">
                         <Number node={&self.seeds} id="seeds" label={say!(language, "Seeds", "种子数")} usual={count(SEEDS)} most={SEEDS_MAX} />
                         <Number node={&self.workers} id="workers" label={say!(language, "Workers", "线程数")} usual={usual_workers().to_string()} most={cores() as u64} />
-                        <button class={(!running).then_some("main")} data-testid="hunt">
+                        <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
                             { if running { say!(language, "Cancel", "取消") } else { say!(language, "Hunt", "搜寻") } }
                         </button>
                     </div>
@@ -182,24 +184,24 @@ impl Hunt {
     }
 }
 
+/// The suggested conditions, and a field for any other.
 fn conditions(props: &Props, running: bool) -> Html {
     let language = props.language;
-    let suggested = props.conditions.iter().any(|it| it.en == props.condition);
-    let line = |condition: &Text| {
-        let sentence = condition.en.clone();
-        let onchange = props.choose.reform(move |_| sentence.clone());
-        html! {
-            <label><input type="radio" name="condition" checked={condition.en == props.condition} {onchange} />{ condition.of(language) }</label>
-        }
-    };
-    let oninput = props.choose.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
-    let own = say!(language, "Or a sentence of your own", "或者用英文自己写一个条件");
+    let line = |it: &Text| html! { <option value={it.en.clone()}>{ it.of(language) }</option> };
+    let choose = props.choose.reform(|condition: String| (condition.clone(), condition.is_empty()));
+    let oninput =
+        props.choose.reform(|event: InputEvent| (event.target_unchecked_into::<HtmlInputElement>().value(), true));
     html! {
         <fieldset class="conditions" disabled={running}>
-            <legend class="unseen">{ say!(language, "Condition", "条件") }</legend>
-            { for props.conditions.iter().map(line) }
-            <input type="text" data-testid="condition" aria-label={own.clone()} placeholder={own} maxlength="500" required={!suggested}
-                autocapitalize="off" spellcheck="false" {oninput} />
+            <label for="conditions">{ say!(language, "Until", "条件") }</label>
+            <Select id="conditions" value={if props.typed { String::new() } else { props.condition.clone() }} {choose}>
+                { for props.conditions.iter().map(line) }
+                <option value="">{ say!(language, "a sentence of your own …", "自己用英文写一个……") }</option>
+            </Select>
+            if props.typed {
+                <input type="text" data-testid="condition" aria-label={say!(language, "Your condition", "你的条件")} maxlength="500" required=true
+                    placeholder={props.conditions.last().map(|it| it.en.clone())} autocapitalize="off" spellcheck="false" {oninput} />
+            }
         </fieldset>
     }
 }

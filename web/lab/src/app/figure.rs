@@ -1,13 +1,14 @@
 //! The figure: headline, choices, picture and reasons.
 
-use super::{Lab, Message, Seen};
+use super::{Lab, Message, Origin, Seen};
 use crate::address::{Query, view_key};
+use crate::browser;
 use crate::controls::{Select, icon, verdict_sign};
 use crate::picture::Picture;
 use crate::window::Move;
 use std::rc::Rc;
 use switchyard_diagram::{Drawing, Story, View};
-use yew::{Context, Html, html};
+use yew::{Context, Html, classes, html};
 
 /// A picture with no more stops than this needs no closer look.
 const FEW: usize = 12;
@@ -23,7 +24,11 @@ impl Lab {
             };
             return html! { <h2 id="headline" class="loading" tabindex="-1">{ words }</h2> };
         };
-        let Some(story) = &seen.shown.story else { return self.elsewhere(seen) };
+        let about = &seen.shown.about;
+        let is_unrun = seen.shown.consistency.is_none()
+            && seen.drawing.is_none()
+            && (about.explorable || !about.conditions.is_empty());
+        let Some(story) = seen.shown.story.as_ref().filter(|_| !is_unrun) else { return self.invitation(seen) };
         html! {
             <>
                 <div class="verdict" role="status">
@@ -43,16 +48,45 @@ impl Lab {
         }
     }
 
-    /// A scenario of the scheduler is hunted here, and watched on the playground.
-    fn elsewhere(&self, seen: &Seen) -> Html {
-        let language = self.language;
+    /// In the place of a picture: a setting has no run before a search finds one, and the playground shows the scheduler's.
+    fn invitation(&self, seen: &Seen) -> Html {
+        let (language, about) = (self.language, &seen.shown.about);
+        let is_finding = seen.look.origin == Origin::Search;
+        let (headline, words) = match (&about.playground, is_finding) {
+            (Some(_), true) => (
+                say!(language, "The hunt has found a run.", "已找到一次运行。"),
+                say!(
+                    language,
+                    "It is a run of the scheduler, which the playground shows.",
+                    "这是调度器的运行，可以在实验台中观看。"
+                ),
+            ),
+            _ => (
+                say!(language, "Can it go wrong?", "它会出错吗？"),
+                say!(
+                    language,
+                    "This is a setting without a run. Let the search look for one.",
+                    "这里只有设定，还没有运行。让搜索去找一次。"
+                ),
+            ),
+        };
+        let (offered, hunted) = (!is_finding && !self.embedded, !about.conditions.is_empty());
+        // Only the button of a search that is not running has the class `main`.
         html! {
-            <div class="verdict">
-                <h2 id="headline" data-testid="headline" tabindex="-1">{ say!(language, "This is a scenario of the scheduler.", "这是调度器的场景。") }</h2>
-                <p class="soft">{ say!(language, "The laboratory searches its runs, and the playground shows them.", "实验室负责搜索它的运行，实验台负责显示。") }</p>
-                if let Some(link) = &seen.shown.about.playground {
-                    <p><a class="button" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在实验台中打开") }</a></p>
-                }
+            <div class="verdict invitation">
+                <h2 id="headline" data-testid="headline" tabindex="-1">{ headline }</h2>
+                <p class="soft">{ words }</p>
+                <p class="row">
+                    if offered && hunted {
+                        <button class="main" onclick={|_| browser::press("#hunt.main")}>{ say!(language, "Hunt for a run", "搜寻一次运行") }</button>
+                    }
+                    if offered && about.explorable {
+                        <button class={(!hunted).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ say!(language, "Explore every order", "遍历所有次序") }</button>
+                    }
+                    if let Some(link) = &about.playground {
+                        <a class={classes!("button", is_finding.then_some("main"))} href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在实验台中打开") }</a>
+                    }
+                </p>
             </div>
         }
     }
@@ -71,6 +105,10 @@ impl Lab {
             shown.consistency.as_ref().map(|judged| self.wished.query.consistency.as_ref().unwrap_or(judged));
         let promise = self.catalogue.promises.iter().find(|promise| Some(&promise.key) == consistency);
         let key = self.wished.query.key.as_ref().filter(|key| shown.keys.contains(key)).cloned().unwrap_or_default();
+        let moves = seen.drawing.as_ref().and_then(|drawing| self.moves(cx, drawing));
+        if shown.views.len() < 2 && promise.is_none() && moves.is_none() {
+            return Html::default();
+        }
         html! {
             <div class="choices">
                 <div class="row">
@@ -96,7 +134,7 @@ impl Lab {
                             </Select>
                         </span>
                     }
-                    if let Some(drawing) = &seen.drawing { { self.moves(cx, drawing) } }
+                    { moves }
                 </div>
                 if let Some(promise) = promise { <p class="soft" data-testid="definition">{ promise.definition.of(language) }</p> }
             </div>
@@ -113,11 +151,11 @@ impl Lab {
         html! { <button data-testid={view_key(view)} aria-pressed={(shown == Some(view)).to_string()} {onclick}>{ name }</button> }
     }
 
-    fn moves(&self, cx: &Context<Self>, drawing: &Drawing) -> Html {
+    fn moves(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {
         let language = self.language;
         let is_whole = Move::Wider.of(drawing.window, drawing.whole).is_none();
         if is_whole && drawing.stops.len() <= FEW && self.wished.window.is_none() {
-            return Html::default();
+            return None;
         }
         // A button that is `disabled` would lose the focus at the end of the history.
         let button = |id: &'static str, label: String, path, window: Option<Option<(i64, i64)>>| {
@@ -127,7 +165,7 @@ impl Lab {
             }
         };
         let after = |change: Move| change.of(drawing.window, drawing.whole).map(Some);
-        html! {
+        Some(html! {
             <div class="moves" role="group" aria-label={say!(language, "Time", "时间")}>
                 { button("earlier", say!(language, "Earlier", "更早"), "M10 3 5 8l5 5", after(Move::Earlier)) }
                 { button("later", say!(language, "Later", "更晚"), "M6 3l5 5-5 5", after(Move::Later)) }
@@ -135,7 +173,7 @@ impl Lab {
                 { button("closer", say!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::Closer)) }
                 { button("reset", say!(language, "As at first", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.wished.window.map(|_| None)) }
             </div>
-        }
+        })
     }
 }
 

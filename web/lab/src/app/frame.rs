@@ -151,14 +151,14 @@ impl Lab {
         }
     }
 
-    fn searches(&self, cx: &Context<Self>, Searched { source, about, condition, number }: &Searched) -> Html {
+    fn searches(&self, cx: &Context<Self>, Searched { source, about, condition, typed, number }: &Searched) -> Html {
         let language = self.language;
         let show = cx.link().callback(|text: String| Message::Open(text.into(), Origin::Search));
         let choose = cx.link().callback(Message::Condition);
         html! {
             <div key={*number} class="searches">
                 if !about.conditions.is_empty() {
-                    <Hunt source={source.clone()} conditions={about.conditions.clone()} condition={condition.clone()} {language} {choose} show={&show} />
+                    <Hunt source={source.clone()} conditions={about.conditions.clone()} condition={condition.clone()} typed={*typed} {language} {choose} show={&show} />
                 }
                 if about.explorable { <Explore source={source.clone()} {language} {show} /> }
             </div>
