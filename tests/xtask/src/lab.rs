@@ -24,9 +24,11 @@ const STYLES: [&str; 3] = ["tokens.css", "pages.css", "lab/lab.css"];
 const START: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 ";
-/// What starts a worker. A promise that fails in a worker tells the page nothing; a reported error does.
+/// What starts a worker. Where several fetch the program at once, Chromium's cache in a private window may fail all but the
+/// first, so the second try passes it by. A promise that fails in a worker tells the page nothing; a reported error does.
 const LOADER: &str = "importScripts('./NAME.js');
-wasm_bindgen({ module_or_path: './NAME_bg.wasm' }).catch((error) => reportError(error));
+const start = (cache) => wasm_bindgen({ module_or_path: fetch('./NAME_bg.wasm', { cache }) });
+start('default').catch(() => start('no-store')).catch((error) => reportError(error));
 ";
 
 /// Writes the laboratory into the site, not optimised yet.

@@ -3,6 +3,8 @@
 //! One request for a picture is on its way at a time. Wishes that change meanwhile, as when a window is resized, become one
 //! further request. A source that is refused leaves the last picture in its place.
 
+mod location;
+mod files;
 mod figure;
 mod frame;
 
@@ -12,18 +14,14 @@ use crate::controls::lost;
 use crate::host;
 use crate::line::{Line, Source};
 use crate::protocol::{About, Catalogue, Reply, Request, Shown, Wish};
+use files::{dragged, read};
 use gloo_events::{EventListener, EventListenerOptions};
+use location::addressed;
 use std::rc::Rc;
 use switchyard_diagram::{Drawing, Language, Theme};
-use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
-use web_sys::{DragEvent, Element, Event, File, MessageEvent};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, File, MessageEvent};
 use yew::{Component, Context, Html, NodeRef};
-
-/// The most bytes of a file, as on the command line.
-const FILE_MAX: f64 = 10_000_000.0;
-/// The width of a picture that is saved.
-const SAVED_WIDTH: u32 = 960;
 
 /// Where a source comes from.
 #[derive(Clone, Debug, PartialEq)]
@@ -105,11 +103,6 @@ pub struct Lab {
     focus: Option<&'static str>,
     _resizes: Option<Resizes>,
     _listeners: [EventListener; 4],
-}
-
-fn addressed() -> Look {
-    let query = Query::read(&browser::window().location().search().unwrap_or_default());
-    Look { source: browser::fragment(), origin: Origin::Address, query, window: None }
 }
 
 impl Component for Lab {
@@ -307,84 +300,13 @@ impl Lab {
         self.error = Some((origin, error));
     }
 
-    /// What stands after the `#`.
-    fn link(&self) -> Option<&str> {
-        self.seen.as_ref()?.shown.about.link.as_deref()
-    }
-
-    /// The whole address of what is seen.
-    fn address(&self) -> Option<String> {
-        Some(self.seen.as_ref()?.look.query.address(&browser::page(), self.link()?))
-    }
-
-    /// Another subject is an `entry` of the browser's history; another look at the same one is not.
-    fn write_address(&self, entry: bool) {
-        let address = self.address().unwrap_or_else(browser::page);
-        let window = browser::window();
-        if let Ok(history) = window.history()
-            && window.location().href().is_ok_and(|there| there != address)
-        {
-            let write =
-                if entry { web_sys::History::push_state_with_url } else { web_sys::History::replace_state_with_url };
-            let _ = write(&history, &JsValue::NULL, "", Some(&address));
-        }
-    }
-
     fn title(&self) -> &str {
         match &self.seen {
             Some(Seen { look: Look { origin: Origin::File(name), .. }, .. }) => name,
-            Some(seen) => seen.shown.about.title.of(self.language),
+            Some(seen) if !seen.shown.about.title.en.is_empty() => seen.shown.about.title.of(self.language),
+            Some(_) if self.language == Language::Zh => "未命名",
+            Some(_) => "Untitled",
             None => "",
         }
-    }
-
-    fn ask_for_figure(&mut self, cx: &Context<Self>) {
-        let Some(seen) = &self.seen else { return };
-        let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
-        let wish = Wish { theme, width: SAVED_WIDTH, ..self.request(&seen.look) };
-        let source = seen.look.source.clone();
-        self.line(cx).ask(&Request::Figure(wish), &source);
-    }
-
-    fn save_text(&mut self) {
-        let Some(Seen { look, shown, .. }) = &self.seen else { return };
-        let about = &shown.about;
-        let is_scenario = about.playground.is_some() || about.explorable || !about.conditions.is_empty();
-        let text = about.text.as_deref().map_or_else(|| look.source.clone(), Source::from);
-        self.save(&text, if is_scenario { "yaml" } else { "txt" });
-    }
-
-    fn save(&mut self, text: &Source, ending: &str) {
-        let name = self.link().filter(|link| !link.contains('.')).unwrap_or("switchyard");
-        if let Err(error) = browser::save(text, &format!("{name}.{ending}")) {
-            self.error = Some((Origin::Chooser, browser::message(&error)));
-        }
-    }
-}
-
-/// The first file of a drop. A drag of files is kept from the browser, which would leave the page for them.
-fn dragged(event: &Event) -> Option<File> {
-    let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
-    if data.types().includes(&"Files".into(), 0) {
-        event.prevent_default();
-    }
-    data.files()?.get(0)
-}
-
-async fn read(file: File, language: Language) -> Message {
-    let name = file.name();
-    if file.size() > FILE_MAX {
-        return Message::Unreadable(say!(
-            language,
-            "{name}: the file has more than 10 MB.",
-            "{name}：文件超过 10 MB。"
-        ));
-    }
-    match JsFuture::from(file.text()).await {
-        Ok(_) if file.size() == 0.0 => {
-            Message::Unreadable(say!(language, "{name}: the file is empty.", "{name}：文件是空的。"))
-        }
-        Ok(text) => Message::Open(text.unchecked_into(), Origin::File(name)),
-        Err(error) => Message::Unreadable(format!("{name}: {}", browser::message(&error))),
     }
 }

@@ -102,10 +102,7 @@ impl Component for Futures {
                 </header>
                 { match &self.curve {
                     Some(Ok(drawing)) => html! {
-                        <>
-                            <Picture id="curve" label={title.clone()} drawing={Rc::clone(drawing)} {language} />
-                            <p class="legend">{ &drawing.legend }</p>
-                        </>
+                        <Picture id="curve" label={title.clone()} drawing={Rc::clone(drawing)} {language} />
                     },
                     Some(Err(error)) => problem("futures-error", error),
                     None if self.line.is_some() => html! { <progress aria-labelledby="futures-title" /> },

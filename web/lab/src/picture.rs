@@ -19,11 +19,14 @@ pub struct Props {
     pub drawing: Rc<Drawing>,
     /// Of the hints.
     pub language: Language,
+    /// What stands between the picture and its legend.
+    #[prop_or_default]
+    pub children: Html,
 }
 
-/// The picture, the sentence of the stop that is pointed at, and all sentences as a list.
+/// The picture, the sentence of the stop that is pointed at, the legend, and all sentences as a list.
 #[component]
-pub fn Picture(Props { id, label, drawing, language }: &Props) -> Html {
+pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html {
     let (node, place, listed) = (use_node_ref(), use_state_eq(|| None::<usize>), use_state_eq(|| false));
     let reset = place.setter();
     use_effect_with(drawing.stops.clone(), move |_| reset.set(None));
@@ -81,6 +84,10 @@ pub fn Picture(Props { id, label, drawing, language }: &Props) -> Html {
                     <p id={format!("{id}-hint")} class="soft" hidden={stop.is_some()}>{ hint }</p>
                     <p role="status" data-testid={format!("{id}-sentence")}>{ stop.map_or("", |stop| &stop.sentence) }</p>
                 </div>
+            }
+            { children.clone() }
+            <p class="legend">{ &drawing.legend }</p>
+            if !drawing.stops.is_empty() {
                 <details class="transcript" {ontoggle}>
                     <summary data-testid={format!("{id}-words")}>{ say!(language, "The picture in words", "图的文字版") }</summary>
                     if *listed {

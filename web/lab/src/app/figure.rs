@@ -40,10 +40,10 @@ impl Lab {
                 </div>
                 if !self.embedded { { self.choices(cx, seen) } }
                 if let Some(drawing) = &seen.drawing {
-                    <Picture id="picture" label={story.headline.clone()} drawing={Rc::clone(drawing)} {language} />
+                    <Picture id="picture" label={story.headline.clone()} drawing={Rc::clone(drawing)} {language}>{ reasons(story) }</Picture>
+                } else {
+                    { reasons(story) }
                 }
-                { reasons(story) }
-                if let Some(drawing) = &seen.drawing { <p class="legend">{ &drawing.legend }</p> }
             </>
         }
     }

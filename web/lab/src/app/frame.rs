@@ -143,7 +143,7 @@ impl Lab {
                         <button class="link" data-testid="back" onclick={cx.link().callback(move |_| Message::Open(source.clone(), Origin::Address))}>
                             { say!(language, "Back to the scenario", "返回原场景") }
                         </button>
-                    } else {
+                    } else if !summary.is_empty() {
                         { summary }
                     }
                 </p>

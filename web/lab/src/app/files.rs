@@ -1,0 +1,68 @@
+//! Files that are dropped or chosen, and files that are saved.
+
+use super::{Lab, Message, Origin, Seen};
+use crate::browser;
+use crate::line::Source;
+use crate::protocol::{Request, Wish};
+use switchyard_diagram::{Language, Theme};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{DragEvent, Event, File};
+use yew::Context;
+
+/// The most bytes of a file, as on the command line.
+const FILE_MAX: f64 = 10_000_000.0;
+/// The width of a picture that is saved.
+const SAVED_WIDTH: u32 = 960;
+
+impl Lab {
+    pub(super) fn ask_for_figure(&mut self, cx: &Context<Self>) {
+        let Some(seen) = &self.seen else { return };
+        let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
+        let wish = Wish { theme, width: SAVED_WIDTH, ..self.request(&seen.look) };
+        let source = seen.look.source.clone();
+        self.line(cx).ask(&Request::Figure(wish), &source);
+    }
+
+    pub(super) fn save_text(&mut self) {
+        let Some(Seen { look, shown, .. }) = &self.seen else { return };
+        let about = &shown.about;
+        let is_scenario = about.playground.is_some() || about.explorable || !about.conditions.is_empty();
+        let text = about.text.as_deref().map_or_else(|| look.source.clone(), Source::from);
+        self.save(&text, if is_scenario { "yaml" } else { "txt" });
+    }
+
+    pub(super) fn save(&mut self, text: &Source, ending: &str) {
+        let name = self.link().filter(|link| !link.contains('.')).unwrap_or("switchyard");
+        if let Err(error) = browser::save(text, &format!("{name}.{ending}")) {
+            self.error = Some((Origin::Chooser, browser::message(&error)));
+        }
+    }
+}
+
+/// The first file of a drop. A drag of files is kept from the browser, which would leave the page for them.
+pub(super) fn dragged(event: &Event) -> Option<File> {
+    let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
+    if data.types().includes(&"Files".into(), 0) {
+        event.prevent_default();
+    }
+    data.files()?.get(0)
+}
+
+pub(super) async fn read(file: File, language: Language) -> Message {
+    let name = file.name();
+    if file.size() > FILE_MAX {
+        return Message::Unreadable(say!(
+            language,
+            "{name}: the file has more than 10 MB.",
+            "{name}：文件超过 10 MB。"
+        ));
+    }
+    match JsFuture::from(file.text()).await {
+        Ok(_) if file.size() == 0.0 => {
+            Message::Unreadable(say!(language, "{name}: the file is empty.", "{name}：文件是空的。"))
+        }
+        Ok(text) => Message::Open(text.unchecked_into(), Origin::File(name)),
+        Err(error) => Message::Unreadable(format!("{name}: {}", browser::message(&error))),
+    }
+}
