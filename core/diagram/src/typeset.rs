@@ -2,6 +2,8 @@
 //!
 //! The widths are those of a broad sans-serif face, so that a text that is reckoned to fit does in the usual ones.
 
+use crate::text::is_wide;
+
 /// Size and weight of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Font {
@@ -47,12 +49,23 @@ impl Font {
         lines
     }
 
+    /// The same, but a second line is no short remainder of the first.
+    pub fn wrap_evenly(self, text: &str, room: f64, most: usize) -> Vec<String> {
+        let lines = self.wrap(text, room, most);
+        let longest_word =
+            text.split(|letter| letter == ' ' || is_wide(letter)).map(|word| self.width(word)).fold(0.0, f64::max);
+        let even = self.wrap(text, (self.width(text) * 0.65).max(longest_word + 1.0).min(room), most);
+        if lines.len() == 2 && even.len() == 2 { even } else { lines }
+    }
+
     /// A line ends at a space or beside a Chinese character, and within a word only where it has neither.
     fn line_end(self, text: &str, room: f64) -> usize {
         let (mut used, mut last_break, mut before) = (0.0, None, ' ');
         for (place, letter) in text.char_indices() {
             let clings = "，。：；？！、）”".contains(letter) || "（“".contains(before);
-            if place > 0 && (letter == ' ' || ((is_wide(letter) || is_wide(before)) && !clings)) {
+            let is_unit =
+                before.is_ascii_digit() && [" ms", " µs", " ns"].iter().any(|unit| text[place..].starts_with(unit));
+            if place > 0 && (letter == ' ' || is_wide(letter) || is_wide(before)) && !clings && !is_unit {
                 last_break = Some(place);
             }
             used += self.advance(letter);
@@ -77,8 +90,4 @@ impl Font {
         };
         ems * self.size * if self.bold { 1.08 } else { 1.0 }
     }
-}
-
-fn is_wide(letter: char) -> bool {
-    letter >= '\u{2e80}'
 }

@@ -3,6 +3,9 @@
 use crate::clock::Clock;
 use crate::text::say;
 
+/// So many things after a violation are never a reason to cut a short recording.
+const TAIL_MAX: usize = 20;
+
 /// How many things a picture takes.
 #[derive(Clone, Copy)]
 pub(crate) struct Budget {
@@ -15,14 +18,9 @@ pub(crate) struct Budget {
 }
 
 impl Budget {
-    /// `starts` are the rising times at which things begin, and `focus` is what has to be seen, above all its end.
-    pub fn window(
-        self,
-        starts: &[i64],
-        whole: (i64, i64),
-        focus: Option<(i64, i64)>,
-        asked: Option<(i64, i64)>,
-    ) -> (i64, i64) {
+    /// `starts` are the rising times at which things begin, and `focus` the times that matter. The last of these is
+    /// always in the window, and the others as far as the budget reaches back from it.
+    pub fn window(self, starts: &[i64], whole: (i64, i64), focus: &[i64], asked: Option<(i64, i64)>) -> (i64, i64) {
         let before = |time: i64| starts.partition_point(|start| *start < time);
         let up_to = |time: i64| starts.partition_point(|start| *start <= time);
         let between = |first: usize, end: usize| {
@@ -38,15 +36,17 @@ impl Budget {
                 (starts[first + excess / 2], starts[end - 1 - excess.div_ceil(2)])
             };
         }
-        match focus {
-            _ if starts.len() <= self.whole => whole,
-            None => between(0, self.part),
-            Some((from, to)) => {
-                let end = (up_to(to) + self.part / 8).max(self.part).min(starts.len());
-                let first = before(from).clamp(end.saturating_sub(self.whole), end - self.part);
-                between(first, end)
-            }
+        let Some(&last) = focus.last() else {
+            return if starts.len() <= self.whole { whole } else { between(0, self.part) };
+        };
+        // What follows a violation explains nothing, and may not take most of the picture.
+        let after = starts.len() - up_to(last);
+        if starts.len() <= self.whole && after <= TAIL_MAX.max(starts.len() * 2 / 5) {
+            return whole;
         }
+        let end = (up_to(last) + self.part / 8).min(starts.len());
+        let within_reach = focus.iter().map(|&time| before(time)).filter(|first| first + self.whole >= end);
+        between(within_reach.fold(end.saturating_sub(self.part), usize::min), end)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::condition::Condition;
 use super::promise::Promise;
-use super::replicas::{Replicas, Step, record};
+use super::replicas::{Replicas, Step, etcd_trace, record};
 use super::walk::{replay, shorten, walk};
 use crate::consensus::{CONTROL_NODES, ControlPolicy, Invariant, profile};
 use crate::rng::Rng;
@@ -74,6 +74,14 @@ impl Budget {
         all[9] = Some(duplicates);
         all
     }
+}
+
+/// The first walk of a hunt that meets its condition, shortened.
+pub(super) struct Walked {
+    pub seed: u64,
+    pub steps_before: usize,
+    pub steps: Vec<Step>,
+    pub storyboard: Vec<Text>,
 }
 
 pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
@@ -150,22 +158,25 @@ impl Schedule {
         record(self.start(true), &self.control, &self.steps)
     }
 
-    /// The first seed whose walk meets the condition, the length of that walk, its shortest form, and that in sentences.
+    pub(super) fn etcd_trace(&self) -> Option<String> {
+        (self.control.key() == "raft").then(|| etcd_trace(self.start(true), &self.steps))
+    }
+
     pub(super) fn hunt(
         &self,
         condition: &str,
         seeds: Range<u64>,
         progress: &mut dyn FnMut(u64) -> bool,
-    ) -> Result<Option<(u64, usize, Self, Vec<Text>)>, String> {
+    ) -> Result<Option<Walked>, String> {
         let start = self.start(false);
         let condition = Condition::parse(condition, &start.names())?;
         let mut seeds = (0..).zip(seeds).take_while(|(tried, _)| progress(*tried)).map(|(_, seed)| seed);
         let walked = |seed| Some((seed, walk(start.clone(), &condition, WALK, &mut Rng::stream(seed, "walk"))?));
         Ok(seeds.find_map(walked).map(|(seed, steps)| {
-            let (before, steps) = (steps.len(), shorten(&start, steps, &condition));
+            let (steps_before, steps) = (steps.len(), shorten(&start, steps, &condition));
             let broken = replay(&start, &steps, &condition).and_then(|(end, _)| end.broken).map(|(promise, _)| promise);
             let storyboard = steps.iter().map(Step::told).chain([condition.met(broken)]).collect();
-            (seed, before, Self { steps, ..self.clone() }, storyboard)
+            Walked { seed, steps_before, steps, storyboard }
         }))
     }
 

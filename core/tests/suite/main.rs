@@ -28,6 +28,8 @@ mod importing;
 mod jobs;
 mod kube;
 mod kubernetes;
+mod lab;
+mod lab_cli;
 mod logs;
 mod lying;
 mod manifests;

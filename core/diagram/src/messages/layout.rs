@@ -3,17 +3,18 @@
 //! Height keeps the order of time and not its scale: each moment begins below all of the one before, and takes the room
 //! that its words need. Within a moment, what arrives comes before what it causes.
 
-use super::scene::Scene;
-use crate::pen::Area;
-use crate::text::shortened;
-use crate::typeset::Font;
-use crate::{Language, Text, Tone};
+use super::notes::{self, Note};
+use super::scene::{Columns, Scene};
+use crate::clock::Clock;
+use crate::{Scale, Text, Tone};
 use std::collections::BTreeMap;
 
-pub(super) const NOTE_LINE: f64 = 13.5;
 /// The least that an arrow falls, and the room for its label.
 const FALL: f64 = 12.0;
 const LABEL: f64 = 14.0;
+/// Every step has room for its number.
+const STEP_MIN: f64 = 14.0;
+pub(super) const STUB_FALL: f64 = 10.0;
 
 /// The numbers are places in the scene's lists.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,29 +27,15 @@ pub(super) enum Event {
     Broken,
 }
 
-/// The places of the lanes.
-#[derive(Clone, Copy)]
-pub(super) struct Columns {
-    pub left: f64,
-    pub width: f64,
-    pub count: usize,
-}
-
-impl Columns {
-    pub fn x(self, column: usize) -> f64 {
-        self.left + self.width * (column as f64 + 0.5)
-    }
-
-    pub fn right(self) -> f64 {
-        self.left + self.width * self.count as f64
-    }
-}
-
-/// The words of a mark or of a span.
-pub(super) struct Note {
-    pub area: Area,
-    pub font: Font,
-    pub lines: Vec<String>,
+/// The parts of one moment, in their order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Phase {
+    Arrivals,
+    Ends,
+    Words,
+    Chain,
+    Sends,
+    Last,
 }
 
 #[derive(Default)]
@@ -62,15 +49,16 @@ pub(super) struct Layout {
     pub bottom: f64,
 }
 
-pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, language: Language) -> Layout {
+pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -> Layout {
     let mut layout = Layout { events: events(scene), ..Layout::default() };
     // By column, the height from which it is free, and the last message that it sent.
     let mut free = vec![top; columns.count];
     let mut last_sent: Vec<Option<usize>> = vec![None; columns.count];
     let mut reached = top;
+    let moment_min = if clock.scale == Scale::Steps { STEP_MIN } else { 0.0 };
     for &(time, event) in &layout.events {
         if layout.moments.last().is_none_or(|(last, _)| *last != time) {
-            reached += 5.0;
+            reached = (reached + 5.0).max(layout.moments.last().map_or(top, |(_, y)| y + moment_min));
             layout.moments.push((time, reached));
             free.iter_mut().for_each(|free| *free = free.max(reached + 5.0));
         }
@@ -83,10 +71,11 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, language: Langu
                 };
                 let shared = last_sent[column].filter(is_same).and_then(|last| layout.heights.get(&Event::Send(last)));
                 let y =
-                    shared.copied().unwrap_or(free[column] + if message.label.is_empty() { 0.0 } else { LABEL / 2.0 });
+                    shared.copied().unwrap_or(free[column] + if message.label.is_empty() { 0.0 } else { LABEL - 5.0 });
                 last_sent[column] = Some(index);
-                free[column] = free[column].max(y + LABEL / 2.0);
-                (y, y)
+                let end = y + if scene.arrival(message).is_none() { STUB_FALL } else { 0.0 };
+                free[column] = free[column].max(end + LABEL / 2.0);
+                (y, end)
             }
             Event::Arrive(index) => {
                 let column = scene.column(scene.messages[index].to);
@@ -100,7 +89,7 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, language: Langu
             }
             Event::Begin(_) | Event::Mark(_) => {
                 let (lane, text, tone) = words(scene, event);
-                let note = note(columns, scene.column(lane), (text.of(language), tone), &mut free);
+                let note = notes::place(columns, scene.column(lane), (text.of(clock.language), tone), &mut free);
                 let span = (note.area.y, note.area.bottom());
                 layout.notes.insert(event, note);
                 span
@@ -126,40 +115,43 @@ fn words<'r>(scene: &Scene<'r>, event: Event) -> (usize, &'r Text, Tone) {
     }
 }
 
-/// A note takes its height from every column that it reaches into.
-fn note(columns: Columns, column: usize, (text, tone): (&str, Tone), free: &mut [f64]) -> Note {
-    let font = Font { size: 11.0, bold: tone != Tone::Plain };
-    let lines = font.wrap(&shortened(text, 200), (columns.width - 14.0).clamp(88.0, 260.0), 3);
-    let width = lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
-    let x = (columns.x(column) - width / 2.0).min(columns.right() - width - 1.5).max(columns.left + 1.5);
-    let place = |x: f64| (((x - columns.left) / columns.width) as usize).min(columns.count - 1);
-    let covered = &mut free[place(x).min(column)..=place(x + width).max(column)];
-    let area =
-        Area::new(x, covered.iter().copied().fold(0.0, f64::max), width, lines.len().max(1) as f64 * NOTE_LINE + 5.0);
-    covered.fill(area.bottom() + 5.0);
-    Note { area, font, lines }
-}
-
 fn events(scene: &Scene) -> Vec<(i64, Event)> {
     let (from, to) = scene.window;
     // Messages that arrive in the moment of their sending form a chain, in the order of their list.
     let instant = scene.messages.iter().enumerate().filter(|(_, it)| scene.arrival(it) == Some(it.sent));
-    let chain_ends: BTreeMap<_, _> = instant.map(|(index, it)| (it.sent, index)).collect();
+    let chain_ends: BTreeMap<_, _> = instant.clone().map(|(index, it)| (it.sent, index)).collect();
+    let last_arrivals: BTreeMap<_, _> = instant.map(|(index, it)| ((it.sent, it.to), index)).collect();
     let mut events = Vec::new();
     for (index, message) in scene.messages.iter().enumerate() {
         let is_in_chain = chain_ends.get(&message.sent).is_some_and(|end| index <= *end);
         if message.sent >= from {
-            events.push((message.sent, if is_in_chain { 1 } else { 6 }, index, Event::Send(index)));
+            events.push((
+                message.sent,
+                if is_in_chain { Phase::Chain } else { Phase::Sends },
+                index,
+                Event::Send(index),
+            ));
         }
-        events.extend(scene.arrival(message).map(|at| (at, u8::from(at == message.sent), index, Event::Arrive(index))));
+        let phase = |at| if at == message.sent { Phase::Chain } else { Phase::Arrivals };
+        events.extend(scene.arrival(message).map(|at| (at, phase(at), index, Event::Arrive(index))));
     }
+    // Words follow the last message of the chain that reaches their lane, or else precede the chain.
+    let after_arrivals = |at: i64, lane: usize, event: Event| match last_arrivals.get(&(at, lane)) {
+        Some(&message) => (at, Phase::Chain, message, event),
+        None => (at, Phase::Words, 0, event),
+    };
     for (index, span) in scene.spans.iter().enumerate() {
         let (begins, ends) = (span.from.max(from), span.to.max(span.from));
-        events.push((begins, 3, index, Event::Begin(index)));
-        events.extend((ends <= to).then_some((ends, if ends > begins { 2 } else { 5 }, index, Event::End(index))));
+        events.push(after_arrivals(begins, span.lane, Event::Begin(index)));
+        let phase = if ends > begins { Phase::Ends } else { Phase::Last };
+        events.extend((ends <= to).then_some((ends, phase, index, Event::End(index))));
     }
-    events.extend(scene.marks.iter().enumerate().map(|(index, mark)| (mark.at, 4, index, Event::Mark(index))));
-    events.extend(scene.broken.map(|at| (at, 7, 0, Event::Broken)));
+    events.extend(scene.marks.iter().enumerate().map(|(index, it)| match scene.causes.get(index) {
+        None => after_arrivals(it.at, it.lane, Event::Mark(index)),
+        Some(&Some(cause)) if scene.messages[cause].sent == it.at => (it.at, Phase::Chain, cause, Event::Mark(index)),
+        Some(_) => (it.at, Phase::Words, 0, Event::Mark(index)),
+    }));
+    events.extend(scene.broken.map(|at| (at, Phase::Last, usize::MAX, Event::Broken)));
     events.sort_unstable();
     events.into_iter().map(|(time, _, _, event)| (time, event)).collect()
 }

@@ -3,6 +3,7 @@
 use crate::window::Budget;
 use crate::{Mark, Message, Options, Recording, Span, Tone};
 use std::collections::BTreeSet;
+use std::ptr;
 
 const BUDGET: Budget = Budget { whole: 240, part: 80, most: 400 };
 const LANES_MAX: usize = 40;
@@ -18,6 +19,8 @@ pub(super) struct Scene<'r> {
     pub lanes: Vec<usize>,
     pub messages: Vec<&'r Message>,
     pub marks: Vec<&'r Mark>,
+    /// For each of `marks`, where the recording knows causes: the place in `messages` of the one that led to it.
+    pub causes: Vec<Option<usize>>,
     pub spans: Vec<&'r Span>,
     /// When the promise breaks, if that is within the window.
     pub broken: Option<i64>,
@@ -27,12 +30,7 @@ pub(super) struct Scene<'r> {
 
 impl<'r> Scene<'r> {
     /// None when nothing happens on any lane.
-    pub fn new(
-        recording: &'r Recording,
-        cited: &'r [Mark],
-        focus: Option<(i64, i64)>,
-        options: &Options,
-    ) -> Option<Self> {
+    pub fn new(recording: &'r Recording, cited: &'r [Mark], mut focus: Vec<i64>, options: &Options) -> Option<Self> {
         let exists = |lane: usize| lane < recording.lanes.len();
         let mut messages: Vec<_> = recording.messages.iter().filter(|it| exists(it.from) && exists(it.to)).collect();
         let mut marks: Vec<_> = cited.iter().chain(&recording.marks).filter(|it| exists(it.lane)).collect();
@@ -43,9 +41,9 @@ impl<'r> Scene<'r> {
         let broken = recording.broken.as_ref().map(|broken| broken.at);
         let ends = messages.iter().filter_map(|it| it.arrived).chain(spans.iter().map(|it| it.to)).chain(broken);
         let whole = (broken.into_iter().fold(*starts.first()?, i64::min), ends.fold(*starts.last()?, i64::max));
-        let first_bad = || marks.iter().find(|mark| mark.tone == Tone::Bad).map(|mark| mark.at);
-        let focus = broken.map(|at| (at, at)).or(focus).or_else(|| first_bad().map(|at| (at, at)));
-        let window = BUDGET.window(&starts, whole, focus, options.window);
+        let first_bad = marks.iter().find(|mark| focus.is_empty() && mark.tone == Tone::Bad).map(|mark| mark.at);
+        focus.extend(broken.or(first_bad));
+        let window = BUDGET.window(&starts, whole, &focus, options.window);
 
         let inside = |time: i64| (window.0..=window.1).contains(&time);
         messages.retain(|it| inside(it.sent) || it.arrived.is_some_and(inside));
@@ -78,7 +76,24 @@ impl<'r> Scene<'r> {
         spans.truncate(BUDGET.most);
         let others_left_out = all - messages.len() - marks.len() - spans.len();
         let (lanes, broken) = (lanes.into_iter().collect(), broken.filter(|at| inside(*at)));
-        Some(Self { window, whole, lanes, messages, marks, spans, broken, undelivered_left_out, others_left_out })
+        let cause = |mark: &&Mark| {
+            let (_, cause) = recording.marks.iter().zip(&recording.causes).find(|(it, _)| ptr::eq(*it, *mark))?;
+            let cause = recording.messages.get((*cause)?)?;
+            messages.iter().position(|it| ptr::eq(*it, cause))
+        };
+        let causes = if recording.causes.is_empty() { Vec::new() } else { marks.iter().map(cause).collect() };
+        Some(Self {
+            window,
+            whole,
+            lanes,
+            messages,
+            marks,
+            causes,
+            spans,
+            broken,
+            undelivered_left_out,
+            others_left_out,
+        })
     }
 
     pub fn column(&self, lane: usize) -> usize {
@@ -88,5 +103,23 @@ impl<'r> Scene<'r> {
     /// When a message arrives, if that is shown.
     pub fn arrival(&self, message: &Message) -> Option<i64> {
         message.arrived.map(|at| at.max(message.sent)).filter(|at| *at <= self.window.1)
+    }
+}
+
+/// The places of the lanes.
+#[derive(Clone, Copy)]
+pub(super) struct Columns {
+    pub left: f64,
+    pub width: f64,
+    pub count: usize,
+}
+
+impl Columns {
+    pub fn x(self, column: usize) -> f64 {
+        self.left + self.width * (column as f64 + 0.5)
+    }
+
+    pub fn right(self) -> f64 {
+        self.left + self.width * self.count as f64
     }
 }

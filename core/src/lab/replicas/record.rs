@@ -1,18 +1,22 @@
 //! From the steps of a schedule to what is drawn.
 
+use super::node::Register;
+use super::step::name;
 use super::{Replicas, Step};
-use crate::consensus::{ControlPolicy, Index, MessageName, Payload, Protocol as _, RequestId, Role, Status, profile};
+use crate::consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status, profile};
 use crate::ids::ReplicaId;
 use crate::lab::promise::Promise;
+use std::sync::Arc;
 use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
 use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
 
 #[derive(Clone, Debug)]
 pub(super) enum Event {
-    Sent(ReplicaId, ReplicaId, MessageName),
+    Sent(ReplicaId, ReplicaId, Arc<AnyMessage<u8, Register>>),
     /// By the serial number.
     Arrived(usize),
-    Changed(ReplicaId, Status, Status),
+    /// Before and after a handler, and the vote after it.
+    Changed(ReplicaId, Status, Status, Option<ReplicaId>),
     Restarted(ReplicaId),
     WriteCalled(ReplicaId, u8),
     WriteAnswered(u8),
@@ -27,16 +31,18 @@ struct Recorder<'a> {
     /// Each with its replica and its request, which is 0 for a write.
     operations: Vec<(ReplicaId, RequestId, Operation)>,
     at: i64,
+    /// The message that arrived last in this step.
+    cause: Option<usize>,
 }
 
 /// Takes `steps` from a start that keeps its events. A step that cannot be taken is left out, and a fact says so.
 pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
-    let lanes = replicas.all().iter().map(|id| id.to_string()).collect();
+    let lanes = replicas.all().iter().map(name).collect();
     let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
-    let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0 };
+    let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
     recorder.take_in(&mut replicas);
     for (at, step) in (1..).zip(steps) {
-        recorder.at = at;
+        (recorder.at, recorder.cause) = (at, None);
         if !replicas.take(step) {
             let skipped = text!("Step {at} cannot be taken: {step}.", "第 {at} 步无法执行：{step}。");
             recorder.recording.facts.push(skipped);
@@ -45,7 +51,7 @@ pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, st
         if let Some((promise, id)) = replicas.broken {
             recorder.mark(id, promise.breach(), Tone::Bad);
             // The history shows a stale read by itself.
-            let broken = Broken { promise: promise.key(), at, text: promise.headline(&id.to_string()) };
+            let broken = Broken { promise: promise.key(), at, text: promise.headline(&name(id)) };
             recorder.recording.broken = (promise != Promise::Linearizability).then_some(broken);
             break;
         }
@@ -58,12 +64,14 @@ impl Recorder<'_> {
         let at = self.at;
         for event in replicas.events.iter_mut().flat_map(std::mem::take) {
             match event {
-                Event::Sent(from, to, name) => {
-                    let (from, to, label) = (from.index(), to.index(), name.name().to_owned());
+                Event::Sent(from, to, message) => {
+                    let (from, to, label) = (from.index(), to.index(), message.name().name().to_owned());
                     self.recording.messages.push(Message { from, to, sent: at, arrived: None, label });
                 }
-                Event::Arrived(serial) => self.recording.messages[serial].arrived = Some(at),
-                Event::Changed(id, before, now) => self.changed(id, before, now),
+                Event::Arrived(serial) => {
+                    (self.recording.messages[serial].arrived, self.cause) = (Some(at), Some(serial))
+                }
+                Event::Changed(id, before, now, _) => self.changed(id, before, now),
                 Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Tone::Fault),
                 Event::WriteCalled(id, value) => {
                     self.mark(id, text!("write {value}", "写入 {value}"), Tone::Plain);
@@ -113,6 +121,7 @@ impl Recorder<'_> {
 
     fn mark(&mut self, id: ReplicaId, text: Text, tone: Tone) {
         self.recording.marks.push(Mark { lane: id.index(), at: self.at, text, tone });
+        self.recording.causes.push(self.cause);
     }
 
     /// Each operation has a client of its own: an earlier one may still be waiting.
@@ -141,7 +150,7 @@ impl Recorder<'_> {
                 }
             };
             let log = (status.base.0 + 1..=status.last.0).map(entry).collect::<Vec<_>>().join(", ");
-            let (Text { en, zh }, commit) = (self.period(status), status.commit);
+            let (Text { en, zh }, commit, id) = (self.period(status), status.commit, name(id));
             let fact = text!(
                 "{id} ends in {en} with the log [{log}], {commit} committed.",
                 "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。"
