@@ -143,6 +143,7 @@ impl Component for Lab {
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
         match message {
+            Message::Open(source, Origin::Search) if source == self.wished.source => self.focus = Some("#headline"),
             Message::Open(source, origin) => {
                 // An edited history is held against the same promise.
                 let consistency = self.wished.query.consistency.clone().filter(|_| origin == Origin::Editor);

@@ -6,7 +6,10 @@ use switchyard_diagram::Language;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, Document, Element, HtmlAnchorElement, HtmlElement, ResizeObserver, Url, Window};
+use web_sys::{
+    Blob, Document, Element, HtmlAnchorElement, HtmlElement, ResizeObserver, ScrollIntoViewOptions,
+    ScrollLogicalPosition, Url, Window,
+};
 use yew::Callback;
 
 /// The page's window.
@@ -29,6 +32,13 @@ pub fn focus(selector: &str) {
     if let Some(element) = element(selector) {
         let _ = element.unchecked_ref::<HtmlElement>().focus();
     }
+}
+
+/// Scrolls an element into sight, and no farther.
+pub fn reveal(element: &Element) {
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
 /// Presses a button, which gets the focus.

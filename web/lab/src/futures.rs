@@ -83,7 +83,7 @@ impl Component for Futures {
         let (language, worded) = (cx.props().wish.language, &cx.props().worded);
         let title = say!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
         let button = match (&self.line, &self.curve) {
-            (None, _) => say!(language, "Sample futures", "对未来抽样"),
+            (None, _) => say!(language, "Sample futures", "模拟其他可能"),
             (Some(_), None) => say!(language, "Cancel", "取消"),
             (Some(_), Some(_)) => say!(language, "Close", "关闭"),
         };
@@ -94,7 +94,7 @@ impl Component for Futures {
                         <h2 id="futures-title">{ &title }</h2>
                         <p class="soft">{ say!(
                             language,
-                            "From earlier moments the run goes on with other luck. The curve counts the futures in which “{worded}” comes true.",
+                            "The run goes on from earlier moments with other luck, and the curve counts how often this comes true: {worded}.",
                             "从较早的各个时刻起，换一组随机数继续运行。曲线表示其中有多少次出现“{worded}”。"
                         ) }</p>
                     </div>

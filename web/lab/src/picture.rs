@@ -1,10 +1,11 @@
 //! A drawing with its stops. Keys, pointer, touch and a list all lead to the same sentences.
 
+use crate::browser;
 use std::rc::Rc;
 use switchyard_diagram::{Drawing, Language, Stop};
 use web_sys::Element;
 use yew::{
-    AttrValue, Event, Html, KeyboardEvent, MouseEvent, PointerEvent, Properties, TargetCast, component, html,
+    AttrValue, Event, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, TargetCast, component, html,
     use_effect_with, use_node_ref, use_state_eq,
 };
 
@@ -33,8 +34,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     let stop = place.and_then(|place| drawing.stops.get(place));
     let marked = node.clone();
     use_effect_with((stop.map(|stop| stop.id), Rc::clone(drawing)), move |(id, _)| {
-        let find = |id| marked.cast::<Element>()?.query_selector(&format!("[data-stop='{id}']")).ok()?;
-        let classes = id.and_then(find).map(|element| element.class_list());
+        let classes = id.and_then(|id| element_of(&marked, id)).map(|element| element.class_list());
         let _ = classes.as_ref().map(|classes| classes.add_1("at"));
         move || drop(classes.map(|classes| classes.remove_1("at")))
     });
@@ -46,7 +46,8 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         let point = point.clone();
         move |event: MouseEvent| point(&event)
     };
-    let onpointerover = move |event: PointerEvent| point(&event);
+    // Not `pointerover`: that comes also when the keys scroll the picture under a pointer at rest.
+    let onpointermove = move |event: PointerEvent| point(&event);
     let leave = place.setter();
     // A finger leaves as soon as it has tapped.
     let onpointerleave = move |event: PointerEvent| {
@@ -55,7 +56,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
         }
     };
     let onkeydown = {
-        let (place, drawing) = (place.clone(), Rc::clone(drawing));
+        let (node, place, drawing) = (node.clone(), place.clone(), Rc::clone(drawing));
         move |event: KeyboardEvent| {
             let plain = !(event.alt_key() || event.ctrl_key() || event.meta_key());
             if event.key() == "Escape" {
@@ -63,6 +64,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             } else if let Some(next) = walked(&drawing.stops, *place, &event.key()).filter(|_| plain) {
                 event.prevent_default();
                 place.set(Some(next));
+                element_of(&node, drawing.stops[next].id).inspect(browser::reveal);
             }
         }
     };
@@ -76,7 +78,7 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
     html! {
         <>
             <div ref={node} class="picture" data-testid={id} role="application" tabindex="0" aria-label={label.clone()}
-                aria-describedby={format!("{id}-hint")} {onkeydown} {onclick} {onpointerover} {onpointerleave}>
+                aria-describedby={format!("{id}-hint")} {onkeydown} {onclick} {onpointermove} {onpointerleave}>
                 <div aria-hidden="true">{ Html::from_html_unchecked(drawing.svg.clone().into()) }</div>
             </div>
             if !drawing.stops.is_empty() {
@@ -99,6 +101,11 @@ pub fn Picture(Props { id, label, drawing, language, children }: &Props) -> Html
             }
         </>
     }
+}
+
+/// What is drawn for a stop.
+fn element_of(picture: &NodeRef, id: usize) -> Option<Element> {
+    picture.cast::<Element>()?.query_selector(&format!("[data-stop='{id}']")).ok()?
 }
 
 /// The id of the stop in which an event began.

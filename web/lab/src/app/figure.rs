@@ -38,6 +38,12 @@ impl Lab {
                     </h2>
                     <p class="soft" data-testid="summary">{ &story.summary }</p>
                 </div>
+                if !self.embedded && story.holds != Some(false) && !about.conditions.is_empty() && seen.look.origin != Origin::Search {
+                    <p class="soft nudge">
+                        { say!(language, "This is one run of many. ", "这只是许多次运行中的一次。") }
+                        <button class="link" onclick={|_| browser::press("#hunt.main")}>{ say!(language, "Hunt through the others", "搜寻其他运行") }</button>
+                    </p>
+                }
                 if !self.embedded { { self.choices(cx, seen) } }
                 if let Some(drawing) = &seen.drawing {
                     <Picture id="picture" label={story.headline.clone()} drawing={Rc::clone(drawing)} {language}>{ reasons(story) }</Picture>
@@ -104,6 +110,10 @@ impl Lab {
         let consistency =
             shown.consistency.as_ref().map(|judged| self.wished.query.consistency.as_ref().unwrap_or(judged));
         let promise = self.catalogue.promises.iter().find(|promise| Some(&promise.key) == consistency);
+        // Under some promises the summary is the definition.
+        let summary = shown.story.as_ref().map_or("", |story| &story.summary);
+        let definition =
+            promise.map(|it| it.definition.of(language)).filter(|definition| !summary.contains(definition));
         let key = self.wished.query.key.as_ref().filter(|key| shown.keys.contains(key)).cloned().unwrap_or_default();
         let moves = seen.drawing.as_ref().and_then(|drawing| self.moves(cx, drawing));
         if shown.views.len() < 2 && promise.is_none() && moves.is_none() {
@@ -136,7 +146,7 @@ impl Lab {
                     }
                     { moves }
                 </div>
-                if let Some(promise) = promise { <p class="soft" data-testid="definition">{ promise.definition.of(language) }</p> }
+                if let Some(definition) = definition { <p class="soft" data-testid="definition">{ definition }</p> }
             </div>
         }
     }

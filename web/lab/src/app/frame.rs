@@ -30,10 +30,10 @@ impl Lab {
                     <div class="bench">
                         { self.subject(cx) }
                         if let Some(error) = elsewhere { { problem("error", error) } }
+                        if self.editing { <Editor {text} error={in_editor} {language} {run} /> }
                         <section class="card" aria-labelledby="headline" aria-busy={self.asked.is_some().to_string()}>
                             <div ref={&self.sheet}>{ self.figure(cx) }</div>
                         </section>
-                        if self.editing { <Editor {text} error={in_editor} {language} {run} /> }
                         if let (Some(seen), Some(searched)) = (&self.seen, &self.searched) { { self.futures(seen, searched) } }
                     </div>
                     <div class="side">
