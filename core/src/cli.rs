@@ -7,11 +7,14 @@ mod cluster;
 mod input;
 mod lab;
 mod list;
+mod lives;
 mod output;
 mod progress;
 mod race;
 mod run;
+mod store;
 mod verify;
+mod wall;
 
 use anyhow::Result;
 use clap::{Args, Parser, Subcommand, ValueEnum};
@@ -38,6 +41,8 @@ enum Command {
     Run(run::Options),
     /// Run the same tasks under several policies and compare
     Race(race::Options),
+    /// List the runs that a database keeps, or show one
+    Show(store::show::Options),
     /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits
     Cluster(cluster::Options),
     /// Judge a history of operations: is it linearizable, causal, serializable?
@@ -107,6 +112,7 @@ pub fn main() -> ExitCode {
     let done = match command {
         Command::Run(options) => run::run(&options),
         Command::Race(options) => race::race(&options),
+        Command::Show(options) => store::show::show(&options),
         Command::Cluster(options) => cluster::cluster(&options),
         Command::Check(options) => check::check(&options),
         Command::Hunt(hunt) => hunt.run(),

@@ -2,19 +2,102 @@
 
 use anyhow::{Context as _, Error, Result};
 use serde::Serialize;
-use std::fs::File;
+use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-/// Opens a file to be written anew, or standard output.
+/// Opens a file to be written anew, or standard output. A regular file keeps its old content until `flush` is called, which
+/// therefore comes after the last write.
 pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
     Ok(match file {
+        Some(file) if let Some(replacement) = Replacement::of(file) => Box::new(BufWriter::new(replacement)),
         Some(file) => {
             let created = File::create(file).with_context(|| format!("{} cannot be written", file.display()))?;
             Box::new(BufWriter::new(created))
         }
         None => Box::new(BufWriter::new(io::stdout().lock())),
     })
+}
+
+/// A file that is written beside its place and renamed by `flush`.
+struct Replacement {
+    file: File,
+    /// Where it is, until it is renamed.
+    beside: Option<PathBuf>,
+    place: PathBuf,
+    /// True after a write that failed: such a file replaces nothing.
+    is_damaged: bool,
+}
+
+impl Replacement {
+    /// `None` for what has to be written in place, or refused there: a device, a pipe, a symbolic link, a file that may not
+    /// be written, a folder that takes no new file.
+    fn of(place: &Path) -> Option<Self> {
+        let old = fs::symlink_metadata(place).ok();
+        if old.as_ref().is_some_and(|old| !old.is_file() || File::options().write(true).open(place).is_err()) {
+            return None;
+        }
+        let mut beside = place.as_os_str().to_owned();
+        beside.push(format!(".{}.tmp", std::process::id()));
+        let file = File::create_new(&beside).ok()?;
+        let replacement = Self { file, beside: Some(beside.into()), place: place.to_owned(), is_damaged: false };
+        old.map_or(Ok(()), |old| replacement.file.set_permissions(old.permissions())).ok()?;
+        Some(replacement)
+    }
+}
+
+impl Write for Replacement {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.file.write_all(bytes).inspect_err(|_| self.is_damaged = true).map(|()| bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        if self.is_damaged {
+            return Err(io::Error::other(format!("{} cannot be written", self.place.display())));
+        }
+        if let Some(beside) = &self.beside {
+            // A file that is a mount point, as in a container, cannot be renamed over.
+            if fs::rename(beside, &self.place).is_err() {
+                fs::copy(beside, &self.place)?;
+                return Ok(());
+            }
+            self.beside = None;
+        }
+        Ok(())
+    }
+}
+
+impl Drop for Replacement {
+    fn drop(&mut self) {
+        if let Some(beside) = &self.beside {
+            // The error that led here is the one to tell.
+            let _ = fs::remove_file(beside);
+        }
+    }
+}
+
+/// Prints a text that comes from a file, with the control characters that a terminal would obey as escapes.
+pub fn print(text: &str) -> Result<()> {
+    let mut out = open(None)?;
+    for letter in text.chars() {
+        match letter.is_control() && letter != '\n' {
+            true => write!(out, "\\u{:04x}", u32::from(letter))?,
+            false => write!(out, "{letter}")?,
+        }
+    }
+    Ok(out.flush()?)
+}
+
+/// Columns, each as wide as its widest cell.
+pub fn table<const N: usize>(head: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
+    let rows: Vec<_> = [head.map(str::to_owned)].into_iter().chain(rows).collect();
+    let widths: [usize; N] =
+        std::array::from_fn(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(200));
+    let line = |row: &[String; N]| {
+        let cells: Vec<_> = row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        format!("{}\n", cells.join("  ").trim_end())
+    };
+    rows.iter().map(line).collect()
 }
 
 /// True when the error is that nobody reads any more.

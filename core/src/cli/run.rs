@@ -1,6 +1,7 @@
 //! `switchyard run`: a scenario to its end, and what came of it.
 
 use super::input::{self, Overrides, Shared};
+use super::store::{End, Keeper, Origin};
 use super::{lab, output, progress};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use clap::{Args, ValueEnum};
@@ -36,6 +37,12 @@ pub struct Options {
     /// Where it goes; standard output without it
     #[arg(short, long)]
     output: Option<PathBuf>,
+    /// Keep the run in this SQLite database, beside those that it has
+    #[arg(long, value_name = "FILE")]
+    store: Option<PathBuf>,
+    /// Keep every event there, also those of each task and message: many times as large and slow
+    #[arg(long, requires = "store")]
+    all_events: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
@@ -70,6 +77,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             is_plain && options.output.is_none() && options.stop_when.is_none(),
             "an experiment is told as text or JSON on standard output: for a picture there is switchyard draw"
         );
+        ensure!(options.store.is_none(), "--store keeps runs of scenarios, and this is an experiment");
         return lab::tell(&lab::open(&options.scenario, &options.overrides.pairs())?, options.format == Format::Json);
     }
     let mut found = input::scenario(&options.scenario, &options.overrides.pairs())?;
@@ -82,10 +90,11 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         until => progress::bar(until.0),
     };
     let stop = options.stop_when.as_deref().map(|text| sentence(text, &found.scenario)).transpose()?;
+    let mut out = output::open(options.output.as_deref())?;
+    let keeper = options.keeper(&found.scenario)?;
     found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
     let fingerprint = Fingerprint::default();
-    let mut run = Run { world, fingerprint, progress, shared: found.shared, stop, stopped: false };
-    let mut out = output::open(options.output.as_deref())?;
+    let mut run = Run { world, fingerprint, progress, shared: found.shared, stop, stopped: false, keeper };
     match options.format {
         Format::Text | Format::Json | Format::Metrics => run.finish(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
@@ -129,6 +138,11 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
+    if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
+        let end = End { report: &report, text: summary::text(&found.scenario, &view, &report), is_early: run.stopped };
+        let number = keeper.finish(&run.world, run.fingerprint, end)?;
+        writeln!(io::stderr(), "kept as run {number} of {}", file.display())?;
+    }
     match options.format {
         Format::Text => out.write_all(summary::text(&found.scenario, &view, &report).as_bytes())?,
         Format::Json => {
@@ -150,6 +164,18 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     Ok(verdict(options, &report)?)
+}
+
+impl Options {
+    fn keeper(&self, scenario: &Scenario) -> Result<Option<Keeper>> {
+        let Some(file) = &self.store else { return Ok(None) };
+        ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could keep");
+        let is_same = |output: &PathBuf| std::path::absolute(output).ok() == std::path::absolute(file).ok();
+        ensure!(!self.output.as_ref().is_some_and(is_same), "--output would replace the database of --store");
+        let overrides = &self.overrides.pairs();
+        Keeper::begin(file, &Origin { source: &self.scenario, overrides, scenario, all_events: self.all_events })
+            .map(Some)
+    }
 }
 
 /// A sentence about the run, or where it goes wrong.
@@ -189,6 +215,7 @@ struct Run {
     /// What ends the run early, and whether it did.
     stop: Option<Predicate>,
     stopped: bool,
+    keeper: Option<Keeper>,
 }
 
 impl Run {
@@ -220,7 +247,7 @@ impl Run {
         pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
     ) -> Result<()> {
         while !self.stopped && self.stop.is_some() {
-            if self.step(to, sink) {
+            if self.step(to, sink)? {
                 return Ok(());
             }
             pause(&self.world, sink)?;
@@ -229,7 +256,7 @@ impl Run {
             }
         }
         while !self.stopped {
-            let arrived = self.world.run_some(to, STEPS, &mut (&mut self.fingerprint, &mut *sink));
+            let arrived = self.advance(to, STEPS, sink)?;
             pause(&self.world, sink)?;
             self.show_progress();
             if arrived {
@@ -240,12 +267,20 @@ impl Run {
     }
 
     /// One step, and a look at whether the run ends here; true when nothing was left to do until `to`.
-    fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> bool {
+    fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> Result<bool> {
         let (before, mut seen) = (self.world.next_seq(), Seen::default());
-        let mut hash = (&mut self.fingerprint, &mut seen);
-        let arrived = self.world.run_some(to, 1, &mut (&mut hash, &mut *sink));
+        let arrived = self.advance(to, 1, &mut (&mut seen, &mut *sink))?;
         let stop = self.stop.as_ref().filter(|_| self.world.next_seq() > before);
         self.stopped = stop.is_some_and(|sentence| sentence.holds(&self.world, seen.0));
-        arrived
+        Ok(arrived)
+    }
+
+    /// At most so many steps; true when nothing was left to do until `to`.
+    fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
+        let mut sinks = (&mut self.fingerprint, sink);
+        let Some(keeper) = &mut self.keeper else { return Ok(self.world.run_some(to, steps, &mut sinks)) };
+        let arrived = self.world.run_some(to, steps, &mut (&mut sinks, &mut *keeper));
+        keeper.pause(&self.world, self.fingerprint)?;
+        Ok(arrived)
     }
 }

@@ -1,0 +1,192 @@
+//! Tasks from their arrival to their end, out of the events. Only those that have not been taken are in memory.
+
+use std::collections::BTreeMap;
+use switchyard::balance::Balance;
+use switchyard::clock::{Duration, Time};
+use switchyard::ids::{ClassId, NodeId, TaskId};
+use switchyard::place::Place;
+use switchyard::policy::Family;
+use switchyard::queue::Queue;
+use switchyard::trace::{Candidate, Event, EventKind, RequeueReason, Rule, Verdict, Why};
+use switchyard::world::World;
+
+/// What became of a task.
+pub struct Life {
+    pub task: TaskId,
+    pub name: String,
+    pub class: ClassId,
+    pub priority: i32,
+    pub arrival: Time,
+    pub work: Duration,
+    pub first_run: Option<Time>,
+    /// How long it ran or did I/O, lost attempts included.
+    pub ran: Duration,
+    pub end: Option<Time>,
+    /// `completed`, `rejected` or `open`.
+    pub outcome: &'static str,
+    pub late: bool,
+    pub last: Option<Attempt>,
+    pub earlier: Vec<Attempt>,
+    /// Where it runs, since when: on two nodes if one of them was given up for dead.
+    running: Vec<(NodeId, Time)>,
+    io: Option<Duration>,
+}
+
+/// One time that a task was given to a node.
+pub struct Attempt {
+    pub number: u32,
+    pub node: NodeId,
+    pub assigned: Time,
+    pub why: Why,
+    /// The number by which the chosen candidate was compared.
+    pub score: Option<i64>,
+    pub started: Option<Time>,
+    /// When and why the task went back to the dispatcher.
+    pub requeued: Option<(Time, &'static str)>,
+}
+
+#[derive(Default)]
+pub struct Lives {
+    open: BTreeMap<TaskId, Box<Life>>,
+    ended: Vec<Life>,
+    /// Tasks below this number have their names.
+    named: TaskId,
+}
+
+impl Lives {
+    pub fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
+        match event.kind {
+            EventKind::TaskArrived { task, class, work, priority } => {
+                let life = Life {
+                    task,
+                    name: String::new(),
+                    class,
+                    priority,
+                    arrival: event.at,
+                    work,
+                    first_run: None,
+                    ran: Duration::ZERO,
+                    end: None,
+                    outcome: "open",
+                    late: false,
+                    last: None,
+                    earlier: Vec::new(),
+                    running: Vec::new(),
+                    io: None,
+                };
+                self.open.insert(task, Box::new(life));
+            }
+            EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
+                self.open.values_mut().for_each(|life| life.stop(node, event.at));
+            }
+            EventKind::TaskCompleted { task, late, .. } => self.end(task, event.at, "completed", late),
+            EventKind::TaskRejected { task, .. } => self.end(task, event.at, "rejected", false),
+            EventKind::TaskAssigned { task, .. }
+            | EventKind::TaskStarted { task, .. }
+            | EventKind::TaskPreempted { task, .. }
+            | EventKind::TaskFinished { task, .. }
+            | EventKind::TaskBlocked { task, .. }
+            | EventKind::TaskUnblocked { task }
+            | EventKind::TaskRequeued { task, .. } => {
+                if let Some(life) = self.open.get_mut(&task) {
+                    life.follow(event, candidates);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Those that ended since the last call. It has to come often: the world forgets the names of tasks that are long done.
+    pub fn take_ended(&mut self, world: &World) -> impl Iterator<Item = Life> {
+        for (task, life) in self.open.range_mut(self.named..) {
+            life.name = world.task_name(*task);
+            self.named = TaskId(task.0.saturating_add(1));
+        }
+        for life in self.ended.iter_mut().filter(|life| life.name.is_empty()) {
+            life.name = world.task_name(life.task);
+        }
+        self.ended.drain(..)
+    }
+
+    /// Those that the end of the run finds open.
+    pub fn take_open(&mut self) -> impl Iterator<Item = Life> + use<> {
+        std::mem::take(&mut self.open).into_values().map(|life| *life)
+    }
+
+    fn end(&mut self, task: TaskId, at: Time, outcome: &'static str, late: bool) {
+        if let Some(life) = self.open.remove(&task) {
+            self.ended.push(Life { end: Some(at), outcome, late, ..*life });
+        }
+    }
+}
+
+impl Life {
+    fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
+        let at = event.at;
+        match event.kind {
+            EventKind::TaskAssigned { node, attempt: number, why, .. } => {
+                let score = candidates.iter().find(|it| it.verdict == Verdict::Chosen).map(|it| it.score);
+                let next = Attempt { number, node, assigned: at, why, score, started: None, requeued: None };
+                self.earlier.extend(self.last.replace(next));
+            }
+            EventKind::TaskStarted { node, attempt, .. } => {
+                self.first_run.get_or_insert(at);
+                self.running.retain(|(other, _)| *other != node);
+                self.running.push((node, at));
+                let mut attempts = self.last.iter_mut().chain(self.earlier.iter_mut().rev());
+                if let Some(attempt) = attempts.find(|it| it.number == attempt) {
+                    attempt.started.get_or_insert(at);
+                }
+            }
+            EventKind::TaskPreempted { node, .. } | EventKind::TaskFinished { node, .. } => self.stop(node, at),
+            EventKind::TaskBlocked { node, until, .. } => {
+                self.stop(node, at);
+                self.io = Some(until.since(at));
+            }
+            EventKind::TaskUnblocked { .. } => self.ran += self.io.take().unwrap_or(Duration::ZERO),
+            EventKind::TaskRequeued { reason, .. } => {
+                if let Some(last) = &mut self.last {
+                    last.requeued.get_or_insert((at, requeue_reason(reason)));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn stop(&mut self, node: NodeId, at: Time) {
+        if let Some(place) = self.running.iter().position(|(other, _)| *other == node) {
+            self.ran += at.since(self.running.swap_remove(place).1);
+        }
+    }
+}
+
+impl Attempt {
+    /// The key of the policy that decided.
+    pub fn rule(&self) -> &'static str {
+        fn key<F: Family>(place: u8) -> &'static str {
+            F::TABLE.get(usize::from(place)).map_or(F::NAME, |entry| entry.key)
+        }
+        match self.why.rule {
+            Rule::Queue(place) => key::<Queue>(place),
+            Rule::Balance(place) => key::<Balance>(place),
+            Rule::Place(place) => key::<Place>(place),
+            Rule::Slice => "slice",
+            Rule::Order => "order",
+            Rule::Inherited => "inherited",
+            Rule::Kube => "kube",
+            Rule::Batch => "batch",
+        }
+    }
+}
+
+fn requeue_reason(reason: RequeueReason) -> &'static str {
+    match reason {
+        RequeueReason::NodeLost => "node_lost",
+        RequeueReason::NodeRemoved => "node_removed",
+        RequeueReason::NodeRestarted => "node_restarted",
+        RequeueReason::Preempted => "preempted",
+        RequeueReason::SliceOver => "slice_over",
+        RequeueReason::Blocked => "blocked",
+        RequeueReason::Dropped => "dropped",
+    }
+}

@@ -1,0 +1,82 @@
+//! Stretches of time in which a node was crashed or paused, or no control node was in office.
+
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard::clock::Time;
+use switchyard::ids::ReplicaId;
+use switchyard::trace::{Event, EventKind, Site};
+
+#[derive(Clone, Copy)]
+pub struct Outage {
+    pub number: u32,
+    /// `None` for the control plane as a whole.
+    pub site: Option<Site>,
+    pub cause: &'static str,
+    pub from: Time,
+    pub to: Option<Time>,
+}
+
+#[derive(Default)]
+pub struct Outages {
+    /// Those that began or ended and are not written yet.
+    pub changed: Vec<Outage>,
+    lasting: BTreeMap<Option<Site>, Outage>,
+    in_office: BTreeSet<ReplicaId>,
+    count: u32,
+}
+
+impl Outages {
+    /// A replicated control plane starts without a leader.
+    pub fn without_leader() -> Self {
+        let mut outages = Self::default();
+        outages.set(None, Some("no_leader"), Time(0));
+        outages
+    }
+
+    pub fn follow(&mut self, event: &Event) {
+        let (site, cause) = match (&event.kind, event.site) {
+            (EventKind::NodeCrashed { node, .. }, _) => (Site::Worker(*node), Some("crashed")),
+            (EventKind::NodePaused { node }, _) => (Site::Worker(*node), Some("paused")),
+            (
+                EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } | EventKind::NodeRemoved { node },
+                _,
+            ) => (Site::Worker(*node), None),
+            (EventKind::ReplicaPaused, site) => (site, Some("paused")),
+            (EventKind::ReplicaRestarted | EventKind::ReplicaResumed, site) => (site, None),
+            (EventKind::ReplicaCrashed { .. }, Site::Control(replica)) => {
+                self.in_office.remove(&replica);
+                (event.site, Some("crashed"))
+            }
+            (EventKind::TookOffice { .. }, Site::Control(replica)) => {
+                self.in_office.insert(replica);
+                return self.look_for_leader(event.at);
+            }
+            (EventKind::LeftOffice { .. }, Site::Control(replica)) => {
+                self.in_office.remove(&replica);
+                return self.look_for_leader(event.at);
+            }
+            _ => return,
+        };
+        self.set(Some(site), cause, event.at);
+        if matches!(site, Site::Control(_)) {
+            self.look_for_leader(event.at);
+        }
+    }
+
+    fn look_for_leader(&mut self, at: Time) {
+        let is_led = self.in_office.iter().any(|replica| !self.lasting.contains_key(&Some(Site::Control(*replica))));
+        self.set(None, (!is_led).then_some("no_leader"), at);
+    }
+
+    fn set(&mut self, site: Option<Site>, cause: Option<&'static str>, at: Time) {
+        if self.lasting.get(&site).map(|outage| outage.cause) == cause {
+            return;
+        }
+        self.changed.extend(self.lasting.remove(&site).map(|outage| Outage { to: Some(at), ..outage }));
+        if let Some(cause) = cause {
+            let outage = Outage { number: self.count, site, cause, from: at, to: None };
+            self.count += 1;
+            self.lasting.insert(site, outage);
+            self.changed.push(outage);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+//! `switchyard show`: the runs of a database, or one of them.
+
+use crate::cli::output;
+use anyhow::{Context as _, Result, bail};
+use clap::{Args, ValueEnum};
+use rusqlite::{Connection, OptionalExtension as _, params};
+use serde::Serialize;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use switchyard::clock::Time;
+
+#[derive(Args)]
+pub struct Options {
+    /// A database that `run --store` wrote
+    database: PathBuf,
+    /// The number of a run; without it, all are listed
+    run: Option<u32>,
+    /// What to print
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+}
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+enum Format {
+    /// The list, or a run's page of figures
+    Text,
+    /// The same as JSON
+    Json,
+    /// A run's scenario with its overrides, which `switchyard run -` and the page take
+    Scenario,
+}
+
+#[derive(Serialize)]
+struct Kept {
+    run: i64,
+    title: String,
+    seed: String,
+    version: String,
+    state: String,
+    reached: Time,
+    events: i64,
+    tasks: i64,
+    fingerprint: String,
+    claims_met: Option<bool>,
+}
+
+pub fn show(options: &Options) -> Result<ExitCode> {
+    let db = super::open(&options.database)?;
+    let text = options.text(&db).with_context(|| options.database.display().to_string())?;
+    output::print(&text)?;
+    Ok(ExitCode::SUCCESS)
+}
+
+impl Options {
+    fn text(&self, db: &Connection) -> Result<String> {
+        let runs = runs(db, self.run)?;
+        let Some(number) = self.run else {
+            return match self.format {
+                Format::Text => Ok(list(&runs)),
+                Format::Json => Ok(output::json(&serde_json::json!({ "runs": runs }))? + "\n"),
+                Format::Scenario => bail!("expected the number of the run whose scenario is wanted"),
+            };
+        };
+        let run = runs.first().with_context(|| format!("there is no run {number}"))?;
+        let document = |format: &str| {
+            let query = "SELECT content FROM documents WHERE run = ? AND format = ?";
+            db.query_row(query, params![number, format], |row| row.get::<_, String>(0)).optional()
+        };
+        let Kept { state, reached, events, tasks, version, .. } = run;
+        let head = format!(
+            "run {number}, by version {version}: {state} at {reached}, after {events} events, with {tasks} tasks kept"
+        );
+        match self.format {
+            Format::Text => Ok(format!("{head}\n{}", document("text")?.unwrap_or_default())),
+            Format::Json => document("json")?.with_context(|| format!("{head}: it has no report")),
+            Format::Scenario => document("scenario")?.context("the run has lost its scenario"),
+        }
+    }
+}
+
+fn runs(db: &Connection, only: Option<u32>) -> rusqlite::Result<Vec<Kept>> {
+    let mut query = db.prepare(
+        "SELECT run, iif(title = '', source, title), seed, version, state, reached_us, events,
+           (SELECT count(*) FROM task_rows WHERE run = runs.run), fingerprint, claims_met
+         FROM runs WHERE run = coalesce(?, run) ORDER BY run",
+    )?;
+    let kept = |row: &rusqlite::Row| {
+        let (run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met) = row.try_into()?;
+        let reached = Time(i64::unsigned_abs(reached));
+        Ok(Kept { run, title, seed, version, state, reached, events, tasks, fingerprint, claims_met })
+    };
+    query.query_map([only], kept)?.collect()
+}
+
+fn list(runs: &[Kept]) -> String {
+    let line = |it: &Kept| {
+        let claims = it.claims_met.map_or("", |met| if met { "met" } else { "unmet" });
+        let cells: [&dyn ToString; 8] =
+            [&it.run, &it.state, &it.reached, &it.tasks, &it.seed, &claims, &it.fingerprint, &it.title];
+        cells.map(ToString::to_string)
+    };
+    match runs.is_empty() {
+        true => "no runs\n".to_owned(),
+        false => output::table(
+            ["run", "state", "reached", "tasks", "seed", "claims", "fingerprint", "title"],
+            runs.iter().map(line),
+        ),
+    }
+}

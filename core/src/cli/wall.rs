@@ -1,0 +1,18 @@
+//! The host's clock. It paces what is written and served, and never reaches a run.
+
+#![allow(clippy::disallowed_types)]
+
+use std::time::{Duration, Instant};
+
+/// Measures real time from its start.
+pub struct Stopwatch(Instant);
+
+impl Stopwatch {
+    pub fn start() -> Self {
+        Self(Instant::now())
+    }
+
+    pub fn elapsed(&self) -> Duration {
+        self.0.elapsed()
+    }
+}

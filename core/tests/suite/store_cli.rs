@@ -1,0 +1,235 @@
+//! `switchyard run --store`, `switchyard show`, and files that are written beside and renamed.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use rusqlite::Connection;
+use rusqlite::types::Value;
+use std::fs;
+use std::path::PathBuf;
+use std::process::{Child, Command, Stdio};
+use std::time::Duration;
+
+const ENDLESS: &str = "{version: 1, nodes: [{}], until: 1000h,
+  workload: [{arrivals: {poisson: {rate: 80}}, service: {exponential: {mean: 10ms}}}]}";
+
+/// A folder of one test, in which the program is called.
+pub struct Folder(pub PathBuf);
+
+/// A process that ends with the test.
+pub struct Running(pub Child);
+
+impl Folder {
+    pub fn new(name: &str) -> Self {
+        let path = std::env::temp_dir().join(format!("switchyard-{name}-{}", std::process::id()));
+        fs::create_dir_all(&path).unwrap();
+        Self(path)
+    }
+
+    pub fn write(&self, file: &str, text: &str) {
+        fs::write(self.0.join(file), text).unwrap();
+    }
+
+    pub fn read(&self, file: &str) -> String {
+        fs::read_to_string(self.0.join(file)).unwrap()
+    }
+
+    pub fn command(&self, words: &str) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
+        command.args(words.split(' ')).current_dir(&self.0).stdin(Stdio::null());
+        command
+    }
+
+    pub fn start(&self, words: &str) -> Running {
+        Running(self.command(words).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap())
+    }
+
+    /// The exit code, the output and the complaints of a call.
+    pub fn call(&self, words: &str) -> (i32, String, String) {
+        let output = self.command(words).output().unwrap();
+        let text = |bytes| String::from_utf8(bytes).unwrap();
+        (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
+    }
+
+    pub fn ok(&self, words: &str) -> String {
+        let (code, out, error) = self.call(words);
+        assert_eq!(code, 0, "{words}: {error}");
+        out
+    }
+
+    pub fn fails(&self, words: &str, said: &str) {
+        let (code, _, error) = self.call(words);
+        assert!(code == 1 && error.contains(said), "{words}: {code}, {error}");
+    }
+
+    pub fn db(&self, file: &str) -> Connection {
+        Connection::open(self.0.join(file)).unwrap()
+    }
+
+    /// The rows of a query, a line each, with commas between the cells.
+    pub fn rows(&self, file: &str, query: &str) -> String {
+        let cell = |value| match value {
+            Value::Integer(number) => number.to_string(),
+            Value::Real(number) => number.to_string(),
+            Value::Text(text) => text,
+            Value::Null | Value::Blob(_) => String::new(),
+        };
+        let db = self.db(file);
+        let mut query = db.prepare(query).unwrap();
+        let columns = 0..query.column_count();
+        let line =
+            |row: &rusqlite::Row| Ok(columns.clone().map(|at| cell(row.get_unwrap(at))).collect::<Vec<_>>().join(","));
+        query.query_map([], line).unwrap().map(Result::unwrap).collect::<Vec<_>>().join("\n")
+    }
+
+    /// Waits until a table has rows.
+    pub fn await_rows(&self, file: &str, table: &str) {
+        let count = format!("SELECT count(*) > 0 FROM {table}");
+        eventually(table, || {
+            self.0.join(file).exists() && self.db(file).query_row(&count, [], |row| row.get(0)).unwrap_or(false)
+        });
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        let _ = fs::remove_dir_all(&self.0);
+    }
+}
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+pub fn eventually(what: &str, mut holds: impl FnMut() -> bool) {
+    let came = (0..1_200).any(|_| {
+        std::thread::sleep(Duration::from_millis(50));
+        holds()
+    });
+    assert!(came, "waited a minute for {what}");
+}
+
+#[test]
+fn a_kept_run_is_shown_as_it_was_printed_and_runs_again_from_its_scenario() {
+    let folder = Folder::new("kept");
+    folder.ok("run convoy-fcfs --store runs.db");
+    let words = "run two-choices --seed 18446744073709551615 --until 5s --set expect={}";
+    let (text, json) = (folder.ok(words), folder.ok(&format!("{words} --format json")));
+    assert_eq!(folder.ok(&format!("{words} --store runs.db")), text);
+    assert_eq!(folder.ok("show runs.db 2").split_once('\n').unwrap().1, text);
+    assert_eq!(folder.ok("show runs.db 2 --format json"), json);
+    folder.write("again.yaml", &folder.ok("show runs.db 2 --format scenario"));
+    assert_eq!(folder.ok("run again.yaml --format json"), json);
+    assert_eq!(folder.rows("runs.db", "SELECT seed, state FROM runs WHERE run = 2"), "18446744073709551615,finished");
+    assert_eq!(folder.ok("show runs.db").lines().count(), 3);
+    folder.fails("show runs.db 3", "runs.db: there is no run 3");
+}
+
+#[test]
+fn the_tasks_are_those_of_the_table_and_the_events_those_of_the_trace() {
+    let folder = Folder::new("tasks");
+    for (run, key) in (1..).zip(["crash-and-recovery", "round-robin-quantum", "interactive"]) {
+        let table = folder.ok(&format!("run {key} --format csv --store runs.db --all-events"));
+        let line = |line: &str| {
+            let cells: Vec<_> = line.split(',').collect();
+            [0, 1, 3, 4, 7, 8, 11, 12].map(|column| cells[column]).join(",")
+        };
+        let columns = "name, class, arrival, work, attempts, first_run, wait, turnaround";
+        let kept = folder.rows("runs.db", &format!("SELECT {columns} FROM tasks WHERE run = {run} ORDER BY task"));
+        assert_eq!(kept, table.lines().skip(1).map(line).collect::<Vec<_>>().join("\n"), "{key}");
+        let events = folder.rows("runs.db", &format!("SELECT json FROM events WHERE run = {run} ORDER BY seq"));
+        assert!(events == folder.ok(&format!("run {key} --format ndjson")).trim_end(), "{key}");
+    }
+}
+
+#[test]
+fn the_views_tell_of_waiting_attempts_and_outages() {
+    let folder = Folder::new("views");
+    folder.write(
+        "crash.yaml",
+        "{version: 1, nodes: [{count: 2}], policies: {balance: round_robin, detect: {heartbeat: 500ms, timeout: 2s}},
+          workload: [{class: web, tasks: [{work: 4s}]}], script: [{at: 1s, crash: w1}, {at: 5s, restart: w1}],
+          expect: {tally.completed: 2}}",
+    );
+    folder.fails("run crash.yaml --store runs.db", "kept as run 1");
+    folder.ok("run leader-crash --store runs.db");
+    for (query, rows) in [
+        (
+            "attempt, node, rule, outcome FROM attempts WHERE run = 1 ORDER BY 1",
+            "1,w1,round_robin,node_lost\n2,w2,round_robin,completed",
+        ),
+        ("class, completed, round(mean_turnaround - mean_wait, 6) FROM waiting_by_class WHERE run = 1", "web,1,5"),
+        ("kind, node, cause, since, seconds FROM unavailable WHERE run = 1", "worker,w1,crashed,1,4"),
+        ("figure, value, met, claims_met FROM claims JOIN runs USING (run) WHERE run = 1", "tally.completed,1,0,0"),
+        ("sum(value) FROM metrics WHERE run = 1 AND figure = 'completed'", "1"),
+        ("at FROM events WHERE run = 1 AND event IN ('node_crashed', 'task_arrived')", "1"),
+        ("since FROM unavailable WHERE kind = 'leader' AND seconds BETWEEN 0.1 AND 1", "0\n6\n16"),
+        ("node, since, until FROM unavailable WHERE kind = 'control'", "n3,6,10\nn2,16,20"),
+        ("node FROM elections WHERE role = 'leader' AND at < 16 ORDER BY at", "n3\nn2"),
+    ] {
+        assert_eq!(folder.rows("runs.db", &format!("SELECT {query}")), rows, "{query}");
+    }
+}
+
+#[test]
+fn a_killed_run_leaves_a_whole_database_that_says_how_far_it_got_and_the_old_output() {
+    let folder = Folder::new("killed");
+    folder.write("endless.yaml", ENDLESS);
+    folder.write("out", "old");
+    let running = folder.start("run endless.yaml --store runs.db -o out");
+    folder.await_rows("runs.db", "task_rows");
+    assert!(folder.ok("show runs.db").contains("unfinished"));
+    drop(running);
+    assert!(folder.ok("show runs.db 1").contains("unfinished at"));
+    assert_eq!((folder.rows("runs.db", "PRAGMA integrity_check"), folder.read("out")), ("ok".into(), "old".into()));
+    // Exactly the tasks that were done before the moment that it names.
+    let before: u64 = folder.rows("runs.db", "SELECT reached_us - 1 FROM runs").parse().unwrap();
+    let report = folder.ok(&format!("run endless.yaml --until {before}us --format json"));
+    let done = serde_json::from_str::<serde_json::Value>(&report).unwrap()["tally"]["completed"].to_string();
+    assert_eq!(folder.rows("runs.db", &format!("SELECT count(*) FROM task_rows WHERE end_us <= {before}")), done);
+    folder.ok("run convoy-fcfs --store runs.db -o out");
+    assert_eq!(folder.read("out"), folder.ok("run convoy-fcfs"));
+}
+
+#[test]
+fn runs_that_start_together_share_a_new_database() {
+    let folder = Folder::new("together");
+    let mut all: Vec<_> = (0..4).map(|_| folder.start("run convoy-fcfs --store runs.db")).collect();
+    assert!(all.iter_mut().all(|running| running.0.wait().unwrap().success()));
+    assert_eq!(folder.rows("runs.db", "SELECT count(*) FROM runs WHERE state = 'finished'"), "4");
+}
+
+#[test]
+fn what_is_no_database_of_this_version_is_refused_and_left_alone() {
+    let folder = Folder::new("foreign");
+    folder.write("text.db", ENDLESS);
+    folder.db("other.db").execute_batch("CREATE TABLE notes (text)").unwrap();
+    folder.ok("run convoy-fcfs --store newer.db");
+    folder.db("newer.db").execute_batch("PRAGMA user_version = 1000").unwrap();
+    for (file, said) in [("text.db", "not a database"), ("other.db", "another program"), ("newer.db", "version 1000")] {
+        let before = fs::read(folder.0.join(file)).unwrap();
+        folder.fails(&format!("show {file}"), said);
+        folder.fails(&format!("run convoy-fcfs --store {file}"), said);
+        assert!(fs::read(folder.0.join(file)).unwrap() == before, "{file}");
+    }
+    folder.fails("show none.db", "no such file");
+    folder.fails("run convoy-fcfs --store same -o ./same", "would replace the database");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_link_is_written_through_and_a_file_keeps_its_permissions() {
+    use std::os::unix::fs::{PermissionsExt as _, symlink};
+    let folder = Folder::new("beside");
+    folder.write("file", "old");
+    fs::set_permissions(folder.0.join("file"), fs::Permissions::from_mode(0o600)).unwrap();
+    symlink("file", folder.0.join("link")).unwrap();
+    folder.ok("run convoy-sjf -o file");
+    folder.ok("run convoy-fcfs -o link");
+    assert_eq!(folder.read("file"), folder.ok("run convoy-fcfs"));
+    assert_eq!(fs::metadata(folder.0.join("file")).unwrap().permissions().mode() & 0o777, 0o600);
+    assert_eq!(fs::read_dir(&folder.0).unwrap().count(), 2);
+}
