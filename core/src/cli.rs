@@ -13,6 +13,7 @@ mod progress;
 mod race;
 mod run;
 mod store;
+mod sweep;
 mod verify;
 mod wall;
 
@@ -41,7 +42,11 @@ enum Command {
     Run(run::Options),
     /// Run the same tasks under several policies and compare
     Race(race::Options),
-    /// List the runs that a database keeps, or show one
+    /// Run settings under many seeds, on all cores or on a cluster, and compare with confidence intervals
+    Sweep(sweep::Options),
+    /// Join the databases of the parts of a sweep
+    Merge(sweep::merge::Options),
+    /// List the runs and sweeps that a database keeps, or show one
     Show(store::show::Options),
     /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits
     Cluster(cluster::Options),
@@ -112,6 +117,8 @@ pub fn main() -> ExitCode {
     let done = match command {
         Command::Run(options) => run::run(&options),
         Command::Race(options) => race::race(&options),
+        Command::Sweep(options) => sweep::sweep(&options),
+        Command::Merge(options) => sweep::merge::merge(&options),
         Command::Show(options) => store::show::show(&options),
         Command::Cluster(options) => cluster::cluster(&options),
         Command::Check(options) => check::check(&options),

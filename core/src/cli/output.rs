@@ -76,16 +76,29 @@ impl Drop for Replacement {
     }
 }
 
-/// Prints a text that comes from a file, with the control characters that a terminal would obey as escapes.
+/// Prints a text that comes from a file.
 pub fn print(text: &str) -> Result<()> {
     let mut out = open(None)?;
+    out.write_all(harmless(text).as_bytes())?;
+    Ok(out.flush()?)
+}
+
+/// A text with the control characters that a terminal would obey as escapes.
+pub fn harmless(text: &str) -> String {
+    let mut shown = String::new();
     for letter in text.chars() {
         match letter.is_control() && letter != '\n' {
-            true => write!(out, "\\u{:04x}", u32::from(letter))?,
-            false => write!(out, "{letter}")?,
+            true => shown += &format!("\\u{:04x}", u32::from(letter)),
+            false => shown.push(letter),
         }
     }
-    Ok(out.flush()?)
+    shown
+}
+
+/// Whether two paths name one file, which need not exist.
+pub fn is_same(a: &Path, b: &Path) -> bool {
+    let whole = |path: &Path| fs::canonicalize(path).or_else(|_| std::path::absolute(path)).ok();
+    whole(a) == whole(b)
 }
 
 /// Columns, each as wide as its widest cell.
@@ -108,12 +121,5 @@ pub fn reader_is_gone(error: &Error) -> bool {
 
 /// JSON allows the control characters from U+007F on as they are, and a terminal obeys them.
 pub fn json(data: &impl Serialize) -> Result<String> {
-    let mut text = String::new();
-    for letter in serde_json::to_string(data)?.chars() {
-        match letter.is_control() {
-            true => text += &format!("\\u{:04x}", u32::from(letter)),
-            false => text.push(letter),
-        }
-    }
-    Ok(text)
+    Ok(harmless(&serde_json::to_string(data)?))
 }

@@ -170,7 +170,7 @@ impl Options {
     fn keeper(&self, scenario: &Scenario) -> Result<Option<Keeper>> {
         let Some(file) = &self.store else { return Ok(None) };
         ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could keep");
-        let is_same = |output: &PathBuf| std::path::absolute(output).ok() == std::path::absolute(file).ok();
+        let is_same = |other: &PathBuf| output::is_same(other, file);
         ensure!(!self.output.as_ref().is_some_and(is_same), "--output would replace the database of --store");
         let overrides = &self.overrides.pairs();
         Keeper::begin(file, &Origin { source: &self.scenario, overrides, scenario, all_events: self.all_events })

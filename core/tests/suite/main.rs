@@ -59,6 +59,7 @@ mod solve_protocols;
 mod solve_raft;
 mod spellings;
 mod store_cli;
+mod sweep_cli;
 mod tables;
 mod theorems;
 mod theorems_due_and_fair;

@@ -1,6 +1,6 @@
-//! `switchyard show`: the runs of a database, or one of them.
+//! `switchyard show`: the runs and sweeps of a database, or one of them.
 
-use crate::cli::output;
+use crate::cli::{output, sweep};
 use anyhow::{Context as _, Result, bail};
 use clap::{Args, ValueEnum};
 use rusqlite::{Connection, OptionalExtension as _, params};
@@ -11,10 +11,13 @@ use switchyard::clock::Time;
 
 #[derive(Args)]
 pub struct Options {
-    /// A database that `run --store` wrote
+    /// A database that `run --store` or `sweep` wrote
     database: PathBuf,
     /// The number of a run; without it, all are listed
     run: Option<u32>,
+    /// The number of a sweep, whose result is shown
+    #[arg(long, conflicts_with = "run")]
+    sweep: Option<u32>,
     /// What to print
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
@@ -53,10 +56,17 @@ pub fn show(options: &Options) -> Result<ExitCode> {
 
 impl Options {
     fn text(&self, db: &Connection) -> Result<String> {
+        if self.sweep.is_some() && self.format != Format::Scenario {
+            return sweep::show(db, self.sweep, self.format == Format::Json);
+        }
         let runs = runs(db, self.run)?;
         let Some(number) = self.run else {
             return match self.format {
-                Format::Text => Ok(list(&runs)),
+                Format::Text => Ok(match sweep::show(db, None, false)? {
+                    sweeps if sweeps.is_empty() => list(&runs),
+                    sweeps if runs.is_empty() => sweeps,
+                    sweeps => format!("{}\n{sweeps}", list(&runs)),
+                }),
                 Format::Json => Ok(output::json(&serde_json::json!({ "runs": runs }))? + "\n"),
                 Format::Scenario => bail!("expected the number of the run whose scenario is wanted"),
             };

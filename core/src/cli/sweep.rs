@@ -1,0 +1,194 @@
+//! `switchyard sweep`: settings × seeds, on all cores or in parts on a cluster; `switchyard merge` joins the parts.
+//!
+//! A trial is one setting under one seed. It is a pure function of both, and the database keeps it under both. So it does not
+//! matter where, when or how often a trial ran: the result is computed from the trials in the order of their seeds.
+
+mod chart;
+mod conclusion;
+mod kubernetes;
+pub mod merge;
+mod plan;
+mod report;
+mod slurm;
+mod trials;
+mod work;
+
+use super::{output, store};
+use anyhow::{Context as _, Result, ensure};
+use clap::{Args, ValueEnum};
+use plan::Sweep;
+use std::io::{self, Write};
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
+use std::process::ExitCode;
+use trials::Trials;
+
+/// Kubernetes takes no more in an indexed Job that counts failures for each index.
+const PARTS_MAX: u32 = 100_000;
+
+#[derive(Args)]
+pub struct Options {
+    /// A file that names a scenario, what to vary, and how many seeds
+    plan: PathBuf,
+    /// The database; without it the plan's name with .db. Trials that it has are not run again
+    #[arg(long, value_name = "FILE")]
+    store: Option<PathBuf>,
+    /// How many trials run at once; as many as there are cores without it
+    #[arg(long)]
+    threads: Option<NonZeroUsize>,
+    /// Claims of the scenario that do not hold are no failure
+    #[arg(long)]
+    no_claims: bool,
+    /// Run only this share of the seeds, such as 3/40, and conclude nothing. 0/40 is 40/40
+    #[arg(long, value_name = "K/N", value_parser = part, conflicts_with_all = ["on", "output", "chart", "format"])]
+    part: Option<Part>,
+    /// Run it in parts on a cluster
+    #[arg(long, value_enum, conflicts_with = "threads")]
+    on: Option<Cluster>,
+    /// Into how many parts it is cut there
+    #[arg(long, default_value_t = 8, requires = "on", value_parser = clap::value_parser!(u32).range(1..=i64::from(PARTS_MAX)))]
+    parts: u32,
+    /// For Slurm: write the script and submit nothing
+    #[arg(long, requires = "on")]
+    dry_run: bool,
+    /// For Kubernetes: the image whose entry point is this program
+    #[arg(long, requires = "on", required_if_eq("on", "kubernetes"))]
+    image: Option<String>,
+    /// For Kubernetes: the PersistentVolumeClaim to which all parts write
+    #[arg(long, value_name = "CLAIM", requires = "on", required_if_eq("on", "kubernetes"))]
+    volume: Option<String>,
+    /// What to print
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+    /// Where it goes; standard output without it
+    #[arg(short, long)]
+    output: Option<PathBuf>,
+    /// Also draw the intervals into this SVG file
+    #[arg(long, value_name = "FILE")]
+    chart: Option<PathBuf>,
+}
+
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
+enum Cluster {
+    /// Submit a job array of the parts that are missing; when none is, print the result
+    Slurm,
+    /// Print an indexed Job with its ConfigMap, for kubectl apply
+    Kubernetes,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Format {
+    /// A table for each figure
+    Text,
+    /// A row for each figure and setting
+    Csv,
+    /// The same with the design
+    Json,
+    /// A row for each trial
+    TrialsCsv,
+}
+
+/// Every `of`th seed, with all its settings.
+#[derive(Clone, Copy)]
+struct Part {
+    /// From 1 to `of`.
+    number: u32,
+    of: u32,
+}
+
+impl Part {
+    fn has(self, replication: usize) -> bool {
+        replication % self.of as usize + 1 == self.number as usize
+    }
+}
+
+fn part(text: &str) -> Result<Part, String> {
+    match text.split_once('/').map(|(number, of)| (number.parse(), of.parse())) {
+        // Kubernetes counts from 0, and an image without a shell cannot add 1.
+        Some((Ok(0), Ok(of @ 1..))) => Ok(Part { number: of, of }),
+        Some((Ok(number @ 1..), Ok(of))) if number <= of => Ok(Part { number, of }),
+        _ => Err("expected a part and the number of parts, such as 3/40".to_owned()),
+    }
+}
+
+pub fn sweep(options: &Options) -> Result<ExitCode> {
+    let sweep = Sweep::read(&options.plan)?;
+    if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {
+        options.write(kubernetes::manifest(&sweep, options.parts, image, volume)?.as_bytes())?;
+        return Ok(ExitCode::SUCCESS);
+    }
+    let file = options.database();
+    for other in options.output.iter().chain(&options.chart) {
+        ensure!(!output::is_same(other, &file), "{} is the database: expected another file", other.display());
+    }
+    let named = || file.display().to_string();
+    let mut db = store::create(&file)?;
+    if options.on == Some(Cluster::Slurm) && !slurm::is_done(&sweep, &mut db, options)? {
+        return Ok(ExitCode::SUCCESS);
+    }
+    let mut trials = Trials::load(&db, &sweep.design, &sweep.scenario).with_context(named)?;
+    let threads = options.threads.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
+    let ran = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(named)?;
+    writeln!(io::stderr(), "ran {ran} trials, kept in {}", file.display())?;
+    if options.part.is_some() {
+        // Claims are judged with the whole: to a cluster, a part that fails is one to be done again.
+        return Ok(ExitCode::SUCCESS);
+    }
+    let conclusion = conclusion::of(&sweep.design, &trials).context("trials are missing")?;
+    conclusion.keep(&mut db, trials.sweep).with_context(named)?;
+    options.write(&match options.format {
+        Format::Text => output::harmless(&report::text(&conclusion)).into_bytes(),
+        Format::Csv => report::csv(&conclusion)?,
+        Format::Json => (output::json(&conclusion)? + "\n").into_bytes(),
+        Format::TrialsCsv => report::trials_csv(&conclusion, &trials)?,
+    })?;
+    if let Some(file) = &options.chart {
+        let mut out = output::open(Some(file))?;
+        out.write_all(chart::svg(&conclusion).as_bytes())?;
+        out.flush()?;
+    }
+    match conclusion.first_unmet.filter(|_| !options.no_claims) {
+        Some(first) => {
+            let (count, first) = (conclusion.unmet, output::harmless(&first));
+            writeln!(io::stderr(), "unmet in {count} trials, first in {first}\nwith --no-claims that is no failure")?;
+            Ok(ExitCode::FAILURE)
+        }
+        None => Ok(ExitCode::SUCCESS),
+    }
+}
+
+impl Options {
+    fn database(&self) -> PathBuf {
+        let ending = self.part.map_or_else(|| "db".to_owned(), |Part { number, of }| format!("{number}-of-{of}.db"));
+        self.store.clone().unwrap_or_else(|| self.plan.with_extension(ending))
+    }
+
+    fn write(&self, bytes: &[u8]) -> Result<()> {
+        let mut out = output::open(self.output.as_deref())?;
+        out.write_all(bytes)?;
+        Ok(out.flush()?)
+    }
+}
+
+/// The sweeps of a database, or the result of one.
+pub fn show(db: &rusqlite::Connection, only: Option<u32>, as_json: bool) -> Result<String> {
+    let mut lines = Vec::new();
+    for (number, design, _) in trials::sweeps(db)? {
+        if only.is_some_and(|only| i64::from(only) != number) {
+            continue;
+        }
+        let trials = Trials::read(db, number, &design)?;
+        let (conclusion, count) = (conclusion::of(&design, &trials), trials.count());
+        if only.is_some() {
+            let conclusion = conclusion.with_context(|| format!("it has {count} of {} trials", design.trials()))?;
+            return Ok(if as_json { output::json(&conclusion)? + "\n" } else { report::text(&conclusion) });
+        }
+        let state = if conclusion.is_some() { "finished" } else { "unfinished" };
+        lines.push([number.to_string(), state.to_owned(), format!("{count} of {}", design.trials()), design.title]);
+    }
+    ensure!(only.is_none(), "there is no such sweep");
+    Ok(match lines.is_empty() {
+        true => String::new(),
+        false => output::table(["sweep", "state", "trials", "title"], lines.into_iter()),
+    })
+}

@@ -1,0 +1,151 @@
+//! What the trials say: means with Student's 95 % intervals, and differences paired by seed.
+//!
+//! Settings share their seeds, and so their tasks (common random numbers). The interval of a difference is taken from the
+//! differences under each seed, which vary far less than the figures (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
+
+use super::plan::{self, Design};
+use super::trials::Trials;
+use anyhow::Result;
+use rusqlite::{Connection, TransactionBehavior, params};
+use serde::Serialize;
+use switchyard::race::{Better, Estimate, Unit};
+
+/// Fewer seeds say too little about their spread to stop on.
+const FIRST_LOOK: usize = 20;
+
+#[derive(Serialize)]
+pub struct Conclusion<'a> {
+    pub design: &'a Design,
+    /// How many seeds count: fewer than the design has when the intervals were narrow enough before.
+    pub seeds: usize,
+    pub comparisons: Vec<Comparison<'a>>,
+    /// Trials with a claim that does not hold, and the first of them.
+    pub unmet: usize,
+    pub first_unmet: Option<String>,
+}
+
+/// The settings by one figure.
+#[derive(Serialize)]
+pub struct Comparison<'a> {
+    pub figure: &'a str,
+    pub unit: Unit,
+    pub better: Better,
+    /// The setting with the best mean; the first where neither more nor less is better.
+    pub against: &'a str,
+    /// The same, if it is clearly better than each of the others.
+    pub winner: Option<&'a str>,
+    pub rows: Vec<Row<'a>>,
+}
+
+#[derive(Serialize)]
+pub struct Row<'a> {
+    pub setting: &'a str,
+    /// The seeds under which it has the figure.
+    pub seeds: usize,
+    pub estimate: Option<Estimate>,
+    /// This setting less the one that all are held against.
+    pub difference: Option<Estimate>,
+}
+
+/// The rule to stop. It looks at fixed numbers of seeds, each a tenth more than the last, so that the number at which it stops
+/// does not depend on threads, parts or interruptions.
+pub struct Looks<'a> {
+    design: &'a Design,
+    seeds: usize,
+    /// No trial is missing before this place.
+    whole: usize,
+}
+
+impl<'a> Looks<'a> {
+    pub fn new(design: &'a Design) -> Self {
+        let all = design.seeds as usize;
+        Self { design, seeds: if design.stop.is_some() { all.min(FIRST_LOOK) } else { all }, whole: 0 }
+    }
+
+    /// How many seeds count; `None` while trials are missing.
+    pub fn enough(&mut self, trials: &Trials) -> Option<usize> {
+        let (all, settings) = (self.design.seeds as usize, self.design.settings.len());
+        self.whole += trials.all[self.whole..].iter().take_while(|trial| trial.is_some()).count();
+        while self.seeds * settings <= self.whole {
+            if self.seeds == all || (0..settings).all(|setting| self.is_narrow(trials, setting)) {
+                return Some(self.seeds);
+            }
+            self.seeds = all.min(self.seeds + self.seeds / 10);
+        }
+        None
+    }
+
+    fn is_narrow(&self, trials: &Trials, setting: usize) -> bool {
+        match (estimate(trials.values(setting, 0, self.seeds)), self.design.stop) {
+            (Some(Estimate { mean, interval: Some([_, high]) }), Some(stop)) => high - mean <= stop.within * mean.abs(),
+            _ => false,
+        }
+    }
+}
+
+/// `None` while trials are missing.
+pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
+    let seeds = Looks::new(design).enough(trials)?;
+    let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
+    let mut unmet = counted.filter_map(|(place, trial)| Some((trials.at(place), trial.as_ref()?.unmet.as_ref()?)));
+    Some(Conclusion {
+        design,
+        seeds,
+        comparisons: (0..design.figures.len()).map(|figure| compare(design, trials, figure, seeds)).collect(),
+        unmet: unmet.clone().count(),
+        first_unmet: unmet.next().map(|((replication, setting), claims)| {
+            format!("{} with seed {}: {claims}", design.settings[setting].name, design.seed(replication))
+        }),
+    })
+}
+
+fn compare<'a>(design: &'a Design, trials: &Trials, figure: usize, seeds: usize) -> Comparison<'a> {
+    let key = &design.figures[figure];
+    // A database may come from a version that has more figures.
+    let (unit, better) = plan::figure(key).map_or((Unit::Ratio, Better::Neither), |it| (it.unit, it.better));
+    let values = |setting| trials.values(setting, figure, seeds);
+    let estimates: Vec<_> = (0..design.settings.len()).map(|setting| estimate(values(setting))).collect();
+    let means = estimates.iter().enumerate().filter_map(|(setting, it)| Some((setting, it.as_ref()?.mean)));
+    let best = means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |it| it.0);
+    let row = |(setting, own): (usize, _)| Row {
+        setting: &design.settings[setting].name,
+        seeds: values(setting).flatten().count(),
+        estimate: own,
+        difference: estimate(values(setting).zip(values(best)).map(|(own, other)| Some(own? - other?)))
+            .filter(|_| setting != best),
+    };
+    let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
+    let is_beaten = |row: &&Row| row.difference.is_some_and(|it| it.is_clear() && better.than(0.0, it.mean));
+    let wins = rows.len() > 1 && rows.iter().filter(is_beaten).count() == rows.len() - 1;
+    let against = rows[best].setting;
+    Comparison { figure: key, unit, better, against, winner: wins.then_some(against), rows }
+}
+
+fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
+    Estimate::of(&values.flatten().collect::<Vec<_>>())
+}
+
+/// The mean and the ends of the interval.
+pub fn numbers(estimate: Option<Estimate>) -> [Option<f64>; 3] {
+    let end = |end: usize| Some(estimate?.interval?[end]);
+    [estimate.map(|it| it.mean), end(0), end(1)]
+}
+
+impl Conclusion<'_> {
+    /// Replaces the sweep's rows of `estimates`.
+    pub fn keep(&self, db: &mut Connection, sweep: i64) -> Result<()> {
+        let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        change.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;
+        for Comparison { figure, against, winner, rows, .. } in &self.comparisons {
+            for row in rows {
+                let ([mean, low, high], [more, least, most]) = (numbers(row.estimate), numbers(row.difference));
+                let (seeds, wins) = (row.seeds as i64, *winner == Some(row.setting));
+                change.execute(
+                    "INSERT INTO estimates VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                    params![sweep, figure, row.setting, seeds, mean, low, high, against, more, least, most, wins],
+                )?;
+            }
+        }
+        Ok(change.commit()?)
+    }
+}

@@ -1,0 +1,58 @@
+//! A sweep as an indexed Job of Kubernetes. A ConfigMap carries the plan, and each part has its database on a shared volume.
+
+use super::plan::Sweep;
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+/// What the API server takes in a ConfigMap.
+const CONFIG_BYTES: usize = 1 << 20;
+/// How often a part may fail. A pod that the cluster takes away does not count.
+const RETRIES: u32 = 3;
+const NOBODY: u32 = 65_534;
+
+/// A list of both objects, in JSON.
+pub fn manifest(sweep: &Sweep, parts: u32, image: &str, volume: &str) -> Result<String> {
+    let (plan, key) = (sweep.portable_plan()?, sweep.key());
+    ensure!(
+        plan.len() + sweep.scenario.len() < CONFIG_BYTES,
+        "the scenario is too large for a ConfigMap, which holds 1 MiB"
+    );
+    let name = format!("switchyard-{key}");
+    let metadata = json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard"}});
+    let index = "metadata.annotations['batch.kubernetes.io/job-completion-index']";
+    let container = json!({
+        "name": "sweep",
+        "image": image,
+        "args": [
+            "sweep", "/plan/plan.yaml", "--part", format!("$(PART)/{parts}"),
+            "--store", format!("/results/{key}-$(PART).db"), "--threads", "1",
+        ],
+        "env": [{"name": "PART", "valueFrom": {"fieldRef": {"fieldPath": index}}}],
+        "resources": {"requests": {"cpu": "1", "memory": "256Mi"}},
+        "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}},
+        "volumeMounts": [{"name": "plan", "mountPath": "/plan", "readOnly": true}, {"name": "results", "mountPath": "/results"}],
+    });
+    let pod = json!({
+        "restartPolicy": "Never",
+        "automountServiceAccountToken": false,
+        "securityContext": {"runAsNonRoot": true, "runAsUser": NOBODY, "fsGroup": NOBODY, "seccompProfile": {"type": "RuntimeDefault"}},
+        "containers": [container],
+        "volumes": [{"name": "plan", "configMap": {"name": name}}, {"name": "results", "persistentVolumeClaim": {"claimName": volume}}],
+    });
+    let job = json!({
+        "completionMode": "Indexed",
+        "completions": parts,
+        "parallelism": parts,
+        "backoffLimitPerIndex": RETRIES,
+        // Two pods of one part would write one database from two hosts.
+        "podReplacementPolicy": "Failed",
+        "podFailurePolicy": {"rules": [{"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget", "status": "True"}]}]},
+        "template": {"spec": pod},
+    });
+    let data = json!({"plan.yaml": plan, "scenario.yaml": sweep.scenario});
+    let items = [
+        json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}),
+        json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": job}),
+    ];
+    Ok(serde_json::to_string_pretty(&json!({"apiVersion": "v1", "kind": "List", "items": items}))? + "\n")
+}

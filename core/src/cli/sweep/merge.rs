@@ -1,0 +1,67 @@
+//! `switchyard merge`: the sweeps of several databases in one. A trial that several have counts once.
+
+use super::conclusion;
+use super::trials::{self, Trials};
+use crate::cli::{output, store};
+use anyhow::{Context as _, Result, bail};
+use clap::Args;
+use rusqlite::Connection;
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+
+#[derive(Args)]
+pub struct Options {
+    /// Databases with trials of sweeps
+    #[arg(required = true)]
+    parts: Vec<PathBuf>,
+    /// The database that takes them, beside what it has
+    #[arg(long, value_name = "FILE")]
+    into: PathBuf,
+}
+
+pub fn merge(options: &Options) -> Result<ExitCode> {
+    let mut db = store::create(&options.into)?;
+    for part in &options.parts {
+        join(&mut db, part)?;
+    }
+    for (number, design, _) in trials::sweeps(&db)? {
+        if let Some(conclusion) = conclusion::of(&design, &Trials::read(&db, number, &design)?) {
+            conclusion.keep(&mut db, number)?;
+        }
+    }
+    output::print(&super::show(&db, None, false)?)?;
+    Ok(ExitCode::SUCCESS)
+}
+
+/// Adds the trials of a file that the database lacks.
+pub(super) fn join(db: &mut Connection, file: &Path) -> Result<()> {
+    let part = store::open(file)?;
+    let mut joined = || -> Result<()> {
+        if part.query_row("SELECT count(*) > 0 FROM runs", [], |row| row.get(0))? {
+            writeln!(io::stderr(), "note: the single runs of {} stay there: only sweeps are merged", file.display())?;
+        }
+        for (number, mut design, scenario) in trials::sweeps(&part)? {
+            let (theirs, key) = (Trials::read(&part, number, &design)?, design.key(&scenario));
+            // Of two plans that differ in their number of seeds, the larger holds.
+            let known = trials::sweeps(db)?.into_iter().find(|(_, other, scenario)| other.key(scenario) == key);
+            design = known.map(|(_, known, _)| known).filter(|known| known.seeds >= design.seeds).unwrap_or(design);
+            let mut ours = Trials::load(db, &design, &scenario)?;
+            let mut new = Vec::new();
+            for (place, trial) in theirs.all.into_iter().enumerate().filter_map(|(place, trial)| Some((place, trial?)))
+            {
+                match &ours.all[place] {
+                    None => new.push((place, trial)),
+                    Some(same) if *same == trial => {}
+                    Some(_) => {
+                        let seed = design.seed(ours.at(place).0);
+                        bail!("a trial with seed {seed} has another result here: expected parts of the same build");
+                    }
+                }
+            }
+            ours.add(db, &design, new)?;
+        }
+        Ok(())
+    };
+    joined().with_context(|| file.display().to_string())
+}

@@ -1,0 +1,223 @@
+//! A plan as it is written, and the scenarios that it stands for.
+
+use crate::cli::input;
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use serde::de::{MapAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::fmt;
+use std::path::Path;
+use switchyard::race::{self, FIGURES, Figure, Setting};
+use switchyard::scenario::{self, Scenario};
+
+/// Every setting's scenario and every trial's figures are in memory.
+const SETTINGS_MAX: usize = 1_000;
+const TRIALS_MAX: usize = 10_000_000;
+
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Plan {
+    version: u32,
+    #[serde(default)]
+    title: String,
+    scenario: String,
+    #[serde(default)]
+    set: Ordered<Value>,
+    #[serde(default)]
+    vary: Ordered<Vec<Value>>,
+    seeds: u32,
+    #[serde(default)]
+    figures: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    stop: Option<Stop>,
+}
+
+/// When fewer seeds are enough.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Stop {
+    /// The most that half the interval of the first figure may be, as a share of its mean, in every setting.
+    pub within: f64,
+}
+
+/// What a database keeps of a plan: enough to conclude from its trials. Its fields are a part of the stored format.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Design {
+    pub title: String,
+    /// Of the program.
+    pub version: String,
+    pub settings: Vec<Setting>,
+    pub figures: Vec<String>,
+    /// In decimal: JSON's numbers lose digits in many readers.
+    pub first_seed: String,
+    pub seeds: u32,
+    pub stop: Option<Stop>,
+}
+
+pub struct Sweep {
+    pub design: Design,
+    /// As YAML, with what the plan sets for all.
+    pub scenario: String,
+    /// By setting.
+    pub scenarios: Vec<Scenario>,
+    pub figures: Vec<&'static Figure>,
+    plan: Plan,
+}
+
+impl Sweep {
+    pub fn read(file: &Path) -> Result<Self> {
+        let name = file.to_str().context("the plan's name is not in UTF-8")?;
+        let text = input::text(name)?;
+        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")));
+        read().with_context(|| name.to_owned())
+    }
+
+    /// The plan for another machine, which has the scenario beside it as `scenario.yaml`.
+    pub fn portable_plan(&self) -> Result<String> {
+        let (title, scenario) = (self.design.title.clone(), "scenario.yaml".to_owned());
+        Ok(serde_json::to_string(&Plan { title, scenario, set: Ordered::default(), ..self.plan.clone() })? + "\n")
+    }
+
+    pub fn key(&self) -> String {
+        self.design.key(&self.scenario)
+    }
+
+    fn of(plan: Plan, folder: &Path) -> Result<Self> {
+        ensure!(plan.version == 1, "version: this program reads plans of version 1, not {}", plan.version);
+        let beside = folder.join(&plan.scenario);
+        let source = beside.to_str().filter(|_| beside.is_file()).unwrap_or(&plan.scenario);
+        let common = setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
+        let base = input::scenario(source, &pairs(&common)).context("scenario")?.scenario;
+        let title = [&plan.title, &base.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
+        let design = Design {
+            title: title.clone(),
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            settings: settings(&plan.vary).context("vary")?,
+            figures: if plan.figures.is_empty() { vec!["turnaround_mean".to_owned()] } else { plan.figures.clone() },
+            first_seed: base.seed.to_string(),
+            seeds: plan.seeds,
+            stop: plan.stop,
+        };
+        design.check()?;
+        let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
+        let under = |setting: &Setting| under(&base, setting).with_context(|| format!("vary: {}", setting.name));
+        let scenarios = design.settings.iter().map(under).collect::<Result<_>>()?;
+        Ok(Self { design, scenario: base.to_yaml(), scenarios, figures, plan })
+    }
+}
+
+impl Design {
+    pub fn check(&self) -> Result<()> {
+        let Self { settings, figures, seeds, .. } = self;
+        ensure!((1..=SETTINGS_MAX).contains(&settings.len()), "vary: expected 1 to {SETTINGS_MAX} settings");
+        let most = TRIALS_MAX / settings.len();
+        ensure!((1..=most).contains(&(*seeds as usize)), "seeds: expected 1 to {most}, not {seeds}");
+        let are_distinct = figures.iter().collect::<BTreeSet<_>>().len() == figures.len();
+        ensure!(are_distinct && (1..=1_000).contains(&figures.len()), "figures: expected each once");
+        ensure!(self.first_seed.parse::<u64>().is_ok(), "the first seed is no number");
+        let is_share = |stop: Stop| stop.within > 0.0 && stop.within < 1.0;
+        ensure!(self.stop.is_none_or(is_share), "stop.within: expected a share above 0 and below 1, such as 0.01");
+        Ok(())
+    }
+
+    pub fn trials(&self) -> usize {
+        self.seeds as usize * self.settings.len()
+    }
+
+    pub fn seed(&self, replication: usize) -> u64 {
+        self.first_seed.parse::<u64>().unwrap_or(0).wrapping_add(replication as u64)
+    }
+
+    /// A hash of all that decides what a trial yields. The number of seeds is not in it: a plan can be given more.
+    pub fn key(&self, scenario: &str) -> String {
+        let all = serde_json::json!([self.version, scenario, self.settings, self.figures, self.first_seed]);
+        format!("{:016x}", xxhash_rust::xxh64::xxh64(all.to_string().as_bytes(), 0))
+    }
+}
+
+pub fn figure(key: &str) -> Result<&'static Figure> {
+    FIGURES.iter().find(|figure| figure.key == key).ok_or_else(|| {
+        let keys: Vec<_> = FIGURES.iter().map(|figure| figure.key).collect();
+        anyhow!(
+            "figures: there is no {key:?}{}: expected some of {}",
+            switchyard::hint::hint(key, &keys),
+            keys.join(", ")
+        )
+    })
+}
+
+/// Every combination, the last path changing fastest.
+fn settings(vary: &Ordered<Vec<Value>>) -> Result<Vec<Setting>> {
+    let mut all = vec![Vec::new()];
+    for (path, values) in &vary.0 {
+        ensure!(path != "seed", "every setting runs under the same seeds: the first is `seed` under `set`");
+        let count = all.len() * values.len();
+        ensure!(
+            (1..=SETTINGS_MAX).contains(&count),
+            "{path}: expected 1 to {SETTINGS_MAX} settings in all, not {count}"
+        );
+        all = all
+            .iter()
+            .flat_map(|sets| values.iter().map(move |value| [&sets[..], &[(path, value)]].concat()))
+            .collect();
+    }
+    let settings = all.into_iter().map(|sets| setting(sets.into_iter())).collect::<Result<Vec<_>>>()?;
+    let mut names = BTreeSet::new();
+    if let Some(twice) = settings.iter().find(|setting| !names.insert(&setting.name)) {
+        bail!("{} comes twice", twice.name);
+    }
+    Ok(settings)
+}
+
+/// Paths and names are those of a race's lanes.
+fn setting<'a>(sets: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
+    let sets: Vec<_> = sets.map(|(path, value)| format!("{path}={value}")).collect();
+    race::setting(&if sets.is_empty() { "as-is".to_owned() } else { sets.join(",") }).map_err(anyhow::Error::msg)
+}
+
+fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
+    setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect()
+}
+
+/// As in a race, the script does not replace a policy that the setting is about.
+fn under(base: &Scenario, setting: &Setting) -> Result<Scenario> {
+    let mut scenario = if setting.sets.is_empty() { base.clone() } else { base.with(&pairs(setting))? };
+    let mut policies = setting.clone();
+    policies.sets.retain(|(path, _)| path.starts_with("policies."));
+    if !scenario.script.is_empty() {
+        scenario.script = race::lanes(&scenario, &[policies.clone(), policies])?.swap_remove(0).scenario.script;
+    }
+    Ok(scenario)
+}
+
+/// A map in the order in which it is written.
+#[derive(Clone, Default)]
+struct Ordered<T>(Vec<(String, T)>);
+
+impl<T: Serialize> Serialize for Ordered<T> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.iter().map(|(key, value)| (key, value)))
+    }
+}
+
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for Ordered<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_map(Self(Vec::new()))
+    }
+}
+
+impl<'de, T: Deserialize<'de>> Visitor<'de> for Ordered<T> {
+    type Value = Self;
+
+    fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str("paths with their values")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(mut self, mut map: A) -> Result<Self, A::Error> {
+        while let Some(entry) = map.next_entry()? {
+            self.0.push(entry);
+        }
+        Ok(self)
+    }
+}

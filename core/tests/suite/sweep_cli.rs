@@ -1,0 +1,169 @@
+//! `switchyard sweep` and `switchyard merge`.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::Folder;
+use serde_json::{Value, json};
+
+const QUEUE: &str = "{version: 1, title: 'a <b> & c', seed: 18446744073709551610, nodes: [{}],
+  workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}, limit: 30}]}";
+const POLICIES: &str = "vary: {queue: [fcfs, sjf]}";
+
+fn planned(name: &str, plan: &str) -> Folder {
+    let folder = Folder::new(name);
+    folder.write("queue.yaml", QUEUE);
+    replan(&folder, plan);
+    folder
+}
+
+fn replan(folder: &Folder, plan: &str) {
+    folder.write("plan.yaml", &format!("{{version: 1, scenario: queue.yaml, {plan}}}"));
+}
+
+fn result(folder: &Folder, words: &str) -> Value {
+    serde_json::from_str(&folder.ok(&format!("{words} --format json"))).unwrap()
+}
+
+#[test]
+fn a_trial_is_the_run_with_that_setting_and_seed() {
+    let folder = planned("trial", "vary: {queue: [fcfs, sjf], nodes.0.count: [1, 2]}, set: {until: 20s}, seeds: 8");
+    let table = folder.ok("sweep plan.yaml --format trials-csv");
+    // The seeds have wrapped around.
+    let run = result(&folder, "run queue.yaml --until 20s --seed 1 --set policies.queue=sjf --set nodes.0.count=2");
+    let last = format!("sjf count=2,1,{},,", run["fingerprint"].as_str().unwrap());
+    assert!(table.lines().count() == 33 && table.lines().last().unwrap().starts_with(&last), "{table}");
+    let kept = folder.rows("plan.db", "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'");
+    assert!(
+        (kept.parse::<f64>().unwrap() - run["metrics"]["all"]["turnaround"]["mean"].as_f64().unwrap()).abs() < 1e-12
+    );
+}
+
+#[test]
+fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_the_noise() {
+    let folder = planned("winner", &format!("{POLICIES}, seeds: 12"));
+    let comparison = &result(&folder, "sweep plan.yaml --chart chart.svg")["comparisons"][0];
+    let end = |row: usize, end: usize| comparison["rows"][row]["estimate"]["interval"][end].as_f64().unwrap();
+    assert!(end(0, 0) < end(1, 1) && comparison["winner"] == "sjf", "{comparison}");
+    let chart = folder.read("chart.svg");
+    assert!(chart.contains("a &lt;b&gt; &amp; c") && chart.matches("<circle").count() == 2, "{chart}");
+    // The order of a queue that does not look at lengths leaves the mean as it is.
+    replan(&folder, "vary: {queue: [fcfs, lifo]}, seeds: 12");
+    let text = folder.ok("sweep plan.yaml");
+    assert!(text.contains("no setting is clearly best") && text.contains("within the noise"), "{text}");
+    assert_eq!(folder.rows("plan.db", "SELECT sweep, setting FROM estimates WHERE winner"), "1,sjf");
+    assert_eq!(folder.ok("show plan.db --sweep 2"), text);
+}
+
+#[test]
+fn the_stop_comes_at_the_same_seed_whatever_the_threads_and_parts() {
+    let folder = planned("stop", &format!("{POLICIES}, seeds: 100, stop: {{within: 0.15}}"));
+    let alone = result(&folder, "sweep plan.yaml --threads 1 --store one.db");
+    assert!((21..100).contains(&alone["seeds"].as_u64().unwrap()), "{alone}");
+    for row in alone["comparisons"][0]["rows"].as_array().unwrap() {
+        assert!(row["estimate"]["interval"][1].as_f64().unwrap() <= 1.15 * row["estimate"]["mean"].as_f64().unwrap());
+    }
+    assert_eq!(result(&folder, "sweep plan.yaml --threads 7 --store seven.db"), alone);
+    folder.ok("sweep plan.yaml --part 1/2");
+    folder.ok("sweep plan.yaml --part 0/2");
+    folder.ok("merge plan.1-of-2.db plan.2-of-2.db --into all.db");
+    assert_eq!(result(&folder, "show all.db --sweep 1"), alone);
+}
+
+#[test]
+fn a_killed_sweep_goes_on_where_it_was() {
+    let folder = planned("resumed", &format!("{POLICIES}, seeds: 100000"));
+    let running = folder.start("sweep plan.yaml --threads 1");
+    folder.await_rows("plan.db", "trial_rows");
+    drop(running);
+    let kept: usize = folder.rows("plan.db", "SELECT count(*) FROM trial_rows").parse().unwrap();
+    let seeds = kept / 2 + 5;
+    replan(&folder, &format!("{POLICIES}, seeds: {seeds}"));
+    let (_, resumed, said) = folder.call("sweep plan.yaml --format csv");
+    assert!(said.contains(&format!("ran {} trials", 2 * seeds - kept)), "{said}");
+    assert_eq!(resumed, folder.ok("sweep plan.yaml --format csv --store fresh.db"));
+}
+
+#[test]
+fn merging_counts_no_trial_twice_and_refuses_one_that_differs() {
+    let folder = planned("merged", &format!("{POLICIES}, seeds: 6"));
+    for part in ["1/2", "1/3", "2/2"] {
+        folder.ok(&format!("sweep plan.yaml --part {part}"));
+    }
+    assert!(
+        folder.ok("merge plan.1-of-2.db plan.1-of-3.db plan.1-of-2.db --into all.db").contains("unfinished  8 of 12")
+    );
+    folder.fails("show all.db --sweep 1", "it has 8 of 12 trials");
+    folder.ok("merge plan.2-of-2.db --into all.db");
+    assert_eq!(folder.ok("show all.db --sweep 1"), folder.ok("sweep plan.yaml"));
+    folder.db("plan.db").execute_batch("UPDATE trial_values SET value = 1").unwrap();
+    folder.fails("merge plan.db --into all.db", "has another result");
+}
+
+#[test]
+fn a_claim_that_does_not_hold_fails_a_sweep_unless_claims_are_off() {
+    let folder = planned("claims", "set: {expect: {tally.completed: 31}}, seeds: 2");
+    folder.fails("sweep plan.yaml", "unmet in 2 trials");
+    assert!(folder.ok("sweep plan.yaml --no-claims").contains("do not hold in 2 trials"));
+}
+
+#[test]
+fn a_bad_plan_is_refused_with_its_place() {
+    let folder = planned("refused", "");
+    let eleven = "[1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]";
+    for (plan, said) in [
+        ("seeds: 0", "seeds: expected 1 to"),
+        ("seeds: 4000000000", "seeds: expected 1 to"),
+        ("seeds: 2, sedes: 2", "line 1"),
+        ("seeds: 2, figures: [turnaround_maen]", "did you mean"),
+        ("seeds: 2, vary: {queue: [fcfs, sfj]}", "vary: sfj"),
+        ("seeds: 2, vary: {queue: [sjf, sjf]}", "sjf comes twice"),
+        ("seeds: 2, vary: {queue: []}", "not 0"),
+        ("seeds: 2, vary: {seed: [1, 2]}", "the same seeds"),
+        (&format!("seeds: 2, vary: {{a: {eleven}, b: {eleven}, c: {eleven}}}"), "not 1331"),
+        ("seeds: 2, stop: {within: 5}", "stop.within"),
+    ] {
+        replan(&folder, plan);
+        folder.fails("sweep plan.yaml", said);
+    }
+    assert!(["3/2", "0/0", "1"].iter().all(|part| folder.call(&format!("sweep plan.yaml --part {part}")).0 == 2));
+}
+
+#[test]
+fn the_pods_of_the_job_yield_the_local_result() {
+    let folder = planned(
+        "job",
+        "vary: {queue: [sjf, {round_robin: {quantum: 1s}}], nodes.0.count: [2, 1]}, set: {until: 9s}, seeds: 3",
+    );
+    let list = folder.ok("sweep plan.yaml --on kubernetes --parts 2 --image switchyard --volume results");
+    let list: Value = serde_json::from_str(&list).unwrap();
+    let (pod, job) = (Folder::new("pod"), &list["items"][1]["spec"]);
+    assert_eq!((&job["completionMode"], &job["completions"]), (&json!("Indexed"), &json!(2)));
+    list["items"][0]["data"]
+        .as_object()
+        .unwrap()
+        .iter()
+        .for_each(|(file, text)| pod.write(file, text.as_str().unwrap()));
+    let words: Vec<String> = serde_json::from_value(job["template"]["spec"]["containers"][0]["args"].clone()).unwrap();
+    for index in ["0", "1"] {
+        pod.ok(&words.join(" ").replace("$(PART)", index).replace("/plan/", "").replace("/results/", ""));
+    }
+    let part = words.iter().find_map(|word| word.strip_prefix("/results/")).unwrap();
+    pod.ok(&format!("merge {} {} --into all.db", part.replace("$(PART)", "0"), part.replace("$(PART)", "1")));
+    assert_eq!(result(&pod, "show all.db --sweep 1"), result(&folder, "sweep plan.yaml"));
+}
+
+#[cfg(unix)]
+#[test]
+fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {
+    let folder = planned("it's an array", &format!("{POLICIES}, seeds: 8"));
+    folder.ok("sweep plan.yaml --part 3/4 --store plan.db");
+    let (_, _, said) = folder.call("sweep plan.yaml --on slurm --parts 4 --dry-run");
+    let script = std::path::Path::new(said.trim().strip_prefix("wrote ").unwrap());
+    assert!(std::fs::read_to_string(script).unwrap().contains("#SBATCH --array=1-2,4\n"));
+    let ran = std::process::Command::new("sh").arg(script).env("SLURM_ARRAY_TASK_ID", "4").output().unwrap();
+    assert!(ran.status.success(), "{ran:?}");
+    let part = script.with_file_name("plan.4-of-4.db");
+    let merged = folder.command("merge --into plan.db").arg(part).output().unwrap();
+    assert!(String::from_utf8_lossy(&merged.stdout).contains("8 of 16"), "{merged:?}");
+}
