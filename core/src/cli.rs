@@ -16,6 +16,7 @@ mod store;
 mod sweep;
 mod verify;
 mod wall;
+mod watch;
 
 use anyhow::Result;
 use clap::{Args, Parser, Subcommand, ValueEnum};
@@ -72,6 +73,8 @@ enum Command {
     VerifyCode(verify::Options),
     /// Print the JSON Schema of scenarios
     Schema,
+    /// Print a Grafana dashboard for the metrics of a run
+    Dashboard,
     /// List what there is to choose from
     List {
         /// What to list
@@ -130,6 +133,7 @@ pub fn main() -> ExitCode {
         Command::Solve { file } => solve(&file),
         Command::VerifyCode(options) => verify::verify(&options),
         Command::Schema => schema(),
+        Command::Dashboard => watch::dashboard::print(),
         Command::List { what, json } => list::list(what, json),
     };
     match done {

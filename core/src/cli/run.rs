@@ -1,11 +1,15 @@
 //! `switchyard run`: a scenario to its end, and what came of it.
 
-use super::input::{self, Overrides, Shared};
+mod drive;
+
+use super::input::{self, Overrides};
 use super::store::{End, Keeper, Origin};
+use super::watch::otlp::Traces;
+use super::watch::{self, Watch};
 use super::{lab, output, progress};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use clap::{Args, ValueEnum};
-use indicatif::ProgressBar;
+use drive::Run;
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -16,9 +20,9 @@ use switchyard::export::ndjson::Lines;
 use switchyard::export::shiviz::Clocks;
 use switchyard::export::tasks::Table;
 use switchyard::export::{Report, alert_rules, metrics, summary};
-use switchyard::predicate::{Happened, Predicate};
+use switchyard::predicate::Predicate;
 use switchyard::scenario::Scenario;
-use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
 #[derive(Args)]
@@ -43,6 +47,8 @@ pub struct Options {
     /// Keep every event there, also those of each task and message: many times as large and slow
     #[arg(long, requires = "store")]
     all_events: bool,
+    #[command(flatten)]
+    watching: watch::Options,
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
@@ -65,10 +71,11 @@ enum Format {
     Metrics,
     /// The scenario's alarms as Prometheus alerting rules; nothing is run
     AlertRules,
+    /// Metrics with timestamps, for promtool tsdb create-blocks-from openmetrics
+    Openmetrics,
+    /// Traces of tasks and requests, as OpenTelemetry's JSON
+    Otlp,
 }
-
-/// Steps between two looks at the progress bar; fewer than the world keeps names of tasks for.
-const STEPS: u64 = 1_000;
 
 pub fn run(options: &Options) -> Result<ExitCode> {
     if lab::is_experiment(&options.scenario) {
@@ -77,7 +84,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             is_plain && options.output.is_none() && options.stop_when.is_none(),
             "an experiment is told as text or JSON on standard output: for a picture there is switchyard draw"
         );
-        ensure!(options.store.is_none(), "--store keeps runs of scenarios, and this is an experiment");
+        let is_alone = options.store.is_none() && options.watching.metrics.is_none();
+        ensure!(is_alone, "--store and --metrics are for scenarios, and this is an experiment");
         return lab::tell(&lab::open(&options.scenario, &options.overrides.pairs())?, options.format == Format::Json);
     }
     let mut found = input::scenario(&options.scenario, &options.overrides.pairs())?;
@@ -91,16 +99,31 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     };
     let stop = options.stop_when.as_deref().map(|text| sentence(text, &found.scenario)).transpose()?;
     let mut out = output::open(options.output.as_deref())?;
+    let watch = Watch::new(&options.watching, &found.scenario, &options.scenario, &world)?;
     let keeper = options.keeper(&found.scenario)?;
     found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
     let fingerprint = Fingerprint::default();
-    let mut run = Run { world, fingerprint, progress, shared: found.shared, stop, stopped: false, keeper };
+    let mut run = Run { world, fingerprint, progress, shared: found.shared, stop, stopped: false, keeper, watch };
     match options.format {
         Format::Text | Format::Json | Format::Metrics => run.finish(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
             out.write_all(alert_rules::text(&found.scenario.alarms).as_bytes())?;
             out.flush()?;
             return Ok(ExitCode::SUCCESS);
+        }
+        Format::Openmetrics => {
+            run.watch.keep_history(&options.watching);
+            run.finish(&mut (), |_, ()| Ok(()))?;
+            run.watch.write_history(options.watching.epoch(run.world.now()), &mut out)?;
+        }
+        Format::Otlp => {
+            let mut traces = Traces::default();
+            run.finish(&mut traces, |world, traces| {
+                traces.learn_names(world);
+                Ok(())
+            })?;
+            let epoch = options.watching.epoch(run.world.now());
+            traces.write((&found.scenario, &run.world, run.fingerprint), epoch, &mut out)?;
         }
         Format::Ndjson => {
             let mut lines = Lines::new(&mut out);
@@ -150,9 +173,17 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             writeln!(out)?;
         }
         Format::Metrics => metrics::write(&view.metrics.series, view.now, &mut out)?,
-        Format::Ndjson | Format::Csv | Format::GanttCsv | Format::Funnels | Format::Shiviz | Format::AlertRules => {}
+        Format::Ndjson
+        | Format::Csv
+        | Format::GanttCsv
+        | Format::Funnels
+        | Format::Shiviz
+        | Format::AlertRules
+        | Format::Openmetrics
+        | Format::Otlp => {}
     }
     out.flush()?;
+    run.watch.linger();
     if let Some(sentence) = &run.stop {
         let (now, next) = (run.world.now(), run.world.next_seq().0);
         if !run.stopped {
@@ -187,16 +218,6 @@ fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
     })
 }
 
-/// Takes note of what kinds of events there were.
-#[derive(Default)]
-struct Seen(Happened);
-
-impl Sink for Seen {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
-        self.0 = self.0.and(Happened::of(&event));
-    }
-}
-
 /// Whether every claim was met; those that were not are told where the text does not tell them.
 fn verdict(options: &Options, report: &Report) -> io::Result<ExitCode> {
     if options.format != Format::Text || options.output.is_some() {
@@ -205,82 +226,4 @@ fn verdict(options: &Options, report: &Report) -> io::Result<ExitCode> {
         }
     }
     Ok(if report.is_met() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
-}
-
-struct Run {
-    world: World,
-    fingerprint: Fingerprint,
-    progress: ProgressBar,
-    shared: Option<Shared>,
-    /// What ends the run early, and whether it did.
-    stop: Option<Predicate>,
-    stopped: bool,
-    keeper: Option<Keeper>,
-}
-
-impl Run {
-    /// Goes to the end. `pause` is called every now and then with the world and the sink.
-    fn finish<S: Sink>(&mut self, sink: &mut S, mut pause: impl FnMut(&World, &mut S) -> io::Result<()>) -> Result<()> {
-        if let Some(Shared { at, hash, link }) = self.shared.take() {
-            self.go(at, sink, &mut pause)?;
-            if !self.stopped && self.fingerprint.value() != hash {
-                let departure = link.open().ok().and_then(|(_, departure)| departure);
-                let since = departure.map(|departure| format!(": {departure}")).unwrap_or_default();
-                self.progress.suspend(|| {
-                    writeln!(io::stderr(), "note: this version runs the shared scenario differently{since}")
-                })?;
-            }
-        }
-        self.go(Time::NEVER, sink, &mut pause)?;
-        self.progress.finish_and_clear();
-        Ok(())
-    }
-
-    fn show_progress(&self) {
-        progress::show(&self.progress, self.world.now().0, || self.world.now().to_string());
-    }
-
-    fn go<S: Sink>(
-        &mut self,
-        to: Time,
-        sink: &mut S,
-        pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
-    ) -> Result<()> {
-        while !self.stopped && self.stop.is_some() {
-            if self.step(to, sink)? {
-                return Ok(());
-            }
-            pause(&self.world, sink)?;
-            if self.world.steps().is_multiple_of(STEPS) {
-                self.show_progress();
-            }
-        }
-        while !self.stopped {
-            let arrived = self.advance(to, STEPS, sink)?;
-            pause(&self.world, sink)?;
-            self.show_progress();
-            if arrived {
-                return Ok(());
-            }
-        }
-        Ok(())
-    }
-
-    /// One step, and a look at whether the run ends here; true when nothing was left to do until `to`.
-    fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> Result<bool> {
-        let (before, mut seen) = (self.world.next_seq(), Seen::default());
-        let arrived = self.advance(to, 1, &mut (&mut seen, &mut *sink))?;
-        let stop = self.stop.as_ref().filter(|_| self.world.next_seq() > before);
-        self.stopped = stop.is_some_and(|sentence| sentence.holds(&self.world, seen.0));
-        Ok(arrived)
-    }
-
-    /// At most so many steps; true when nothing was left to do until `to`.
-    fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
-        let mut sinks = (&mut self.fingerprint, sink);
-        let Some(keeper) = &mut self.keeper else { return Ok(self.world.run_some(to, steps, &mut sinks)) };
-        let arrived = self.world.run_some(to, steps, &mut (&mut sinks, &mut *keeper));
-        keeper.pause(&self.world, self.fingerprint)?;
-        Ok(arrived)
-    }
 }

@@ -2,7 +2,7 @@
 
 #![allow(clippy::disallowed_types)]
 
-use std::time::{Duration, Instant};
+use std::time::{Duration, Instant, UNIX_EPOCH};
 
 /// Measures real time from its start.
 pub struct Stopwatch(Instant);
@@ -15,4 +15,8 @@ impl Stopwatch {
     pub fn elapsed(&self) -> Duration {
         self.0.elapsed()
     }
+}
+
+pub fn seconds_since_1970() -> u64 {
+    UNIX_EPOCH.elapsed().map_or(0, |since| since.as_secs())
 }

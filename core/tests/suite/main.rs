@@ -32,6 +32,7 @@ mod logs;
 mod lying;
 mod manifests;
 mod members;
+mod metrics_cli;
 mod network;
 mod optimize;
 mod place;

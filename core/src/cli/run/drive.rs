@@ -1,0 +1,133 @@
+//! Drives a world to its end, with pauses for all that follows it: the progress bar, the database, the metrics.
+
+use crate::cli::input::Shared;
+use crate::cli::progress;
+use crate::cli::store::Keeper;
+use crate::cli::watch::Watch;
+use anyhow::Result;
+use indicatif::ProgressBar;
+use std::io::{self, Write as _};
+use switchyard::clock::Time;
+use switchyard::predicate::{Happened, Predicate};
+use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard::world::World;
+
+/// Steps between two looks at the progress bar; fewer than the world keeps names of tasks for.
+const STEPS: u64 = 1_000;
+
+pub struct Run {
+    pub world: World,
+    pub fingerprint: Fingerprint,
+    pub progress: ProgressBar,
+    pub shared: Option<Shared>,
+    /// What ends the run early, and whether it did.
+    pub stop: Option<Predicate>,
+    pub stopped: bool,
+    pub keeper: Option<Keeper>,
+    pub watch: Watch,
+}
+
+impl Run {
+    /// Goes to the end. `pause` is called every now and then with the world and the sink.
+    pub fn finish<S: Sink>(
+        &mut self,
+        sink: &mut S,
+        mut pause: impl FnMut(&World, &mut S) -> io::Result<()>,
+    ) -> Result<()> {
+        if let Some(Shared { at, hash, link }) = self.shared.take() {
+            self.go_watched(at, sink, &mut pause)?;
+            if !self.stopped && self.fingerprint.value() != hash {
+                let departure = link.open().ok().and_then(|(_, departure)| departure);
+                let since = departure.map(|departure| format!(": {departure}")).unwrap_or_default();
+                self.progress.suspend(|| {
+                    writeln!(io::stderr(), "note: this version runs the shared scenario differently{since}")
+                })?;
+            }
+        }
+        self.go_watched(Time::NEVER, sink, &mut pause)?;
+        self.watch.finish(&self.world);
+        self.progress.finish_and_clear();
+        Ok(())
+    }
+
+    fn show_progress(&self) {
+        progress::show(&self.progress, self.world.now().0, || self.world.now().to_string());
+    }
+
+    /// Goes to a moment, by way of those at which the run is looked at.
+    fn go_watched<S: Sink>(
+        &mut self,
+        to: Time,
+        sink: &mut S,
+        pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
+    ) -> Result<()> {
+        while let Some(look) = self.watch.next_look().filter(|look| *look < to.min(self.world.until())) {
+            // The clock must not pass the last step of a run that has no set end: its figures are over its length.
+            while !self.stopped
+                && let Some(next) = self.world.next_time().filter(|next| *next <= look)
+            {
+                self.go(next, sink, pause)?;
+            }
+            if self.stopped || (self.world.next_time().is_none() && self.world.until() == Time::NEVER) {
+                break;
+            }
+            self.go(look, sink, pause)?;
+            self.watch.look(&self.world);
+        }
+        self.go(to, sink, pause)
+    }
+
+    fn go<S: Sink>(
+        &mut self,
+        to: Time,
+        sink: &mut S,
+        pause: &mut impl FnMut(&World, &mut S) -> io::Result<()>,
+    ) -> Result<()> {
+        while !self.stopped && self.stop.is_some() {
+            if self.step(to, sink)? {
+                return Ok(());
+            }
+            pause(&self.world, sink)?;
+            if self.world.steps().is_multiple_of(STEPS) {
+                self.show_progress();
+            }
+        }
+        while !self.stopped {
+            let arrived = self.advance(to, STEPS, sink)?;
+            pause(&self.world, sink)?;
+            self.show_progress();
+            if arrived {
+                return Ok(());
+            }
+        }
+        Ok(())
+    }
+
+    /// One step, and a look at whether the run ends here; true when nothing was left to do until `to`.
+    fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> Result<bool> {
+        let (before, mut seen) = (self.world.next_seq(), Seen::default());
+        let arrived = self.advance(to, 1, &mut (&mut seen, &mut *sink))?;
+        let stop = self.stop.as_ref().filter(|_| self.world.next_seq() > before);
+        self.stopped = stop.is_some_and(|sentence| sentence.holds(&self.world, seen.0));
+        Ok(arrived)
+    }
+
+    /// At most so many steps; true when nothing was left to do until `to`.
+    fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
+        let mut sinks = (&mut self.fingerprint, sink);
+        let Some(keeper) = &mut self.keeper else { return Ok(self.world.run_some(to, steps, &mut sinks)) };
+        let arrived = self.world.run_some(to, steps, &mut (&mut sinks, &mut *keeper));
+        keeper.pause(&self.world, self.fingerprint)?;
+        Ok(arrived)
+    }
+}
+
+/// Takes note of what kinds of events there were.
+#[derive(Default)]
+struct Seen(Happened);
+
+impl Sink for Seen {
+    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+        self.0 = self.0.and(Happened::of(&event));
+    }
+}

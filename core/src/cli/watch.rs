@@ -1,0 +1,110 @@
+//! A run for the tools that watch real systems: Prometheus, Grafana, and readers of OpenTelemetry's traces.
+
+pub mod dashboard;
+mod families;
+mod history;
+mod live;
+pub mod otlp;
+
+use super::wall;
+use anyhow::Result;
+use clap::Args;
+use history::History;
+use live::Live;
+use std::io::{self, Write};
+use std::net::SocketAddr;
+use switchyard::clock::{Duration, Time};
+use switchyard::scenario::Scenario;
+use switchyard::world::World;
+
+/// Timestamps in nanoseconds have to fit 63 bits: the year 2200.
+const START_MAX: u64 = 7_258_118_400;
+
+#[derive(Args)]
+#[group(id = "watching")]
+#[command(next_help_heading = "Monitoring")]
+pub struct Options {
+    /// Serve the run to Prometheus at this address, such as 127.0.0.1:9464, and pace it by the clock
+    #[arg(long, value_name = "ADDRESS")]
+    pub metrics: Option<SocketAddr>,
+    /// Simulated seconds in a real one
+    #[arg(long, default_value_t = 1.0, requires = "metrics", value_parser = speed)]
+    speed: f64,
+    /// How long the last values are served after the run, such as 30s
+    #[arg(long, value_name = "TIME", default_value = "0s", requires = "metrics")]
+    linger: Duration,
+    /// For openmetrics: simulated time between samples. It doubles whenever a run has too many
+    #[arg(long, value_name = "TIME", default_value = "1s", value_parser = interval)]
+    every: Duration,
+    /// For openmetrics and otlp: when the run begins, in seconds since 1970. Without it, the run ends now
+    #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(..=START_MAX))]
+    start: Option<u64>,
+}
+
+fn speed(text: &str) -> Result<f64, String> {
+    let speed = text.parse().ok().filter(|speed| (1e-3..=1e9).contains(speed));
+    speed.ok_or_else(|| "expected a number from 0.001 to 1e9, such as 60".to_owned())
+}
+
+/// Prometheus keeps milliseconds.
+fn interval(text: &str) -> Result<Duration, String> {
+    let every = text.parse().ok().filter(|every: &Duration| every.0 > 0 && every.0.is_multiple_of(1_000));
+    every.ok_or_else(|| "expected whole milliseconds, such as 100ms or 15s".to_owned())
+}
+
+impl Options {
+    /// Microseconds since 1970 at the start of a run that ends at `end`.
+    pub fn epoch(&self, end: Time) -> u64 {
+        1_000_000 * self.start.unwrap_or_else(|| wall::seconds_since_1970().saturating_sub(end.0.div_ceil(1_000_000)))
+    }
+}
+
+/// What looks at a run at moments of its own.
+pub struct Watch {
+    /// The labels of `switchyard_run_info`.
+    origin: String,
+    history: Option<History>,
+    live: Option<Live>,
+}
+
+impl Watch {
+    pub fn new(options: &Options, scenario: &Scenario, source: &str, world: &World) -> Result<Self> {
+        let origin = families::origin(scenario, source);
+        let serve = |address| Live::serve(address, options, families::text(&origin, world));
+        Ok(Self { live: options.metrics.map(serve).transpose()?, history: None, origin })
+    }
+
+    pub fn keep_history(&mut self, options: &Options) {
+        self.history = Some(History::new(options.every));
+    }
+
+    /// Waits until the run may go to the next moment at which it is looked at, and tells that moment.
+    pub fn next_look(&self) -> Option<Time> {
+        let due = self.history.iter().map(History::due).chain(self.live.iter().map(Live::due)).min()?;
+        self.live.iter().for_each(|live| live.wait_for(due));
+        Some(due)
+    }
+
+    pub fn look(&mut self, world: &World) {
+        if let Some(history) = self.history.as_mut().filter(|history| history.due() <= world.now()) {
+            history.add(world);
+        }
+        if let Some(live) = self.live.as_mut().filter(|live| live.due() <= world.now()) {
+            live.publish(families::text(&self.origin, world));
+        }
+    }
+
+    /// Takes the last values.
+    pub fn finish(&mut self, world: &World) {
+        self.history.iter_mut().for_each(|history| history.add(world));
+        self.live.iter_mut().for_each(|live| live.publish(families::text(&self.origin, world)));
+    }
+
+    pub fn write_history(&self, epoch: u64, out: &mut impl Write) -> io::Result<()> {
+        self.history.as_ref().map_or(Ok(()), |history| history.write(&self.origin, epoch, out))
+    }
+
+    pub fn linger(&self) {
+        self.live.iter().for_each(Live::linger);
+    }
+}

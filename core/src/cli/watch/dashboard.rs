@@ -1,0 +1,82 @@
+//! `switchyard dashboard`: the metrics of a run as a dashboard that Grafana imports.
+
+use crate::cli::output;
+use anyhow::Result;
+use serde_json::{Value, json};
+use std::process::ExitCode;
+
+/// A title, Grafana's name of the unit, and queries with their legends. `[]` stands for the window of a rate.
+type Panel = (&'static str, &'static str, &'static [(&'static str, &'static str)]);
+
+const PANELS: &[Panel] = &[
+    ("Tasks", "short", &[("switchyard_tasks_waiting", "waiting"), ("switchyard_tasks_running", "running")]),
+    (
+        "Tasks a second",
+        "ops",
+        &[
+            ("rate(switchyard_tasks_arrived_total[])", "arrived"),
+            ("rate(switchyard_tasks_completed_total[])", "completed"),
+            ("rate(switchyard_tasks_rejected_total[])", "rejected"),
+            ("rate(switchyard_tasks_requeued_total[])", "requeued"),
+        ],
+    ),
+    (
+        "Mean times of tasks",
+        "s",
+        &[
+            (
+                "rate(switchyard_task_turnaround_seconds_sum[]) / rate(switchyard_task_turnaround_seconds_count[])",
+                "turnaround",
+            ),
+            ("rate(switchyard_task_wait_seconds_sum[]) / rate(switchyard_task_wait_seconds_count[])", "wait"),
+        ],
+    ),
+    ("Turnaround since the start", "s", &[("switchyard_task_turnaround_seconds", "quantile {{quantile}}")]),
+    ("Processors in use", "percentunit", &[("switchyard_worker_cpu_usage_ratio", "{{worker}}")]),
+    ("Queues of workers", "short", &[("switchyard_worker_tasks_waiting", "{{worker}}")]),
+    (
+        "Workers down",
+        "short",
+        &[("sum(1 - switchyard_worker_up)", "in fact"), ("switchyard_workers_down", "as believed")],
+    ),
+    ("Leader", "short", &[("switchyard_control_leading", "{{node}}")]),
+    ("Leader changes", "short", &[("switchyard_control_leader_changes_total", "since the start")]),
+    ("Log entries a second", "ops", &[("rate(switchyard_control_entries_applied_total[])", "applied")]),
+    (
+        "Requests a second",
+        "reqps",
+        &[
+            ("rate(switchyard_requests_started_total[])", "started"),
+            ("rate(switchyard_attempts_total[])", "attempts"),
+            ("rate(switchyard_requests_total[])", "{{outcome}}"),
+        ],
+    ),
+    ("Time to an answer since the start", "s", &[("switchyard_request_duration_seconds", "quantile {{quantile}}")]),
+];
+
+pub fn print() -> Result<ExitCode> {
+    let dashboard = json!({
+        "uid": "switchyard",
+        "title": "Switchyard",
+        "schemaVersion": 39,
+        "time": {"from": "now-15m", "to": "now"},
+        "refresh": "5s",
+        "templating": {"list": [{"name": "datasource", "label": "Prometheus", "type": "datasource", "query": "prometheus"}]},
+        "panels": PANELS.iter().enumerate().map(panel).collect::<Value>(),
+    });
+    output::print(&format!("{dashboard:#}\n"))?;
+    Ok(ExitCode::SUCCESS)
+}
+
+fn panel((place, (title, unit, queries)): (usize, &Panel)) -> Value {
+    let target = |(name, (query, legend)): (char, &(&str, &str))| json!({"refId": name, "expr": query.replace("[]", "[$__rate_interval]"), "legendFormat": legend});
+    json!({
+        "id": place + 1,
+        "type": "timeseries",
+        "title": title,
+        "datasource": {"type": "prometheus", "uid": "${datasource}"},
+        "gridPos": {"x": place % 3 * 8, "y": place / 3 * 8, "w": 8, "h": 8},
+        "fieldConfig": {"defaults": {"unit": unit, "min": 0}, "overrides": []},
+        "targets": ('A'..).zip(*queries).map(target).collect::<Value>(),
+    })
+}

@@ -1,0 +1,149 @@
+//! The metrics of one moment, named as Prometheus wants them: base units, `_total` on counters.
+//!
+//! The names that [`switchyard::export::alert_rules`] reads are among them.
+
+use switchyard::scenario::Scenario;
+use switchyard::view::{Health, Stat, View, WorkerView};
+use switchyard::world::World;
+
+/// Metrics of one name. Its samples are what follows the name in a line, and a value.
+pub struct Family {
+    /// Without `switchyard_`, and for a counter without `_total`.
+    pub name: &'static str,
+    pub kind: &'static str,
+    pub help: &'static str,
+    pub samples: fn(&View) -> Samples,
+}
+
+type Samples = Vec<(String, f64)>;
+
+const fn gauge(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> Family {
+    Family { name, kind: "gauge", help, samples }
+}
+
+const fn counter(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> Family {
+    Family { name, kind: "counter", help, samples }
+}
+
+const fn summary(name: &'static str, help: &'static str, samples: fn(&View) -> Samples) -> Family {
+    Family { name, kind: "summary", help, samples }
+}
+
+pub const INFO: Family = gauge("run_info", "What made the run.", |_| Vec::new());
+
+pub const FAMILIES: &[Family] = &[
+    gauge("simulated_seconds", "The clock of the run.", |view| one(view.now.as_secs_f64())),
+    counter("tasks_arrived", "Tasks that clients sent.", |view| one(view.tally.arrived as f64)),
+    counter("tasks_completed", "Tasks recorded as done.", |view| one(view.tally.completed as f64)),
+    counter("tasks_rejected", "Tasks that were not taken in.", |view| one(view.tally.rejected as f64)),
+    counter("tasks_requeued", "Times a task lost its node.", |view| one(view.tally.requeued as f64)),
+    gauge("tasks_waiting", "Tasks that wait.", |view| one(view.tally.waiting as f64)),
+    gauge("tasks_running", "Tasks that run.", |view| one(view.tally.running as f64)),
+    summary("task_turnaround_seconds", "From arrival to completion; quantiles are over the whole run.", |view| {
+        quantiles(&view.metrics.all.turnaround, view.metrics.all.tasks)
+    }),
+    summary("task_wait_seconds", "Turnaround less the time of running; quantiles are over the whole run.", |view| {
+        quantiles(&view.metrics.all.wait, view.metrics.all.tasks)
+    }),
+    gauge("workers_down", "Workers that the detector believes to be down.", |view| {
+        one(in_service(view).filter(|worker| worker.suspected).count() as f64)
+    }),
+    gauge("worker_up", "1 unless the worker is crashed or paused.", |view| {
+        by_worker(view, |worker| matches!(worker.health, Health::Up | Health::Slow).into())
+    }),
+    gauge("worker_tasks_waiting", "Tasks in the worker's own queue.", |view| {
+        by_worker(view, |it| it.queue.length as f64)
+    }),
+    gauge("worker_cpu_usage_ratio", "The share of the worker's processors that is in use.", |view| {
+        by_worker(view, |worker| (worker.used[0] / worker.capacity[0]).min(1.0))
+    }),
+    gauge("control_leading", "1 while the control node decides.", |view| {
+        view.control.iter().map(|node| (labels(&[("node", &node.name)]), node.serving.into())).collect()
+    }),
+    counter("control_leader_changes", "Times a leader began to decide.", |view| {
+        replicated(view, view.control_tally.offices)
+    }),
+    counter("control_entries_applied", "Entries of the log that were applied.", |view| {
+        replicated(view, view.control_tally.entries)
+    }),
+    counter("requests_started", "Requests that clients began.", |view| {
+        view.metrics.clients().map_or_else(Vec::new, |clients| one(clients.requests as f64))
+    }),
+    counter("requests", "Requests that ended.", |view| {
+        let outcomes =
+            view.metrics.clients().into_iter().flat_map(|it| [("answered", it.answered), ("failed", it.failed)]);
+        outcomes.map(|(outcome, count)| (labels(&[("outcome", outcome)]), count as f64)).collect()
+    }),
+    counter("attempts", "Attempts at requests.", |view| {
+        view.metrics.clients().map_or_else(Vec::new, |clients| one(clients.attempts as f64))
+    }),
+    summary("request_duration_seconds", "From a request to its answer; quantiles are over the whole run.", |view| {
+        view.metrics.clients().map_or_else(Vec::new, |clients| quantiles(&clients.latency, clients.answered))
+    }),
+];
+
+impl Family {
+    /// The name in the lines of its samples.
+    pub fn sample_name(&self) -> String {
+        format!("switchyard_{}{}", self.name, if self.kind == "counter" { "_total" } else { "" })
+    }
+
+    pub fn head(&self, name: &str) -> String {
+        format!("# HELP {name} {}\n# TYPE {name} {}\n", self.help, self.kind)
+    }
+}
+
+/// The answer to a scrape, in Prometheus' text format 0.0.4.
+pub fn text(origin: &str, world: &World) -> String {
+    let view = world.view();
+    let all = FAMILIES.iter().map(|family| (family, (family.samples)(&view)));
+    let mut text = String::new();
+    for (family, samples) in all.chain([(&INFO, vec![(origin.to_owned(), 1.0)])]).filter(|it| !it.1.is_empty()) {
+        let name = family.sample_name();
+        text += &family.head(&name);
+        text.extend(samples.iter().map(|(rest, value)| format!("{name}{rest} {value}\n")));
+    }
+    text
+}
+
+pub fn origin(scenario: &Scenario, source: &str) -> String {
+    let (policies, source) = (&scenario.policies, switchyard::hint::short(source));
+    labels(&[
+        ("version", env!("CARGO_PKG_VERSION")),
+        ("scenario", if scenario.title.is_empty() { &source } else { &scenario.title }),
+        ("seed", &scenario.seed.to_string()),
+        ("queue", policies.queue.key()),
+        ("balance", policies.balance.key()),
+        ("place", policies.place.key()),
+    ])
+}
+
+fn labels(pairs: &[(&str, &str)]) -> String {
+    let escaped = |value: &str| value.replace('\\', r"\\").replace('"', "\\\"").replace(char::is_control, " ");
+    let pairs: Vec<_> = pairs.iter().map(|(name, value)| format!("{name}=\"{}\"", escaped(value))).collect();
+    format!("{{{}}}", pairs.join(","))
+}
+
+fn one(value: f64) -> Samples {
+    vec![(String::new(), value)]
+}
+
+fn replicated(view: &View, count: u64) -> Samples {
+    view.protocol.map_or_else(Vec::new, |_| one(count as f64))
+}
+
+fn in_service(view: &View) -> impl Iterator<Item = &WorkerView> {
+    view.workers.iter().filter(|worker| worker.health != Health::Removed)
+}
+
+fn by_worker(view: &View, value: fn(&WorkerView) -> f64) -> Samples {
+    in_service(view).map(|worker| (labels(&[("worker", &worker.name)]), value(worker))).collect()
+}
+
+fn quantiles(stat: &Stat, count: u64) -> Samples {
+    let quantile = |(share, value)| (labels(&[("quantile", share)]), if count == 0 { f64::NAN } else { value });
+    // Whole microseconds: a sum that falls in its last bit would read as a restart.
+    let sum = (stat.mean * count as f64 * 1e6).round() / 1e6;
+    let totals = [("_sum".to_owned(), sum), ("_count".to_owned(), count as f64)];
+    [("0.5", stat.p50), ("0.9", stat.p90), ("0.99", stat.p99)].map(quantile).into_iter().chain(totals).collect()
+}

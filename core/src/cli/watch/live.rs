@@ -1,0 +1,81 @@
+//! Serves the latest metrics over HTTP, and holds the run to the host's clock.
+//!
+//! It answers one request on each connection, with one text, to anyone who can reach the address.
+
+use super::Options;
+use crate::cli::wall::Stopwatch;
+use anyhow::{Context as _, Result};
+use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
+use std::net::{SocketAddr, TcpListener, TcpStream};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::thread;
+use std::time::Duration;
+use switchyard::clock::Time;
+
+/// Real time between two looks at the run, in microseconds.
+const REFRESH: f64 = 50_000.0;
+/// Connections that are served at once, how long each may be silent, and how long its request may be.
+const SERVERS: usize = 4;
+const SILENCE: Duration = Duration::from_secs(2);
+const REQUEST_BYTES: u64 = 16_384;
+
+pub struct Live {
+    latest: Arc<Mutex<String>>,
+    clock: Stopwatch,
+    speed: f64,
+    linger: Duration,
+    looks: u64,
+}
+
+impl Live {
+    pub fn serve(address: SocketAddr, options: &Options, first: String) -> Result<Self> {
+        let listener = TcpListener::bind(address).with_context(|| format!("--metrics: {address} cannot be used"))?;
+        let latest = Arc::new(Mutex::new(first));
+        for _ in 0..SERVERS {
+            let (listener, latest) = (listener.try_clone()?, Arc::clone(&latest));
+            thread::Builder::new().spawn(move || {
+                for stream in listener.incoming().flatten() {
+                    // A scrape that fails is the scraper's to report.
+                    let _ = answer(&stream, &latest);
+                }
+            })?;
+        }
+        writeln!(io::stderr(), "serving http://{}/metrics", listener.local_addr()?)?;
+        let linger = Duration::from_micros(options.linger.0);
+        Ok(Self { latest, clock: Stopwatch::start(), speed: options.speed, linger, looks: 0 })
+    }
+
+    pub fn due(&self) -> Time {
+        Time((self.looks as f64 * REFRESH * self.speed) as u64)
+    }
+
+    /// Sleeps until the host's clock has come to a moment of the run.
+    pub fn wait_for(&self, at: Time) {
+        thread::sleep(Duration::from_secs_f64(at.as_secs_f64() / self.speed).saturating_sub(self.clock.elapsed()));
+    }
+
+    pub fn publish(&mut self, text: String) {
+        *self.latest.lock().unwrap_or_else(PoisonError::into_inner) = text;
+        self.looks += 1;
+    }
+
+    pub fn linger(&self) {
+        thread::sleep(self.linger);
+    }
+}
+
+fn answer(mut stream: &TcpStream, latest: &Mutex<String>) -> io::Result<()> {
+    stream.set_read_timeout(Some(SILENCE))?;
+    stream.set_write_timeout(Some(SILENCE))?;
+    let mut lines = BufReader::new(stream.take(REQUEST_BYTES)).lines();
+    let request = lines.next().transpose()?.unwrap_or_default();
+    // A connection that is closed with headers unread is reset, and the answer may be lost.
+    while lines.next().transpose()?.is_some_and(|header| !header.is_empty()) {}
+    let (status, body) = match request.split([' ', '?']).take(2).collect::<Vec<_>>()[..] {
+        ["GET", "/metrics"] => ("200 OK", latest.lock().unwrap_or_else(PoisonError::into_inner).clone()),
+        _ => ("404 Not Found", "There is only GET /metrics.\n".to_owned()),
+    };
+    let headers = "Content-Type: text/plain; version=0.0.4; charset=utf-8\r\nConnection: close";
+    stream
+        .write_all(format!("HTTP/1.1 {status}\r\n{headers}\r\nContent-Length: {}\r\n\r\n{body}", body.len()).as_bytes())
+}

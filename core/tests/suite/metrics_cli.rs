@@ -1,0 +1,206 @@
+//! A run for Prometheus and for readers of traces. The tests with Prometheus itself run where it is installed.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::{Folder, Running, eventually};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{BufRead as _, BufReader, Read as _, Write as _};
+use std::net::{TcpListener, TcpStream};
+use std::process::{Command, Stdio};
+
+/// It has all that the dashboard shows, and an alarm of each kind.
+const WATCHED: &str = r#"
+version: 1
+title: 'a "b" \ c'
+until: 10s
+control: {raft: {nodes: 3}}
+nodes: [{count: 2}]
+workload: [{class: web, arrivals: {poisson: {rate: 5}}, service: {fixed: 100ms}}]
+policies: {client: {timeout: 1s}, detect: {heartbeat: 500ms, timeout: 2s}}
+script: [{at: 4s, crash: w2}]
+alarms:
+  - {name: Down, metric: workers_down, above: 0}
+  - {name: Waiting, metric: waiting, below: 1000}
+  - {name: Goodput, metric: goodput, above: 0, over: 1m}
+  - {name: Errors, metric: error_ratio, above: 0, over: 1m}
+  - {name: Attempts, metric: amplification, above: 0, over: 1m}
+  - {name: Latency, metric: latency, above: 0, over: 1m}
+  - {name: Burn, metric: burn_rate, objective: 0.99, above: 0, over: 12m}
+"#;
+
+fn watched(name: &str) -> Folder {
+    let folder = Folder::new(name);
+    folder.write("watched.yaml", WATCHED);
+    folder
+}
+
+/// The status line with the headers, and the body.
+fn get(address: &str, path: &str) -> Option<(String, String)> {
+    let (mut stream, mut answer) = (TcpStream::connect(address).ok()?, String::new());
+    stream.write_all(format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes()).ok()?;
+    stream.read_to_string(&mut answer).ok()?;
+    answer.split_once("\r\n\r\n").map(|(head, body)| (head.to_owned(), body.to_owned()))
+}
+
+/// A live run, and its address.
+fn serve(folder: &Folder, words: &str) -> (Running, String) {
+    let (mut running, mut line) = (folder.start(&format!("run {words} --metrics 127.0.0.1:0")), String::new());
+    BufReader::new(running.0.stderr.as_mut().unwrap()).read_line(&mut line).unwrap();
+    let address = line.trim().strip_prefix("serving http://").and_then(|rest| rest.strip_suffix("/metrics"));
+    (running, address.unwrap_or_else(|| panic!("{line}")).to_owned())
+}
+
+fn has_prometheus() -> bool {
+    let has = ["prometheus", "promtool"].iter().all(|tool| Command::new(tool).arg("--version").output().is_ok());
+    if !has {
+        eprintln!("prometheus and promtool are not installed: nothing is tried");
+    }
+    has
+}
+
+fn promtool(folder: &Folder, words: &str, input: &str) {
+    let mut command = Command::new("promtool");
+    command.args(words.split(' ')).current_dir(&folder.0).stdin(File::open(folder.0.join(input)).unwrap());
+    let output = command.output().unwrap();
+    assert!(output.status.success(), "{words}: {output:?}");
+}
+
+struct Prometheus {
+    address: String,
+    _process: Running,
+}
+
+impl Prometheus {
+    fn start(folder: &Folder, config: &str) -> Self {
+        folder.write("prometheus.yml", config);
+        let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
+        let mut command = Command::new("prometheus");
+        command.args(["--config.file=prometheus.yml", "--storage.tsdb.path=data", "--web.listen-address", &address]);
+        let process = Running(command.current_dir(&folder.0).stderr(Stdio::null()).spawn().unwrap());
+        eventually("Prometheus", || get(&address, "/-/ready").is_some_and(|(head, _)| head.contains(" 200 ")));
+        Self { address, _process: process }
+    }
+
+    /// The values of a query, but for NaN.
+    fn ask(&self, query: &str) -> Vec<f64> {
+        let query: String = query.bytes().map(|byte| format!("%{byte:02x}")).collect();
+        let (_, body) = get(&self.address, &format!("/api/v1/query?query={query}")).unwrap();
+        let answer: Value = serde_json::from_str(&body).unwrap();
+        let series = answer["data"]["result"].as_array().unwrap_or_else(|| panic!("{body}"));
+        series
+            .iter()
+            .map(|it| it["value"][1].as_str().unwrap().parse().unwrap())
+            .filter(|it: &f64| !it.is_nan())
+            .collect()
+    }
+
+    /// Every query of the dashboard and of the alert rules has data, and the last values are those of the report.
+    fn agrees_with(&self, folder: &Folder) {
+        let dashboard: Value = serde_json::from_str(&folder.ok("dashboard")).unwrap();
+        let targets = dashboard["panels"].as_array().unwrap().iter().flat_map(|it| it["targets"].as_array().unwrap());
+        let mut queries: Vec<_> =
+            targets.map(|it| it["expr"].as_str().unwrap().replace("$__rate_interval", "2m")).collect();
+        let rules = folder.ok("run watched.yaml --format alert-rules");
+        let rules = rules.lines().filter_map(|line| line.trim().strip_prefix("expr: "));
+        queries.extend(rules.map(|rule| serde_json::from_str::<String>(rule).unwrap()));
+        assert!(queries.len() > 20);
+        for query in queries {
+            assert!(!self.ask(&query).is_empty(), "{query}");
+        }
+        let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
+        assert_eq!(self.ask("switchyard_tasks_completed_total"), [report["tally"]["completed"].as_f64().unwrap()]);
+        assert_eq!(self.ask(r#"switchyard_run_info{scenario='a "b" \\ c'}"#), [1.0]);
+    }
+}
+
+#[test]
+fn prometheus_takes_a_backfilled_run_and_its_rules() {
+    if !has_prometheus() {
+        return;
+    }
+    let folder = watched("backfilled");
+    folder.ok("run watched.yaml --format alert-rules -o rules.yml");
+    promtool(&folder, "check rules rules.yml", "rules.yml");
+    folder.ok("run watched.yaml --format openmetrics -o run.om");
+    promtool(&folder, "tsdb create-blocks-from openmetrics run.om data", "run.om");
+    Prometheus::start(&folder, "{}").agrees_with(&folder);
+}
+
+#[test]
+fn prometheus_scrapes_a_live_run() {
+    if !has_prometheus() {
+        return;
+    }
+    let folder = watched("scraped");
+    // Prometheus takes five seconds to its first scrape, so the run starts after that, at an address that is known before.
+    let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
+    let job = format!("{{job_name: run, scrape_interval: 300ms, static_configs: [{{targets: ['{address}']}}]}}");
+    let prometheus = Prometheus::start(&folder, &format!("scrape_configs: [{job}]"));
+    eventually("the first scrape", || !prometheus.ask("up").is_empty());
+    let _running = folder.start(&format!("run watched.yaml --metrics {address} --speed 3 --linger 5m"));
+    eventually("the end of the run", || prometheus.ask("switchyard_simulated_seconds") == [10.0]);
+    prometheus.agrees_with(&folder);
+    folder.write("scraped", &get(&address, "/metrics").unwrap().1);
+    promtool(&folder, "check metrics", "scraped");
+}
+
+#[test]
+fn a_live_run_keeps_to_its_speed_and_serves_nothing_but_metrics() {
+    let folder = watched("live");
+    let (_running, address) = serve(&folder, "watched.yaml --speed 0.001");
+    let _silent = TcpStream::connect(&address).unwrap();
+    std::thread::sleep(std::time::Duration::from_millis(300));
+    assert!(get(&address, "/metrics").unwrap().1.contains("\nswitchyard_simulated_seconds 0.0"));
+    assert!(get(&address, "/other").unwrap().0.contains("404"));
+    folder.fails(&format!("run watched.yaml --metrics {address}"), "cannot be used");
+    for words in ["--speed 2", "--metrics 127.0.0.1:0 --speed 0", "--metrics 127.0.0.1:0 --speed NaN", "--every 1us"] {
+        assert_eq!(folder.call(&format!("run watched.yaml {words}")).0, 2, "{words}");
+    }
+}
+
+#[test]
+fn looking_at_a_run_does_not_change_it() {
+    let folder = watched("unchanged");
+    for (run, words) in (1..).zip(["watched.yaml", "convoy-fcfs", "crash-and-recovery"]) {
+        let plain = folder.ok(&format!("run {words} --format json"));
+        folder.ok(&format!(
+            "run {words} --format openmetrics --every 700ms --metrics 127.0.0.1:0 --speed 1000 --store runs.db"
+        ));
+        assert!(folder.ok(&format!("show runs.db {run} --format json")) == plain, "{words}");
+    }
+}
+
+#[test]
+fn samples_have_the_time_of_the_run_from_its_start_to_its_end() {
+    let folder = Folder::new("samples");
+    folder.write("two.yaml", "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 1500001us}]}]}");
+    let text = folder.ok("run two.yaml --format openmetrics --start 100");
+    let done: Vec<_> = text.lines().filter_map(|line| line.strip_prefix("switchyard_tasks_completed_total ")).collect();
+    assert_eq!(done, ["0 100.000", "1 101.000", "1 102.000", "2 102.501"]);
+    assert!(text.ends_with("\n# EOF\n"));
+}
+
+#[test]
+fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
+    let folder = watched("traces");
+    let traces: Value = serde_json::from_str(&folder.ok("run watched.yaml --format otlp --start 100")).unwrap();
+    let spans = traces["resourceSpans"][0]["scopeSpans"][0]["spans"].as_array().unwrap();
+    let by_id: BTreeMap<_, _> = spans.iter().map(|span| (span["spanId"].as_str().unwrap(), span)).collect();
+    let nanos = |span: &Value, key: &str| span[key].as_str().unwrap().parse::<u64>().unwrap();
+    for span in spans {
+        let (from, to) = (nanos(span, "startTimeUnixNano"), nanos(span, "endTimeUnixNano"));
+        assert!(100_000_000_000 <= from && from <= to && to <= 110_000_000_000, "{span}");
+        let parent = span["parentSpanId"].as_str().map(|id| by_id[id]);
+        let above = BTreeMap::from([("attempt", "task web"), ("task web", "request")]);
+        assert_eq!(parent.and_then(|it| it["name"].as_str()), above.get(span["name"].as_str().unwrap()).copied());
+        assert!(parent.is_none_or(|it| it["traceId"] == span["traceId"] && nanos(it, "startTimeUnixNano") <= from));
+    }
+    let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
+    let tasks = spans.iter().filter(|span| span["name"] == "task web").count();
+    let failed = spans.iter().filter(|span| span["name"] == "request" && span["status"]["code"] == 2).count();
+    assert!(by_id.len() == spans.len() && report["tally"]["arrived"] == tasks);
+    assert!(failed > 0 && report["metrics"]["resilience"]["clients"]["failed"] == failed);
+}
