@@ -8,6 +8,7 @@ mod input;
 mod lab;
 mod list;
 mod lives;
+mod manual;
 mod output;
 mod progress;
 mod race;
@@ -32,6 +33,7 @@ const UNKNOWN: u8 = 4;
 
 #[derive(Parser)]
 #[command(name = "switchyard", version, about = "A deterministic simulator of a distributed scheduler")]
+#[command(after_help = manual::EXAMPLES)]
 struct Cli {
     #[command(subcommand)]
     command: Command,
@@ -40,14 +42,19 @@ struct Cli {
 #[derive(Subcommand)]
 enum Command {
     /// Run a scenario and tell what came of it
+    #[command(after_help = manual::RUN)]
     Run(run::Options),
     /// Run the same tasks under several policies and compare
+    #[command(after_help = manual::RACE)]
     Race(race::Options),
     /// Run settings under many seeds, on all cores or on a cluster, and compare with confidence intervals
+    #[command(after_help = manual::SWEEP)]
     Sweep(sweep::Options),
     /// Join the databases of the parts of a sweep
+    #[command(after_help = manual::MERGE)]
     Merge(sweep::merge::Options),
     /// List the runs and sweeps that a database keeps, or show one
+    #[command(after_help = manual::SHOW)]
     Show(store::show::Options),
     /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits
     Cluster(cluster::Options),
@@ -82,6 +89,16 @@ enum Command {
         /// Print JSON
         #[arg(long)]
         json: bool,
+    },
+    /// Print the script that completes commands in a shell
+    Completions {
+        /// The shell
+        shell: clap_complete::Shell,
+    },
+    /// Print the manual page, or write one for each command into a folder
+    Man {
+        /// Such as /usr/local/share/man/man1
+        folder: Option<PathBuf>,
     },
 }
 
@@ -134,6 +151,8 @@ pub fn main() -> ExitCode {
         Command::VerifyCode(options) => verify::verify(&options),
         Command::Schema => schema(),
         Command::Dashboard => watch::dashboard::print(),
+        Command::Completions { shell } => manual::completions(shell),
+        Command::Man { folder } => manual::pages(folder.as_deref()),
         Command::List { what, json } => list::list(what, json),
     };
     match done {

@@ -167,3 +167,23 @@ fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {
     let merged = folder.command("merge --into plan.db").arg(part).output().unwrap();
     assert!(String::from_utf8_lossy(&merged.stdout).contains("8 of 16"), "{merged:?}");
 }
+
+#[test]
+fn the_examples_of_the_help_run_and_every_command_is_completed_and_has_a_page() {
+    let folder = Folder::new("examples");
+    let help = folder.ok("sweep --help");
+    let plan = help.split_once("A plan:\n").unwrap().1.split_once("\n\n").unwrap().0;
+    folder.write("plan.yaml", &plan.replace("seeds: 1000", "seeds: 2"));
+    folder.ok("man pages");
+    let completions = folder.ok("completions bash");
+    for command in ["run", "race", "sweep", "merge", "show"] {
+        let help = folder.ok(&format!("{command} --help"));
+        let examples = help.split_once("Examples:\n").unwrap().1.lines();
+        // These two need a port and a cluster.
+        for example in examples.filter(|line| !line.contains("--metrics") && !line.contains("slurm")) {
+            folder.ok(example.strip_prefix("  switchyard ").unwrap());
+        }
+        assert!(completions.contains(&format!("switchyard,{command})")), "{command}");
+        assert!(folder.read(&format!("pages/switchyard-{command}.1")).contains(".SH OPTIONS"), "{command}");
+    }
+}

@@ -1,0 +1,73 @@
+//! What tells of the command line: examples for `--help`, completion scripts, manual pages.
+
+use super::{Cli, output};
+use anyhow::{Context as _, Result};
+use clap::CommandFactory as _;
+use clap_complete::Shell;
+use std::io::Write as _;
+use std::path::Path;
+use std::process::ExitCode;
+
+pub const EXAMPLES: &str = "Examples:
+  switchyard list scenario
+  switchyard run convoy-fcfs
+  switchyard race convoy-fcfs --policy queue=fcfs,sjf
+  switchyard help sweep";
+
+pub const RUN: &str = "Examples:
+  switchyard run convoy-fcfs --format csv -o tasks.csv
+  switchyard run leader-crash --store runs.db
+  switchyard run alarms --format openmetrics -o run.om
+  switchyard run alarms --format otlp -o traces.json
+  switchyard run alarms --metrics 127.0.0.1:9464 --speed 60";
+
+pub const RACE: &str = "Examples:
+  switchyard race convoy-fcfs --policy queue=fcfs,sjf
+  switchyard race alarms --seeds 2 --format csv";
+
+pub const SHOW: &str = "Examples:
+  switchyard show runs.db
+  switchyard show runs.db 1 --format scenario
+  switchyard show plan.db --sweep 1";
+
+pub const SWEEP: &str = "A plan:
+  version: 1
+  scenario: single-queue
+  set: {until: 60s}
+  vary: {queue: [fcfs, sjf, srtf]}
+  seeds: 1000
+  figures: [turnaround_mean, turnaround_p99]
+  stop: {within: 0.01}
+
+Examples:
+  switchyard sweep plan.yaml --no-claims --chart plan.svg
+  switchyard sweep plan.yaml --part 3/40
+  switchyard sweep plan.yaml --on slurm --parts 40
+  switchyard sweep plan.yaml --on kubernetes --image switchyard --volume results";
+
+pub const MERGE: &str = "Examples:
+  switchyard merge plan.3-of-40.db --into plan.db";
+
+pub fn completions(shell: Shell) -> Result<ExitCode> {
+    // The generator panics when it cannot write, as into a pipe that is closed.
+    let mut script = Vec::new();
+    clap_complete::generate(shell, &mut Cli::command(), "switchyard", &mut script);
+    let mut out = output::open(None)?;
+    out.write_all(&script)?;
+    out.flush()?;
+    Ok(ExitCode::SUCCESS)
+}
+
+pub fn pages(folder: Option<&Path>) -> Result<ExitCode> {
+    match folder {
+        Some(folder) => std::fs::create_dir_all(folder)
+            .and_then(|()| clap_mangen::generate_to(Cli::command(), folder))
+            .with_context(|| format!("{} cannot be written", folder.display()))?,
+        None => {
+            let mut out = output::open(None)?;
+            clap_mangen::Man::new(Cli::command()).render(&mut out)?;
+            out.flush()?;
+        }
+    }
+    Ok(ExitCode::SUCCESS)
+}
