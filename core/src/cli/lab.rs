@@ -15,7 +15,6 @@ use super::output;
 use anyhow::{Context as _, Error, Result, bail};
 use clap::Args;
 use serde::Serialize;
-use std::io::Write as _;
 use std::num::NonZero;
 use std::path::Path;
 use switchyard::lab::{Subject, builtins};
@@ -71,19 +70,21 @@ fn threads(asked: Option<NonZero<usize>>) -> usize {
     asked.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZero::get).min(64)
 }
 
-/// Prints `data` as JSON, or `lines` without the control characters that a terminal would obey.
+/// `data` as JSON, or `lines` without the control characters that a terminal would obey.
+fn told(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<String> {
+    let plain = |line: String| line.replace(|letter: char| letter.is_control(), " ") + "\n";
+    Ok(if as_json { output::json(data)? + "\n" } else { lines().into_iter().map(plain).collect() })
+}
+
 fn print(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<()> {
-    let plain = |line: String| line.replace(|letter: char| letter.is_control(), " ");
-    let text = match as_json {
-        true => output::json(data)?,
-        false => lines().into_iter().map(plain).collect::<Vec<_>>().join("\n"),
-    };
-    let mut out = output::open(None)?;
-    writeln!(out, "{text}")?;
-    Ok(out.flush()?)
+    output::write(None, &told(as_json, data, lines)?)
 }
 
 fn save(file: Option<&Path>, text: &str) -> Result<()> {
-    let Some(file) = file else { return Ok(()) };
-    std::fs::write(file, text).with_context(|| format!("{} cannot be written", file.display()))
+    file.map_or(Ok(()), |_| output::write(file, text))
+}
+
+/// The condition that was given, or the subject's usual one.
+fn condition(given: Option<&str>, subject: &Subject) -> String {
+    given.map_or_else(|| subject.about().conditions.into_iter().next().unwrap_or_default().en, str::to_owned)
 }

@@ -123,3 +123,10 @@ pub fn reader_is_gone(error: &Error) -> bool {
 pub fn json(data: &impl Serialize) -> Result<String> {
     Ok(harmless(&serde_json::to_string(data)?))
 }
+
+/// Writes a whole text to a file or to standard output.
+pub fn write(file: Option<&Path>, text: &str) -> Result<()> {
+    let mut out = open(file)?;
+    out.write_all(text.as_bytes())?;
+    Ok(out.flush()?)
+}

@@ -7,7 +7,7 @@ use super::store::{End, Keeper, Origin};
 use super::watch::otlp::Traces;
 use super::watch::{self, Watch};
 use super::{lab, output, progress};
-use anyhow::{Context as _, Result, anyhow, ensure};
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use drive::Run;
 use std::io::{self, Write};
@@ -75,18 +75,29 @@ enum Format {
     Openmetrics,
     /// Traces of tasks and requests, as OpenTelemetry's JSON
     Otlp,
+    /// A schedule of Raft, as etcd's TLA+ trace specification reads it
+    EtcdTrace,
+}
+
+/// What the laboratory runs.
+fn experiment(options: &Options) -> Result<ExitCode> {
+    let is_alone = options.store.is_none() && options.watching.metrics.is_none() && options.stop_when.is_none();
+    ensure!(is_alone, "--store, --metrics and --stop-when are for scenarios of the scheduler");
+    let subject = lab::open(&options.scenario, &options.overrides.pairs())?;
+    let file = options.output.as_deref();
+    match options.format {
+        Format::Text | Format::Json => lab::tell(&subject, options.format == Format::Json, file),
+        Format::EtcdTrace => {
+            let trace = subject.etcd_trace().context("only a schedule of Raft has such a trace")?;
+            output::write(file, &trace).map(|()| ExitCode::SUCCESS)
+        }
+        _ => bail!("an experiment is told as text or JSON: for a picture there is switchyard draw"),
+    }
 }
 
 pub fn run(options: &Options) -> Result<ExitCode> {
-    if lab::is_experiment(&options.scenario) {
-        let is_plain = matches!(options.format, Format::Text | Format::Json);
-        ensure!(
-            is_plain && options.output.is_none() && options.stop_when.is_none(),
-            "an experiment is told as text or JSON on standard output: for a picture there is switchyard draw"
-        );
-        let is_alone = options.store.is_none() && options.watching.metrics.is_none();
-        ensure!(is_alone, "--store and --metrics are for scenarios, and this is an experiment");
-        return lab::tell(&lab::open(&options.scenario, &options.overrides.pairs())?, options.format == Format::Json);
+    if options.format == Format::EtcdTrace || lab::is_experiment(&options.scenario) {
+        return experiment(options);
     }
     let mut found = input::scenario(&options.scenario, &options.overrides.pairs())?;
     for note in &found.notes {
@@ -105,7 +116,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let fingerprint = Fingerprint::default();
     let mut run = Run { world, fingerprint, progress, shared: found.shared, stop, stopped: false, keeper, watch };
     match options.format {
-        Format::Text | Format::Json | Format::Metrics => run.finish(&mut (), |_, ()| Ok(()))?,
+        Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.finish(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
             out.write_all(alert_rules::text(&found.scenario.alarms).as_bytes())?;
             out.flush()?;
@@ -180,7 +191,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         | Format::Shiviz
         | Format::AlertRules
         | Format::Openmetrics
-        | Format::Otlp => {}
+        | Format::Otlp
+        | Format::EtcdTrace => {}
     }
     out.flush()?;
     run.watch.linger();

@@ -1,12 +1,11 @@
 //! What happens in an experiment, a history or a trace: in sentences for `run`, and as a picture for `draw`.
 
-use super::{Source, print};
+use super::{Source, told};
 use crate::cli::{NO, check, output};
 use anyhow::{Context as _, Error, Result};
 use clap::Args;
 use serde::de::DeserializeOwned;
-use std::io::Write as _;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::lab::Subject;
 use switchyard_diagram::{Judged, Language, Options, Theme, View};
@@ -55,22 +54,21 @@ impl Draw {
         let view = self.view.or_else(|| judged.views().first().copied()).context("nothing happens in it")?;
         let (width, language, theme, key) = (self.width, self.language, self.theme, self.key.clone());
         let drawing = judged.draw(&Options { view, width, language, theme, key, window: None });
-        let mut out = output::open(self.output.as_deref())?;
-        writeln!(out, "{}", drawing.svg)?;
-        out.flush()?;
+        output::write(self.output.as_deref(), &(drawing.svg + "\n"))?;
         Ok(ExitCode::SUCCESS)
     }
 }
 
 /// Runs an experiment and tells its story; as JSON, with all that was recorded.
-pub fn tell(subject: &Subject, as_json: bool) -> Result<ExitCode> {
+pub fn tell(subject: &Subject, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
     let judged = judged(subject, None)?;
     let story = judged.story(Language::En);
     let data = serde_json::json!({"story": story, "verdict": judged.verdict, "recording": judged.recording});
-    print(as_json, &data, || {
+    let text = told(as_json, &data, || {
         let reasons = story.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
         let head = [story.headline.clone(), story.summary.clone()];
         head.into_iter().chain(reasons).chain(story.facts.iter().cloned()).filter(|line| !line.is_empty()).collect()
     })?;
+    output::write(file, &text)?;
     Ok(if story.holds == Some(false) { ExitCode::from(NO) } else { ExitCode::SUCCESS })
 }

@@ -1,13 +1,13 @@
 //! `switchyard explore`: every order of a small setting.
 
 use super::{Source, print, save, threads};
+use crate::cli::wall::Stopwatch;
 use crate::cli::{NO, UNKNOWN, progress};
 use anyhow::{Error, Result};
 use clap::Args;
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::time::Instant;
 use switchyard::lab::{Exploration, Limits, Outcome, Progress};
 
 const HELP: &str = "\
@@ -43,7 +43,7 @@ impl Explore {
     pub fn run(&self) -> Result<ExitCode> {
         let subject = self.source.open()?;
         let limits = Limits { depth: self.depth, states: self.states, threads: threads(self.threads) };
-        let (spinner, began) = (progress::spinner(), Instant::now());
+        let (spinner, began) = (progress::spinner(), Stopwatch::start());
         let mut show = |Progress { states, depth, .. }| {
             progress::show(&spinner, states, || format!("depth {depth}, {states} states"));
             true

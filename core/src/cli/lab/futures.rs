@@ -1,6 +1,6 @@
 //! `switchyard futures`: since when was it bound to happen?
 
-use super::{Source, print, save};
+use super::{Source, condition, print, save};
 use anyhow::{Error, Result};
 use clap::Args;
 use std::path::PathBuf;
@@ -28,8 +28,7 @@ pub struct Futures {
 impl Futures {
     pub fn run(&self) -> Result<ExitCode> {
         let subject = self.source.open()?;
-        let usual = || subject.about().conditions.into_iter().next().unwrap_or_default().en;
-        let condition = self.condition.clone().unwrap_or_else(usual);
+        let condition = condition(self.condition.as_deref(), &subject);
         let (curve, scale) = subject.futures(&condition, self.samples).map_err(Error::msg)?;
         let picture = chances(&curve, scale, &Options { theme: Theme::Light, ..Options::default() });
         save(self.output.as_deref(), &picture.svg)?;

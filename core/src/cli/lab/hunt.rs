@@ -1,6 +1,7 @@
 //! `switchyard hunt`: seeds on all cores until a condition holds.
 
-use super::{Source, print, save, threads};
+use super::{Source, condition, print, save, threads};
+use crate::cli::wall::Stopwatch;
 use crate::cli::{NO, progress};
 use anyhow::{Error, Result};
 use clap::Args;
@@ -8,7 +9,6 @@ use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
-use std::time::Instant;
 use switchyard::lab::{Catch, Subject};
 
 /// How many seeds a thread takes at a time.
@@ -46,9 +46,8 @@ pub struct Hunt {
 impl Hunt {
     pub fn run(&self) -> Result<ExitCode> {
         let subject = self.source.open()?;
-        let usual = || subject.about().conditions.into_iter().next().unwrap_or_default().en;
-        let condition = self.condition.clone().unwrap_or_else(usual);
-        let began = Instant::now();
+        let condition = condition(self.condition.as_deref(), &subject);
+        let began = Stopwatch::start();
         let catch = self.search(&subject, &condition).map_err(Error::msg)?;
         let seconds = began.elapsed().as_secs_f64();
         let Some(found) = &catch else {
