@@ -122,7 +122,7 @@ fn a_kept_run_is_shown_as_it_was_printed_and_runs_again_from_its_scenario() {
     assert_eq!(folder.ok("show runs.db 2").split_once('\n').unwrap().1, text);
     assert_eq!(folder.ok("show runs.db 2 --format json"), json);
     folder.write("again.yaml", &folder.ok("show runs.db 2 --format scenario"));
-    assert_eq!(folder.ok("run again.yaml --format json"), json);
+    assert_eq!(folder.ok("run again.yaml"), text);
     assert_eq!(folder.rows("runs.db", "SELECT seed, state FROM runs WHERE run = 2"), "18446744073709551615,finished");
     assert_eq!(folder.ok("show runs.db").lines().count(), 3);
     folder.fails("show runs.db 3", "runs.db: there is no run 3");
@@ -217,6 +217,29 @@ fn what_is_no_database_of_this_version_is_refused_and_left_alone() {
     }
     folder.fails("show none.db", "no such file");
     folder.fails("run convoy-fcfs --store same -o ./same", "would replace the database");
+}
+
+#[test]
+fn the_report_says_what_made_it_and_whether_its_claims_hold() {
+    let (code, out, _) = Folder::new("made").call("run leader-crash --until 8s --set policies.queue=sjf --format json");
+    let report: serde_json::Value = serde_json::from_str(&out).unwrap();
+    assert_eq!(report["made_by"]["overrides"], serde_json::json!([["policies.queue", "sjf"], ["until", "8s"]]));
+    assert!(report["made_by"]["policies"]["queue"] == "sjf" && report["control"]["offices"] == 2, "{out}");
+    assert!(code == 1 && report["claims_met"] == false);
+}
+
+#[test]
+fn a_database_of_version_1_is_read_migrated_and_added_to() {
+    let folder = Folder::new("frozen");
+    folder.db("old.db").execute_batch(include_str!("store_cli/1.sql")).unwrap();
+    assert!(folder.ok("show old.db 1").contains("finished at 30s"));
+    assert!(folder.ok("show old.db --sweep 1").contains("turnaround_mean in seconds: sjf is best"));
+    assert_eq!(folder.rows("old.db", "SELECT completed, mean_wait FROM waiting_by_class"), "3,17");
+    folder.write("again.yaml", &folder.ok("show old.db 1 --format scenario"));
+    folder.ok("run again.yaml --store old.db");
+    assert!(folder.ok("merge old.db --into new.db").contains("finished  4 of 4"));
+    let schema = |file| folder.rows(file, "SELECT sql FROM sqlite_schema ORDER BY name");
+    assert_eq!(schema("old.db"), schema("new.db"));
 }
 
 #[cfg(unix)]

@@ -101,7 +101,7 @@ impl Keeper {
         }
         self.add_metrics(world)?;
         self.batch.add(Table::Documents, row!["text", end.text]);
-        self.batch.add(Table::Documents, row!["json", serde_json::to_string_pretty(end.report)? + "\n"]);
+        self.batch.add(Table::Documents, row!["json", end.json]);
         // Claims are about the end of a run.
         for claim in end.report.claims.iter().filter(|_| !end.is_early) {
             let cells = row![claim.name.clone(), claim.bounds.min, claim.bounds.max, claim.value, claim.is_met()];
@@ -192,6 +192,7 @@ impl Keeper {
 pub struct End<'a> {
     pub report: &'a Report<'a>,
     pub text: String,
+    pub json: String,
     /// True when `--stop-when` ended it.
     pub is_early: bool,
 }
