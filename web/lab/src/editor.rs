@@ -30,6 +30,9 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
     let lines = draft.split('\n').count();
     let wrong = error.as_deref().and_then(line_of).filter(|line| (1..=lines).contains(line));
     let field = node.clone();
+    // A field that is filled by a script has its caret at the end.
+    use_effect_with((), move |()| drop(field.cast::<HtmlTextAreaElement>().map(|it| it.set_selection_range(0, 0))));
+    let field = node.clone();
     use_effect_with((wrong, error.clone()), move |(wrong, _)| {
         if let (Some(line), Some(field)) = (wrong, field.cast::<HtmlTextAreaElement>()) {
             let before = field.value().split_inclusive('\n').take(line - 1).flat_map(str::encode_utf16).count() as u32;
@@ -65,7 +68,8 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
                     { numbers(marked + 1, lines) }
                 </pre>
                 <textarea ref={node} id="editor" data-testid="editor" aria-labelledby="editor-title" aria-invalid={error.is_some().to_string()}
-                    rows={(lines + 1).max(6).to_string()} wrap="off" spellcheck="false" autocapitalize="off" value={(*draft).clone()} {oninput} {onkeydown} />
+                    rows={(lines + 1).max(6).to_string()} placeholder={say!(language, "A text of more than 100 kB is not shown here.", "超过 100 kB 的文本不在这里显示。")}
+                    wrap="off" spellcheck="false" autocapitalize="off" value={(*draft).clone()} {oninput} {onkeydown} />
             </div>
             if let Some(error) = error { { problem("editor-error", error) } }
             <p class="row">

@@ -11,7 +11,7 @@ use switchyard_diagram::{Drawing, Story, View};
 use yew::{Context, Html, classes, html};
 
 /// A picture with no more stops than this needs no closer look.
-const FEW: usize = 12;
+const FEW: usize = 40;
 
 impl Lab {
     /// What stands on the sheet.
@@ -69,11 +69,7 @@ impl Lab {
             ),
             _ => (
                 say!(language, "Can it go wrong?", "它会出错吗？"),
-                say!(
-                    language,
-                    "This is a setting without a run. Let the search look for one.",
-                    "这里只有设定，还没有运行。让搜索去找一次。"
-                ),
+                say!(language, "Let the search look for a run in which it does.", "让搜索去找一次出错的运行。"),
             ),
         };
         let (offered, hunted) = (!is_finding && !self.embedded, !about.conditions.is_empty());

@@ -168,7 +168,7 @@ impl Lab {
     /// Futures are sampled from a run that has chance in it. The first condition is a broken promise, so a run that keeps its
     /// promises has no curve for that one.
     fn futures(&self, seen: &Seen, Searched { about, condition, .. }: &Searched) -> Html {
-        let holds = seen.shown.story.as_ref().is_some_and(|story| story.holds != Some(false));
+        let holds = seen.shown.story.as_ref().map_or(seen.look.origin != Origin::Search, |it| it.holds != Some(false));
         let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
         if seen.shown.about.conditions.is_empty() || condition.is_empty() || (holds && is_first) {
             return Html::default();

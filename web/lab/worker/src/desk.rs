@@ -10,6 +10,8 @@ use switchyard_lab::protocol::{About, Catalogue, Promise, Reply, Request, Shown,
 const FIRST: &str = "lock-without-fencing";
 /// The most bytes that the editor takes: a browser lays a text field out within one frame.
 const EDITED_MAX: usize = 100_000;
+/// The longest link: the address is written again at each choice, and has to fit into a message.
+const LINK_MAX: usize = 32_000;
 /// The most keys that the page lists.
 const KEYS_MAX: usize = 200;
 /// How many futures are sampled from each moment.
@@ -62,7 +64,7 @@ impl Desk {
             summary: known.summary,
             text: Some(known.text).filter(|text| text.len() <= EDITED_MAX),
             playground: known.link.clone().filter(|_| known.on_playground),
-            link: name.or(known.link),
+            link: name.or(known.link).filter(|link| link.len() <= LINK_MAX),
             conditions: known.conditions,
             explorable: known.explorable,
         };
