@@ -67,7 +67,7 @@ fn each_language_has_pages_of_the_same_names() {
 }
 
 /// What is built elsewhere: the start, the playground, the laboratory, the element.
-const OTHERS: [&str; 6] = ["", "zh/", "play/", "lab/", "embed/", "figure.js"];
+const OTHERS: [&str; 7] = ["", "zh/", "play/", "lab/", "lab/index.html", "embed/", "figure.js"];
 
 /// The way from a page to the root of the site.
 fn root_of(file: &Path) -> String {

@@ -1087,7 +1087,7 @@ export type ConsensusPolicy =
       /** How long a lease lasts; shorter than the shortest election timeout. */
       lease?: Duration;
       /** Breaks one rule on purpose, to show what it is needed for. */
-      mistake?: "none" | "vote_forgotten" | "any_log" | "commit_old_term" | "vote_twice" | "one_majority";
+      mistake?: "none" | "vote_forgotten" | "any_log" | "commit_old_term" | "vote_twice" | "one_majority" | "no_consistency_check" | "vote_counted_twice" | "learner_counted" | "early_read" | "stale_ignored";
       /** How many control nodes; a majority of them has to work. */
       nodes?: number;
       /** Send entries without waiting for the answer to those before. */
@@ -1123,7 +1123,7 @@ export type ConsensusPolicy =
       /** How often a leader makes itself heard; well below the election timeout. */
       heartbeat?: Duration;
       /** Breaks one rule on purpose, to show what it is needed for. */
-      mistake?: "none" | "promise_forgotten" | "own_value" | "accept_without_promise";
+      mistake?: "none" | "promise_forgotten" | "own_value" | "accept_without_promise" | "same_ballot";
       /** How many control nodes; a majority of them has to work. */
       nodes?: number;
       /** How reads are answered: through the log, or at once and perhaps stale. */
@@ -1177,7 +1177,7 @@ export type ConsensusPolicy =
       /** How often a leader makes itself heard; well below the election timeout. */
       heartbeat?: Duration;
       /** Breaks one rule on purpose, to show what it is needed for. */
-      mistake?: "none" | "epoch_forgotten" | "zxid_only" | "ack_before_disk" | "two_epochs";
+      mistake?: "none" | "epoch_forgotten" | "zxid_only" | "ack_before_disk" | "two_epochs" | "no_truncation" | "commit_acked";
       /** How many control nodes; a majority of them has to work. */
       nodes?: number;
       /** How reads are answered: through the log, or at once and perhaps stale. */

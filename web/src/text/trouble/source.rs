@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Files and folders of the core whose texts are for the command line, for tables, or for the library alone.
-const ELSEWHERE: [&str; 19] = [
+/// Files and folders of the core whose texts are for the command line, the laboratory, tables, or the library alone.
+const ELSEWHERE: [&str; 20] = [
     "balance",
     "cli",
     "cluster/sentence.rs",
@@ -15,6 +15,7 @@ const ELSEWHERE: [&str; 19] = [
     "expect.rs",
     "export",
     "kube/funnel.rs",
+    "lab",
     "kube/hpa",
     "kube/scheduler.rs",
     "main.rs",

@@ -1,5 +1,7 @@
 //! The attacker's knowledge against a naive fixpoint of the rules of Dolev and Yao.
 
+#![expect(clippy::disallowed_types, reason = "a fixpoint is the same in any order")]
+
 use super::super::knowledge::Knowledge;
 use super::super::promise::Promise;
 use super::super::sim::Sim;
