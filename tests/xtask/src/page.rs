@@ -67,11 +67,13 @@ pub fn write(root: &Path, site: &Path, program: &str, worker: &str) -> Result<St
         .replace("</head>", &format!("<link rel=\"stylesheet\" href=\"./{styles}\"/></head>")))
 }
 
-/// A style sheet without comments and indentation. No string in the page's sheets looks like a comment.
+/// A style sheet without comments, indentation and the spaces around punctuation. No string in the page's sheets has any of these.
 #[must_use]
 pub fn stripped(sheet: &str) -> String {
     let code: String = sheet.split("*/").map(|part| part.split_once("/*").map_or(part, |(code, _)| code)).collect();
-    code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect()
+    let lines = code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect();
+    let tight = [("; }", "}"), (" { ", "{"), ("; ", ";"), (": ", ":"), (", ", ","), (" {\n", "{"), ("}\n", "}")];
+    tight.into_iter().fold(lines, |sheet: String, (wide, narrow)| sheet.replace(wide, narrow))
 }
 
 /// What stands in names for the content of files.
@@ -110,10 +112,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_style_sheet_loses_its_comments_and_keeps_its_spaces() {
+    fn a_style_sheet_loses_its_comments_and_keeps_the_spaces_that_count() {
         assert_eq!(
-            stripped("/* A\n b. */\na\n  b { top: calc(1px * 2); } /* C. */\n"),
-            "a\nb { top: calc(1px * 2); }\n"
+            stripped("/* A\n b. */\na\n  b :is(c, d) { top: calc(1px + 2px); left: 0; } /* C. */\n"),
+            "a\nb :is(c,d){top:calc(1px + 2px);left:0}"
         );
     }
 

@@ -17,14 +17,14 @@ const PLAYGROUND: usize = 355_000;
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
 const MODULE: usize = 1_490_000;
 /// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
-const LAB_PAGE: usize = 300_000;
+const LAB_PAGE: usize = 190_000;
 /// The same for the program of its workers: the simulation, the checkers, the explorer and the pictures.
-const LAB_WORKER: usize = 2_500_000;
+const LAB_WORKER: usize = 1_750_000;
 /// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
 /// that it waits for.
 const FIRST_PAINT: usize = 60_000;
 /// The same for all lessons on one page, which is opened to be printed.
-const PRINTED: usize = 95_000;
+const PRINTED: usize = 85_000;
 /// The most that the script of the figure element may weigh, in gzip.
 const ELEMENT: usize = 6_000;
 /// What a page fetches of the ES module.
@@ -272,8 +272,8 @@ all files                       1842.0      610.9      509.8
 playground, first view           940.0      310.0      259.0  of 355.0
 module wasm and js                 0.0        0.0        0.0  of 1490.0
 embed script                       0.0        0.0        0.0  of 6.0
-laboratory, page                   0.0        0.0        0.0  of 300.0
-laboratory, worker                 0.0        0.0        0.0  of 2500.0
+laboratory, page                   0.0        0.0        0.0  of 190.0
+laboratory, worker                 0.0        0.0        0.0  of 1750.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
         assert!(sizes.excess().is_empty());
