@@ -19,7 +19,9 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
     visit("a_saved_run_survives_a_reload", async |page| {
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
         page.click("tab-metrics").await?;
-        let known = page.link().await?;
+        // The address follows the page after a pause.
+        let has_tab = async || Ok(Some(page.link().await?).filter(|link| link.view.values().any(|it| it == "metrics")));
+        let known = page.until("the tab in the address", has_tab).await?;
         page.press_with_control('s').await?;
         page.says("note", &["Saved: "]).await?;
 
@@ -38,7 +40,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         page.click("open-run").await?;
         shows(page, &shown, &hash).await?;
         ensure!(page.text("saved-sheet").await?.is_none(), "the sheet lies over the run that it opened");
-        ensure!(page.link().await? == known, "what was looked at is another");
+        page.until("what was looked at", async || Ok((page.link().await? == known).then_some(()))).await?;
         // Saved again, it is called after the first.
         page.press_with_control('s').await?;
         page.says("note", &["Saved: Mine <b> 2"]).await?;
