@@ -137,6 +137,7 @@ async fn everything_is_undone_and_done_again() -> Result<()> {
         page.click("delete-1").await?;
         page.until("the branch to go", async || Ok(page.text("branch-1").await?.is_none().then_some(()))).await?;
         page.press(&[Key::Escape]).await?;
+        page.until("the sheet to go", async || Ok(page.text("branches-sheet").await?.is_none().then_some(()))).await?;
         page.click("undo").await?;
         page.says("branches", &["First run", "what if"]).await?;
         Ok(())
