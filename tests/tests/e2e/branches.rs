@@ -138,7 +138,7 @@ async fn everything_is_undone_and_done_again() -> Result<()> {
         page.until("the branch to go", async || Ok(page.text("branch-1").await?.is_none().then_some(()))).await?;
         page.press(&[Key::Escape]).await?;
         page.until("the sheet to go", async || Ok(page.text("branches-sheet").await?.is_none().then_some(()))).await?;
-        page.click("undo").await?;
+        control(page, &['z']).await?;
         page.says("branches", &["First run", "what if"]).await?;
         Ok(())
     })
