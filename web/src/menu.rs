@@ -37,15 +37,24 @@ pub fn menu(scene: &Scene) -> Html {
             { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, name)| entry(scene, key, name)) }</ul> }) }
             <ul class="menu">
                 <li><a class="plain" href="../lab/">{ icon("find") }<span>{ scene.say(Text::Laboratory) }</span></a></li>
-                <li><button class="plain" data-testid="menu-closer" onclick={scene.on(Command::Divide(closer))}>
+                <li><button class="plain" data-testid="menu-closer" onclick={chosen(scene, Command::Divide(closer))}>
                     { icon(if ui.layout.closer { "down" } else { "up" }) }<span>{ scene.say(look) }</span></button></li>
-                <li><button class="plain" data-testid="theme" onclick={scene.on(Command::Dress(ui.theme.next()))}>
+                <li><button class="plain" data-testid="theme" onclick={chosen(scene, Command::Dress(ui.theme.next()))}>
                     { icon("theme") }<span>{ theme }</span></button></li>
-                <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.eased.to_string()} onclick={scene.on(Command::Divide(eased))}>
+                <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.eased.to_string()} onclick={chosen(scene, Command::Divide(eased))}>
                     { icon("slower") }<span>{ scene.say(Text::SlowElections) }</span>{ if ui.layout.eased { "✓" } else { "" } }</button></li>
             </ul>
         </Leaf>
     }
+}
+
+/// Closes the menu and gives the command. Other commands leave the menu open: timers and the browser's storage give some.
+fn chosen(scene: &Scene, command: Command) -> Callback<yew::MouseEvent> {
+    let emit = scene.emit.clone();
+    Callback::from(move |_| {
+        emit.emit(Command::Lay(Sheet::None));
+        emit.emit(command.clone());
+    })
 }
 
 fn entry(scene: &Scene, key: &'static str, name: &'static str) -> Html {
@@ -53,7 +62,7 @@ fn entry(scene: &Scene, key: &'static str, name: &'static str) -> Html {
     let rule = (action.rule)(&Situation::of(&scene.frame, &scene.ui));
     let title = rule.as_ref().err().cloned();
     let disabled = rule.is_err();
-    let onclick = rule.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+    let onclick = rule.map_or_else(|_| Callback::noop(), |command| chosen(scene, command));
     let lang = (key == "language").then(|| scene.ui.lang.other().tag());
     let label = if key == "language" { Text::OtherLanguage } else { action.label };
     html! {

@@ -138,8 +138,13 @@ async fn everything_is_undone_and_done_again() -> Result<()> {
         page.until("the branch to go", async || Ok(page.text("branch-1").await?.is_none().then_some(()))).await?;
         page.press(&[Key::Escape]).await?;
         page.until("the sheet to go", async || Ok(page.text("branches-sheet").await?.is_none().then_some(()))).await?;
-        control(page, &['z']).await?;
+        page.click("undo").await?;
         page.says("branches", &["First run", "what if"]).await?;
+        // The timer that takes the note away leaves the menu open.
+        page.click("menu").await?;
+        let gone = async || Ok(page.text("note").await?.unwrap_or_default().is_empty().then_some(()));
+        page.until("the note to go", gone).await?;
+        ensure!(page.text("menu-sheet").await?.is_some(), "the menu closed by itself");
         Ok(())
     })
     .await

@@ -97,10 +97,6 @@ impl App {
     /// Does what `command` wishes.
     pub(super) fn change(&mut self, cx: &Context<Self>, command: Command) {
         crash_box::remember(told(&command));
-        if self.ui.sheet == Sheet::Menu && !matches!(command, Command::Lay(_) | Command::Hold(_)) {
-            // What was chosen there is done; the menu is in its way.
-            self.ui_mut().sheet = Sheet::None;
-        }
         self.notice(&command);
         if self.ui.cluster.is_some() {
             self.leave_cluster_for(&command);
