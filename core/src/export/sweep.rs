@@ -38,7 +38,7 @@ fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Res
         for head in &heads {
             write!(out, "{head:>width$}  ")?;
         }
-        for (point, winner) in curves.points.iter().zip(curves.winners(measure)) {
+        for (point, winner) in curves.points.iter().zip(curves.clear_winners(measure)) {
             write!(out, "\n{:>LOADS$}  ", point.rho)?;
             for (place, lane) in point.lanes.iter().enumerate() {
                 let mark = if winner == Some(place) { '*' } else { ' ' };
@@ -51,26 +51,42 @@ fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Res
         }
         writeln!(out)?;
     }
-    let means = if curves.seeds > 1 { "; ± half of the 95 % interval of the mean" } else { "" };
+    let means = if curves.seeds > 1 { " beyond chance; ± half of the 95 % interval of the mean" } else { "" };
     writeln!(out, "* best{means}")
 }
 
 fn crossings(curves: &Curves, measure: Measure, heads: &[String]) -> Vec<String> {
     let crossings = curves.crossings(measure);
-    let first = curves.winners(measure).into_iter().flatten().next();
-    match (crossings.is_empty(), first) {
-        (true, Some(winner)) => {
-            let doubt = if curves.are_clear(measure) { "" } else { "; the difference is within chance at some loads" };
-            vec![format!("{} is best at every load{doubt}", heads[winner])]
+    if !crossings.is_empty() {
+        return crossings.iter().map(|crossing| change(crossing, curves.seeds, heads)).collect();
+    }
+    let winners: Vec<_> = curves.clear_winners(measure).into_iter().flatten().collect();
+    match (winners.first(), curves.are_clear(measure)) {
+        (None, true) => Vec::new(),
+        (None, false) => vec!["no lane is best beyond chance at any load".to_owned()],
+        (Some(winner), true) => vec![format!("{} is best at every load", heads[*winner])],
+        (Some(winner), false) => {
+            let (won, loads) = (winners.len(), curves.points.len());
+            vec![format!(
+                "{} is best at {won} of {loads} loads; at the others no lane is, beyond chance",
+                heads[*winner]
+            )]
         }
-        _ => crossings.iter().map(|crossing| change(crossing, heads)).collect(),
     }
 }
 
-fn change(crossing: &Crossing, heads: &[String]) -> String {
+fn change(crossing: &Crossing, seeds: u32, heads: &[String]) -> String {
     let Crossing { rho, between: [low, high], from, to, clear } = *crossing;
-    let doubt = if clear { "" } else { "; the difference is within chance" };
-    format!("from rho {rho:.3} on {} is better than {} (between {low} and {high}{doubt})", heads[to], heads[from])
+    let (from, to) = (&heads[from], &heads[to]);
+    match clear {
+        true => format!("from rho {rho:.3} on {to} is better than {from} (between {low} and {high})"),
+        false if seeds == 1 => {
+            format!("the curves of {from} and {to} cross at rho {rho:.3}; one seed says nothing of chance")
+        }
+        false => {
+            format!("the curves of {from} and {to} cross at rho {rho:.3}, where their difference is within chance")
+        }
+    }
 }
 
 /// Writes the curves as CSV: a row for each load and lane; columns that end in `_low` and `_high` hold the ends of intervals.
@@ -85,7 +101,7 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
         head.extend([key.to_owned(), format!("{key}_low"), format!("{key}_high"), format!("best_{key}")]);
     }
     csv.write_record(head).map_err(io_error)?;
-    let winners = MEASURES.map(|measure| curves.winners(measure));
+    let winners = MEASURES.map(|measure| curves.clear_winners(measure));
     for (at, point) in curves.points.iter().enumerate() {
         for (place, (lane, name)) in point.lanes.iter().zip(&curves.lanes).enumerate() {
             let mut row =
@@ -100,7 +116,7 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
     csv.flush()
 }
 
-/// The curves as JSON.
+/// The curves as JSON. `winners` has the least mean at each load, and `clear_winners` `null` where that is within chance.
 #[must_use]
 pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
     let lane = |lane: &Cell| {
@@ -111,6 +127,7 @@ pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
     let measured = |measure: Measure| {
         json!({
             "winners": curves.winners(measure),
+            "clear_winners": curves.clear_winners(measure),
             "crossings": curves.crossings(measure),
         })
     };

@@ -292,16 +292,23 @@ impl Curves {
         winners
     }
 
-    /// Whether the winner at every load is better than each other lane beyond chance. One seed says nothing of chance.
+    /// The winner at each load where it is better than each other lane beyond chance. One seed says nothing of chance, and
+    /// its winners all count.
     #[must_use]
-    pub fn are_clear(&self, measure: Measure) -> bool {
-        let winners = self.winners(measure);
-        let mut won = self.points.iter().zip(winners).filter_map(|(point, winner)| Some((point, winner?)));
-        won.all(|(point, winner)| {
+    pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
+        let is_clear = |point: &Point, winner: usize| {
             let others = point.lanes.iter().enumerate().filter(|(lane, _)| *lane != winner);
             let mut less = others.filter_map(|(_, lane)| lane.less(&point.lanes[winner], measure));
             self.seeds == 1 || less.all(|less| less.is_clear())
-        })
+        };
+        let winners = self.points.iter().zip(self.winners(measure));
+        winners.map(|(point, winner)| winner.filter(|winner| is_clear(point, *winner))).collect()
+    }
+
+    /// Whether the winner at every load is clear.
+    #[must_use]
+    pub fn are_clear(&self, measure: Measure) -> bool {
+        self.clear_winners(measure) == self.winners(measure)
     }
 
     /// Where the winner changes, each on the straight lines between two loads.
@@ -368,6 +375,18 @@ mod tests {
         assert_eq!(crossings(&[&[1.0, 2.0, 3.0], &[1.0, 1.0, 2.0]]), []);
         assert_eq!(curves(&[&[1.0, 1.0], &[1.0, 1.0]]).winners(Measure::Mean), [Some(0), Some(0)]);
         assert_eq!(curves(&[&[1.0], &[1.0]]).winners(Measure::P99), [None]);
+    }
+
+    #[test]
+    fn no_lane_wins_within_chance() {
+        let cell = |runs: [f64; 3]| Cell { completed: 1.0, runs: [runs.map(Some).to_vec(), Vec::new()] };
+        let point = |rho, other| Point { rho, lanes: vec![cell([1.0, 5.0, 9.0]), cell(other)] };
+        // The second lane is later by 0.1 under each seed, and then by 0.1 in the mean only.
+        let points = vec![point(0.1, [1.1, 5.1, 9.1]), point(0.2, [2.1, 4.1, 9.1])];
+        let curves = Curves { lanes: vec![String::new(); 2], seeds: 3, points };
+        assert_eq!(curves.winners(Measure::Mean), [Some(0), Some(0)]);
+        assert_eq!(curves.clear_winners(Measure::Mean), [Some(0), None]);
+        assert!(!curves.are_clear(Measure::Mean));
     }
 
     #[test]

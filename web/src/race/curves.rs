@@ -63,7 +63,7 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
             <figcaption>{ scene.say(title(measure)) }</figcaption>
             <div class="curve-plot"><div class="curve-area">
                 { for (0..=2).map(|half| html! {
-                    <span class="y-label" style={format!("top:{}%", half * 50)} aria-hidden="true">{ seconds(top * f64::from(2 - half) / 2.0) }</span>
+                    <span class="y-label" ~style={format!("top:{}%", half * 50)} aria-hidden="true">{ seconds(top * f64::from(2 - half) / 2.0) }</span>
                 }) }
                 <svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label={told.join(" ")}>
                     <path class="grid-line" d="M0 0H1000M0 50H1000M0 100H1000" />
@@ -74,15 +74,15 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
                     { for (0..lanes).map(|lane| html! { <path key={lane} class={format!("line r-{lane}")} d={line(lane)} /> }) }
                 </svg>
                 { for spread(ends, END).into_iter().map(|(lane, rho, height)| html! {
-                    <span key={lane} class={format!("{} end", letter_class(lane))} style={place(rho / right, height)} aria-hidden="true">{ letter(lane) }</span>
+                    <span key={lane} class={format!("{} end", letter_class(lane))} ~style={place(rho / right, height)} aria-hidden="true">{ letter(lane) }</span>
                 }) }
                 { for crossings.iter().filter(|crossing| crossing.clear).map(|crossing| html! {
-                    <span class="crossing-label" style={format!("left:{}%", decimal(crossing.rho / right * 100.0, 2))} aria-hidden="true">
+                    <span class="crossing-label" ~style={format!("left:{}%", decimal(crossing.rho / right * 100.0, 2))} aria-hidden="true">
                         { format!("ρ {}", short(crossing.rho, 2)) }</span>
                 }) }
                 </div><div class="axis" aria-hidden="true">
                     { for loads(right).into_iter().map(|rho| html! {
-                        <span style={format!("left:{}%", decimal(rho / right * 100.0, 2))}>{ short(rho, 2) }</span>
+                        <span ~style={format!("left:{}%", decimal(rho / right * 100.0, 2))}>{ short(rho, 2) }</span>
                     }) }
                 </div>
                 <p class="axis-name" aria-hidden="true">{ scene.say(Text::LoadAxis) }</p>
@@ -136,9 +136,13 @@ fn loads(right: f64) -> Vec<f64> {
 fn told(scene: &Scene, curves: &Curves, measure: Measure, crossings: &[Crossing]) -> Vec<String> {
     let name = |lane: usize| letter(lane).to_string();
     if crossings.is_empty() {
-        let winner = curves.winners(measure).into_iter().flatten().next();
-        let text = if curves.are_clear(measure) { Text::SweepAlways } else { Text::SweepAlwaysUnsure };
-        return winner.map(|winner| scene.fill(text, &[&name(winner)])).into_iter().collect();
+        let winner = curves.clear_winners(measure).into_iter().flatten().next();
+        return match (winner.map(name), curves.are_clear(measure)) {
+            (None, true) => Vec::new(),
+            (None, false) => vec![scene.say(Text::SweepNever).to_owned()],
+            (Some(winner), true) => vec![scene.fill(Text::SweepAlways, &[&winner])],
+            (Some(winner), false) => vec![scene.fill(Text::SweepSometimes, &[&winner])],
+        };
     }
     let sentence = |crossing: &Crossing| {
         let text = if crossing.clear { Text::SweepCrossing } else { Text::SweepCrossingUnsure };
@@ -148,7 +152,7 @@ fn told(scene: &Scene, curves: &Curves, measure: Measure, crossings: &[Crossing]
 }
 
 fn table(scene: &Scene, curves: &Curves) -> Html {
-    let winners = MEASURES.map(|measure| curves.winners(measure));
+    let winners = MEASURES.map(|measure| curves.clear_winners(measure));
     let cell = |at: usize, point: &Point, lane: usize, measure: Measure| {
         let estimate = point.lanes.get(lane).and_then(|cell| cell.estimate(measure));
         let best = winners[measure as usize][at] == Some(lane);

@@ -54,9 +54,10 @@ sections! { $ race:
     SweepMean: "Mean turnaround", "平均周转时间";
     SweepP99: "Turnaround, p99", "周转时间 p99";
     SweepAlways: "{0} is best at every load.", "在各个负载下，{0} 都最好。";
-    SweepAlwaysUnsure: "{0} looks best at every load; at some the difference is within chance.", "{0} 在各负载下似乎均最佳；部分负载下差异在随机波动之内。";
+    SweepSometimes: "{0} is best at some loads; at the others the difference is within chance.", "{0} 在部分负载下最好；其余负载下，差异在随机波动之内。";
+    SweepNever: "At every load the difference is within chance.", "在各个负载下，差异都在随机波动之内。";
     SweepCrossing: "From ρ ≈ {0} on, {1} is better than {2}.", "从 ρ ≈ {0} 起，{1} 优于 {2}。";
-    SweepCrossingUnsure: "From ρ ≈ {0} on, {1} looks better than {2}, but the difference may be due to chance.", "从 ρ ≈ {0} 起，{1} 似乎优于 {2}，但差异可能只是随机波动。";
+    SweepCrossingUnsure: "The curves of {2} and {1} cross at ρ ≈ {0}, but the difference there may be due to chance.", "{2} 与 {1} 的曲线在 ρ ≈ {0} 处相交，但此处的差异可能只是随机波动。";
     SweepNumbers: "The same in numbers", "数值";
     LoadAxis: "offered load ρ", "负载 ρ";
     }
