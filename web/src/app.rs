@@ -333,7 +333,7 @@ impl Component for App {
         // A figure in another page keeps its sizes, whatever is picked in it.
         let dense = closer && (embed.is_none() || task.is_some());
         html! {
-            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
+            <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
                 <Rules text={self.ui.selection().style()} />
                 { notice(&scene) }

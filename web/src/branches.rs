@@ -101,7 +101,7 @@ pub fn tree(scene: &Scene) -> Html {
     let share = |at: Time| (at.0 as f64 / frame.reach.0.max(1) as f64 * 1_000.0).clamp(0.0, 1_000.0);
     let height = ROW * shown.len();
     html! {
-        <div class="tree" style={format!("--rows:{}", shown.len())}>
+        <div class="tree" ~style={format!("--rows:{}", shown.len())}>
             <svg viewBox={format!("0 0 1000 {height}")} preserveAspectRatio="none" aria-hidden="true">
                 { for shown.iter().enumerate().map(|(row, branch)| {
                     let (from, to) = (share(leaves(own, branch)), share(branch.known_until));
@@ -122,7 +122,7 @@ pub fn tree(scene: &Scene) -> Html {
                     false => format!("right:calc({:.2}% + 4px);top:calc({row} * var(--row))", 100.0 - start),
                 };
                 html! {
-                    <button key={branch.id.0} class="twig" {style} title={title.clone()} aria-label={title} data-testid={format!("twig-{}", branch.id.0)}
+                    <button key={branch.id.0} class="twig" ~style={style} title={title.clone()} aria-label={title} data-testid={format!("twig-{}", branch.id.0)}
                         onclick={scene.on(Command::Switch(branch.id))}>{ name }</button>
                 }
             }) }

@@ -142,10 +142,10 @@ fn strip(scene: &Scene, beside: &Beside) -> Html {
             <div class="rail"></div>
             { for merged(timeline.notable(), reach.0 as f64 / 30.0).map(|group| {
                 let (class, sign) = sign(group);
-                html! { <span key={group[0].seq.0} {class} style={place(group[0].at)} aria-hidden="true">{ sign }</span> }
+                html! { <span key={group[0].seq.0} {class} ~style={place(group[0].at)} aria-hidden="true">{ sign }</span> }
             }) }
-            if let Some(at) = parted { <span class="parted-line" style={place(at)} title={scene.fill(Text::PartsAt, &[&stamp(at)])}></span> }
-            <span class="compare-now" style={place(scene.frame.view.now)} aria-hidden="true"></span>
+            if let Some(at) = parted { <span class="parted-line" ~style={place(at)} title={scene.fill(Text::PartsAt, &[&stamp(at)])}></span> }
+            <span class="compare-now" ~style={place(scene.frame.view.now)} aria-hidden="true"></span>
         </div>
     }
 }

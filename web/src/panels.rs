@@ -132,7 +132,7 @@ pub fn axis(from: Time, to: Time, most: u64) -> Html {
         } else {
             None
         };
-        html! { <span {class} style={format!("left:{}%", decimal(share * 100.0, 2))}>{ label }</span> }
+        html! { <span {class} ~style={format!("left:{}%", decimal(share * 100.0, 2))}>{ label }</span> }
     };
     html! { <div class="axis" aria-hidden="true">{ for ticks::times(from, to, most).into_iter().map(tick) }</div> }
 }

@@ -109,7 +109,7 @@ impl Component for Peek {
         };
         let Some(card) = card else { return html! {} };
         html! {
-            <div class="peek" role="tooltip" data-testid="peek" style={place(*x, *y)}>
+            <div class="peek" role="tooltip" data-testid="peek" ~style={place(*x, *y)}>
                 <strong>{ card.title }</strong>
                 { for card.lines.into_iter().map(|line| html! { <span>{ line }</span> }) }
             </div>

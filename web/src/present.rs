@@ -87,7 +87,7 @@ pub fn present(scene: &Scene, present: Present) -> Html {
                     if scene.frame.protocols.is_empty() { { yard(scene) } } else { { rings(scene) } }
                     if view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW {
                         // Who runs when is what such a run is about.
-                        <div class="chart-wide" style={format!("zoom:{}", decimal(page::width() / PRESENTED, 3))}><Gantt ..scene.clone() /></div>
+                        <div class="chart-wide" ~style={format!("zoom:{}", decimal(page::width() / PRESENTED, 3))}><Gantt ..scene.clone() /></div>
                     }
                 </section>
             </main>
@@ -199,11 +199,11 @@ fn foot(scene: &Scene) -> Html {
             <div class="cue-course" aria-hidden="true">
                 { for reigns.rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(now).min(now);
-                    html! { <i class={term_class(term)} style={format!("left:{:.2}%;width:{:.2}%", share(from), share(end) - share(from))}></i> }
+                    html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", share(from), share(end) - share(from))}></i> }
                 }) }
                 { for merged(&frame.timeline.notable()[..past], reach * NEAR).map(|group| {
                     let (class, sign) = sign(group);
-                    html! { <span {class} style={format!("left:{:.2}%", share(group[0].at))}>{ sign }</span> }
+                    html! { <span {class} ~style={format!("left:{:.2}%", share(group[0].at))}>{ sign }</span> }
                 }) }
                 <span class="playhead" id="playhead"></span>
             </div>

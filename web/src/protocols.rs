@@ -40,7 +40,7 @@ pub fn protocols(scene: &Scene) -> Html {
     let costs = report::costs(lanes, lang);
     html! {
         <section class="protocols" id="stage" data-testid="protocols" aria-label={scene.say(Text::Protocols)} tabindex="0"
-            style={format!("--lanes:{}", lanes.len())}>
+            ~style={format!("--lanes:{}", lanes.len())}>
             <header>
                 <p data-testid="lead">{ said }</p>
                 { lead::button(scene, offer(scene)) }

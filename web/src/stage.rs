@@ -86,7 +86,7 @@ pub fn yard(scene: &Scene) -> Html {
     let hosting = !view.services.is_empty();
     let stop = rove::stop(&scene.ui, shown.clone().map(|worker| Subject::Worker(worker.id)), None);
     html! {
-        <div style={mapped.then(|| format!("--weight:{}px", figures::decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
+        <div ~style={mapped.then(|| format!("--weight:{}px", figures::decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
                 <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
                 <section class="sources">
                     <h2>{ scene.say(Text::Arrivals) }</h2>
@@ -110,7 +110,7 @@ pub fn yard(scene: &Scene) -> Html {
                     if mapped {
                         <field::Field ..scene.clone() />
                     } else {
-                        <div class="grid" data-site="grid" data-group="" onkeydown={rove::keys} style={columns(shown.clone().count())}>
+                        <div class="grid" data-site="grid" data-group="" onkeydown={rove::keys} ~style={columns(shown.clone().count())}>
                             { for shown.map(|worker| html! {
                                 <WorkerCard key={worker.id.0} face={Face::of(worker, view, room, cut_from(Site::Worker(worker.id)))} lang={scene.ui.lang}
                                     differs={scene.frame.contrast.workers.contains(&worker.id)} {side}

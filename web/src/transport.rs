@@ -101,28 +101,28 @@ fn timeline(scene: &Scene) -> Html {
                 <path d={density(&frame.timeline.heights(reach, COLUMNS))} />
             </svg>
             <div class="rail">
-                <div class="known" style={format!("width:{:.2}%", share(frame.known_until).min(100.0))}></div>
+                <div class="known" ~style={format!("width:{:.2}%", share(frame.known_until).min(100.0))}></div>
                 // Who led when, in the colours of the terms; a later leader lies over a stale one.
                 { for frame.timeline.reigns().leaders().into_iter().take(LEADERS).rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(frame.known_until).min(reach);
                     let width = share(end) - share(from);
-                    html! { <i class={term_class(term)} style={format!("left:{:.2}%;width:{:.2}%", share(from), width.max(0.0))}></i> }
+                    html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", share(from), width.max(0.0))}></i> }
                 }) }
             </div>
             { for merged(frame.timeline.notable(), reach.0 as f64 * MARK_PX / page::rail_px()).map(|group| {
                 let (class, sign) = sign(group);
                 let count = (group.len() > 1).then(|| group.len().to_string());
                 html! {
-                    <span key={group[0].seq.0} {class} style={place(group[0].at)} title={told(scene, group)} aria-hidden="true">
+                    <span key={group[0].seq.0} {class} ~style={place(group[0].at)} title={told(scene, group)} aria-hidden="true">
                         { sign }{ count }
                     </span>
                 }
             }) }
             { for frame.branches.iter().filter(|branch| branch.id == frame.branch).filter_map(|branch| branch.parent).map(|(_, at)| {
-                html! { <span class="fork" style={place(at)} aria-hidden="true"></span> }
+                html! { <span class="fork" ~style={place(at)} aria-hidden="true"></span> }
             }) }
             if let Some(parting) = frame.beside.as_ref().and_then(|beside| beside.parting.as_ref()) {
-                <span class="parted-line" data-testid="parted-line" data-at={parting.at.0.to_string()} style={place(parting.at)} aria-hidden="true"></span>
+                <span class="parted-line" data-testid="parted-line" data-at={parting.at.0.to_string()} ~style={place(parting.at)} aria-hidden="true"></span>
             }
             <span class="playhead" id="playhead" aria-hidden="true"></span>
         </div>

@@ -46,6 +46,50 @@ async fn the_policy_lets_no_inline_script_run() -> Result<()> {
     .await
 }
 
+#[tokio::test]
+async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Result<()> {
+    visit("no_page_has_or_allows_an_inline_style", async |page| {
+        for path in ["", "lab/", "embed/?scenario=leader-crash", "play/"] {
+            page.client.goto(&format!("{}{path}", page.address)).await?;
+            let policy: String = page.ask(POLICY, Vec::new()).await?;
+            ensure!(policy.starts_with("default-src 'none'") && !policy.contains("'unsafe-"), "{path}: {policy}");
+            ensure!(["base-uri 'none'", "form-action 'none'"].iter().all(|part| policy.contains(part)), "{policy}");
+            ensure!(!page.ask::<bool>(STYLE, Vec::new()).await?, "{path}: a style written into the page holds");
+            let complaints = page.complaints().await?;
+            let refused = complaints.iter().filter(|said| said.contains("Content Security Policy")).count();
+            ensure!((refused, complaints.len()) == (2, 2), "{path}: {complaints:?}");
+        }
+        let (headers, source): (String, String) = page.ask(SOURCE, Vec::new()).await?;
+        for header in
+            ["x-content-type-options: nosniff", "referrer-policy: strict-origin", "permissions-policy: camera=()"]
+        {
+            ensure!(headers.contains(header), "{header} is not among {headers}");
+        }
+        let inline = source
+            .split("<script")
+            .skip(1)
+            .filter(|rest| !rest.split('>').next().is_some_and(|tag| tag.contains(" src=")));
+        ensure!(inline.count() == 0 && !source.contains("<style") && !source.contains(" style="), "{source}");
+        Ok(())
+    })
+    .await
+}
+
+/// Writes an element and an attribute that would hide a paragraph, and says whether one did.
+const STYLE: &str = "
+    const [sheet, victim] = [document.createElement('style'), document.createElement('p')];
+    sheet.textContent = 'p { display: none }';
+    victim.setAttribute('style', 'display: none');
+    document.body.append(sheet, victim);
+    return getComputedStyle(victim).display === 'none'";
+
+/// The page as it is sent.
+const SOURCE: &str = "
+    const request = new XMLHttpRequest();
+    request.open('GET', location.pathname, false);
+    request.send();
+    return [request.getAllResponseHeaders(), request.responseText]";
+
 const POLICY: &str = "return document.querySelector('meta[http-equiv=Content-Security-Policy]').content";
 
 const INJECT: &str = "

@@ -43,7 +43,6 @@ pub fn write(root: &Path, site: &Path, program: &str, worker: &str) -> Result<St
                 String::new()
             }
             (Some("icon"), _) => format!("<link rel=\"icon\" href=\"./{}\"/>", put(file()?)?),
-            (Some("inline"), _) => format!("<style>{}</style>", stripped(&read(file()?)?)),
             (Some("copy-file"), _) => fs::copy(sources.join(file()?), site.join(file()?)).map(|_| String::new())?,
             (Some("rust"), _) if attribute(tag, "data-type") == Some("worker") => String::new(),
             (Some("rust"), _) => format!("<script type=\"module\" src=\"./{program}_start.js\"></script>"),

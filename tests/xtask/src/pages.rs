@@ -5,27 +5,29 @@ use std::{fs, path::Path};
 
 use anyhow::{Result, ensure};
 
-use crate::single::{hash, inner};
-
-/// What the source of the page allows of styles: trunk's own server puts style sheets in as it likes.
-const STYLES: &str = "style-src 'self' 'unsafe-inline'";
-
 /// Writes `play/index.html` and `embed/index.html`, the page whose files lie above.
 ///
 /// # Errors
 /// When the page is another than before, or the figure's script is.
 pub fn write(dist: &Path, page: &str) -> Result<()> {
-    let page = sealed(page)?;
-    for (name, page) in [("play", below(&page)?), ("embed", embedded(&page)?)] {
+    for (name, page) in [("play", below(page)?), ("embed", embedded(page)?)] {
         let folder = dist.join(name);
         fs::create_dir_all(&folder)?;
         fs::write(folder.join("index.html"), page)?;
     }
-    fs::write(dist.join(HEADERS), "/*\n  Access-Control-Allow-Origin: *\n")?;
+    fs::write(dist.join(HEADERS), format!("/*\n  {}\n", SENT.join("\n  ")))?;
     Ok(fs::write(dist.join(PLAIN), plain(&fs::read_to_string(dist.join("figure.js"))?)?)?)
 }
 
-/// What tells some hosts, Netlify among them, to let other pages load modules. They do not serve it.
+/// The headers of every file. The first lets other pages load modules. The content security policy is within each page, and
+/// nothing forbids frames, since figures run in them.
+pub const SENT: [&str; 4] = [
+    "Access-Control-Allow-Origin: *",
+    "X-Content-Type-Options: nosniff",
+    "Referrer-Policy: strict-origin-when-cross-origin",
+    "Permissions-Policy: camera=(), microphone=(), geolocation=()",
+];
+/// The file that asks some hosts, Netlify among them, to send [`SENT`]. They do not serve it.
 pub const HEADERS: &str = "_headers";
 /// The figure's script for pages of others, as a plain script.
 pub const PLAIN: &str = "embed.js";
@@ -43,14 +45,6 @@ fn plain(module: &str) -> Result<String> {
     Ok(format!(
         "// A figure of Switchyard; figure.js beside this is the same as a module, and says more.\n(() => {{\n\"use strict\";\n{code}}})();\n"
     ))
-}
-
-/// The page with a policy that allows no styles but its files, its own elements by their hashes, and attributes, which is
-/// how the program says where something is.
-fn sealed(page: &str) -> Result<String> {
-    ensure!(page.matches(STYLES).count() == 1, "the page has another policy than before");
-    let hashes: String = inner(page, "style").map(hash).collect();
-    Ok(page.replace(STYLES, &format!("style-src 'self'{hashes}; style-src-attr 'unsafe-inline'")))
 }
 
 /// The page as it is one folder below.
@@ -73,16 +67,6 @@ fn embedded(page: &str) -> Result<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_policy_names_the_pages_own_styles() -> Result<()> {
-        let page = format!("<meta content=\"{STYLES}\"><style>a{{}}</style>");
-        let policy =
-            "style-src 'self' 'sha256-X1RutGBrXCt9KkSaXMK7tHftWiRscFHOhxsS8tv8hBk='; style-src-attr 'unsafe-inline'";
-        assert_eq!(sealed(&page)?, format!("<meta content=\"{policy}\"><style>a{{}}</style>"));
-        assert!(sealed("<meta content=\"style-src 'self'\">").is_err());
-        Ok(())
-    }
 
     #[test]
     fn the_page_below_names_the_same_files() -> Result<()> {

@@ -177,10 +177,10 @@ fn answer(mut stream: TcpStream, folder: &Path, manner: Manner) -> std::io::Resu
 }
 
 fn respond(stream: &mut TcpStream, status: &str, media_type: &str, body: &[u8]) -> std::io::Result<()> {
-    let length = body.len();
+    let (length, headers) = (body.len(), crate::pages::SENT.join("\r\n"));
     write!(
         stream,
-        "HTTP/1.1 {status}\r\nContent-Type: {media_type}\r\nContent-Length: {length}\r\nCache-Control: no-cache\r\nAccess-Control-Allow-Origin: *\r\nConnection: close\r\n\r\n"
+        "HTTP/1.1 {status}\r\nContent-Type: {media_type}\r\nContent-Length: {length}\r\nCache-Control: no-cache\r\n{headers}\r\nConnection: close\r\n\r\n"
     )?;
     stream.write_all(body)
 }

@@ -1,7 +1,7 @@
 //! A figure's page with everything in it, and what a figure weighs.
 //!
 //! `embed/offline.tpl` is a page of HTML with the styles, the scripts and the packed program of `embed/`, and gaps where a
-//! run belongs; `web/src/embed/offline.rs` fills them. Its policy names the scripts by their hashes, so that nothing that
+//! run belongs; `web/src/embed/offline.rs` fills them. Its policy names scripts and styles by their hashes, so that nothing that
 //! is filled in runs, and allows no connection at all. `embed/sizes.json` is what the playground tells of sizes.
 
 use std::{fmt::Write as _, fs, path::Path};
@@ -23,7 +23,7 @@ pub fn write(dist: &Path) -> Result<()> {
     let page = text(dist, "embed/index.html")?;
     let files: Vec<String> = sizes::painted_with(&page).iter().map(|file| sizes::within("embed", file)).collect();
     let program = Program::find(dist)?;
-    let template = template(dist, &page, &files, &program)?;
+    let template = template(dist, &files, &program)?;
     let weight = |file: &String| sizes::gzip(&fs::read(dist.join(file))?);
     let sum = |files: &[String]| files.iter().map(weight).sum::<Result<usize>>();
     let page = sizes::gzip(page.as_bytes())? + sum(&files)? + sum(&program.always)?;
@@ -63,9 +63,9 @@ impl Program {
     }
 }
 
-/// The page, as `files` are named in it.
-fn template(dist: &Path, page: &str, files: &[String], program: &Program) -> Result<String> {
-    let mut styles: String = inner(page, "style").collect();
+/// The page with `files`, its styles and scripts, within it.
+fn template(dist: &Path, files: &[String], program: &Program) -> Result<String> {
+    let mut styles = String::new();
     let mut scripts = Vec::new();
     for file in files {
         match file.rsplit('.').next() {
@@ -87,8 +87,9 @@ fn assembled(styles: &str, scripts: &[String], parts: &str, program: &str) -> Re
         let stays = ["</script", "<!--", "\r"].iter().all(|end| !script.contains(end));
         ensure!(stays, "a script would not survive within a page");
     }
-    ensure!(!styles.contains("</") && !styles.contains("url("), "the styles would not survive within a page");
+    ensure!(["</", "url(", "\r"].iter().all(|end| !styles.contains(end)), "the styles would not survive within a page");
     let hashes: String = scripts.iter().map(String::as_str).chain([program]).map(hash).collect();
+    let sheet = hash(styles);
     let early: String = scripts.iter().map(|script| format!("<script>{script}</script>\n")).collect();
     Ok(format!(
         "<!doctype html>
@@ -96,7 +97,7 @@ fn assembled(styles: &str, scripts: &[String], parts: &str, program: &str) -> Re
 <head>
 <meta charset=\"utf-8\">
 <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">
-<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src 'wasm-unsafe-eval'{hashes}; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'\">
+<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; script-src 'wasm-unsafe-eval'{hashes}; style-src{sheet}; img-src data:; base-uri 'none'; form-action 'none'\">
 <meta name=\"color-scheme\" content=\"light dark\">
 <title>{{{{TITLE}}}}</title>
 <style>{styles}</style>
@@ -116,21 +117,8 @@ fn assembled(styles: &str, scripts: &[String], parts: &str, program: &str) -> Re
 }
 
 /// A script or a style as a policy names it.
-pub fn hash(script: &str) -> String {
+fn hash(script: &str) -> String {
     format!(" 'sha256-{}'", STANDARD.encode(Sha256::digest(script)))
-}
-
-/// What stands in the elements of this name.
-pub fn inner<'a>(page: &'a str, name: &str) -> impl Iterator<Item = &'a str> {
-    let (open, close) = (format!("<{name}"), format!("</{name}>"));
-    page.split_terminator(&close)
-        .filter_map(move |part| part.rsplit_once(&open)?.1.split_once('>').map(|(_, inner)| inner))
-        .collect::<Vec<_>>()
-        .into_iter()
-}
-
-fn text(dist: &Path, file: &str) -> Result<String> {
-    fs::read_to_string(dist.join(file)).with_context(|| format!("cannot read {file}"))
 }
 
 #[cfg(test)]
@@ -145,13 +133,8 @@ mod tests {
         // As `printf 'let a;' | openssl dgst -sha256 -binary | base64` has it.
         assert!(page.contains("'sha256-81WALLbUROF1pWdYjuQYKuIcGgY/+TqVJr8UsV6Tkvo='"), "{page}");
         assert!(page.contains("<script>let a;</script>") && page.contains("<script type=\"module\">let b;</script>"));
+        assert!(page.contains(&format!("style-src{};", hash("p { color: red }"))) && !page.contains("unsafe-inline"));
         assert!(assembled("", &[], "", "'</script>'").is_err());
         Ok(())
-    }
-
-    #[test]
-    fn the_styles_of_a_page_are_found() {
-        let page = "<head><style>a</style><p>b</p><style media=\"print\">c</style></head>";
-        assert_eq!(inner(page, "style").collect::<Vec<_>>(), ["a", "c"]);
     }
 }

@@ -117,8 +117,8 @@ impl Board<'_> {
                     <td title={it.to.clone()}>{ host(&it.to) }</td>
                     <td class="kube-time">
                         <span class="kube-track" aria-hidden="true">
-                            if it.bound > it.down { <i class="kube-waits" style={part(it.down, it.bound)} /> }
-                            <i style={part(it.bound, it.ready)} />
+                            if it.bound > it.down { <i class="kube-waits" ~style={part(it.down, it.bound)} /> }
+                            <i ~style={part(it.bound, it.ready)} />
                         </span>
                         <span>{ span(it.ready) }</span>
                     </td>

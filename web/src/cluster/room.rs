@@ -106,7 +106,7 @@ fn meter(name: &str, part: f64, whole: f64, told: String) -> Html {
     html! {
         <li>
             <span>{ name }</span>
-            <span class="kube-track" aria-hidden="true"><i style={format!("width:{}", percent(part.min(whole), whole))} /></span>
+            <span class="kube-track" aria-hidden="true"><i ~style={format!("width:{}", percent(part.min(whole), whole))} /></span>
             <b>{ told }</b>
         </li>
     }

@@ -94,7 +94,7 @@ fn row(board: &Board, why: &Why, place: usize, row: &Row) -> Html {
         <li>
             <p><strong>{ board.said(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ board.said(detail) }</small> }</p>
             <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ board.say(Text::ClusterLeft) }</span>{ row.left }</b>
-            <span class="kube-track" aria-hidden="true"><i class="kube-waits" style={width(before)} /><i style={width(row.left)} /></span>
+            <span class="kube-track" aria-hidden="true"><i class="kube-waits" ~style={width(before)} /><i ~style={width(row.left)} /></span>
             if !out.is_empty() { <small class="kube-out">{ board.scene.fill(Text::ClusterRuledOut, &[&out]) }</small> }
         </li>
     }
@@ -109,7 +109,7 @@ fn zone(board: &Board, why: &Why, zone: &Zone) -> Html {
     let replicas: usize = zone.bars.iter().map(|bar| bar.replicas).sum();
     let has_replicas = why.zones.iter().flat_map(|zone| &zone.bars).any(|bar| bar.replicas > 0);
     html! {
-        <div class="kube-zone" style={format!("flex:{:.2}", zone.bars.iter().map(|bar| weight(why, bar)).sum::<f64>())}>
+        <div class="kube-zone" ~style={format!("flex:{:.2}", zone.bars.iter().map(|bar| weight(why, bar)).sum::<f64>())}>
             <p>
                 <strong>if !zone.name.is_empty() { { board.scene.fill(Text::ClusterZone, &[&zone.name]) } }</strong>
                 if has_replicas { <span>{ board.count(replicas, Text::ClusterOneReplica, Text::ClusterReplicas) }</span> }
@@ -132,11 +132,11 @@ fn bar(board: &Board, why: &Why, bar: &Bar) -> Html {
     let height = percent(if fits { rows as f64 - 0.3 } else { bar.passed as f64 + 0.36 }, rows as f64);
     let class = classes!("kube-bar", is_farthest.then_some("kube-far"), is_marked.then_some("kube-marked"));
     html! {
-        <div {class} style={format!("flex:{:.2}", weight(why, bar))} title={listed(&bar.nodes)}>
+        <div {class} ~style={format!("flex:{:.2}", weight(why, bar))} title={listed(&bar.nodes)}>
             <b>{ name }</b>
             <span>{ if bar.replicas > MARKS_MAX { format!("■ {}", bar.replicas) } else { "■".repeat(bar.replicas) } }</span>
             <div>
-                <i style={format!("height:{height}")} />
+                <i ~style={format!("height:{height}")} />
                 <p><em class={if fits { "good" } else { "bad" }}>{ if fits { "✓" } else { "✕" } }</em><small>{ &bar.found }</small></p>
             </div>
         </div>

@@ -78,7 +78,7 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
         html! {
             <li {class}>
                 <span class="stage-name">{ name }</span>
-                <span class="stage-bar" aria-hidden="true"><i style={format!("width:{}.{}%", width / 10, width % 10)}></i></span>
+                <span class="stage-bar" aria-hidden="true"><i ~style={format!("width:{}.{}%", width / 10, width % 10)}></i></span>
                 <b>{ left }</b><span class="soft">{ note }</span>
             </li>
         }

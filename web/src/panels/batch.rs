@@ -94,7 +94,7 @@ fn name(scene: &Scene, name: &str) -> String {
 fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
     let BatchStageView { class, tasks, done, running, fetching, copies } = *stage;
     let part = |kind: &'static str, count: u32| {
-        html! { if count > 0 { <i class={kind} style={format!("width:{}%", decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
+        html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
     };
     let mut told = vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
     for (text, count) in [(Text::StageRunning, running), (Text::StageFetching, fetching), (Text::StageCopies, copies)] {
@@ -117,11 +117,11 @@ fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
     let at = |share: f64| decimal(share * 100.0, 2);
     html! {
         <li data-testid="batch-queue">
-            <b style={format!("padding-left:{}px", queue.depth.min(4) * 12)}>{ name(scene, &queue.name) }</b>
+            <b ~style={format!("padding-left:{}px", queue.depth.min(4) * 12)}>{ name(scene, &queue.name) }</b>
             <div class="batch-bar" aria-hidden="true">
-                <i class="done" style={format!("width:{}%", at(queue.share.min(queue.guaranteed)))}></i>
-                <i class="fetching" style={format!("width:{}%", at((queue.share - queue.guaranteed).max(0.0)))}></i>
-                <u style={format!("left:{}%", at(queue.guaranteed))}></u>
+                <i class="done" ~style={format!("width:{}%", at(queue.share.min(queue.guaranteed)))}></i>
+                <i class="fetching" ~style={format!("width:{}%", at((queue.share - queue.guaranteed).max(0.0)))}></i>
+                <u ~style={format!("left:{}%", at(queue.guaranteed))}></u>
             </div>
             <span>{ scene.fill(Text::QueueShare, &[&percent(queue.share), &percent(queue.guaranteed)]) }</span>
         </li>

@@ -314,13 +314,13 @@ impl Events {
         html! {
             <div class="event-list" ref={self.list.clone()} tabindex="0" role="list" aria-label={scene.say(Text::Events)}
                 onscroll={cx.link().callback(|_| Msg::Scrolled)}>
-                <div class="event-space" style={format!("height:{}px", (self.scan.len() - hidden) * self.line)}>
+                <div class="event-space" ~style={format!("height:{}px", (self.scan.len() - hidden) * self.line)}>
                     { for lines.into_iter().filter_map(|(line, seq)| Some((line, session.trace().get(seq)?))).map(|(line, event)| {
                         let future = event.seq >= scene.frame.view.next;
                         let picked = scene.ui.event == Some(event.seq);
                         html! {
                             <div key={event.seq.0} role="listitem" class={classes!("event", future.then_some("future"), picked.then_some("picked"))}
-                                style={format!("top:{}px", line * self.line)} data-testid="event" data-about={about_event(event)}>
+                                ~style={format!("top:{}px", line * self.line)} data-testid="event" data-about={about_event(event)}>
                                 <button onclick={scene.on(Command::Visit(event.seq))}>
                                     <time>{ stamp(event.at) }</time>
                                     <span class="at">{ wording::site(&scene.frame, scene.ui.lang, event.site) }</span>

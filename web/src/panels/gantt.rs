@@ -158,7 +158,7 @@ impl Component for Gantt {
                 <div class="gantt-names">
                     { for rows.iter().map(|row| html! {
                         // For the pointer alone: keys reach the same worker by its card, without a stop for each row here.
-                        <span key={row.node.0} style={format!("height:{}px", row.lanes * height)} data-about={about(Subject::Worker(row.node))}
+                        <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={about(Subject::Worker(row.node))}
                             onclick={scene.on(Command::Look(Subject::Worker(row.node)))}>{ &row.name }</span>
                     }) }
                 </div>

@@ -170,13 +170,13 @@ impl Component for Lanes {
             <div class="spacetime" data-testid="lanes">
                 { self.head(cx) }
                 <div class="spacetime-body" id="spacetime" ref={self.body.clone()}>
-                    <div class="spacetime-names" aria-hidden="true" style={format!("padding-top:{AXIS}px")}>
+                    <div class="spacetime-names" aria-hidden="true" ~style={format!("padding-top:{AXIS}px")}>
                         { for self.rows.owners.iter().map(|owner| name(scene, *owner, lane)) }
                     </div>
                     <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={aimed.map(|seq| seq.0.to_string())}
                         aria-label={scene.fill(Text::LanesLabel, &[&self.rows.owners.len().to_string()])} aria-describedby="spacetime-said"
                         onfocus={link.callback(|_| Msg::Hold(true))} onblur={link.callback(|_| Msg::Hold(false))} onkeydown={self.keys(cx)}>
-                        <canvas ref={self.canvas.clone()} style={format!("height:{}px", (lane * self.rows.owners.len() as f64 + AXIS) as u32)}
+                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane * self.rows.owners.len() as f64 + AXIS) as u32)}
                             aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = place(&event); Msg::Point(x, y) })}
                             onpointerleave={link.callback(|_| Msg::Leave)} {onclick} class={classes!(aimed.map(|_| "aimed"))} />
                     </div>
@@ -361,7 +361,7 @@ fn name(scene: &Scene, owner: Owner, lane: f64) -> Html {
         Owner::Worker(id) => (Subject::Worker(id), frame.node_name(id)),
     };
     html! {
-        <span style={format!("height:{lane}px")}
+        <span ~style={format!("height:{lane}px")}
             data-about={about(subject)} onclick={scene.on(Command::Look(subject))}>{ name }</span>
     }
 }

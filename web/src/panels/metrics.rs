@@ -144,7 +144,7 @@ fn nodes(scene: &Scene) -> Html {
                 { for workers.map(|worker| html! {
                     <li key={worker.id.0}>
                         <span>{ &worker.name }</span>
-                        <div class="meter"><div style={format!("transform:scaleX({})", decimal(worker.utilisation.clamp(0.0, 1.0), 3))}></div></div>
+                        <div class="meter"><div ~style={format!("transform:scaleX({})", decimal(worker.utilisation.clamp(0.0, 1.0), 3))}></div></div>
                         <span class="number">{ percent(worker.utilisation) }{ " %" }</span>
                     </li>
                 }) }

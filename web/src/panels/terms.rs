@@ -22,7 +22,7 @@ pub fn terms(scene: &Scene) -> Html {
         <div class="lanes" data-testid="terms">
             { for frame.view.control.iter().map(|node| lane(scene, node, reach)) }
             <div class="lane"><span></span>{ super::axis(Time::ZERO, reach, 8) }</div>
-            <div class="lane-now" style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
+            <div class="lane-now" ~style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
                 <span class="gantt-now" data-from="0" data-to={reach.0.to_string()}></span>
             </div>
             <p class="soft">{ scene.words().say(Text::TermsLegend) }</p>
@@ -64,7 +64,7 @@ fn stretch(scene: &Scene, node: &ControlView, reign: Reign, end: Option<Time>, r
     // Leaders and candidates are worth a stop of the tab key; the rest is one click away all the same.
     let tabindex = if class == "leader" { "0" } else { "-1" };
     html! {
-        <button key={reign.seq.0} class={classes!("reign", class, term_class(reign.term))} {style} data-about={format!("event-{}", reign.seq.0)}
+        <button key={reign.seq.0} class={classes!("reign", class, term_class(reign.term))} ~style={style} data-about={format!("event-{}", reign.seq.0)}
             aria-label={title} {tabindex} data-term={period} data-role={class}
             onclick={scene.on(Command::Visit(reign.seq))}>{ said }</button>
     }

@@ -56,7 +56,7 @@ fn failover(scene: &Scene, lane: &Frame) -> Html {
     let (stretches, scale) = (report::failover(lane, scene.ui.lang), report::scale(&scene.frame.protocols));
     let bar = |stretch: &Stretch| {
         let style = format!("width:{}%", decimal(stretch.length.0 as f64 / scale.0 as f64 * 100.0, 2));
-        html! { <i class={format!("phase-{}", stretch.phase)} {style}></i> }
+        html! { <i class={format!("phase-{}", stretch.phase)} ~style={style}></i> }
     };
     let said = |stretch: &Stretch| {
         html! { <li><i class={format!("phase-{}", stretch.phase)}></i>{ stretch.name }{ " " }{ report::seconds(stretch.length.as_secs_f64()) }</li> }

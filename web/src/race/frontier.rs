@@ -43,7 +43,7 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment]) -> Option<Html> {
     let dot = |(place, point): (usize, &Option<[f64; 2]>)| {
         let [x, y] = at((*point)?);
         let class = classes!(letter_class(place), (!is_on[place]).then_some("beaten"));
-        Some(html! { <span {class} style={format!("left:{x}%;top:{y}%")}>{ letter(place) }</span> })
+        Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ letter(place) }</span> })
     };
     Some(html! {
         <>

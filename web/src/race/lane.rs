@@ -100,9 +100,9 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &Cou
             { bars::bars(lane, course) }
             { bars::queue(lane, course) }
             if let Some(parted) = lane.parted.filter(|parted| parted.at >= course.window.from) {
-                <span class="parted-line" style={at(parted.at)} aria-hidden="true"></span>
+                <span class="parted-line" ~style={at(parted.at)} aria-hidden="true"></span>
             }
-            <span class="racer-now" style={at(course.now)} aria-hidden="true"></span>
+            <span class="racer-now" ~style={at(course.now)} aria-hidden="true"></span>
         </div>
     }
 }

@@ -214,7 +214,7 @@ impl Component for Field {
                 <div class="map-frame" id={scene.frame.side.id("field")} ref={self.frame.clone()} tabindex="0" role="application" data-testid="field-map"
                     data-aim={aimed.map(|id| id.0.to_string())} aria-label={scene.fill(Text::FieldLabel, &[&count.to_string()])} aria-describedby={scene.frame.side.id("field-said")}
                     onscroll={link.callback(|_| Msg::Scrolled)} onkeydown={self.keys(cx)} onblur={link.callback(|_| Msg::Leave)} {onwheel}>
-                    <canvas ref={self.canvas.clone()} aria-hidden="true" style={format!("width:{width}px;height:{height}px")}
+                    <canvas ref={self.canvas.clone()} aria-hidden="true" ~style={format!("width:{width}px;height:{height}px")}
                         {onpointermove} onpointerdown={finger(true)} onpointerup={finger(false)} onpointercancel={finger(false)}
                         onpointerleave={link.callback(|_| Msg::Leave)} {onclick} />
                     { self.around(chosen, "map-chosen") }
@@ -391,7 +391,7 @@ impl Field {
         let Some(tile) = id.and_then(|id| self.plan.tile(id)) else { return html! {} };
         let side = tile.side() + 2.0;
         let style = format!("left:{}px;top:{}px;width:{side}px;height:{side}px", tile.x - 1.0, tile.y - 1.0);
-        html! { <span class={class} {style}></span> }
+        html! { <span class={class} ~style={style}></span> }
     }
 }
 

@@ -291,7 +291,7 @@ fn Glyph(props: &Props) -> Html {
     let side = side_of([x, y]);
     html! {
         <button class={classes!("seat", side, seat.shape(), health, term_class(seat.term), seat.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
-            style={format!("left:{}%;top:{}%", figures::decimal(x, 2), figures::decimal(y, 2))}
+            ~style={format!("left:{}%;top:{}%", figures::decimal(x, 2), figures::decimal(y, 2))}
             data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", seat.name)} data-role={seat.shape()}
             data-health={health} data-term={seat.period.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
             tabindex={rove::tabindex(*stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={look(emit, subject)}>

@@ -247,7 +247,7 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
     html! {
         <article class={classes!("card", condition, chosen.then_some("chosen"), differs.then_some("differs"))} data-testid="card" data-site={format!("worker-{}", face.id.0)}
             data-about={about(Subject::Worker(face.id))}
-            style={format!("--busy:{}%", face.busy)}>
+            ~style={format!("--busy:{}%", face.busy)}>
             <button class="card-name" aria-label={label} aria-pressed={chosen.to_string()}
                 data-testid={format!("worker-{}", face.name)} data-health={condition} id={side.id(&format!("at-worker-{}", face.id.0))} data-member=""
                 tabindex={rove::tabindex(*stop)} onfocus={hold} onclick={super::look(emit, subject)}>
@@ -313,7 +313,7 @@ fn meter(name: &'static str, used: Option<u8>) -> Html {
     let Some(used) = used else { return html! {} };
     let share = figures::decimal(f64::from(used) / 100.0, 2);
     html! {
-        <div class="meter" title={format!("{name} {used} %")}><div style={format!("transform:scaleX({share})")} /></div>
+        <div class="meter" title={format!("{name} {used} %")}><div ~style={format!("transform:scaleX({share})")} /></div>
     }
 }
 

@@ -170,7 +170,7 @@ impl Dialog {
                     }
                 </header>
                 <div class="quote-page" tabindex="0" role="group" aria-label={scene.say(Text::QuotePreview)}>
-                    <div style={narrow} data-testid="embed-preview" aria-busy={(self.awaited > 0).to_string()}>
+                    <div ~style={narrow} data-testid="embed-preview" aria-busy={(self.awaited > 0).to_string()}>
                         if running { { self.frame() } } else { { self.picture(scene) } }
                     </div>
                 </div>
@@ -182,7 +182,7 @@ impl Dialog {
     fn frame(&self) -> Html {
         let src = format!("{}embed/#{}", address::site(), self.whole().query());
         let height = self.height.unwrap_or(self.wants.max(*HEIGHTS.start()));
-        html! { <iframe key={src.clone()} {src} title={self.title.clone()} style={format!("height: {height}px")} /> }
+        html! { <iframe key={src.clone()} {src} title={self.title.clone()} ~style={format!("height: {height}px")} /> }
     }
 
     fn picture(&self, scene: &Scene) -> Html {

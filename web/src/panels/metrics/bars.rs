@@ -30,7 +30,7 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
         ((range - from) as f64 + ((length * 1e6 - low) / (high - low)).clamp(0.0, 1.0)) / count * 100.0
     };
     let mark = |class: &'static str, length: f64| {
-        html! { <span class={format!("quantile {class}")} style={format!("left:{}%", decimal(place(length), 2))} aria-hidden="true"></span> }
+        html! { <span class={format!("quantile {class}")} ~style={format!("left:{}%", decimal(place(length), 2))} aria-hidden="true"></span> }
     };
     let label = scene
         .fill(Text::BarsLabel, &[&seconds(lower(first.0)), &seconds(last.0), &seconds(stat.p50), &seconds(stat.p99)]);
@@ -46,7 +46,7 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
                     </svg>
                     { mark("p50", stat.p50) }{ mark("p99", stat.p99) }
                 </div>
-                <div class="axis" aria-hidden="true"><span class="left" style="left:0">{ seconds(lower(first.0)) }</span><span class="right" style="left:100%">{ seconds(last.0) }</span></div>
+                <div class="axis" aria-hidden="true"><span class="left" ~style={String::from("left:0")}>{ seconds(lower(first.0)) }</span><span class="right" ~style={String::from("left:100%")}>{ seconds(last.0) }</span></div>
             </div>
         </figure>
     }

@@ -76,7 +76,7 @@ impl Chart {
                             <path class="grid-line" d="M0 0.5H1000M0 50H1000M0 99.5H1000" />
                             { for lines.iter().map(|(line, values)| html! { <path class={line.class} d={path(values, top, steps, BOX)} /> }) }
                         </svg>
-                        <span class="veil" style={format!("left:{share}%")} aria-hidden="true"></span>
+                        <span class="veil" ~style={format!("left:{share}%")} aria-hidden="true"></span>
                         <span class="gantt-now" aria-hidden="true" data-from="0" data-to={self.reach.0.to_string()}></span>
                     </div>
                     { crate::panels::axis(Time::ZERO, self.reach, 4) }
