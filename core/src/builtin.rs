@@ -12,12 +12,12 @@ macro_rules! table {
         /// Every built-in scenario, in the order in which the chooser shows them: its key and its text. The first is
         /// what the page opens on.
         pub const SCENARIOS: &[(&str, &str)] =
-            &[$(($key, include_str!(concat!("../../static/scenarios/", $key, ".yaml")))),+];
+            &[$(($key, static_text!("scenarios/", $key, ".yaml"))),+];
 
         /// The key of every built-in scenario and the title that its text gives it, in the same order. They are copied
         /// when this is compiled: who shows titles needs none of the texts.
         pub const TITLES: &[(&str, &str)] = &[$(($key, {
-            const TEXT: &str = include_str!(concat!("../../static/scenarios/", $key, ".yaml"));
+            const TEXT: &str = static_text!("scenarios/", $key, ".yaml");
             const BYTES: [u8; title(TEXT).len()] = copied(title(TEXT));
             match str::from_utf8(&BYTES) {
                 Ok(title) => title,

@@ -44,4 +44,4 @@ pub use what_if::{Change, Move, Setback, SetbackKind, WhatIf};
 pub use why::{Bar, Row, Why, Zone};
 
 /// A made-up cluster of twelve nodes in three zones, with pods that are pending.
-pub const EXAMPLE: &str = include_str!("../../static/clusters/shop.yaml");
+pub const EXAMPLE: &str = static_text!("clusters/shop.yaml");

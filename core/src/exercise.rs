@@ -45,7 +45,7 @@ macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// Every exercise, in the order of the lessons: its key and its text.
         pub const EXERCISES: &[(&str, &str)] =
-            &[$(($key, include_str!(concat!("../../static/learn/exercises/", $key, ".yaml")))),+];
+            &[$(($key, static_text!("learn/exercises/", $key, ".yaml"))),+];
     };
 }
 

@@ -60,6 +60,13 @@
 //! `ENTRY` and the trait's methods, and add its `mod` line and its place in the family's table; choosers, `switchyard
 //! list`, scenario reading, the schema and the tests take it from there.
 
+/// The text of a file below the folder `static`, which `build.rs` finds.
+macro_rules! static_text {
+    ($($part:expr),+) => {
+        include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/", env!("SWITCHYARD_STATIC"), "/", $($part),+))
+    };
+}
+
 pub mod clock;
 pub mod ids;
 pub mod rng;

@@ -16,8 +16,8 @@ macro_rules! released {
         const RELEASED: &[Released] = &[$((
             $key,
             $version,
-            include_str!(concat!("../../../static/learn/exercises/released/", $version, "/", $key, ".yaml")),
-            include_str!(concat!("../../../static/learn/exercises/released/", $version, "/scenarios/", $scenario, ".yaml")),
+            static_text!("learn/exercises/released/", $version, "/", $key, ".yaml"),
+            static_text!("learn/exercises/released/", $version, "/scenarios/", $scenario, ".yaml"),
         )),+];
     };
 }

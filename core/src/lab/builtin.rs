@@ -105,7 +105,7 @@ macro_rules! table {
         [$(Builtin {
             name: $name,
             group: Group::$Group,
-            text: include_str!(concat!("../../../static/lab/scenarios/", $name, ".yaml")),
+            text: static_text!("lab/scenarios/", $name, ".yaml"),
             chinese: [$title, $summary],
         }),+]
     };

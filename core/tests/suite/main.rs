@@ -37,6 +37,7 @@ mod members;
 mod metrics_cli;
 mod network;
 mod optimize;
+mod package;
 mod place;
 mod plane;
 mod predicate;

@@ -2,7 +2,7 @@
 
 macro_rules! builtin {
     ($name:literal, $title:literal, $summary:literal) => {
-        ($name, include_str!(concat!("../../../../static/lab/scenarios/threat/", $name, ".yaml")), $title, $summary)
+        ($name, static_text!("lab/scenarios/threat/", $name, ".yaml"), $title, $summary)
     };
 }
 

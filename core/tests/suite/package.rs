@@ -1,0 +1,32 @@
+//! What `cargo package` takes along.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+use std::fs;
+use std::path::Path;
+
+/// The paths that the sources below `folder` compile in, up to their first variable part.
+fn compiled_in(folder: &Path) -> Vec<String> {
+    let of = |path: &Path| match path.is_dir() {
+        true => compiled_in(path),
+        false => {
+            let source = fs::read_to_string(path).unwrap_or_default();
+            let code = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
+            assert!(!code.contains("../static/"), "{}: a package has no such path; use static_text!", path.display());
+            code.split("static_text!(\"").skip(1).map(|rest| rest.split('"').next().unwrap().to_owned()).collect()
+        }
+    };
+    fs::read_dir(folder).unwrap().flat_map(|entry| of(&entry.unwrap().path())).collect()
+}
+
+#[test]
+fn the_package_includes_every_file_that_is_compiled_in() {
+    let core = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let manifest = fs::read_to_string(core.join("Cargo.toml")).unwrap();
+    let included: Vec<_> = manifest.split('"').filter_map(|part| part.strip_prefix("/static/")).collect();
+    let paths = compiled_in(&core.join("src"));
+    assert!(paths.len() >= included.len(), "{paths:?}");
+    for path in paths {
+        assert!(included.iter().any(|folder| path.starts_with(folder)), "{path} is not in {included:?}");
+    }
+}
