@@ -49,6 +49,7 @@ pub use read::{ScenarioError, TEXT_LIMIT, from_text};
 pub use resilience::{AlarmMetric, AlarmRule, Client, Errors, Redundancy, Spell};
 #[cfg(feature = "schema")]
 pub use schema::schema;
+pub(crate) use service::is_default;
 pub use service::{
     Affinity, Amounts, Budget, Condition, EvictionDelay, Expression, Fails, Failure, HOSTNAME, Health, Image, Match,
     NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy, Operator, PodAffinity, PodPreference, PodTerm,

@@ -4,10 +4,11 @@
 
 use super::model::Textbook;
 use super::replicas::Step;
-use super::schedule::{Schedule, is_default};
+use super::schedule::Schedule;
 use super::store::Store;
 use super::threat::Threat;
 use crate::link::{LINK_LIMIT, pack, unpack};
+use crate::scenario::is_default;
 use crate::scenario::{Problem, ScenarioError, checked, to_yaml};
 use serde::{Deserialize, Serialize};
 

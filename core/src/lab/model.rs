@@ -1,8 +1,8 @@
 //! Two-phase commit and single-decree Paxos as the textbooks have them: small enough for every order to be visited.
 
 use super::report::Exploration;
-use super::schedule::is_default;
 use crate::scenario::Problem;
+use crate::scenario::is_default;
 use serde::{Deserialize, Serialize};
 use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
 use switchyard_explore::two_phase_commit::{self, TwoPhaseCommit};

@@ -7,6 +7,7 @@ use super::walk::{replay, shorten, walk};
 use crate::consensus::{CONTROL_NODES, ControlPolicy, Invariant, profile};
 use crate::rng::Rng;
 use crate::scenario::Problem;
+use crate::scenario::is_default;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use switchyard_diagram::{Chance, Recording, Text, text};
@@ -82,10 +83,6 @@ pub(super) struct Walked {
     pub steps_before: usize,
     pub steps: Vec<Step>,
     pub storyboard: Vec<Text>,
-}
-
-pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
 }
 
 impl Schedule {

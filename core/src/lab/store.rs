@@ -38,8 +38,9 @@ pub use settings::{Clients, Kind, Mix, Network, Quorum, Recipe, Style, Versions}
 
 use crate::clock::{Duration, Time};
 use crate::consensus::{ControlPolicy, Plan};
+use crate::scenario::is_default;
 use serde::{Deserialize, Serialize};
-use settings::{is_default, is_millis};
+use settings::is_millis;
 use switchyard_diagram::{Recording, Text};
 
 /// Everything but the seed that decides a run.

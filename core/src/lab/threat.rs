@@ -26,6 +26,7 @@ pub use builtin::BUILTINS;
 pub use script::{Action, Attack, Attacker, Attempt, Link, Policy, Power, Step};
 
 use crate::clock::Duration;
+use crate::scenario::is_default;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -202,10 +203,6 @@ impl Defence {
             Self::AuditChain => text!("the audit chain", "审计哈希链"),
         }
     }
-}
-
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
 }
 
 fn is<const DEFAULT: u8>(value: &u8) -> bool {

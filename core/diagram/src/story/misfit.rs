@@ -131,7 +131,8 @@ pub(super) fn reasons(words: &Words, consistency: Consistency, misfit: &Misfit) 
         let answer = say!(language, "No operation brings it about.", "没有任何操作产生这个值。");
         reasons.push((say!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
     } else if misfit.alternatives.iter().all(|it| it.source.is_none()) {
-        let answer = say!(language, "No: no operation brings it about again.", "不可能：没有任何操作再次产生这个值。");
+        let answer =
+            say!(language, "No: no operation writes that value again.", "不可能：没有任何操作再次产生这个值。");
         reasons.push((say!(language, "{value} from a write?", "{value} 来自某次写？"), answer));
     } else if names_every_source(words, misfit, needs) {
         let answer = say!(language, "No: no other operation writes {value}.", "不可能：没有别的操作写入 {value}。");

@@ -160,8 +160,8 @@ impl Sim<'_> {
                 |key, write: &Version| newest.get(key).into_iter().flatten().any(|it| it.clock.covers(&write.clock));
             let unseen = self.acknowledged().filter(|(key, write)| !is_known(key, write)).count();
             facts.push(text!(
-                "Acknowledged writes of which no surviving version knows: {unseen}.",
-                "已确认、却未被任何留存版本知悉就遭覆盖的写入：{unseen} 次。",
+                "Acknowledged writes that a concurrent write replaced: {unseen}.",
+                "已确认却被并发写入覆盖的写入：{unseen} 次。",
             ));
             for (key, siblings) in newest.iter().filter(|(_, versions)| versions.len() > 1).take(3) {
                 let values = shown(siblings);

@@ -1,8 +1,8 @@
 //! Steps of the script: an operation of a client, or a fault.
 
 use super::Level;
-use super::settings::is_default;
 use crate::clock::{Duration, Time};
+use crate::scenario::is_default;
 use crate::scenario::{All, Way};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -1,6 +1,7 @@
 //! The parts of a [`super::Store`] that are plain settings. Defaults are left out when they are written.
 
 use crate::clock::Duration;
+use crate::scenario::is_default;
 use crate::scenario::{Distribution, Keys};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -199,10 +200,6 @@ impl Quorum {
     pub(super) fn ring(&self) -> usize {
         self.nodes.unwrap_or(self.n) as usize
     }
-}
-
-pub(super) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
 }
 
 pub(super) fn is_millis<const MILLIS: u64>(length: &Duration) -> bool {

@@ -4,8 +4,9 @@ use super::attacker::Fate;
 use super::channel::Cost;
 use super::sim::Sim;
 use super::term::{Key, Nonce, Term};
-use super::{Defence, Threat, is_default};
+use super::{Defence, Threat};
 use crate::clock::Duration;
+use crate::scenario::is_default;
 use switchyard_diagram::{Recording, Text, text};
 
 /// Runs the scenario, and again with each switch the other way under the same seed.

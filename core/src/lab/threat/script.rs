@@ -1,7 +1,8 @@
 //! What a file says of the cluster's doings and of the attacker.
 
-use super::{is, is_default, is_millis};
+use super::{is, is_millis};
 use crate::clock::Duration;
+use crate::scenario::is_default;
 use serde::{Deserialize, Serialize};
 
 /// Stands for every client and node at one end of a link.
