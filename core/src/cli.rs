@@ -8,6 +8,7 @@ mod input;
 mod lab;
 mod list;
 mod lives;
+mod made_by;
 mod manual;
 mod output;
 mod progress;

@@ -42,7 +42,7 @@ mod batch;
 mod view;
 
 use crate::builtin;
-use crate::clock::Time;
+use crate::clock::{Duration, Time};
 use crate::graph::Graph;
 use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::pending::{Pending, Rank};
@@ -82,6 +82,9 @@ struct Counts {
     stale_reads: u64,
     missed: u64,
     broken: u64,
+    /// The time with a leader, without the stretch that began at `led_since`.
+    led: Duration,
+    led_since: Option<Time>,
 }
 
 /// A whole simulated system at one moment. A clone goes on exactly like the original.

@@ -1,6 +1,7 @@
 //! `switchyard race`: the same tasks under several policies, side by side; or at rising load.
 
 use super::input::{self, Overrides};
+use super::made_by::MadeBy;
 use super::{output, progress};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;
@@ -86,6 +87,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::Cli::command().error(ErrorKind::MissingRequiredArgument, message).exit();
     }
+    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&scenario));
     let mut out;
     match &options.sweep {
         None => {
@@ -93,9 +95,9 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             let table = watched(|tell| race.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => out.write_all(export::race::text(&scenario, &table).as_bytes())?,
-                Format::Csv => export::race::csv(&table, &mut out)?,
-                Format::Json => print(&mut out, &export::race::json(&scenario, &table))?,
+                Format::Text => writeln!(out, "{}\n{made_by}", export::race::text(&scenario, &table))?,
+                Format::Csv => export::race::csv(&table, made_by.in_csv(&mut out)?)?,
+                Format::Json => print(&mut out, export::race::json(&scenario, &table), &made_by)?,
             }
         }
         Some(Loads(rhos)) => {
@@ -104,9 +106,9 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             let curves = watched(|tell| sweep.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
-                Format::Text => out.write_all(export::sweep::text(&scenario, &curves).as_bytes())?,
-                Format::Csv => export::sweep::csv(&curves, &mut out)?,
-                Format::Json => print(&mut out, &export::sweep::json(&scenario, &curves))?,
+                Format::Text => writeln!(out, "{}\n{made_by}", export::sweep::text(&scenario, &curves))?,
+                Format::Csv => export::sweep::csv(&curves, made_by.in_csv(&mut out)?)?,
+                Format::Json => print(&mut out, export::sweep::json(&scenario, &curves), &made_by)?,
             }
         }
     }
@@ -122,8 +124,9 @@ fn watched<T>(work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>) ->
     done
 }
 
-fn print(out: &mut impl Write, value: &serde_json::Value) -> io::Result<()> {
-    serde_json::to_writer_pretty(&mut *out, value)?;
+fn print(out: &mut impl Write, mut value: serde_json::Value, made_by: &MadeBy) -> io::Result<()> {
+    value["made_by"] = serde_json::to_value(made_by)?;
+    serde_json::to_writer_pretty(&mut *out, &value)?;
     writeln!(out)
 }
 

@@ -3,6 +3,7 @@
 mod drive;
 
 use super::input::{self, Overrides};
+use super::made_by::MadeBy;
 use super::store::{End, Keeper, Origin};
 use super::watch::otlp::Traces;
 use super::watch::{self, Watch};
@@ -22,7 +23,7 @@ use switchyard::export::shiviz::Clocks;
 use switchyard::export::tasks::Table;
 use switchyard::export::{Report, alert_rules, metrics, summary};
 use switchyard::predicate::Predicate;
-use switchyard::scenario::{Policies, Scenario};
+use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::view::ControlTally;
 use switchyard::world::World;
@@ -88,7 +89,10 @@ fn experiment(options: &Options) -> Result<ExitCode> {
     let subject = lab::open(&options.scenario, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
-        Format::Text | Format::Json => lab::tell(&subject, options.format == Format::Json, file),
+        Format::Text | Format::Json => {
+            let made_by = MadeBy::new(&options.scenario, &options.overrides, None);
+            lab::tell(&subject, &made_by, options.format == Format::Json, file)
+        }
         Format::EtcdTrace => {
             let trace = subject.etcd_trace().context("only a schedule of Raft has such a trace")?;
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
@@ -106,16 +110,7 @@ struct Document<'a> {
     claims_met: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     control: Option<&'a ControlTally>,
-    made_by: MadeBy<'a>,
-}
-
-#[derive(Serialize)]
-struct MadeBy<'a> {
-    version: &'static str,
-    source: &'a str,
-    overrides: Vec<(&'a str, &'a str)>,
-    /// At the start.
-    policies: &'a Policies,
+    made_by: &'a MadeBy<'a>,
 }
 
 pub fn run(options: &Options) -> Result<ExitCode> {
@@ -136,12 +131,14 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let watch = Watch::new(&options.watching, &found.scenario, &options.scenario, &world)?;
     let keeper = options.keeper(&found.scenario)?;
     found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
+    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&found.scenario));
     let fingerprint = Fingerprint::default();
     let mut run = Run { world, fingerprint, progress, shared: found.shared, stop, stopped: false, keeper, watch };
     match options.format {
         Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.finish(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
             out.write_all(alert_rules::text(&found.scenario.alarms).as_bytes())?;
+            writeln!(out, "# {made_by}")?;
             out.flush()?;
             return Ok(ExitCode::SUCCESS);
         }
@@ -160,7 +157,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             traces.write((&found.scenario, &run.world, run.fingerprint), epoch, &mut out)?;
         }
         Format::Ndjson => {
-            let mut lines = Lines::new(&mut out);
+            let mut lines = Lines::new(made_by.in_ndjson(&mut out)?);
             run.finish(&mut lines, |_, lines| lines.check())?;
         }
         Format::Csv => {
@@ -169,7 +166,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 table.learn_names(world);
                 Ok(())
             })?;
-            table.write(&run.world, &mut out)?;
+            table.write(&run.world, made_by.in_csv(&mut out)?)?;
         }
         Format::GanttCsv => {
             let mut bars = Bars::default();
@@ -177,17 +174,20 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 bars.learn_names(world);
                 Ok(())
             })?;
-            bars.write(&run.world, &mut out)?;
+            bars.write(&run.world, made_by.in_csv(&mut out)?)?;
         }
         Format::Funnels => {
             let mut funnels = Funnels::default();
             run.finish(&mut funnels, |world, funnels| funnels.tell(world, &mut out))?;
             funnels.finish(&mut out)?;
+            writeln!(out, "{made_by}")?;
         }
         Format::Shiviz => {
             let mut clocks = Clocks::default();
             run.finish(&mut clocks, |_, _| Ok(()))?;
             clocks.write(&run.world, &mut out)?;
+            // ShiViz passes over a line that no clock follows.
+            writeln!(out, "{made_by}")?;
             if clocks.left_out() > 0 {
                 writeln!(io::stderr(), "note: the last {} events are left out: too many clocks", clocks.left_out())?;
             }
@@ -195,23 +195,22 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
+    let text = || format!("{}{made_by}\n", summary::text(&found.scenario, &view, &report));
     let json = || {
-        let (version, overrides) = (env!("CARGO_PKG_VERSION"), options.overrides.pairs());
-        let made_by = MadeBy { version, source: &options.scenario, overrides, policies: &found.scenario.policies };
         let (control, claims_met) =
             (view.protocol.map(|_| &view.control_tally), (!run.stopped).then(|| report.is_met()));
-        serde_json::to_string_pretty(&Document { report: &report, claims_met, control, made_by }).map(|it| it + "\n")
+        serde_json::to_string_pretty(&Document { report: &report, claims_met, control, made_by: &made_by })
+            .map(|it| it + "\n")
     };
     if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
-        let text = summary::text(&found.scenario, &view, &report);
-        let end = End { report: &report, text, json: json()?, is_early: run.stopped };
+        let end = End { report: &report, text: text(), json: json()?, is_early: run.stopped };
         let number = keeper.finish(&run.world, run.fingerprint, end)?;
         writeln!(io::stderr(), "kept as run {number} of {}", file.display())?;
     }
     match options.format {
-        Format::Text => out.write_all(summary::text(&found.scenario, &view, &report).as_bytes())?,
+        Format::Text => out.write_all(text().as_bytes())?,
         Format::Json => out.write_all(json()?.as_bytes())?,
-        Format::Metrics => metrics::write(&view.metrics.series, view.now, &mut out)?,
+        Format::Metrics => metrics::write(&view.metrics.series, view.now, made_by.in_csv(&mut out)?)?,
         Format::Ndjson
         | Format::Csv
         | Format::GanttCsv

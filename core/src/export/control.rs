@@ -1,8 +1,8 @@
-//! The control plane in a summary: a rule that is broken on purpose, a broken promise, and what the probe found.
+//! The control plane in a summary: its figures, a rule that is broken on purpose, a broken promise, and what the probe found.
 
 use super::summary::seconds;
 use crate::scenario::Scenario;
-use crate::view::{ProbeFigures, View};
+use crate::view::{ControlTally, ProbeFigures, View};
 use std::fmt::{Result, Write as _};
 
 pub(super) fn mistake(out: &mut String, scenario: &Scenario) -> Result {
@@ -12,6 +12,15 @@ pub(super) fn mistake(out: &mut String, scenario: &Scenario) -> Result {
 
 pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View) -> Result {
     let length = out.len();
+    if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
+        let ControlTally { term, offices, entries, leaderless_us, .. } = view.control_tally;
+        let (protocol, leaderless) = (control.key(), seconds(leaderless_us as f64 / 1e6));
+        let leaders = if offices == 1 { "leader" } else { "leaders" };
+        writeln!(
+            out,
+            "{protocol}: {offices} {leaders} up to period {term}, {leaderless} without one, {entries} entries committed"
+        )?;
+    }
     mistake(out, scenario)?;
     if let Some(violation) = view.broken {
         let event = view.broken_at.map_or_else(String::new, |seq| format!(", event {seq}"));

@@ -1,7 +1,11 @@
 //! The trace, one event a line in JSON, each with what was compared for its decision.
+//!
+//! A time stands twice: `"at":"12.5ms"` as scenarios write it, and `"at_us":12500`.
 
+use crate::clock::Duration;
 use crate::trace::{Candidate, Event, Sink};
 use serde::Serialize;
+use std::fmt::Write as _;
 use std::io::{self, Write};
 
 /// Writes events as they come.
@@ -23,6 +27,29 @@ pub struct Line<'a> {
     pub candidates: &'a [Candidate],
 }
 
+impl Line<'_> {
+    /// The line without its end.
+    #[must_use]
+    pub fn json(&self) -> String {
+        // Events hold no text of the user, so a string that begins with a digit is a time.
+        let plain = serde_json::to_string(self).unwrap_or_default();
+        let mut json = String::with_capacity(plain.len() + 64);
+        let mut rest = plain.as_str();
+        while let Some(colon) =
+            rest.as_bytes().windows(4).position(|four| matches!(four, [b'"', b':', b'"', b'0'..=b'9']))
+        {
+            let Some((value, after)) = rest[colon + 3..].split_once('"') else { break };
+            json += &rest[..rest.len() - after.len()];
+            if let (Some((_, key)), Ok(Duration(micros))) = (rest[..colon].rsplit_once('"'), value.parse()) {
+                // Writing to a text cannot fail.
+                let _ = write!(json, ",\"{key}_us\":{micros}");
+            }
+            rest = after;
+        }
+        json + rest
+    }
+}
+
 impl<W: Write> Lines<W> {
     /// Events go to `out`.
     pub fn new(out: W) -> Self {
@@ -41,9 +68,8 @@ impl<W: Write> Lines<W> {
 impl<W: Write> Sink for Lines<W> {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         if self.error.is_none() {
-            let line = Line { event: &event, candidates };
-            let written = serde_json::to_writer(&mut self.out, &line).map_err(io::Error::from);
-            self.error = written.and_then(|()| self.out.write_all(b"\n")).err();
+            let line = Line { event: &event, candidates }.json() + "\n";
+            self.error = self.out.write_all(line.as_bytes()).err();
         }
     }
 }

@@ -86,6 +86,8 @@ pub struct ControlTally {
     pub entries: u64,
     /// Times a promise was found broken.
     pub broken: u64,
+    /// Microseconds in which no node was in office, or only paused ones. A leader that is cut off counts until it leaves office.
+    pub leaderless_us: u64,
 }
 
 /// A timer that is set. How far it is: (now − set) / (due − set).

@@ -90,24 +90,89 @@ fn a_run_is_told_in_every_format() {
     assert_eq!(report["events"], trace.lines().count());
     let tasks = good(&["run", "-", "--format", "csv"], SMALL);
     assert_eq!(
-        tasks,
+        without_maker(&tasks),
         "task,class,priority,arrival,work,outcome,node,attempts,first_run,completed,response,wait,turnaround,slowdown,late\n\
          T1,tasks,0,0,2,completed,A,1,0,2,0,0,2,1,false\n\
          T2,tasks,0,0,3,completed,A,1,2,5,2,2,5,1.6666666666666667,false\n"
     );
     let bars = good(&["run", "-", "--format", "gantt-csv"], SMALL);
     assert_eq!(
-        bars,
+        without_maker(&bars),
         "node,task,class,attempt,start,end,outcome\nA,T1,tasks,1,0,2,finished\nA,T2,tasks,1,2,5,finished\n"
     );
+}
+
+/// The rows of a table, which are all of one length.
+fn records(table: &str) -> Vec<Vec<String>> {
+    let mut reader = csv::ReaderBuilder::new().has_headers(false).from_reader(table.as_bytes());
+    reader.deserialize().collect::<Result<_, _>>().expect("a table")
+}
+
+/// A table without its last column, `made_by`.
+fn without_maker(table: &str) -> String {
+    records(table).iter().map(|row| row[..row.len() - 1].join(",") + "\n").collect()
+}
+
+#[test]
+fn every_output_says_what_made_it() {
+    let version = env!("CARGO_PKG_VERSION");
+    let scenario = SMALL.replace("name: A", "name: 'A,\"'");
+    let sets = ["-", "--set", "policies.queue=sjf", "--seed", "3", "--format"];
+    let run: &[&str] = &["run"];
+    let race: &[&str] = &["race", "--policy", "balance=random,round_robin"];
+    let output = |command: &[&str], format| good(&[command, &sets, &[format]].concat(), &scenario);
+    let is_told = |json: &serde_json::Value| {
+        let told = (&json["version"], &json["source"], &json["overrides"][0][1], &json["policies"]["queue"]);
+        assert_eq!(told, (&version.into(), &"-".into(), &"sjf".into(), &"sjf".into()));
+    };
+    for (command, format) in [(run, "text"), (run, "funnels"), (run, "shiviz"), (run, "alert-rules"), (race, "text")] {
+        let said = format!("made by switchyard {version} from standard input, policies.queue=sjf, ");
+        assert!(output(command, format).lines().last().is_some_and(|last| last.contains(&said)), "{format}");
+    }
+    for (command, format) in [(run, "json"), (run, "ndjson"), (race, "json")] {
+        let output = output(command, format);
+        let first = serde_json::Deserializer::from_str(&output).into_iter::<serde_json::Value>().next();
+        is_told(&first.expect("a document").expect("JSON")["made_by"]);
+    }
+    for (command, format) in [(run, "csv"), (run, "gantt-csv"), (run, "metrics"), (race, "csv")] {
+        let column: Vec<_> = records(&output(command, format)).into_iter().filter_map(|mut row| row.pop()).collect();
+        assert!(column[0] == "made_by" && column[2..].iter().all(String::is_empty), "{format}: {column:?}");
+        is_told(&serde_json::from_str(&column[1]).expect("JSON"));
+    }
+}
+
+#[test]
+fn the_times_of_a_trace_are_numbers_too() {
+    let trace = good(&["run", "leader-crash", "--format", "ndjson"], "");
+    let mut times = std::collections::BTreeSet::new();
+    for line in trace.lines().skip(1) {
+        let event: serde_json::Value = serde_json::from_str(line).expect("JSON");
+        for fields in [&event, &event["kind"]] {
+            for (key, value) in fields.as_object().expect("an object") {
+                if let Some(Ok(Time(micros))) = value.as_str().map(str::parse) {
+                    assert_eq!(fields[format!("{key}_us")], micros, "{line}");
+                    times.insert(key.clone());
+                }
+            }
+        }
+    }
+    assert!(["at", "due", "work"].iter().all(|key| times.contains(*key)), "{times:?}");
+}
+
+#[test]
+fn a_summary_has_the_figures_of_the_protocol() {
+    let page = good(&["run", "leader-crash"], "");
+    assert!(page.contains("raft: 3 leaders up to period 3, ") && page.contains(", 288 entries committed"), "{page}");
+    assert!(!good(&["run", "-"], SMALL).contains("leader"));
 }
 
 #[test]
 fn values_can_be_replaced() {
     let tasks = good(&["run", "-", "--set", "nodes.0.speed=2", "--until", "2s", "--format", "gantt-csv"], SMALL);
-    assert!(tasks.ends_with("A,T2,tasks,1,1,,running\n"), "{tasks}");
+    assert!(tasks.ends_with("A,T2,tasks,1,1,,running,\n"), "{tasks}");
     let seeded = |seed| {
-        good(&["run", "playground", "--until", "5s", "--seed", seed, "--set", "expect={}", "--format", "csv"], "")
+        let words = ["run", "playground", "--until", "5s", "--seed", seed, "--set", "expect={}", "--format", "csv"];
+        without_maker(&good(&words, ""))
     };
     assert_eq!(seeded("7"), seeded("7"));
     assert_ne!(seeded("7"), seeded("8"));
@@ -156,9 +221,11 @@ fn a_run_stops_when_a_sentence_becomes_true() {
 fn a_shared_link_runs() {
     let scenario = builtin::scenario("convoy-sjf").expect("it is in the table");
     let shared = link::encode(&scenario, &[], Time::ZERO, None);
-    assert_eq!(good(&["run", &shared], ""), good(&["run", "convoy-sjf"], ""));
+    let figures = |page: String| page.split_once("made by").expect("the last line").0.to_owned();
+    let expected = figures(good(&["run", "convoy-sjf"], ""));
+    assert_eq!(figures(good(&["run", &shared], "")), expected);
     assert!(good(&["run", &format!("https://example.org/#{shared}")], "").contains("Convoy"));
-    assert_eq!(good(&["run", "-"], &format!("{shared}\n")), good(&["run", "convoy-sjf"], ""), "saved as a file");
+    assert_eq!(figures(good(&["run", "-"], &format!("{shared}\n"))), expected, "saved as a file");
     let mut session = Session::new(builtin::scenario("playground").expect("it is in the table")).expect("it is sound");
     session.seek(Time(3_000_000));
     session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
@@ -175,7 +242,7 @@ fn a_shared_link_runs() {
         (text(&output.stdout), text(&output.stderr))
     };
     let (page, note) = noted(&other);
-    assert_eq!(page, good(&["run", "convoy-sjf"], ""));
+    assert_eq!(figures(page), expected);
     assert_eq!(note, "note: this version runs the shared scenario differently: equal for 0 events\n");
     // It says between which of its hashes it differs.
     let mut shared = Link { fingerprint: Some(1), ..Link::of(&session) };
@@ -284,7 +351,9 @@ fn placements_are_told_as_funnels() {
     let told = good(&["run", "-", "--format", "funnels"], &tasks);
     assert!(told.contains("T1 goes to A, attempt 1\n  nodes                    1\n"), "{told}");
     assert!(told.contains("T2 goes to A"), "{told}");
-    assert_eq!(good(&["run", "-", "--format", "funnels"], SMALL), "no placement by the kube-scheduler's rules\n");
+    assert!(
+        good(&["run", "-", "--format", "funnels"], SMALL).starts_with("no placement by the kube-scheduler's rules\n")
+    );
 }
 
 #[test]
@@ -328,7 +397,7 @@ fn a_reader_that_goes_away_is_no_error() {
 fn a_race_is_told_in_every_format() {
     let page = good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf"], "");
     assert_eq!(
-        page,
+        page.split_once("\nmade by").expect("the last line").0,
         "Convoy effect
 the same tasks in 2 lanes, seed 0
 
@@ -358,7 +427,7 @@ first difference from fcfs
   sjf: at 0s it starts P2 on cpu, and fcfs starts P1 on cpu
 "
     );
-    let rows = good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--format", "csv"], "");
+    let rows = without_maker(&good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf", "--format", "csv"], ""));
     let rows: Vec<_> = rows.lines().map(|row| row.split(',').collect::<Vec<_>>()).collect();
     let column = |name: &str| rows[0].iter().position(|known| *known == name).expect("the column is there");
     let cells = |name: &str| [rows[1][column(name)], rows[2][column(name)]];
@@ -390,15 +459,24 @@ fn a_sweep_is_told_in_every_format() {
     assert!(page.contains("at rising load, 6 seeds from 0 on") && page.contains("turnaround p99"), "{page}");
     let json: serde_json::Value = serde_json::from_str(&call("json")).expect("JSON");
     assert_eq!(json["mean"]["winners"], serde_json::json!([0, 1]));
+    assert_eq!(json["mean"]["clear_winners"], json["mean"]["winners"]);
     let crossing = &json["mean"]["crossings"][0];
     assert_eq!((&crossing["from"], &crossing["to"], &crossing["clear"]), (&0.into(), &1.into(), &true.into()));
     let rho = crossing["rho"].as_f64().expect("a load");
     assert!(page.contains(&format!("from rho {rho:.3} on nodes=[count: 2] is better than nodes=[speed: 2]")), "{page}");
-    let csv = call("csv");
+    let csv = without_maker(&call("csv"));
     let rows: Vec<_> = csv.lines().collect();
     assert_eq!(rows[0], "rho,lane,seeds,completed,mean,mean_low,mean_high,best_mean,p99,p99_low,p99_high,best_p99");
     let first = &json["points"][0]["lanes"][0]["mean"]["mean"];
     assert!(rows[1].starts_with(&format!("0.1,nodes=[speed: 2],6,1500,{first},")) && rows.len() == 5, "{csv}");
+}
+
+#[test]
+fn a_sweep_names_no_winner_within_chance() {
+    let words = ["race", "bursts", "--policy", "queue=fcfs,sjf", "--sweep", "rho=0.2,0.5", "--seeds", "2"];
+    let page = good(&words, "");
+    assert_eq!(page.matches("no lane is best beyond chance at any load").count(), 2, "{page}");
+    assert_eq!(page.matches('*').count(), 1, "only the legend has one: {page}");
 }
 
 /// A server of twice the speed against two servers: the one wins at low load, the two when short tasks wait for long ones.
@@ -414,8 +492,8 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
     let with = |queue: &str| scenario.with(&[("policies.queue", queue)]).expect("it is a discipline").policies;
     let lanes = [with("fcfs"), with("sjf"), with("srtf")];
     let shared = Link { at: Time(1_000_000), lanes: lanes.to_vec(), ..Link::to(scenario.clone()) }.encode();
-    let rows = good(&["race", &shared, "--format", "csv"], "");
-    let same = good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"], "");
+    let rows = without_maker(&good(&["race", &shared, "--format", "csv"], ""));
+    let same = without_maker(&good(&["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"], ""));
     let figures =
         |text: &str| text.lines().map(|line| line.split_once(',').map(|(_, rest)| rest.to_owned())).collect::<Vec<_>>();
     assert_eq!((rows.lines().count(), figures(&rows)), (4, figures(&same)));

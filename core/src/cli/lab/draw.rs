@@ -1,6 +1,7 @@
 //! What happens in an experiment, a history or a trace: in sentences for `run`, and as a picture for `draw`.
 
 use super::{Source, told};
+use crate::cli::made_by::MadeBy;
 use crate::cli::{NO, check, output};
 use anyhow::{Context as _, Error, Result};
 use clap::Args;
@@ -60,14 +61,15 @@ impl Draw {
 }
 
 /// Runs an experiment and tells its story; as JSON, with all that was recorded.
-pub fn tell(subject: &Subject, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
+pub fn tell(subject: &Subject, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
     let judged = judged(subject, None)?;
     let story = judged.story(Language::En);
-    let data = serde_json::json!({"story": story, "verdict": judged.verdict, "recording": judged.recording});
+    let data = serde_json::json!({"story": story, "verdict": judged.verdict, "recording": judged.recording, "made_by": made_by});
     let text = told(as_json, &data, || {
         let reasons = story.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
         let head = [story.headline.clone(), story.summary.clone()];
-        head.into_iter().chain(reasons).chain(story.facts.iter().cloned()).filter(|line| !line.is_empty()).collect()
+        let foot = story.facts.iter().cloned().chain([made_by.to_string()]);
+        head.into_iter().chain(reasons).chain(foot).filter(|line| !line.is_empty()).collect()
     })?;
     output::write(file, &text)?;
     Ok(if story.holds == Some(false) { ExitCode::from(NO) } else { ExitCode::SUCCESS })

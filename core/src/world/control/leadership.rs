@@ -6,6 +6,7 @@
 //! order that is not done, under the same attempt number; whoever has it already ignores it. So whatever the leader
 //! before had decided and not said is said now, and nothing is given out twice.
 
+use crate::clock::Duration;
 use crate::consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Status, Term};
 use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::ledger::{Command, Deed};
@@ -66,11 +67,25 @@ impl World {
         }
     }
 
+    /// Called when a node takes office or leaves it, is paused or resumes.
+    pub(in crate::world) fn count_led_time(&mut self) {
+        let mut serving = self.controls.iter().filter(|node| node.serving);
+        let is_led = serving.any(|node| node.replica.as_ref().is_some_and(|replica| !replica.paused));
+        self.counts.led = self.led_time();
+        self.counts.led_since = is_led.then_some(self.now);
+    }
+
+    /// How long a node that is not paused has been in office.
+    pub(in crate::world) fn led_time(&self) -> Duration {
+        Duration(self.counts.led.0 + self.counts.led_since.map_or(0, |since| self.now.0 - since.0))
+    }
+
     /// The dispatcher stops, and what it wanted recorded is dropped.
     pub(in crate::world) fn leave_office(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if !std::mem::take(&mut self.controls[control.index()].serving) {
             return;
         }
+        self.count_led_time();
         self.unwatch_all(control);
         self.pending.cancel(self.controls[control.index()].dispatcher.boost);
         let idle = self.no_dispatcher();
@@ -100,6 +115,7 @@ impl World {
         replica.office = term;
         node.serving = true;
         self.counts.offices += 1;
+        self.count_led_time();
         self.audit_answers();
         let node = &self.controls[control.index()];
         let open = node.ledger.open().count() as u32;

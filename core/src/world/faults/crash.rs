@@ -63,10 +63,12 @@ impl World {
             Input::Restart(name) => self.with_control(name, |world, node| world.restart_replica(node, sink)),
             Input::Pause(name) => self.with_control(name, |world, node| {
                 world.change(node, |replica| replica.paused = true);
+                world.count_led_time();
                 world.emit(sink, Site::Control(node), None, EventKind::ReplicaPaused);
             }),
             Input::Resume(name) => self.with_control(name, |world, node| {
                 world.change(node, |replica| replica.paused = false);
+                world.count_led_time();
                 world.emit(sink, Site::Control(node), None, EventKind::ReplicaResumed);
                 world.catch_up(node, sink);
             }),

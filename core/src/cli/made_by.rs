@@ -1,0 +1,113 @@
+//! What made an output, and where each format says it.
+
+use super::input::Overrides;
+use super::output;
+use serde::Serialize;
+use std::fmt;
+use std::io::{self, Write};
+use switchyard::scenario::{Policies, Scenario};
+
+/// With the scenario, enough to make an output again.
+#[derive(Serialize)]
+pub struct MadeBy<'a> {
+    version: &'static str,
+    source: &'a str,
+    overrides: Vec<(&'a str, &'a str)>,
+    /// At the start.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    policies: Option<&'a Policies>,
+}
+
+impl<'a> MadeBy<'a> {
+    /// `scenario` is `None` for an experiment of the laboratory, which has no policies.
+    pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
+        let policies = scenario.map(|scenario| &scenario.policies);
+        Self { version: env!("CARGO_PKG_VERSION"), source, overrides: overrides.pairs(), policies }
+    }
+
+    /// The same table of CSV with one more column, `made_by`, which has JSON in its first row. Readers of CSV know no comments.
+    pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<Tails<W>> {
+        let cell = format!(",\"{}\"", output::json(self)?.replace('"', "\"\""));
+        Ok(Tails { out, tails: vec![cell, ",made_by".to_owned()], is_quoted: false })
+    }
+
+    /// The same trace with one more field, `made_by`, in its first line. Readers take every line for an event.
+    pub fn in_ndjson<W: Write>(&self, out: W) -> anyhow::Result<FirstField<W>> {
+        Ok(FirstField { out, field: Some(format!("{{\"made_by\":{},", output::json(self)?)) })
+    }
+}
+
+/// One line for the end of a text.
+impl fmt::Display for MadeBy<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let sets: String = self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
+        let source = super::input::name(self.source);
+        let line = format!("made by switchyard {} from {source}{sets}", self.version);
+        f.write_str(&output::harmless(&line).replace('\n', " "))
+    }
+}
+
+/// Adds a cell to each record of CSV.
+pub struct Tails<W> {
+    out: W,
+    /// What the next records get, the next one last. Later records get an empty cell.
+    tails: Vec<String>,
+    /// True between quotes, where the end of a line ends no record.
+    is_quoted: bool,
+}
+
+impl<W: Write> Write for Tails<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let mut rest = bytes;
+        let mut ends_record = |byte: &u8| {
+            self.is_quoted ^= *byte == b'"';
+            *byte == b'\n' && !self.is_quoted
+        };
+        while let Some(end) = rest.iter().position(&mut ends_record) {
+            self.out.write_all(&rest[..end])?;
+            self.out.write_all(self.tails.pop().as_deref().unwrap_or(",").as_bytes())?;
+            self.out.write_all(b"\n")?;
+            rest = &rest[end + 1..];
+        }
+        self.out.write_all(rest).map(|()| bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.out.flush()
+    }
+}
+
+/// Adds a field to the first object of JSON.
+pub struct FirstField<W> {
+    out: W,
+    /// The opening brace with the field, until it is written.
+    field: Option<String>,
+}
+
+impl<W: Write> Write for FirstField<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        match self.field.take_if(|_| bytes.starts_with(b"{")) {
+            Some(field) => self.out.write_all(field.as_bytes()).map(|()| 1),
+            None => self.out.write(bytes),
+        }
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.out.flush()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_that_ends_between_quotes_ends_no_record() -> io::Result<()> {
+        let mut table = Tails { out: Vec::new(), tails: vec![",b".to_owned(), ",a".to_owned()], is_quoted: false };
+        for part in ["head\n\"two", "\nlines\"\"\"\n", "last\n"] {
+            table.write_all(part.as_bytes())?;
+        }
+        assert_eq!(table.out, b"head,a\n\"two\nlines\"\"\",b\nlast,\n");
+        Ok(())
+    }
+}
