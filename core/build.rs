@@ -1,4 +1,4 @@
-//! Finds the folder with the built-in scenarios. A package has it within: `cargo package` follows the symbolic link `static`.
+//! Finds the folder with the built-in scenarios. A package has it within: `cargo package` follows the symbolic links in `static`.
 //! A checkout without symbolic links, as on Windows, has it only beside this crate.
 
 fn main() {

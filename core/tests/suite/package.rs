@@ -1,6 +1,6 @@
 //! What `cargo package` takes along.
 
-#![cfg(not(target_arch = "wasm32"))]
+#![cfg(unix)]
 
 use std::fs;
 use std::path::Path;
@@ -22,11 +22,9 @@ fn compiled_in(folder: &Path) -> Vec<String> {
 #[test]
 fn the_package_includes_every_file_that_is_compiled_in() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let manifest = fs::read_to_string(core.join("Cargo.toml")).unwrap();
-    let included: Vec<_> = manifest.split('"').filter_map(|part| part.strip_prefix("/static/")).collect();
     let paths = compiled_in(&core.join("src"));
-    assert!(paths.len() >= included.len(), "{paths:?}");
+    assert!(!paths.is_empty());
     for path in paths {
-        assert!(included.iter().any(|folder| path.starts_with(folder)), "{path} is not in {included:?}");
+        assert!(core.join("static").join(&path).exists(), "no link in core/static leads to {path}");
     }
 }
