@@ -127,6 +127,8 @@ table! {
     "log-repair",
     "figure-8",
     "lying-disk",
+    "corrupt-disk",
+    "corrupt-result",
     "snapshot",
     "growing",
     "transfer",

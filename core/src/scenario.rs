@@ -9,6 +9,7 @@ mod bounds;
 mod check;
 mod compare;
 mod de;
+mod disks;
 mod elastic;
 mod faults;
 mod figure;
@@ -31,12 +32,13 @@ pub use batch::{Batch, BatchJob, BatchQueue, BatchStage, Blocks, Checkpoints, Ga
 pub(crate) use check::Setting;
 pub use check::{CONTAINERS, DATA_NODES, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
 pub use compare::Compare;
+pub use disks::{Checksums, Disks};
 pub use elastic::{
     Autoscale, Data, Horizontal, NodeScaling, Pace, PacePolicy, PaceSelect, Pool, Predictive, ScaleMetric, Scheduled,
     Spot,
 };
 pub use faults::{FaultRates, Faults};
-pub use figure::{BATCH_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
+pub use figure::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 pub use input::{
     ALL, All, CLIENT, CONTROL, ChangeWay, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay, Rollout, Slow,
     Step, Way,
@@ -168,6 +170,9 @@ pub struct Scenario {
     /// has heard of the latest of these terms.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub logs: BTreeMap<String, Vec<u64>>,
+    /// Checksums, and results on the disks of workers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub disks: Option<Disks>,
     /// The worker nodes; a control plane of several nodes may do without.
     pub nodes: Vec<NodeSpec>,
     /// The tasks.

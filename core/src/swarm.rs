@@ -2,7 +2,7 @@
 //!
 //! The swarm is drawn before the run begins, each kind of fault from a stream of its own, so that another rate of one
 //! kind leaves the others where they are. Every fault ends after a while, and at the end of the swarm everything is
-//! mended, so that what still goes wrong afterwards is not the faults' doing.
+//! mended, so that what still goes wrong afterwards is not the faults' doing. Only a corrupted entry stays as it is.
 
 use crate::clock::{Duration, Time};
 use crate::rng::Rng;
@@ -56,6 +56,9 @@ fn drawn(faults: &Faults, seed: u64, controls: &[String], workers: &[String]) ->
             let node = names(controls, rng);
             let writes = 1 + rng.below(16) as u32;
             (Input::LyingDisk { node: node.clone(), writes }, Some(Input::LyingDisk { node, writes: 0 }))
+        });
+        swarm.draw("corrupt_disk", rates.corrupt_disk, |rng| {
+            (Input::CorruptDisk { node: names(controls, rng), back: rng.below(16) as u32 }, None)
         });
         swarm.draw("snapshot", rates.snapshot, |rng| (Input::Snapshot(names(controls, rng)), None));
         swarm.draw("timeout", rates.timeout, |rng| (Input::Timeout(names(controls, rng)), None));

@@ -7,6 +7,7 @@
 mod about;
 mod adjustment;
 mod container;
+mod disk;
 mod fingerprint;
 mod incident;
 mod job;
@@ -15,6 +16,7 @@ mod record;
 pub use crate::consensus::{Invariant, Violation};
 pub use adjustment::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
 pub use container::{Displaced, Exit, StopReason};
+pub use disk::{DiskEvent, RepairMessage};
 pub use fingerprint::Fingerprint;
 pub use incident::{Incident, Part, ResilienceMessage};
 pub use job::JobEvent;
@@ -227,6 +229,9 @@ pub enum EventKind {
     /// An event about resilience. Files name it as they do the others.
     #[serde(untagged)]
     Resilience(Box<Incident>),
+    /// An event about corrupted data, named likewise.
+    #[serde(untagged)]
+    Disk(DiskEvent),
 }
 
 /// The reason of a decision.
@@ -454,6 +459,9 @@ pub enum MessageKind {
     /// Of a client, or of a membership protocol.
     #[serde(untagged)]
     Resilience(ResilienceMessage),
+    /// Between control nodes: about a corrupted entry.
+    #[serde(untagged)]
+    Repair(RepairMessage),
 }
 
 impl MessageKind {

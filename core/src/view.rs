@@ -6,6 +6,7 @@
 mod batch;
 mod container;
 mod control;
+mod disks;
 mod elastic;
 mod funnel;
 mod probe;
@@ -14,6 +15,7 @@ mod resilience;
 pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 pub use container::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
 pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView};
+pub use disks::DiskFigures;
 pub use elastic::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice};
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use probe::{Failover, ProbeFigures};
@@ -161,6 +163,10 @@ pub struct WorkerView {
     pub term: u32,
     /// Reports that no leader has acknowledged yet.
     pub unacknowledged: u32,
+    /// Results on its disk, in a scenario with `disks.results`.
+    pub results: u32,
+    /// How many of them are corrupted.
+    pub results_corrupted: u32,
     /// Its speed now; 1 does one second of work in one second.
     pub speed: f64,
     /// The speed it was made with.
@@ -408,6 +414,9 @@ pub struct Metrics {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BatchView>"))]
     pub batch: Option<crate::scenario::Shared<BatchView>>,
+    /// Corrupted data, in a scenario with `disks`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub disks: Option<DiskFigures>,
 }
 
 /// Figures of completed tasks. Times in seconds. Percentiles by nearest rank: the smallest observed value such that at

@@ -252,6 +252,20 @@ pub const ACTIONS: &[Action] = &[
     Action { key: "lie-disk", label: Text::LieDisk, keys: &[], group: Group::Node, rule: |s| lie(s, LIES) },
     Action { key: "honest-disk", label: Text::HonestDisk, keys: &[], group: Group::Node, rule: |s| lie(s, 0) },
     Action {
+        key: "corrupt-disk",
+        label: Text::CorruptDisk,
+        keys: &[],
+        group: Group::Node,
+        rule: |s| on_replica(s, |node| Input::CorruptDisk { node, back: 0 }),
+    },
+    Action {
+        key: "corrupt-results",
+        label: Text::CorruptResults,
+        keys: &[],
+        group: Group::Node,
+        rule: |s| on_worker(s, Input::CorruptResults),
+    },
+    Action {
         key: "add-learner",
         label: Text::LetLearn,
         keys: &[],

@@ -87,6 +87,7 @@ fn weight(kind: &EventKind) -> u8 {
         | EventKind::NodeRestarted { .. }
         | EventKind::ReplicaRestarted
         | EventKind::NetworkCut { .. }
+        | EventKind::Disk(_)
         | EventKind::NetworkHealed
         | EventKind::PolicyChanged { .. } => 3,
         EventKind::TaskRejected { .. } => 2,

@@ -7,7 +7,7 @@ use crate::reigns::Reigns;
 use crate::wording;
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
-use switchyard::trace::{Event, EventKind, Trace};
+use switchyard::trace::{DiskEvent, Event, EventKind, Trace};
 
 /// The most buckets, twice what is drawn.
 const BUCKETS: usize = 512;
@@ -171,6 +171,9 @@ pub fn mark_of(kind: &EventKind) -> Option<Mark> {
             Some(Mark::Crash)
         }
         EventKind::Resilience(incident) => wording::incident::mark(incident),
+        EventKind::Disk(
+            DiskEvent::EntryCorrupted { .. } | DiskEvent::ResultsCorrupted { .. } | DiskEvent::ChecksumFailed { .. },
+        ) => Some(Mark::Down),
         EventKind::TookOffice { .. } => Some(Mark::Office),
         EventKind::NodeDown { .. } => Some(Mark::Down),
         EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted | EventKind::NetworkHealed => Some(Mark::Back),

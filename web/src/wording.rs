@@ -1,6 +1,7 @@
 //! Events as sentences: one for each kind, used by the event list, the task's history and the narration.
 
 mod adjustment;
+mod disk;
 mod job;
 pub mod container;
 pub mod incident;
@@ -22,7 +23,9 @@ use switchyard::place::Place;
 use switchyard::policy::Family;
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
-use switchyard::trace::{DropReason, Event, EventKind, MessageKind, PolicyFamily, RejectReason, RequeueReason, Site};
+use switchyard::trace::{
+    DropReason, Event, EventKind, MessageKind, PolicyFamily, RejectReason, RepairMessage, RequeueReason, Site,
+};
 use vocabulary::Vocabulary;
 
 /// What happened, in one sentence without its full stop.
@@ -55,6 +58,7 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
         }
         EventKind::TaskUnblocked { task: t } => fill(Text::EvUnblocked, &[&task(t)]),
         EventKind::Resilience(ref what) => incident::sentence(frame, lang, event.site, **what),
+        EventKind::Disk(what) => disk::sentence(frame, lang, &site(frame, lang, event.site), what),
         EventKind::QueueBoosted => fill(Text::EvBoosted, &[&site(frame, lang, event.site)]),
         EventKind::TaskFinished { task: t, node: n, .. } => fill(Text::EvFinished, &[&task(t), &node(n)]),
         EventKind::TaskCompleted { task: t, turnaround, late, .. } => {
@@ -307,6 +311,8 @@ pub fn policy_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
 pub fn message_name(lang: Lang, what: MessageKind) -> &'static str {
     lang.say(match what {
         MessageKind::Resilience(message) => incident::message_text(message),
+        MessageKind::Repair(RepairMessage::RepairRequest) => Text::MsgRepairRequest,
+        MessageKind::Repair(RepairMessage::RepairReply) => Text::MsgRepairReply,
         MessageKind::Submit => Text::MsgSubmit,
         MessageKind::Reply => Text::MsgReply,
         MessageKind::Order => Text::MsgOrder,

@@ -2,7 +2,7 @@
 
 use crate::consensus::{Milestone, Role};
 use crate::scenario::Input;
-use crate::trace::{Event, EventKind, Incident, JobEvent, MessageKind};
+use crate::trace::{DiskEvent, Event, EventKind, Incident, JobEvent, MessageKind};
 
 /// A message on its way is nothing that happened to its task, unless it arrived.
 pub(super) fn sent_by_nobody(event: &Event) -> bool {
@@ -54,6 +54,12 @@ pub(super) fn is_fault(kind: &EventKind) -> bool {
             | EventKind::DiskChanged { .. }
             | EventKind::DiskSlowed { .. }
             | EventKind::DiskLies { .. }
+            | EventKind::Disk(
+                DiskEvent::EntryCorrupted { .. }
+                    | DiskEvent::EntryMisread { .. }
+                    | DiskEvent::ChecksumFailed { .. }
+                    | DiskEvent::ResultsCorrupted { .. }
+            )
             | EventKind::LinkImpaired { .. }
             | EventKind::NetworkCut { .. }
             | EventKind::NetworkHealed

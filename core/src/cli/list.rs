@@ -20,7 +20,7 @@ use switchyard::policy::{Family, Param};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
-use switchyard::scenario::{BATCH_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
+use switchyard::scenario::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 use switchyard::standby::Standby;
 
 #[derive(Clone, Copy, ValueEnum)]
@@ -151,6 +151,7 @@ fn figures() -> Vec<Item> {
         .iter()
         .chain(&ELASTIC_FIGURES)
         .chain(&BATCH_FIGURES)
+        .chain(&DISK_FIGURES)
         .flat_map(|(prefix, names)| names.iter().map(move |name| format!("{prefix}.{name}")));
     FIGURES.iter().map(|name| (*name).to_owned()).chain(optional).map(|name| plain(&name, "")).collect()
 }

@@ -52,6 +52,8 @@ pub struct Abilities {
     pub ordered_links: bool,
     /// Its log is in memory only, and is lost when a majority is down at once.
     pub volatile_log: bool,
+    /// Its host can corrupt entries of its log on disk, and repair them.
+    pub corruption: bool,
 }
 
 /// What can be set of a protocol.

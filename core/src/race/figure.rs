@@ -47,10 +47,10 @@ pub enum Better {
 
 impl Figure {
     /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy, of
-    /// autoscalers and data, of batch jobs.
+    /// autoscalers and data, of batch jobs, of disks.
     #[must_use]
     pub fn is_optional(&self) -> bool {
-        ["probe_", "clients_", "detector_", "availability_", "elastic_", "batch_"]
+        ["probe_", "clients_", "detector_", "availability_", "elastic_", "batch_", "disks_"]
             .iter()
             .any(|prefix| self.key.starts_with(prefix))
     }
@@ -184,6 +184,12 @@ pub const FIGURES: &[Figure] = &[
     }),
     figure("batch_wasted", "cpu time wasted", Unit::Seconds, Better::Less, |m, _| Some(m.batch.as_ref()?.wasted)),
     figure("batch_locality", "local starts", Unit::Share, Better::More, |m, _| m.batch.as_ref()?.locality),
+    figure("disks_broken", "promises broken", Unit::Count, Better::Less, |m, _| Some(m.disks?.broken as f64)),
+    figure("disks_down", "nodes kept down", Unit::Count, Better::Less, |m, _| Some(m.disks?.down as f64)),
+    figure("disks_truncated", "entries cut off", Unit::Count, Better::Less, |m, _| Some(m.disks?.truncated as f64)),
+    figure("disks_wrong_results", "wrong results", Unit::Count, Better::Less, |m, _| {
+        Some(m.disks?.wrong_results as f64)
+    }),
 ];
 
 #[cfg(test)]

@@ -51,6 +51,9 @@ impl super::Scenario {
         for abilities in protocols.iter().filter_map(ControlPolicy::abilities) {
             scenario.script.retain(|step| step.input.is_supported(abilities).is_ok());
             scenario.logs.retain(|_, _| abilities.logs);
+            if let Some(faults) = scenario.faults.as_mut().filter(|_| !abilities.corruption) {
+                faults.random.corrupt_disk = 0.0;
+            }
         }
         if !others.is_empty() && !scenario.script.iter().any(|step| matches!(step.input, Input::Timeout(_))) {
             scenario.script.insert(0, Step { at: Time::ZERO, input: Input::Timeout("n1".to_owned()) });

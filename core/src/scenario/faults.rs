@@ -71,12 +71,15 @@ pub struct FaultRates {
     /// disks, so promises may be broken.
     #[serde(skip_serializing_if = "is_zero")]
     pub lying_disk: f64,
+    /// A control node's disk corrupts one of the last 16 entries of its log, which shows at its next restart.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub corrupt_disk: f64,
 }
 
 impl FaultRates {
     /// Each with its name.
     #[must_use]
-    pub fn named(&self) -> [(&'static str, f64); 16] {
+    pub fn named(&self) -> [(&'static str, f64); 17] {
         [
             ("crash", self.crash),
             ("pause", self.pause),
@@ -94,6 +97,7 @@ impl FaultRates {
             ("isolate", self.isolate),
             ("membership", self.membership),
             ("lying_disk", self.lying_disk),
+            ("corrupt_disk", self.corrupt_disk),
         ]
     }
 }

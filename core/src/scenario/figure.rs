@@ -109,6 +109,9 @@ pub const ELASTIC_FIGURES: [(&str, &[&str]); 3] = [
 /// Figures of runs with batch jobs: each after its prefix and a dot.
 pub const BATCH_FIGURES: [(&str, &[&str]); 1] =
     [("batch", &["done", "turnaround", "preempted", "wasted", "copies", "copies_won", "locality"])];
+/// Figures of runs with `disks`: each after its prefix and a dot.
+pub const DISK_FIGURES: [(&str, &[&str]); 1] =
+    [("disks", &["corrupted", "repaired", "truncated", "down", "discarded_results", "wrong_results", "broken"])];
 /// Figures of one batch job: after `jobs.NAME.`.
 const JOB: &[&str] = &["wait", "turnaround", "held"];
 /// Figures of one queue of jobs: after `queues.NAME.`.
@@ -157,6 +160,7 @@ impl Scenario {
                     .iter()
                     .chain(&ELASTIC_FIGURES)
                     .chain(&BATCH_FIGURES)
+                    .chain(&DISK_FIGURES)
                     .find(|it| it.0 == prefix) =>
             {
                 one_of("figure", figure, known.to_vec())

@@ -37,6 +37,9 @@ pub const ALL: &str = "all";
 /// What inputs put before the name of a class for the client that sends its tasks: `client/web`.
 pub const CLIENT: &str = "client/";
 
+/// Why a protocol without [`Abilities::corruption`] takes no corrupting disk.
+pub(super) const NO_CORRUPTION: &str = "unsupported: only the log of Raft can be corrupted";
+
 /// Something that happens from outside. Written as one map: `{at: 12s, crash: w3}`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
@@ -193,6 +196,16 @@ pub enum Input {
     Warn(Spell),
     /// The clients of this class withdraw their open requests.
     Cancel(String),
+    /// A control node's disk corrupts an entry of its log. The node reads it when it restarts.
+    CorruptDisk {
+        /// Which node.
+        node: String,
+        /// How many entries before the last; the first of the log when it has fewer.
+        #[serde(default)]
+        back: u32,
+    },
+    /// A worker's disk corrupts the results that it holds. The worker reads them when it restarts.
+    CorruptResults(String),
 }
 
 impl Input {
@@ -235,6 +248,7 @@ impl Input {
             {
                 Err("unsupported: the members of this protocol are fixed")
             }
+            Self::CorruptDisk { .. } if !abilities.corruption => Err(NO_CORRUPTION),
             Self::Transfer(_) if !abilities.transfer => Err("unsupported: this protocol has no transfer of leadership"),
             _ => Ok(()),
         }

@@ -78,6 +78,8 @@ struct Fields {
     stall: Option<Spell>,
     warn: Option<Spell>,
     cancel: Option<String>,
+    corrupt_disk: Option<CorruptDisk>,
+    corrupt_results: Option<String>,
 }
 
 #[derive(serde::Deserialize, serde::Serialize)]
@@ -99,6 +101,14 @@ struct SlowDisk {
 struct LyingDisk {
     node: String,
     writes: u32,
+}
+
+#[derive(serde::Deserialize, serde::Serialize)]
+#[serde(deny_unknown_fields)]
+struct CorruptDisk {
+    node: String,
+    #[serde(default)]
+    back: u32,
 }
 
 #[derive(serde::Deserialize, serde::Serialize)]
@@ -182,6 +192,8 @@ impl<'de> Deserialize<'de> for Step {
             fields.stall.map(Input::Stall),
             fields.warn.map(Input::Warn),
             fields.cancel.map(Input::Cancel),
+            fields.corrupt_disk.map(|CorruptDisk { node, back }| Input::CorruptDisk { node, back }),
+            fields.corrupt_results.map(Input::CorruptResults),
         ]
         .into_iter()
         .flatten();
@@ -265,6 +277,10 @@ impl Serialize for Step {
             Input::Stall(value) => map.serialize_entry("stall", value)?,
             Input::Warn(value) => map.serialize_entry("warn", value)?,
             Input::Cancel(value) => map.serialize_entry("cancel", value)?,
+            Input::CorruptDisk { node, back } => {
+                map.serialize_entry("corrupt_disk", &CorruptDisk { node: node.clone(), back: *back })?;
+            }
+            Input::CorruptResults(node) => map.serialize_entry("corrupt_results", node)?,
         }
         map.end()
     }

@@ -53,6 +53,7 @@ impl EventKind {
             | Self::Fenced { task, .. } => Some(task),
             Self::MessageSent { task, .. } => task,
             Self::Resilience(ref incident) => incident.task(),
+            Self::Disk(ref event) => event.task(),
             _ => None,
         }
     }

@@ -64,6 +64,14 @@ pub struct ControlView {
     pub disk_owes: u32,
     /// Writes that it had called durable and that a crash took.
     pub disk_forgot: u32,
+    /// The entries on its disk that are corrupted, ascending.
+    pub disk_corrupted: Vec<Index>,
+    /// Corrupted entries that it read without checksums, and believed.
+    pub disk_misread: u32,
+    /// Entries that it cut off its log at a failed checksum, whether they were committed or not.
+    pub disk_truncated: u64,
+    /// True while it is down and asks its peers for corrupted entries.
+    pub repairing: bool,
     /// Client sessions that its copy of the ledger keeps open.
     pub sessions: u32,
     /// Tasks that its copy of the ledger knows and that are not done.

@@ -4,6 +4,8 @@
 //! | --- | --- |
 //! | `node` | a control node: what it holds in memory |
 //! | `disk` | what it has made durable |
+//! | `corruption` | entries that a disk corrupts, and the reactions to them |
+//! | `repair` | the reaction that fetches them from peers |
 //! | `inbox` | what it received and has not read, and the timers of its protocol |
 //! | `host` | performs what the protocol wants done |
 //! | `propose` | proposals, and what follows from them |
@@ -13,6 +15,8 @@
 
 pub(super) mod node;
 pub(super) mod disk;
+pub(super) mod corruption;
+pub(super) mod repair;
 pub(super) mod inbox;
 pub(super) mod host;
 pub(super) mod propose;

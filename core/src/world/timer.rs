@@ -21,6 +21,8 @@ pub(super) enum Timer {
     Attend(ReplicaId),
     /// A control node's disk has made something durable.
     Synced(ReplicaId),
+    /// A control node asks its peers again for a corrupted entry.
+    Repair(ReplicaId),
     /// A leader is offered again what it refused.
     Offer(ReplicaId),
     /// The operator looks how far a change of members has come.
@@ -145,6 +147,7 @@ impl World {
             Timer::Packet(slot) => self.on_packet(slot, sink),
             Timer::Attend(control) => self.on_attended(control, sink),
             Timer::Synced(control) => self.on_synced(control, sink),
+            Timer::Repair(control) => self.on_repair_due(control, sink),
             Timer::Probe => self.on_probe(sink),
             Timer::Operator => self.on_operator(sink),
             Timer::Offer(control) => self.on_offer(control),

@@ -8,6 +8,7 @@
 //! | `processor_sharing` | all tasks at once, each slower |
 //! | `agent` | containers on a worker: pulls, starts, health checks, restarts |
 //! | `reports` | results that are repeated until a leader has recorded them |
+//! | `results` | those results on its disk |
 
 pub(super) mod worker;
 pub(super) mod run;
@@ -15,3 +16,4 @@ pub(super) mod io;
 pub(super) mod processor_sharing;
 pub(super) mod agent;
 pub(super) mod reports;
+pub(super) mod results;

@@ -18,6 +18,7 @@ mod cluster_cli;
 mod cluster_dump;
 mod compose;
 mod containers;
+mod corruption;
 mod depend;
 mod disciplines;
 mod elastic;

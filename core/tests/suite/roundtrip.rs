@@ -191,6 +191,8 @@ fn nudge() -> impl Strategy<Value = Input> {
         (text(), real()).prop_map(|(node, rate)| Input::Drift { node, rate }),
         (text(), duration()).prop_map(|(node, sync)| Input::SlowDisk { node, sync }),
         (text(), any::<u32>()).prop_map(|(node, writes)| Input::LyingDisk { node, writes }),
+        (text(), any::<u32>()).prop_map(|(node, back)| Input::CorruptDisk { node, back }),
+        text().prop_map(Input::CorruptResults),
         text().prop_map(Input::FillDisk),
         text().prop_map(Input::FreeDisk),
         text().prop_map(Input::Snapshot),

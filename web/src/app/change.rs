@@ -548,6 +548,7 @@ fn acted(input: &Input) -> String {
         Input::Timeout(node) => ("timeout", node.as_str()),
         Input::Transfer(node) => ("transfer", node.as_str()),
         Input::LyingDisk { node, .. } => ("let the disk lie", node.as_str()),
+        Input::CorruptDisk { node, .. } | Input::CorruptResults(node) => ("corrupt", node.as_str()),
         Input::AddLearner(node) => ("let learn", node.as_str()),
         Input::Promote(node) => ("promote", node.as_str()),
         Input::RemoveMember(node) => ("leave out", node.as_str()),

@@ -21,6 +21,7 @@ const DECISIONS: usize = 3;
 pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
     let Some(node) = scene.frame.replica(id) else { return html! {} };
     let health = match node.health {
+        Health::Crashed if node.repairing => Some(Text::Repairing),
         Health::Crashed => Some(Text::Crashed),
         Health::Removed => Some(Text::Removed),
         Health::Paused => Some(Text::Paused),
@@ -35,6 +36,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
         None => words.fill(Text::RoleInTerm, &[words.role(node), &words.label(node.replica.current_term)]),
     };
     let toggles: &[&'static str] = match node.health {
+        Health::Crashed if node.repairing => &["crash"],
         Health::Crashed => &["restart"],
         Health::Paused => &["crash", "resume"],
         _ if node.replica.role == Role::Leader => &["crash", "freeze", "isolate", "snapshot"],
@@ -50,6 +52,7 @@ pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
             { heading(&node.name, &about) }
             { verbs(scene, toggles) }
             if node.health != Health::Crashed { { verbs(scene, &[speed, "impair", disk, lie, clock]) } }
+            if abilities.corruption { { verbs(scene, &["corrupt-disk"]) } }
             if abilities.membership { { members(scene, node) } }
             if node.health == Health::Up || node.health == Health::Slow {
                 <section>
@@ -121,6 +124,7 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
     let voted =
         replica.voted_for.map_or_else(|| scene.say(Text::NobodyYet).to_owned(), |id| scene.frame.replica_name(id));
     let count = (replica.last_index.0 + 1).saturating_sub(replica.first_index.0).to_string();
+    let corrupted: Vec<_> = node.disk_corrupted.iter().map(ToString::to_string).collect();
     let last = replica.log_terms.last().map_or_else(String::new, |term| {
         scene.fill(Text::LastEntry, &[&term.to_string(), &replica.last_index.to_string()])
     });
@@ -131,6 +135,7 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
                 { fact("currentTerm", replica.current_term.to_string()) }
                 { fact("votedFor", voted) }
                 { fact("log", format!("{}{last}", scene.fill(Text::Entries, &[&count]))) }
+                if !corrupted.is_empty() { { fact(scene.say(Text::CorruptedEntries), corrupted.join(", ")) } }
                 if node.disk_lies > 0 {
                     { fact(scene.say(Text::DiskLies), scene.fill(Text::DiskOwes, &[&node.disk_owes.to_string()])) }
                 }

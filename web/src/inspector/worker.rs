@@ -40,6 +40,9 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     if !scene.frame.view.services.is_empty() && worker.health != Health::Removed {
         toggles.push(if worker.cordoned { "uncordon" } else { "drain" });
     }
+    if worker.results > 0 {
+        toggles.push("corrupt-results");
+    }
     let protected: Vec<_> = scene.frame.view.protected.iter().filter(|blocked| blocked.node == id).collect();
     html! {
         <>
@@ -108,6 +111,10 @@ fn facts(scene: &Scene, worker: &WorkerView) -> Html {
                 if !worker.taints.is_empty() { { fact(scene.say(Text::TaintsRow), worker.taints.join(", ")) } }
                 if !worker.region_name.is_empty() { { fact(scene.say(Text::Region), worker.region_name.clone()) } }
                 { fact(scene.say(Text::Finished), worker.finished.to_string()) }
+                if worker.results > 0 { { fact(scene.say(Text::ResultsOnDisk), worker.results.to_string()) } }
+                if worker.results_corrupted > 0 {
+                    { fact(scene.say(Text::CorruptedResults), worker.results_corrupted.to_string()) }
+                }
             </dl>
         </section>
     }

@@ -11,7 +11,7 @@ use crate::ui::{Scene, Selection, about_event};
 use crate::wording;
 use crate::wording::container::service_of;
 use switchyard::ids::Seq;
-use switchyard::trace::{Adjustment, Event, EventKind, Incident, Site};
+use switchyard::trace::{Adjustment, DiskEvent, Event, EventKind, Incident, Site};
 use web_sys::{Element, HtmlInputElement};
 use yew::{Component, Context, Html, InputEvent, NodeRef, TargetCast, classes, html};
 
@@ -74,6 +74,7 @@ impl Kind {
             | EventKind::NodeDrained { .. }
             | EventKind::NodeUncordoned { .. }
             | EventKind::NetworkCut { .. }
+            | EventKind::Disk(DiskEvent::ResultsCorrupted { .. })
             | EventKind::NetworkHealed
             | EventKind::LinkImpaired { .. } => Self::Nodes,
             kind if kind.container().is_some() || service_of(kind).is_some() => Self::Containers,

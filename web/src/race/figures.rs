@@ -47,6 +47,15 @@ const ELASTIC: [(&str, Text); 6] = [
     ("elastic_moved", Text::ScalingMoved),
     ("elastic_imbalance", Text::ScalingImbalance),
 ];
+/// ... in runs with `disks`,
+const DISKS: [(&str, Text); 6] = [
+    ("completed", Text::DoneShort),
+    ("turnaround_p99", Text::P99),
+    ("disks_broken", Text::DisksBroken),
+    ("disks_down", Text::DisksDown),
+    ("disks_truncated", Text::DisksTruncated),
+    ("disks_wrong_results", Text::DisksWrongResults),
+];
 /// ... and in runs with batch jobs.
 const BATCH: [(&str, Text); 7] = [
     ("batch_done", Text::BatchDone),
@@ -58,7 +67,7 @@ const BATCH: [(&str, Text); 7] = [
     ("batch_locality", Text::BatchLocal),
 ];
 /// The first of these in which the lanes differ gives the verdict there.
-const VERDICTS: [(&str, Text); 9] = [
+const VERDICTS: [(&str, Text); 11] = [
     ("clients_failed", Text::VerdictFewest),
     ("detector_time", Text::VerdictQuickest),
     ("availability_downtime", Text::VerdictDowntime),
@@ -68,6 +77,8 @@ const VERDICTS: [(&str, Text); 9] = [
     ("batch_starved", Text::VerdictStarved),
     ("batch_done", Text::VerdictJobsDone),
     ("batch_turnaround", Text::VerdictJobs),
+    ("disks_broken", Text::VerdictPromises),
+    ("disks_wrong_results", Text::VerdictResults),
 ];
 /// What the verdict is about.
 const MEAN: &str = "turnaround_mean";
@@ -116,6 +127,7 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneMoment]) -> Vec<Line> {
         () if !own.is_empty() => own,
         () if metrics.batch.is_some() => known(&BATCH),
         () if metrics.elastic.is_some() => known(&ELASTIC),
+        () if metrics.disks.is_some() => known(&DISKS),
         () => SHOWN.map(swapped).map(line).into(),
     }
 }
@@ -128,7 +140,7 @@ fn has_deadlines(scene: &Scene) -> bool {
 
 /// The figures of one lane.
 pub(super) fn figures(scene: &Scene, place: usize, table: &[Line]) -> Html {
-    let is_wordy = table.iter().any(|line| line.key.starts_with("batch_") || line.key.starts_with("elastic_"));
+    let is_wordy = table.iter().any(|line| ["batch_", "elastic_", "disks_"].iter().any(|it| line.key.starts_with(it)));
     html! {
         <dl class={classes!("racer-figures", is_wordy.then_some("wordy"))}>
             { for table.iter().map(|line| {

@@ -113,7 +113,9 @@ pub(crate) fn shape_of(what: MessageKind) -> &'static str {
         MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => "heartbeat",
         MessageKind::PreVote | MessageKind::RequestVote | MessageKind::TimeoutNow => "request vote",
         MessageKind::Vote => "reply vote",
-        MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex => "request append",
+        MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex | MessageKind::Repair(_) => {
+            "request append"
+        }
         MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => "reply append small",
         MessageKind::Protocol(name) => match name.purpose() {
             Purpose::Ask => "request vote",

@@ -49,7 +49,9 @@ impl Look {
             MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => Shape::Heartbeat,
             MessageKind::PreVote | MessageKind::RequestVote | MessageKind::TimeoutNow => Shape::Vote,
             MessageKind::Vote => Shape::VoteReply,
-            MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex => Shape::Append,
+            MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex | MessageKind::Repair(_) => {
+                Shape::Append
+            }
             MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => Shape::Ack,
             MessageKind::Protocol(name) => match name.purpose() {
                 Purpose::Ask => Shape::Vote,

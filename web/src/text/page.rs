@@ -67,6 +67,8 @@ mod panels;
 #[macro_use]
 mod plane;
 #[macro_use]
+mod disks;
+#[macro_use]
 mod containers;
 #[macro_use]
 mod events;
@@ -96,4 +98,4 @@ macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience elastic batch cluster gathered] }
+frame! { [stage time inspector panels plane disks containers events race jobs files embed present protocols resilience elastic batch cluster gathered] }

@@ -41,12 +41,21 @@ pub fn breach(frame: &Frame, lang: Lang, violation: &Violation) -> String {
     words.fill(text, &[&name, &words.label(violation.term), &violation.index.to_string()])
 }
 
-/// What the protocol relies on and did not get: the disks that forgot what they had called durable.
+/// What the protocol relies on and did not get: disks that keep what they called durable, and return it.
 #[must_use]
 pub fn excuses(frame: &Frame, lang: Lang) -> Vec<String> {
     let forgot = frame.view.control.iter().filter(|node| node.disk_forgot > 0);
     let say = |node: &ControlView| lang.fill(Text::BreachByDisk, &[&node.name, &node.disk_forgot.to_string()]);
-    forgot.map(say).collect()
+    let mut excuses: Vec<_> = forgot.map(say).collect();
+    for node in &frame.view.control {
+        if node.disk_misread > 0 {
+            excuses.push(lang.fill(Text::BreachByMisread, &[&node.name]));
+        }
+        if node.disk_truncated > 0 {
+            excuses.push(lang.fill(Text::BreachByTruncation, &[&node.name]));
+        }
+    }
+    excuses
 }
 
 #[cfg(test)]

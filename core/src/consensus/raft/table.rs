@@ -116,6 +116,7 @@ impl Settings for Params {
             membership: true,
             transfer: true,
             logs: true,
+            corruption: true,
             leases: self.reads == Reads::Lease,
             ..Abilities::default()
         }

@@ -2,6 +2,7 @@
 
 use super::{Checked, Problem, parts};
 use crate::consensus::ControlPolicy;
+use crate::scenario::input::NO_CORRUPTION;
 use crate::scenario::{Compare, Scenario};
 
 /// The most protocols beside the scenario's own. A race has at most six lanes.
@@ -9,7 +10,16 @@ const OTHERS: usize = 5;
 
 pub(super) fn check(scenario: &Scenario) -> Checked {
     let abilities = scenario.control.as_ref().and_then(ControlPolicy::abilities);
+    if scenario.disks.is_some() && abilities.is_none() {
+        return Err(Problem::new(
+            "disks",
+            "there are no control nodes: the scenario has no control plane such as control: raft",
+        ));
+    }
     if let Some(abilities) = abilities {
+        if !abilities.corruption && scenario.faults.as_ref().is_some_and(|faults| faults.random.corrupt_disk > 0.0) {
+            return Err(Problem::new("faults.random.corrupt_disk", NO_CORRUPTION));
+        }
         if !scenario.logs.is_empty() && !abilities.logs {
             return Err(Problem::new("logs", "unsupported: this protocol starts with empty logs"));
         }

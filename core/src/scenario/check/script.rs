@@ -85,6 +85,13 @@ pub(super) fn check(
                 .check_control("node", node)
                 .and_then(|()| range("writes", f64::from(*writes), 0.0, LIES_MAX))
                 .map_err(|problem| problem.within("lying_disk")),
+            Input::CorruptDisk { node, .. } => {
+                cast.check_control("node", node).map_err(|problem| problem.within("corrupt_disk"))
+            }
+            Input::CorruptResults(_) if scenario.disks.is_none() => {
+                Err(Problem::new("corrupt_results", "workers keep no results: expected disks.results"))
+            }
+            Input::CorruptResults(name) => cast.check("corrupt_results", name, step.at),
             Input::FillDisk(name) => cast.check_control("fill_disk", name),
             Input::FreeDisk(name) => cast.check_control("free_disk", name),
             Input::Snapshot(name) => cast.check_control("snapshot", name),

@@ -6,7 +6,8 @@
 //! broken afterwards, and the run says which one.
 
 use crate::clock::Duration;
-use crate::consensus::Protocol as _;
+use crate::consensus::{AnyStorage, Protocol as _};
+use crate::world::control::corruption::{EntryId, RaftStorage};
 use crate::world::control::host::{Process, Storage, Write};
 use std::collections::VecDeque;
 
@@ -21,6 +22,12 @@ pub(in crate::world) struct Disk {
     lie: Option<Box<Lie>>,
     /// Writes that it had called durable, and lost.
     pub forgotten: u32,
+    /// Entries that it has corrupted, ascending. `storage` changes when they are read.
+    pub damaged: Vec<EntryId>,
+    /// Corrupted entries that were read and believed.
+    pub misread: u32,
+    /// Entries that were cut off at a failed checksum, without asking whether they were committed.
+    pub truncated: u64,
 }
 
 /// What a disk that lies has besides.
@@ -36,7 +43,16 @@ struct Lie {
 
 impl Disk {
     pub fn new(sync: Duration) -> Self {
-        Self { storage: Storage::default(), full: false, sync, lie: None, forgotten: 0 }
+        Self {
+            storage: Storage::default(),
+            full: false,
+            sync,
+            lie: None,
+            forgotten: 0,
+            damaged: Vec::new(),
+            misread: 0,
+            truncated: 0,
+        }
     }
 
     /// Takes a write, and says that it is durable.
@@ -46,6 +62,20 @@ impl Disk {
             lie.settle();
         }
         Process::write(&mut self.storage, write);
+        if !self.damaged.is_empty() {
+            self.forget_replaced();
+        }
+    }
+
+    /// Changes Raft's storage in place while its node is down, when the disk owes nothing.
+    pub(super) fn rewrite(&mut self, change: &dyn Fn(&mut RaftStorage)) {
+        let durable = self.lie.as_mut().map(|lie| &mut lie.durable);
+        for storage in std::iter::once(&mut self.storage).chain(durable) {
+            if let AnyStorage::Raft(storage) = storage {
+                change(storage);
+            }
+        }
+        self.forget_replaced();
     }
 
     /// From here on the last `writes` are never durable, whatever it says; with 0 it writes what it owes and is honest.
@@ -81,6 +111,7 @@ impl Disk {
         if let Some(lie) = self.lie.as_mut().filter(|_| owed > 0) {
             lie.claimed.clear();
             self.storage = lie.durable.clone();
+            self.forget_replaced();
         }
         self.forgotten += owed;
         owed

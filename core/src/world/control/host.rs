@@ -19,11 +19,12 @@ use crate::ledger::{Command, Ledger};
 use crate::order::AscendingMap;
 use crate::pending::Rank;
 use crate::rng::Rng;
-use crate::scenario::{ChangeWay, Scenario};
+use crate::scenario::{ChangeWay, Disks, Scenario};
 use crate::trace::{AnySink, EventKind, Site, Violation};
-use crate::view::ProtocolView;
+use crate::view::{DiskFigures, ProtocolView};
 use crate::world::clients::probe::Probe;
 use crate::world::control::node::{ControlNode, Held, Reason, SetTimer};
+use crate::world::network::datagram::Content;
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -44,6 +45,9 @@ pub(in crate::world) struct Plane {
     pub probe: Option<Box<Probe>>,
     /// How long a disk takes.
     pub sync: Duration,
+    pub disks: Option<Disks>,
+    /// Without `down` and `broken`, which are not counted here.
+    pub disk_counts: DiskFigures,
     pub seed: u64,
     /// The members at the start.
     pub membership: Membership,
@@ -84,6 +88,8 @@ impl World {
             protocol: ProtocolView { key: control.key(), numbering: control.numbering(), mistake: control.mistake() },
             probe: scenario.compare.as_ref().map(|compare| Box::new(Probe::new(compare))),
             sync,
+            disks: scenario.disks,
+            disk_counts: DiskFigures::default(),
             seed,
             membership: Membership { voters, ..Membership::default() },
             books: (*initial).clone(),
@@ -273,7 +279,7 @@ impl World {
                         replica.disk.write(write);
                     }
                 }
-                Effect::Send { to, message } => self.send_packet(control, to, message, cause, sink),
+                Effect::Send { to, message } => self.send_packet(control, to, Content::Protocol(message), cause, sink),
                 Effect::Apply { first, entries } => self.apply_entries(control, first, &entries, cause, sink),
                 Effect::Lead { term } => self.take_office(control, term, cause, sink),
                 Effect::Restore { index, state } => {

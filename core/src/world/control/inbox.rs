@@ -14,6 +14,7 @@ use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, EventKind, Site};
 use crate::world::control::host::Message;
 use crate::world::control::node::Replica;
+use crate::world::control::repair::Repair;
 use crate::world::network::link::Envelope;
 use crate::world::{Timer, World};
 
@@ -30,6 +31,11 @@ pub(in crate::world) enum Mail {
     Packet {
         from: ReplicaId,
         message: Message,
+        cause: Option<Seq>,
+    },
+    Repair {
+        from: ReplicaId,
+        repair: Box<Repair>,
         cause: Option<Seq>,
     },
     /// The timer in this place is due, if it is still this one.
@@ -94,6 +100,7 @@ impl World {
             Mail::Packet { from, message, cause } => {
                 self.with_process(control, cause, sink, |process, out| process.on_message(from, message, out));
             }
+            Mail::Repair { from, repair, cause } => self.on_repair(control, from, *repair, cause, sink),
             Mail::Timer { place, id } => {
                 let replica = self.controls[control.index()].replica.as_ref();
                 if replica.is_some_and(|replica| replica.is_set(place, id)) {

@@ -264,8 +264,9 @@ impl World {
                 self.on_sign_of_life(control, node, None, cause, sink);
                 self.record_or_ack(control, Command::Join { node, boot }, Grounds::of(cause), sink);
             }
-            (Site::Worker(node), Body::Report { task, attempt }) => {
-                self.record_or_ack(control, Command::Finish { task, node, attempt }, Grounds::of(cause), sink);
+            (Site::Worker(node), Body::Report { task, attempt, corrupted }) => {
+                let grounds = Grounds { corrupted, ..Grounds::of(cause) };
+                self.record_or_ack(control, Command::Finish { task, node, attempt }, grounds, sink);
             }
             (Site::Worker(node), Body::State { container, attempt, state }) => {
                 self.on_state(control, node, (container, attempt, state), cause, sink);

@@ -15,6 +15,7 @@ use crate::trace::Candidate;
 use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::Mail;
+use crate::world::control::repair::Repairing;
 use crate::world::scheduler::dispatch::Dispatcher;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -39,6 +40,9 @@ pub(in crate::world) struct Replica {
     /// `None` while it is down.
     pub process: Option<Process>,
     pub disk: Disk,
+    /// True from a failed checksum until it starts.
+    pub halted: bool,
+    pub repairing: Option<Repairing>,
     /// What waits for the disk, oldest first.
     pub held: VecDeque<Held>,
     pub paused: bool,
@@ -115,6 +119,8 @@ impl ControlNode {
             region,
             process: None,
             disk: Disk::new(sync),
+            halted: false,
+            repairing: None,
             held: VecDeque::new(),
             paused: false,
             delay: Duration::ZERO,

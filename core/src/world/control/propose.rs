@@ -10,7 +10,9 @@ use crate::consensus::{Admission, Index, Stamp, Term};
 use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::stats::Sample;
-use crate::trace::{AnySink, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation, Why};
+use crate::trace::{
+    AnySink, DiskEvent, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation, Why,
+};
 use crate::world::World;
 use crate::world::control::node::ControlNode;
 use crate::world::network::message::{Body, Stopped};
@@ -29,6 +31,8 @@ pub(in crate::world) struct Grounds {
     pub stopped: Stopped,
     /// Which client asked for it, and as which of its own.
     pub stamp: Stamp,
+    /// The reported result is not what the task computed.
+    pub corrupted: bool,
 }
 
 impl Grounds {
@@ -105,7 +109,13 @@ impl World {
                     None => cause,
                 }
             }
-            Command::Finish { task, node, .. } => self.note_finished(control, task, node, attempt, cause, sink),
+            Command::Finish { task, node, .. } => {
+                let told = self.note_finished(control, task, node, attempt, cause, sink);
+                if grounds.corrupted {
+                    self.note_disk(site, DiskEvent::WrongResultAccepted { task, node }, told, sink);
+                }
+                told
+            }
             Command::Return { task, .. } => {
                 let reason = returned(grounds);
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
@@ -216,7 +226,7 @@ impl World {
     ) {
         let grounds = Grounds::of(cause);
         match *body {
-            Body::Report { task, attempt } => {
+            Body::Report { task, attempt, .. } => {
                 self.propose(control, Command::Finish { task, node, attempt }, grounds, sink);
             }
             Body::Returned { task, attempt, remaining, stopped } => {

@@ -2,7 +2,7 @@
 
 use crate::clock::Duration;
 use crate::consensus::{Protocol as _, Request, RequestId};
-use crate::ids::ReplicaId;
+use crate::ids::{ReplicaId, Seq};
 use crate::pending::TimerId;
 use crate::scenario::{FOLLOWER, Input, LEADER, OTHERS, Slow, Way};
 use crate::trace::{AnySink, EventKind, Site};
@@ -22,7 +22,9 @@ impl World {
             Some(found.unwrap_or_else(|| Err(format!("there is no control node {name:?}"))))
         };
         match input {
-            Input::Crash(name) => health(name, Replica::is_up, "is down already"),
+            Input::Crash(name) => {
+                health(name, |replica| replica.is_up() || replica.repairing.is_some(), "is down already")
+            }
             Input::Restart(name) => health(name, |replica| !replica.is_up(), "is not down"),
             Input::Pause(name) => health(name, Replica::is_well, "is down or paused already"),
             Input::Resume(name) => health(name, |replica| replica.paused, "is not paused"),
@@ -131,6 +133,7 @@ impl World {
     }
 
     fn crash_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        self.stop_repair(control);
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let lost = replica.unsynced();
         let timers = std::mem::take(&mut replica.timers);
@@ -159,7 +162,16 @@ impl World {
     }
 
     fn restart_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
-        let cause = self.emit(sink, Site::Control(control), None, EventKind::ReplicaRestarted);
+        match self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.disk.damaged.is_empty()) {
+            true => self.start_replica(control, None, sink),
+            false => self.restart_damaged(control, sink),
+        }
+    }
+
+    /// A node starts from a disk that it takes for intact.
+    pub(in crate::world) fn start_replica(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        self.change(control, |replica| replica.halted = false);
+        let cause = self.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
         self.boot(control, cause, sink);
     }
 

@@ -46,6 +46,8 @@ impl World {
                 Some(Err(format!("a rate of {rate} for {node}: expected 0.1 to 10")))
             }
             Input::LyingDisk { node, writes } => Some(self.check_lie(node, *writes)),
+            Input::CorruptDisk { node, back } => Some(self.check_corruption(node, *back)),
+            Input::CorruptResults(name) => Some(self.check_results(name)),
             Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(known(node)),
             Input::FillDisk(name) => Some(disk(name, false, "is full already")),
             Input::FreeDisk(name) => Some(disk(name, true, "is not full")),
@@ -98,6 +100,10 @@ impl World {
                 world.change(node, |replica| replica.disk.lie(*writes));
                 world.emit(sink, Site::Control(node), None, EventKind::DiskLies { writes: *writes });
             }),
+            Input::CorruptDisk { node, back } => {
+                self.with_control(node, |world, node| world.corrupt_disk(node, *back, sink))
+            }
+            Input::CorruptResults(name) => self.node(name).map(|node| self.corrupt_results(node, sink)).is_ok(),
             Input::FillDisk(name) => self.with_control(name, |world, node| {
                 world.change(node, |replica| replica.disk.full = true);
                 world.emit(sink, Site::Control(node), None, EventKind::DiskChanged { full: true });
@@ -171,6 +177,15 @@ impl World {
             Some(lies) if lies == writes && writes == 0 => Err(format!("the disk of {name} tells the truth already")),
             Some(lies) if lies == writes => Err(format!("the disk of {name} lies already")),
             Some(_) => Ok(()),
+        }
+    }
+
+    fn check_corruption(&self, name: &str, back: u32) -> Result<(), String> {
+        let replica = self.control(name).and_then(|id| self.controls[id.index()].replica.as_ref());
+        match replica.map(|replica| replica.disk.corruptible(back)) {
+            None => Err(format!("there is no control node {name:?}")),
+            Some(None) => Err(format!("the disk of {name} has no entry to corrupt there")),
+            Some(Some(_)) => Ok(()),
         }
     }
 

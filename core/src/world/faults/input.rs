@@ -213,6 +213,9 @@ impl World {
         let boot = worker.boot;
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
         self.on_health_changed(node, cause, sink);
+        if !self.results_of(node).is_empty() {
+            self.read_results(node, cause, sink);
+        }
         self.tell(node, Body::Hello { boot }, cause, sink);
         self.start_beating(node);
     }

@@ -16,18 +16,39 @@ use crate::scenario::Input;
 use crate::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
 use crate::world::control::host::Message;
 use crate::world::control::inbox::Mail;
+use crate::world::control::repair::Repair;
 use crate::world::network::link::{InFlight, WAY};
 use crate::world::{Timer, World};
 
 /// How much later a lost message arrives on an ordered link.
 const RESEND: Duration = Duration::from_millis(40);
 
+/// What one control node says to another.
+#[derive(Clone)]
+pub(in crate::world) enum Content {
+    Protocol(Message),
+    Repair(Box<Repair>),
+}
+
+impl Content {
+    pub fn kind(&self) -> MessageKind {
+        match self {
+            Self::Protocol(message) => MessageKind::between_replicas(message.name()),
+            Self::Repair(repair) => MessageKind::Repair(repair.kind()),
+        }
+    }
+
+    pub fn grants(&self) -> Option<bool> {
+        if let Self::Protocol(message) = self { message.grants() } else { None }
+    }
+}
+
 /// A message on its way from one control node to another.
 #[derive(Clone)]
 pub(in crate::world) struct Packet {
     pub from: ReplicaId,
     pub to: ReplicaId,
-    pub message: Message,
+    pub content: Content,
     /// The event that sent it.
     pub sent_as: Option<Seq>,
     pub sent: Time,
@@ -105,7 +126,7 @@ impl World {
         &mut self,
         from: ReplicaId,
         to: ReplicaId,
-        message: Message,
+        content: Content,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -139,12 +160,12 @@ impl World {
             *last = due;
         }
         let cut = self.network.is_cut(Site::Control(from), Site::Control(to)).then_some(DropReason::Cut);
-        let what = MessageKind::between_replicas(message.name());
+        let what = content.kind();
         let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
         let sent_as = self.emit(sink, Site::Control(from), cause, kind);
         let Some(plane) = &mut self.plane else { return };
         let timer = TimerId::NONE;
-        let packet = Packet { from, to, message, sent_as, sent: self.now, due, timer, lost: cut.or(lost) };
+        let packet = Packet { from, to, content, sent_as, sent: self.now, due, timer, lost: cut.or(lost) };
         let crowded = u32::from(*plane.packets.crowd(from, to)) >= WAY;
         if crowded {
             let (message, reason) = (sent_as.unwrap_or_default(), DropReason::Full);
@@ -186,21 +207,26 @@ impl World {
         }
     }
 
+    /// Whether a node would take this in: one under repair hears nothing of the protocol.
+    pub(in crate::world) fn hears(&self, control: ReplicaId, content: &Content) -> bool {
+        let replica = self.controls[control.index()].replica.as_ref();
+        replica.is_some_and(|it| it.is_up() || (it.repairing.is_some() && matches!(content, Content::Repair(_))))
+    }
+
     /// A packet is due.
     #[inline(never)]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(Packet { from, to, message: content, sent_as, lost, .. }) =
+        let Some(Packet { from, to, content, sent_as, lost, .. }) =
             self.plane.as_mut().and_then(|plane| plane.packets.take(slot))
         else {
             return;
         };
-        let (site, what) = (Site::Control(to), MessageKind::between_replicas(content.name()));
+        let (site, what) = (Site::Control(to), content.kind());
         let message = sent_as.unwrap_or_default();
-        let Some(replica) = &self.controls[to.index()].replica else { return };
         let reason = match () {
             () if lost.is_some() => lost,
             () if self.network.is_cut(Site::Control(from), site) => Some(DropReason::Cut),
-            () if !replica.is_up() => Some(DropReason::ReceiverDown),
+            () if !self.hears(to, &content) => Some(DropReason::ReceiverDown),
             () if self.is_full(site) => Some(DropReason::Full),
             () => None,
         };
@@ -209,6 +235,12 @@ impl World {
             return;
         }
         let cause = self.emit(sink, site, sent_as, EventKind::MessageDelivered { message, what });
-        self.receive(to, Mail::Packet { from, message: content, cause }, sink);
+        match content {
+            Content::Protocol(message) => self.receive(to, Mail::Packet { from, message, cause }, sink),
+            Content::Repair(repair) if self.is_reachable(site) => {
+                self.receive(to, Mail::Repair { from, repair, cause }, sink)
+            }
+            Content::Repair(repair) => self.on_repair(to, from, *repair, cause, sink),
+        }
     }
 }

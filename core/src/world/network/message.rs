@@ -29,6 +29,8 @@ pub(in crate::world) enum Body {
     Report {
         task: TaskId,
         attempt: u32,
+        /// The result is not what the task computed. Only the world knows.
+        corrupted: bool,
     },
     Returned {
         task: TaskId,

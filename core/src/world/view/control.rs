@@ -3,7 +3,7 @@
 use crate::consensus::{Alarm, Boot, Index, LOG_SHOWN, Named as _, Outbox, Payload, Protocol as _, Purpose, Role};
 use crate::ids::ReplicaId;
 use crate::ledger::{Command, Deed};
-use crate::trace::{MessageKind, Site};
+use crate::trace::Site;
 use crate::view::{ControlTally, ControlView, EntryKind, EntryView, Health, MessageView, TimerView};
 use crate::world::World;
 use crate::world::control::host::Process;
@@ -66,6 +66,10 @@ impl World {
             disk_lies: replica.disk.lies(),
             disk_owes: replica.disk.owes(),
             disk_forgot: replica.disk.forgotten,
+            disk_corrupted: replica.disk.damaged.iter().map(|(index, _)| *index).collect(),
+            disk_misread: replica.disk.misread,
+            disk_truncated: replica.disk.truncated,
+            repairing: replica.repairing.is_some(),
             sessions: node.ledger.sessions() as u32,
             open: node.ledger.open().count() as u32,
         })
@@ -75,21 +79,22 @@ impl World {
     pub(in crate::world) fn packet_views(&self) -> impl Iterator<Item = MessageView> {
         let view = move |packet: &datagram::Packet| {
             let (from, to) = (Site::Control(packet.from), Site::Control(packet.to));
-            let lost = packet.lost.is_some() || self.network.is_cut(from, to) || !self.is_reachable(to);
+            let lost =
+                packet.lost.is_some() || self.network.is_cut(from, to) || !self.hears(packet.to, &packet.content);
             MessageView {
                 id: packet.sent_as.unwrap_or_default(),
                 from,
                 to,
                 sent: packet.sent,
                 due: packet.due,
-                what: MessageKind::between_replicas(packet.message.name()),
+                what: packet.content.kind(),
                 task: None,
                 lost,
-                granted: packet.message.grants(),
+                granted: packet.content.grants(),
             }
         };
         let packets = self.plane.iter().flat_map(|plane| plane.packets.iter());
-        packets.filter(|packet| packet.message.name().purpose() != Purpose::Read).map(view)
+        packets.filter(|packet| packet.content.kind().purpose() != Some(Purpose::Read)).map(view)
     }
 }
 

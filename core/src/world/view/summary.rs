@@ -110,6 +110,7 @@ impl World {
             resilience: self.resilience.as_ref().and_then(|state| self.resilience_view(state)),
             elastic: self.resilience.as_ref().and_then(|_| self.elastic_view()),
             batch: self.batch.as_ref().map(|_| self.batch_view()),
+            disks: self.disk_figures(),
             series: self.series(),
             all,
         }
@@ -261,6 +262,7 @@ impl World {
         queue.blocked =
             blocked_views(blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))));
         let post = self.plane.as_ref().map(|plane| &plane.posts[place]);
+        let results = self.results_of(NodeId(place as u16));
         WorkerView {
             id: NodeId(place as u16),
             name: worker.name.to_string(),
@@ -276,6 +278,8 @@ impl World {
             leader: post.map(|post| post.leader),
             term: post.map_or(0, |post| post.term),
             unacknowledged: post.map_or(0, |post| post.unacked.len() as u32),
+            results: results.len() as u32,
+            results_corrupted: results.iter().filter(|kept| kept.corrupted).count() as u32,
             suspected: self.ledger().node(NodeId(place as u16)).down,
             cordoned: self.ledger().node(NodeId(place as u16)).cordoned,
             taints: worker.marks.taints.iter().map(ToString::to_string).collect(),

@@ -3,7 +3,7 @@
 //! A worker remembers the highest term it has heard of: an order of an earlier one comes from a leader that was
 //! deposed and does not know, and is refused. What it has to report it keeps until a leader says that it is recorded,
 //! and repeats to whoever leads next. An order that it has already, under the same attempt number, it does not take
-//! twice. A crash takes all of this but the term, which is on its disk.
+//! twice. A crash takes all of this but the term and the `results`, which are on its disk.
 //!
 //! While something is not acknowledged, a worker asks another control node every [`PATIENCE`]. One that does not lead
 //! names the leader, so that costs a round trip. One that is down names nobody and loses what it is told: the worker goes
@@ -18,6 +18,7 @@ use crate::queue::Item;
 use crate::trace::{AnySink, EventKind, MessageKind, Site};
 use crate::world::network::link::Envelope;
 use crate::world::network::message::Body;
+use crate::world::workers::results::Kept;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 
@@ -46,6 +47,8 @@ pub(in crate::world) struct Post {
     pub term: u32,
     /// What it said and nobody has acknowledged, oldest first.
     pub unacked: Vec<Said>,
+    /// The results among these, in a scenario with `disks.results`.
+    pub results: Vec<Kept>,
     timer: Option<TimerId>,
     /// Whom it asked last, and the leader that it had before; `None` once it was answered.
     asked: Option<(ReplicaId, ReplicaId)>,
@@ -62,7 +65,8 @@ pub(in crate::world) struct Post {
 impl Post {
     /// Forgets what is not on the disk.
     pub fn forget(&mut self) {
-        *self = Self { leader: self.leader, term: self.term, timer: self.timer, ..Self::default() };
+        let results = std::mem::take(&mut self.results);
+        *self = Self { leader: self.leader, term: self.term, timer: self.timer, results, ..Self::default() };
     }
 
     /// Something came from a control node.
@@ -102,7 +106,7 @@ impl Post {
 /// What a worker says and has acknowledged: the attempt, or the start.
 fn about(body: &Body) -> Option<(TaskId, u32)> {
     match *body {
-        Body::Report { task, attempt } | Body::Returned { task, attempt, .. } => Some((task, attempt)),
+        Body::Report { task, attempt, .. } | Body::Returned { task, attempt, .. } => Some((task, attempt)),
         _ => None,
     }
 }
@@ -127,6 +131,11 @@ impl World {
                 post.settle(earlier);
             }
             post.unacked.push(Said { body, told: ReplicaSet::EMPTY.with(post.leader), at: self.now });
+            if let Body::Report { task, attempt, corrupted } = body
+                && plane.disks.is_some_and(|disks| disks.results)
+            {
+                post.results.push(Kept { task, attempt, corrupted });
+            }
             if let Some(attempt) = about(&body) {
                 post.over.push_back(attempt);
                 if post.over.len() > REMEMBERED {
@@ -247,6 +256,7 @@ impl World {
             }
             Body::Ack { task, attempt } => {
                 post.settle(|body| about(body) == Some((task, attempt)));
+                post.results.retain(|kept| (kept.task, kept.attempt) != (task, attempt));
                 false
             }
             Body::Welcome { boot } => {

@@ -215,7 +215,7 @@ impl World {
         let cause = self.emit(sink, Site::Worker(node), started, kind);
         self.arm_shared(node);
         self.forget_boost(node);
-        self.tell(node, Body::Report { task, attempt }, cause, sink);
+        self.tell(node, Body::Report { task, attempt, corrupted: false }, cause, sink);
         let worker = &self.workers[node.index()];
         if !worker.queue.is_empty() || !worker.agent.hosted.is_empty() {
             self.must_schedule(node);

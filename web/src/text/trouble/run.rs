@@ -317,6 +317,9 @@ lines! {
     "no message that was sent as #{message} is on its way", "没有编号为 #{0} 的在途消息";
     "the disk of {name} tells the truth already", "{0} 的磁盘本来就如实报告";
     "the disk of {name} lies already", "{0} 的磁盘已经在谎报写入";
+    "the disk of {name} has no entry to corrupt there", "{0} 的磁盘在该位置没有可损坏的条目";
+    "the disk of {name} has no intact result", "{0} 的磁盘上没有完好的结果";
+    "workers keep no results: expected disks.results", "工作节点不保存结果：需要设置 disks.results";
     "is down or paused", "已宕机或冻结";
     "{name} leads already", "{0} 已经是领导者";
     "nothing is cut", "网络没有切断";
@@ -358,6 +361,7 @@ lines! {
     "expected a replicated control plane in every lane", "每一栏都需要多副本的控制平面";
     "unsupported: the members of this protocol are fixed", "不支持：这个协议的成员是固定的";
     "unsupported: this protocol has no transfer of leadership", "不支持：这个协议不能移交领导权";
+    "unsupported: only the log of Raft can be corrupted", "不支持：只有 Raft 的日志可以被损坏";
     "unsupported: this protocol starts with empty logs", "不支持：这个协议只能从空日志启动";
     "{} with mistake {mistake}", "{0}（故意犯错：{1}）";
 }

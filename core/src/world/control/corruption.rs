@@ -1,0 +1,156 @@
+//! A control node's disk that corrupts entries of the log, and what the node does when it reads them at its restart.
+//!
+//! The reactions are those that Ganesan et al. found in use ("Redundancy Does Not Imply Fault Tolerance", FAST 2017):
+//! believing the data, crashing, and truncating; and the one of Alagappan et al. ("Protocol-Aware Recovery for
+//! Consensus-Based Storage", FAST 2018), which is in `repair`. As there, an entry's index and term are stored apart
+//! from it and stay readable. Only Raft's storage is corrupted, and of it only the entries after the snapshot.
+
+use crate::clock::Time;
+use crate::consensus::{AnyStorage, Entry, Index, Payload, Stamp, Term, raft};
+use crate::ids::{ReplicaId, Seq};
+use crate::ledger::{Command, Ledger};
+use crate::scenario::{Checksums, Disks};
+use crate::trace::{AnySink, DiskEvent, EventKind, Site};
+use crate::view::DiskFigures;
+use crate::world::World;
+use crate::world::control::disk::Disk;
+use std::sync::Arc;
+
+/// The most corrupted entries on one disk.
+const DAMAGED_MAX: usize = 64;
+
+pub(super) type RaftStorage = raft::Storage<Command, Arc<Ledger>>;
+
+/// An entry by its index and term, which name it in every log.
+pub(in crate::world) type EntryId = (Index, Term);
+
+/// The last entry that the snapshot contains.
+pub(super) fn covered(storage: &RaftStorage) -> Index {
+    storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index)
+}
+
+/// Gives one entry of the log another content.
+pub(super) fn overwrite(storage: &mut RaftStorage, index: Index, entry: &Entry<Command>) {
+    let later = (index.0 + 1..).map_while(|later| storage.log.get(Index(later)));
+    let entries = std::iter::once(entry).chain(later).cloned().collect();
+    storage.log.append(index.previous(), entries);
+}
+
+impl Disk {
+    pub(super) fn raft(&self) -> Option<&RaftStorage> {
+        if let AnyStorage::Raft(storage) = &self.storage { Some(storage) } else { None }
+    }
+
+    /// The entry so many before the last, or the first after the snapshot; `None` when it cannot be corrupted.
+    pub fn corruptible(&self, back: u32) -> Option<EntryId> {
+        let storage = self.raft()?;
+        let index = Index(storage.log.last_index().0.saturating_sub(back.into())).max(covered(storage).next());
+        let id = (index, storage.log.get(index)?.term);
+        (self.damaged.len() < DAMAGED_MAX && !self.damaged.contains(&id)).then_some(id)
+    }
+
+    /// Forgets the damage of entries that were overwritten, cut off, or replaced by a snapshot.
+    #[inline(never)]
+    pub(super) fn forget_replaced(&mut self) {
+        let AnyStorage::Raft(storage) = &self.storage else { return self.damaged.clear() };
+        self.damaged.retain(|&(index, term)| index > covered(storage) && storage.log.matches(index, term));
+    }
+
+    /// Puts what a read returns in the place of every damaged entry: a write that no client sent. The original is gone.
+    fn garble(&mut self, now: Time) {
+        let command = Command::Write { sent: now, letter: Some('?') };
+        for (index, term) in self.damaged.clone() {
+            let entry = Entry { term, payload: Payload::Command { stamp: Stamp::default(), command } };
+            self.rewrite(&|storage| overwrite(storage, index, &entry));
+        }
+    }
+}
+
+impl World {
+    /// The scenario's `disks`, or the defaults.
+    pub(in crate::world) fn disks(&self) -> Disks {
+        self.plane.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
+    }
+
+    /// Counts and tells an event about corrupted data, and returns the cause of what follows.
+    #[inline(never)]
+    pub(in crate::world) fn note_disk(
+        &mut self,
+        site: Site,
+        event: DiskEvent,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let counts = &mut self.plane.as_mut()?.disk_counts;
+        match event {
+            DiskEvent::EntryCorrupted { .. } => counts.corrupted += 1,
+            DiskEvent::ResultsCorrupted { results, .. } => counts.corrupted += u64::from(results),
+            DiskEvent::LogTruncated { entries, .. } => counts.truncated += entries,
+            DiskEvent::ResultDiscarded { .. } => counts.discarded_results += 1,
+            DiskEvent::WrongResultAccepted { .. } => counts.wrong_results += 1,
+            _ => {}
+        }
+        self.emit(sink, site, cause, EventKind::Disk(event))
+    }
+
+    /// `None` in a scenario without `disks`.
+    pub(in crate::world) fn disk_figures(&self) -> Option<DiskFigures> {
+        let plane = self.plane.as_ref().filter(|plane| plane.disks.is_some())?;
+        let replicas = self.controls.iter().filter_map(|node| node.replica.as_ref());
+        let down = replicas.filter(|replica| replica.halted).count() as u64;
+        Some(DiskFigures { down, broken: self.counts.broken, ..plane.disk_counts })
+    }
+
+    #[inline(never)]
+    pub(in crate::world) fn corrupt_disk(&mut self, control: ReplicaId, back: u32, sink: &mut AnySink<'_>) {
+        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let disk = &mut replica.disk;
+        let Some(id) = disk.corruptible(back) else { return };
+        disk.damaged.insert(disk.damaged.partition_point(|other| *other < id), id);
+        self.note_disk(Site::Control(control), DiskEvent::EntryCorrupted { index: id.0.0 }, None, sink);
+    }
+
+    /// Restarts a node whose disk has corrupted entries, as far as its reaction lets it.
+    #[inline(never)]
+    pub(in crate::world) fn restart_damaged(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let (site, reaction) = (Site::Control(control), self.disks().checksums);
+        self.stop_repair(control);
+        let Some(replica) = &mut self.controls[control.index()].replica else { return };
+        let Some(&(first, _)) = replica.disk.damaged.first() else { return };
+        replica.disk.garble(self.now);
+        if reaction == Checksums::None {
+            let damaged = std::mem::take(&mut replica.disk.damaged);
+            replica.disk.misread += damaged.len() as u32;
+            let mut cause = None;
+            for (index, _) in damaged {
+                cause = self.note_disk(site, DiskEvent::EntryMisread { index: index.0 }, cause, sink);
+            }
+            return self.start_replica(control, cause, sink);
+        }
+        replica.halted = true;
+        let cause = self.note_disk(site, DiskEvent::ChecksumFailed { index: first.0, reaction }, None, sink);
+        match reaction {
+            Checksums::None | Checksums::Crash => {}
+            Checksums::Truncate => {
+                self.change(control, |replica| replica.disk.truncated += replica.last().since(first.previous()));
+                let cause = self.truncate_log(control, first, cause, sink);
+                self.start_replica(control, cause, sink);
+            }
+            Checksums::Repair => self.repair_next(control, cause, sink),
+        }
+    }
+
+    /// Cuts the entries from `index` on off the log of a node that is down.
+    pub(super) fn truncate_log(
+        &mut self,
+        control: ReplicaId,
+        index: Index,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Option<Seq> {
+        let replica = self.controls[control.index()].replica.as_mut()?;
+        let entries = replica.last().since(index.previous());
+        replica.disk.rewrite(&|storage| _ = storage.log.truncate(index.previous()));
+        self.note_disk(Site::Control(control), DiskEvent::LogTruncated { index: index.0, entries }, cause, sink)
+    }
+}

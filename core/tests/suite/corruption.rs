@@ -1,0 +1,233 @@
+//! Disks that corrupt entries and results, and what each reaction makes of that.
+
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::trace::{DiskEvent, Event, EventKind, Fingerprint, Invariant, Trace};
+use switchyard::view::{DiskFigures, Health, View};
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+struct Run {
+    view: View,
+    trace: Trace,
+}
+
+impl Run {
+    fn of(scenario: &Scenario) -> Self {
+        let mut world = World::new(scenario).unwrap();
+        let mut trace = Trace::new(1_000_000);
+        world.run(Time::NEVER, &mut trace);
+        Self { view: world.view(), trace }
+    }
+
+    fn built_in(key: &str, sets: &[(&str, &str)]) -> Self {
+        Self::of(&builtin::scenario(key).unwrap().with(sets).unwrap())
+    }
+
+    /// Twenty tasks in four seconds under three control nodes that repair; `n1` leads first.
+    fn scripted(params: &str, steps: &[&str]) -> Self {
+        Self::of(&parse(&format!(
+            "version: 1
+control: {{raft: {{nodes: 3{params}}}}}
+disks: {{checksums: repair}}
+nodes: [{{count: 2}}]
+network: {{latency: {{fixed: 5ms}}}}
+workload: [{{arrivals: {{deterministic: {{every: 200ms}}}}, service: {{fixed: 100ms}}, limit: 20}}]
+until: 7s
+script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
+",
+            steps.join("}, {at: ")
+        )))
+    }
+
+    fn disks(&self) -> DiskFigures {
+        self.view.metrics.disks.unwrap()
+    }
+
+    fn broken(&self) -> Option<Invariant> {
+        self.view.broken.map(|violation| violation.invariant)
+    }
+
+    fn first(&self, wanted: fn(DiskEvent) -> bool) -> Option<&Event> {
+        self.trace.iter().find(|event| matches!(event.kind, EventKind::Disk(it) if wanted(it)))
+    }
+
+    fn has_recovered(&self, tasks: u64) -> bool {
+        let all_up = self.view.control.iter().all(|node| node.health == Health::Up);
+        all_up && self.broken().is_none() && self.view.tally.completed == tasks
+    }
+}
+
+fn parse(text: &str) -> Scenario {
+    Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+#[test]
+fn without_checksums_a_node_believes_the_entry_and_logs_differ() {
+    let run = Run::built_in("corrupt-disk", &[("disks.checksums", "none")]);
+    assert_eq!((run.broken(), run.view.control[1].disk_misread), (Some(Invariant::LogMatching), 1));
+    let index = run.view.broken.unwrap().index.0;
+    assert!(run.trace.iter().any(|event| event.kind == EventKind::Disk(DiskEvent::EntryCorrupted { index })));
+}
+
+#[test]
+fn a_node_that_crashes_at_a_checksum_is_safe_and_missed_at_the_next_failure() {
+    let run = Run::built_in("corrupt-disk", &[("disks.checksums", "crash")]);
+    assert_eq!((run.broken(), run.disks().down, run.view.control[1].health), (None, 1, Health::Crashed));
+    assert_eq!(run.view.control[1].disk_corrupted.len(), 1);
+    assert!((40..60).contains(&run.view.tally.completed), "{:?}", run.view.tally);
+}
+
+#[test]
+fn a_node_that_truncates_elects_a_leader_without_committed_entries() {
+    let run = Run::built_in("corrupt-disk", &[("disks.checksums", "truncate")]);
+    assert_eq!(run.broken(), Some(Invariant::LeaderCompleteness));
+    assert!(run.disks().truncated > 20 && run.view.control[1].disk_truncated == run.disks().truncated);
+}
+
+#[test]
+fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
+    let run = Run::built_in("corrupt-disk", &[]);
+    let repaired = run.first(|it| matches!(it, DiskEvent::EntryRepaired { from, .. } if from.0 == 0)).unwrap();
+    assert!((8_010_000..8_400_000).contains(&repaired.at.0), "{repaired:?}");
+    let restarted = run.trace.iter().find(|event| event.kind == EventKind::ReplicaRestarted).unwrap();
+    assert_eq!(restarted.cause, Some(repaired.seq));
+    assert_eq!((run.broken(), run.disks().down, run.view.tally.completed), (None, 0, 70));
+}
+
+/// All three crash, each with the entry so many before its last corrupted.
+fn all_damaged(backs: [u32; 3]) -> Run {
+    let steps = (1..).zip(backs).flat_map(|(node, back)| {
+        [
+            format!("2.18s, crash: n{node}"),
+            format!("2.3s, corrupt_disk: {{node: n{node}, back: {back}}}"),
+            format!("2.5s, restart: n{node}"),
+        ]
+    });
+    let steps: Vec<_> = steps.collect();
+    Run::scripted("", &steps.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+#[test]
+fn nodes_that_are_all_damaged_repair_each_other() {
+    let run = all_damaged([3, 6, 9]);
+    assert!(run.has_recovered(20) && run.disks().repaired == 3, "{:?}", run.disks());
+}
+
+#[test]
+fn without_an_intact_copy_the_nodes_wait() {
+    let run = all_damaged([1_000; 3]);
+    assert_eq!((run.broken(), run.disks().down, run.disks().repaired), (None, 3, 0));
+    assert!(run.view.control.iter().all(|node| node.repairing));
+}
+
+#[test]
+fn an_entry_that_was_never_committed_is_cut_off_on_the_word_of_the_leader() {
+    let steps = ["1s, partition: [[n1], [n2, n3]]", "1.01s, write: A", "1.1s, crash: n1", "1.2s, heal: all"];
+    let run = Run::scripted("", &[&steps[..], &["2s, corrupt_disk: {node: n1}", "3s, restart: n1"]].concat());
+    assert!(run.first(|it| matches!(it, DiskEvent::EntryUncommitted { .. })).is_some());
+    assert!(run.has_recovered(20) && run.disks().truncated == 1, "{:?}", run.disks());
+}
+
+#[test]
+fn an_entry_that_the_peers_have_compacted_comes_with_a_snapshot() {
+    let steps = ["500ms, crash: n3", "600ms, corrupt_disk: {node: n3}", "5s, restart: n3"];
+    let run = Run::scripted(", snapshot_entries: 20", &steps);
+    assert!(run.first(|it| matches!(it, DiskEvent::SnapshotFetched { .. })).is_some());
+    assert!(run.has_recovered(20) && run.disks().repaired == 1, "{:?}", run.disks());
+}
+
+#[test]
+fn a_snapshot_of_its_own_replaces_a_corrupted_entry_before_it_is_read() {
+    let steps = ["1s, corrupt_disk: {node: n3, back: 2}", "2s, snapshot: n3", "3s, crash: n3", "4s, restart: n3"];
+    let run = Run::scripted("", &steps);
+    assert!(run.first(|it| matches!(it, DiskEvent::ChecksumFailed { .. })).is_none());
+    assert!(run.has_recovered(20) && run.disks().corrupted == 1);
+}
+
+#[test]
+fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them() {
+    let outcome = |sets: &[(&str, &str)]| {
+        let run = Run::built_in("corrupt-result", sets);
+        assert!(run.has_recovered(2) && run.view.workers.iter().all(|worker| worker.results == 0));
+        (run.disks().wrong_results, run.disks().discarded_results, run.view.tally.requeued)
+    };
+    assert_eq!(outcome(&[("disks.checksums", "none")]), (1, 0, 0));
+    assert_eq!(outcome(&[]), (0, 1, 1));
+    assert_eq!(outcome(&[("disks.results", "false")]), (0, 0, 2));
+}
+
+/// Crashes, partitions and snapshots for six seconds, beside `more` faults and a `script`.
+fn storm(seed: u64, checksums: &str, more: &str, script: &str) -> Scenario {
+    let (nodes, snapshots) = (3 + seed % 2 * 2, [10, 1_000][seed as usize / 2 % 2]);
+    parse(&format!(
+        "version: 1
+seed: {seed}
+control: {{raft: {{nodes: {nodes}, snapshot_entries: {snapshots}, sync: 2ms}}}}
+disks: {{checksums: {checksums}, results: true}}
+nodes: [{{count: 3}}]
+network: {{latency: {{uniform: {{low: 2ms, high: 12ms}}}}}}
+workload: [{{arrivals: {{poisson: {{rate: 6}}}}, service: {{fixed: 100ms}}, limit: 25}}]
+faults: {{random: {{crash: 2, partition: 0.5, impair: 0.3, worker_crash: 0.5{more}}}, until: 6s, length: 400ms}}
+script: [{script}]
+until: 11s
+"
+    ))
+}
+
+#[test]
+fn with_a_minority_of_disks_corrupting_repair_keeps_every_promise_and_all_tasks_get_done() {
+    let mut repaired = 0;
+    for seed in 0..40 {
+        let step = |step: u64| {
+            let (node, back) = (1 + step % (1 + seed % 2), (seed + step * 7) % 5);
+            format!("{{at: {}ms, corrupt_disk: {{node: n{node}, back: {back}}}}}", step * 250)
+        };
+        let run = Run::of(&storm(seed, "repair", "", &(1..24).map(step).collect::<Vec<_>>().join(", ")));
+        assert!(run.has_recovered(25), "seed {seed}: {:?} {:?} {:?}", run.broken(), run.disks(), run.view.tally);
+        repaired += run.disks().repaired;
+    }
+    assert!(repaired > 100, "{repaired}");
+}
+
+#[test]
+fn with_every_disk_corrupting_only_believing_and_truncating_break_promises() {
+    for (checksums, is_safe) in [("none", false), ("crash", true), ("truncate", false), ("repair", true)] {
+        let breaks = |seed: &u64| {
+            let mut world = World::new(&storm(*seed, checksums, ", corrupt_disk: 3", "")).unwrap();
+            world.run(Time::NEVER, &mut ());
+            world.view().broken.is_some()
+        };
+        let seeds: Vec<_> = (0..24).filter(breaks).collect();
+        assert_eq!(seeds.is_empty(), is_safe, "{checksums}: {seeds:?}");
+    }
+}
+
+#[test]
+fn a_checkpoint_in_the_middle_of_a_repair_goes_on_like_the_run() {
+    let mut world = World::new(&builtin::scenario("corrupt-disk").unwrap()).unwrap();
+    world.run(Time(7_000_000), &mut Fingerprint::default());
+    assert!(world.view().control[1].repairing);
+    let [copy, own] = [world.clone(), world].map(|mut world| {
+        let mut trace = Trace::new(1_000_000);
+        world.run(Time::NEVER, &mut trace);
+        (world.view(), trace.iter().cloned().collect::<Vec<_>>())
+    });
+    assert!(copy == own && own.0 == Run::built_in("corrupt-disk", &[]).view);
+}
+
+#[test]
+fn what_cannot_be_corrupted_is_refused_with_its_place() {
+    for (rest, path) in [
+        ("control: zab\nscript: [{at: 1s, corrupt_disk: {node: n1}}]", "script.0"),
+        ("control: zab\nfaults: {random: {corrupt_disk: 1}, until: 1s}", "faults.random.corrupt_disk"),
+        ("control: raft\nscript: [{at: 1s, corrupt_disk: {node: w1}}]", "script.0.corrupt_disk.node"),
+        ("control: raft\nscript: [{at: 1s, corrupt_results: w1}]", "script.0.corrupt_results"),
+        ("control: raft\ndisks: {checksums: crc}", "disks.checksums"),
+        ("disks: {results: true}", "disks"),
+    ] {
+        assert_eq!(Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{rest}")).unwrap_err().path, path);
+    }
+}
