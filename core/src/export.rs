@@ -11,6 +11,7 @@ pub mod gantt;
 pub mod metrics;
 pub mod ndjson;
 pub mod race;
+mod disks;
 mod elastic;
 mod resilience;
 mod services;

@@ -27,6 +27,7 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     let _ = super::resilience::resilience(&mut out, view);
     let _ = super::elastic::elastic(&mut out, view);
     let _ = super::batch::batch(&mut out, view);
+    let _ = super::disks::disks(&mut out, view);
     let _ = services(&mut out, view);
     let alone = (!view.services.is_empty() || view.metrics.resilience.is_some() || view.metrics.elastic.is_some())
         && view.classes.is_empty();

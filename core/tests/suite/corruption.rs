@@ -162,12 +162,14 @@ fn a_corrupted_result_is_accepted_without_checksums_and_computed_again_with_them
 /// Crashes, partitions and snapshots for six seconds, beside `more` faults and a `script`.
 fn storm(seed: u64, checksums: &str, more: &str, script: &str) -> Scenario {
     let (nodes, snapshots) = (3 + seed % 2 * 2, [10, 1_000][seed as usize / 2 % 2]);
+    let binding = ["early", "late", "late"][seed as usize % 3];
     parse(&format!(
         "version: 1
 seed: {seed}
 control: {{raft: {{nodes: {nodes}, snapshot_entries: {snapshots}, sync: 2ms}}}}
 disks: {{checksums: {checksums}, results: true}}
 nodes: [{{count: 3}}]
+policies: {{binding: {binding}}}
 network: {{latency: {{uniform: {{low: 2ms, high: 12ms}}}}}}
 workload: [{{arrivals: {{poisson: {{rate: 6}}}}, service: {{fixed: 100ms}}, limit: 25}}]
 faults: {{random: {{crash: 2, partition: 0.5, impair: 0.3, worker_crash: 0.5{more}}}, until: 6s, length: 400ms}}
@@ -206,6 +208,21 @@ fn with_every_disk_corrupting_only_believing_and_truncating_break_promises() {
 }
 
 #[test]
+fn a_leader_that_misread_the_end_of_a_task_serves_with_more_on_a_worker_than_fits() {
+    let run = Run::of(&parse(
+        "version: 1
+control: {raft: {nodes: 1}}
+nodes: [{}]
+policies: {binding: late}
+workload: [{tasks: [{arrival: 500ms, work: 500ms}, {arrival: 500ms, work: 3s}]}]
+script: [{at: 2s, crash: n1}, {at: 2s, corrupt_disk: {node: n1, back: 1}}, {at: 2s, restart: n1}]
+until: 3s",
+    ));
+    assert!(run.view.control[0].serving && run.broken().is_some());
+    assert_eq!((run.view.tally.completed, run.view.control[0].open), (1, 2));
+}
+
+#[test]
 fn a_checkpoint_in_the_middle_of_a_repair_goes_on_like_the_run() {
     let mut world = World::new(&builtin::scenario("corrupt-disk").unwrap()).unwrap();
     world.run(Time(7_000_000), &mut Fingerprint::default());
@@ -228,6 +245,6 @@ fn what_cannot_be_corrupted_is_refused_with_its_place() {
         ("control: raft\ndisks: {checksums: crc}", "disks.checksums"),
         ("disks: {results: true}", "disks"),
     ] {
-        assert_eq!(Scenario::parse(&format!("version: 1\nnodes: [{{}}]\n{rest}")).unwrap_err().path, path);
+        assert_eq!(Scenario::parse(&format!("version: 1\nnodes: [{{}}]\nuntil: 2s\n{rest}")).unwrap_err().path, path);
     }
 }

@@ -567,8 +567,14 @@ impl World {
     /// A new leader finds a task given out: it keeps its place on its node.
     pub(in crate::world) fn keep(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
         let Some(item) = self.item(control, task) else { return };
-        let before = Item { attempt: item.attempt - 1, ..item };
-        let held = self.controls[control.index()].dispatcher.reserve(&before, node, self.now);
+        let mut before = Item { attempt: item.attempt - 1, ..item };
+        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let free = dispatcher.nodes[node.index()].free;
+        // A ledger that lost the end of a task to a corrupted entry has more on a node than fits.
+        if dispatcher.late && !free.fits(&dispatcher.need(&item.demand)) {
+            before.demand = Resources::default();
+        }
+        let held = dispatcher.reserve(&before, node, self.now);
         if let Some(task) = self.tasks.get_mut(task) {
             (task.given, task.given_at, task.held) = (item.remaining, self.now, held);
         }

@@ -1,0 +1,14 @@
+//! Corrupted data in a summary.
+
+use crate::view::{DiskFigures, View};
+use std::fmt::{Result, Write as _};
+
+pub(super) fn disks(out: &mut String, view: &View) -> Result {
+    let Some(all) = view.metrics.disks else { return Ok(()) };
+    let DiskFigures { corrupted, repaired, truncated, down, discarded_results, wrong_results, .. } = all;
+    writeln!(
+        out,
+        "disks: {corrupted} corrupted; entries: {repaired} repaired, {truncated} cut off; nodes kept down: {down}"
+    )?;
+    writeln!(out, "corrupted results: {discarded_results} discarded, {wrong_results} accepted\n")
+}
