@@ -56,7 +56,7 @@ fn wrong_words_are_named_with_what_was_expected() {
     assert!(unknown.starts_with(start), "{unknown}");
     wrong_after_node(
         "nodez: 3",
-        "line 3, column 1: there is no field \"nodez\": expected one of version, title, summary, seed, until, control, compare, logs, nodes, \
+        "line 3, column 1: there is no field \"nodez\": expected one of version, title, summary, seed, until, control, compare, logs, disks, nodes, \
          workload, services, policies, network, script, faults, errors, redundancy, alarms, autoscale, data, batch, lanes, expect, notes \
          (did you mean \"nodes\"?)",
     );

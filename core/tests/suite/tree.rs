@@ -188,6 +188,15 @@ fn any_way_through_any_built_in_scenario_leads_to_the_state_of_a_straight_run() 
 }
 
 #[test]
+fn ways_through_runs_with_corrupted_disks_lead_to_the_state_of_a_straight_run() {
+    let mut met = Met::default();
+    for (seed, key) in (0..4).zip(["corrupt-disk", "corrupt-result"].into_iter().cycle()) {
+        wander(key, builtin(key), seed, &mut met);
+    }
+    assert!(met.branches > 0);
+}
+
+#[test]
 fn many_ways_through_the_playground_lead_to_the_state_of_a_straight_run() {
     let mut met = Met::default();
     for seed in 100..112 {

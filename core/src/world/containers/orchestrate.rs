@@ -113,6 +113,10 @@ impl World {
         let Some(demand) = self.demand_of(control, container) else { return };
         let dispatcher = &mut self.controls[control.index()].dispatcher;
         let Some(state) = dispatcher.nodes.get_mut(node.index()) else { return };
+        // A ledger that lost the end of a container to a corrupted entry has more on a node than fits.
+        if !state.free.fits(&demand) && !dispatcher.orchestrator.held.contains_key(&container) {
+            return;
+        }
         if dispatcher.orchestrator.held.insert(container, (node, demand)).is_none() {
             state.free.take(&demand);
         }
