@@ -7,7 +7,6 @@ mod cluster;
 mod input;
 mod lab;
 mod list;
-mod lives;
 mod manual;
 mod output;
 mod progress;

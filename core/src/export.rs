@@ -6,8 +6,11 @@
 pub mod alert_rules;
 mod batch;
 mod control;
+pub mod database;
+pub mod document;
 pub mod funnels;
 pub mod gantt;
+pub mod lives;
 pub mod metrics;
 pub mod ndjson;
 pub mod race;

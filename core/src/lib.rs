@@ -51,7 +51,7 @@
 //! | [`race`] | the same tasks under several policies, side by side, and at rising load |
 //! | [`cost`] | the same system with more or fewer workers, and what it costs in messages |
 //! | [`exercise`] | what a learner has to bring about, and codes that prove it |
-//! | [`export`] | traces, tasks, bars and races as text |
+//! | [`export`] | traces, tasks, bars and races as text; a run as the rows of a database |
 //! | [`jobs`] | a table of jobs on one processor under the textbooks' disciplines |
 //! | [`solve`] | textbook exercises: cases in, answers out |
 //! | [`lab`] | stores with their histories, protocols step by step, and the searches for a run that breaks a promise |

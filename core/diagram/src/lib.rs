@@ -44,6 +44,7 @@ pub use chances::{chances, point_of_no_return};
 pub use definition::definition;
 pub use drawing::{Drawing, Options, Stop, Theme, View};
 pub use judged::Judged;
+pub use pen::escaped;
 pub use read::read;
 pub use recording::{Broken, Chance, Mark, Message, Recording, Scale, Span, Tone};
 pub use story::Story;

@@ -3,18 +3,19 @@
 mod drive;
 
 use super::input::{self, Overrides};
-use super::store::{End, Keeper, Origin};
+use super::store::Keeper;
 use super::watch::otlp::Traces;
 use super::watch::{self, Watch};
 use super::{lab, output, progress};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use drive::Run;
-use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::clock::Time;
+use switchyard::export::database::{End, Origin};
+use switchyard::export::document::{Document, MadeBy};
 use switchyard::export::funnels::Funnels;
 use switchyard::export::gantt::Bars;
 use switchyard::export::ndjson::Lines;
@@ -22,9 +23,8 @@ use switchyard::export::shiviz::Clocks;
 use switchyard::export::tasks::Table;
 use switchyard::export::{Report, alert_rules, metrics, summary};
 use switchyard::predicate::Predicate;
-use switchyard::scenario::{Policies, Scenario};
+use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
-use switchyard::view::ControlTally;
 use switchyard::world::World;
 
 #[derive(Args)]
@@ -95,27 +95,6 @@ fn experiment(options: &Options) -> Result<ExitCode> {
         }
         _ => bail!("an experiment is told as text or JSON: for a picture there is switchyard draw"),
     }
-}
-
-/// What `--format json` prints.
-#[derive(Serialize)]
-struct Document<'a> {
-    #[serde(flatten)]
-    report: &'a Report<'a>,
-    /// `None` when `--stop-when` ended the run.
-    claims_met: Option<bool>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    control: Option<&'a ControlTally>,
-    made_by: MadeBy<'a>,
-}
-
-#[derive(Serialize)]
-struct MadeBy<'a> {
-    version: &'static str,
-    source: &'a str,
-    overrides: Vec<(&'a str, &'a str)>,
-    /// At the start.
-    policies: &'a Policies,
 }
 
 pub fn run(options: &Options) -> Result<ExitCode> {
@@ -196,21 +175,18 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
     let json = || {
-        let (version, overrides) = (env!("CARGO_PKG_VERSION"), options.overrides.pairs());
-        let made_by = MadeBy { version, source: &options.scenario, overrides, policies: &found.scenario.policies };
-        let (control, claims_met) =
-            (view.protocol.map(|_| &view.control_tally), (!run.stopped).then(|| report.is_met()));
-        serde_json::to_string_pretty(&Document { report: &report, claims_met, control, made_by }).map(|it| it + "\n")
+        let overrides = options.overrides.pairs();
+        Document::new(&report, &view, MadeBy::new(&options.scenario, &overrides, &found.scenario), run.stopped).text()
     };
     if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
         let text = summary::text(&found.scenario, &view, &report);
-        let end = End { report: &report, text, json: json()?, is_early: run.stopped };
-        let number = keeper.finish(&run.world, run.fingerprint, end)?;
+        let end = End { report: &report, text, json: json(), is_early: run.stopped };
+        let number = keeper.finish(&run.world, run.fingerprint, &end)?;
         writeln!(io::stderr(), "kept as run {number} of {}", file.display())?;
     }
     match options.format {
         Format::Text => out.write_all(summary::text(&found.scenario, &view, &report).as_bytes())?,
-        Format::Json => out.write_all(json()?.as_bytes())?,
+        Format::Json => out.write_all(json().as_bytes())?,
         Format::Metrics => metrics::write(&view.metrics.series, view.now, &mut out)?,
         Format::Ndjson
         | Format::Csv

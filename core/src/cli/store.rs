@@ -2,22 +2,18 @@
 //!
 //! It is written through a write-ahead log, in transactions: readers do not wait, and a kill loses the last batch at most.
 
+mod insert;
 mod keeper;
-mod outages;
-mod rows;
 pub mod show;
 
-pub use keeper::{End, Keeper, Origin};
+pub use keeper::Keeper;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use rusqlite::{Connection, ErrorCode, OpenFlags, TransactionBehavior};
 use std::path::Path;
 use std::time::Duration;
+use switchyard::export::database::{APPLICATION, MIGRATIONS};
 
-/// "SwYd", in the file's header.
-const APPLICATION: i32 = 0x5377_5964;
-/// What leads from each version of the format to the next. The version is the number of steps taken.
-const MIGRATIONS: [&str; 1] = [include_str!("store/1.sql")];
 /// How long a writer waits for another.
 const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -26,9 +22,9 @@ pub fn create(file: &Path) -> Result<Connection> {
     let opened = || -> Result<Connection> {
         let mut db = connect(file, OpenFlags::SQLITE_OPEN_CREATE)?;
         // First, so that a file of another program stays as it is.
-        version(&db)?;
+        version(&db, &MIGRATIONS)?;
         use_log(&db)?;
-        migrate(&mut db)?;
+        migrate(&mut db, &MIGRATIONS)?;
         Ok(db)
     };
     opened().with_context(|| file.display().to_string())
@@ -39,11 +35,11 @@ pub fn open(file: &Path) -> Result<Connection> {
     let opened = || -> Result<Connection> {
         ensure!(file.is_file(), "there is no such file");
         let mut db = connect(file, OpenFlags::empty())?;
-        if version(&db)? == 0 {
+        if version(&db, &MIGRATIONS)? == 0 {
             // A writer was killed before its first transaction: the file holds nothing.
             db = Connection::open_in_memory()?;
         }
-        migrate(&mut db)?;
+        migrate(&mut db, &MIGRATIONS)?;
         Ok(db)
     };
     opened().with_context(|| file.display().to_string())
@@ -72,14 +68,14 @@ fn use_log(db: &Connection) -> Result<()> {
 }
 
 /// The version of the file's format; 0 for an empty file.
-fn version(db: &Connection) -> Result<usize> {
+fn version(db: &Connection, steps: &[&str]) -> Result<usize> {
     let header = "SELECT *, (SELECT count(*) FROM sqlite_schema) FROM pragma_application_id, pragma_user_version";
     let (application, version, tables): (i32, i32, i64) = db.query_row(header, [], |row| row.try_into())?;
     if (application, version, tables) == (0, 0, 0) {
         return Ok(0);
     }
     ensure!(application == APPLICATION && version > 0, "this is a database of another program");
-    let known = MIGRATIONS.len();
+    let known = steps.len();
     ensure!(
         version as usize <= known,
         "its format has version {version}, and this program reads up to {known}: use a newer switchyard"
@@ -87,16 +83,64 @@ fn version(db: &Connection) -> Result<usize> {
     Ok(version as usize)
 }
 
-fn migrate(db: &mut Connection) -> Result<()> {
-    if version(db)? == MIGRATIONS.len() {
+/// Takes the steps that the file lacks: all of them, or none.
+fn migrate(db: &mut Connection, steps: &[&str]) -> Result<()> {
+    if version(db, steps)? == steps.len() {
         return Ok(());
     }
     let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     // Asked again under the lock: another process may have been quicker.
-    for step in &MIGRATIONS[version(&change)?..] {
+    for step in &steps[version(&change, steps)?..] {
         change.execute_batch(step)?;
     }
     change.pragma_update(None, "application_id", APPLICATION)?;
-    change.pragma_update(None, "user_version", MIGRATIONS.len() as i64)?;
+    change.pragma_update(None, "user_version", steps.len() as i64)?;
     Ok(change.commit()?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const RENAME: &str = "ALTER TABLE task_rows RENAME COLUMN late TO missed; ALTER TABLE runs ADD COLUMN note TEXT;
+        UPDATE runs SET note = 'migrated'";
+
+    fn version_1() -> Connection {
+        let db = Connection::open_in_memory().unwrap();
+        db.execute_batch(include_str!("../../tests/suite/store_cli/1.sql")).unwrap();
+        db
+    }
+
+    fn rows(db: &Connection, query: &str) -> Vec<Vec<rusqlite::types::Value>> {
+        let mut query = db.prepare(query).unwrap();
+        let columns = 0..query.column_count();
+        let rows = query.query_map([], |row| columns.clone().map(|column| row.get(column)).collect());
+        rows.unwrap().map(Result::unwrap).collect()
+    }
+
+    #[test]
+    fn a_second_step_is_taken_once_and_leaves_the_rows_whole() {
+        let (old, mut db, steps) = (version_1(), version_1(), [MIGRATIONS[0], RENAME]);
+        for _ in 0..2 {
+            migrate(&mut db, &steps).unwrap();
+        }
+        assert_eq!(version(&db, &steps).unwrap(), 2);
+        for query in ["SELECT * FROM tasks", "SELECT * FROM documents", "SELECT * FROM trials"] {
+            assert!(!rows(&old, query).is_empty() && rows(&db, query) == rows(&old, query), "{query}");
+        }
+        assert_eq!(rows(&db, "SELECT * FROM runs"), rows(&old, "SELECT *, 'migrated' FROM runs"));
+        assert!(version(&db, &steps[..1]).unwrap_err().to_string().contains("use a newer switchyard"));
+    }
+
+    #[test]
+    fn a_step_that_fails_undoes_those_before_it() {
+        let (old, mut db) = (version_1(), version_1());
+        let error =
+            migrate(&mut db, &[MIGRATIONS[0], RENAME, "DELETE FROM task_rows; DROP TABLE missing"]).unwrap_err();
+        assert!(error.to_string().contains("missing"), "{error}");
+        for table in ["pragma_user_version", "sqlite_schema", "runs", "task_rows"] {
+            let query = format!("SELECT * FROM {table}");
+            assert_eq!(rows(&db, &query), rows(&old, &query), "{table}");
+        }
+    }
 }

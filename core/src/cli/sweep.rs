@@ -114,7 +114,7 @@ fn part(text: &str) -> Result<Part, String> {
 pub fn sweep(options: &Options) -> Result<ExitCode> {
     let sweep = Sweep::read(&options.plan)?;
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {
-        options.write(kubernetes::manifest(&sweep, options.parts, image, volume)?.as_bytes())?;
+        output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
         return Ok(ExitCode::SUCCESS);
     }
     let file = options.database();
@@ -136,16 +136,15 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     let conclusion = conclusion::of(&sweep.design, &trials).context("trials are missing")?;
     conclusion.keep(&mut db, trials.sweep).with_context(named)?;
-    options.write(&match options.format {
-        Format::Text => output::harmless(&report::text(&conclusion)).into_bytes(),
+    let text = match options.format {
+        Format::Text => output::harmless(&report::text(&conclusion)),
         Format::Csv => report::csv(&conclusion)?,
-        Format::Json => (output::json(&conclusion)? + "\n").into_bytes(),
+        Format::Json => output::json(&conclusion)? + "\n",
         Format::TrialsCsv => report::trials_csv(&conclusion, &trials)?,
-    })?;
+    };
+    output::write(options.output.as_deref(), &text)?;
     if let Some(file) = &options.chart {
-        let mut out = output::open(Some(file))?;
-        out.write_all(chart::svg(&conclusion).as_bytes())?;
-        out.flush()?;
+        output::write(Some(file), &chart::svg(&conclusion))?;
     }
     match conclusion.first_unmet.filter(|_| !options.no_claims) {
         Some(first) => {
@@ -161,12 +160,6 @@ impl Options {
     fn database(&self) -> PathBuf {
         let ending = self.part.map_or_else(|| "db".to_owned(), |Part { number, of }| format!("{number}-of-{of}.db"));
         self.store.clone().unwrap_or_else(|| self.plan.with_extension(ending))
-    }
-
-    fn write(&self, bytes: &[u8]) -> Result<()> {
-        let mut out = output::open(self.output.as_deref())?;
-        out.write_all(bytes)?;
-        Ok(out.flush()?)
     }
 }
 

@@ -62,6 +62,7 @@ mod solve_protocols;
 mod solve_raft;
 mod spellings;
 mod store_cli;
+mod store_page;
 mod sweep_cli;
 mod tables;
 mod theorems;

@@ -1,7 +1,9 @@
 //! A conclusion as SVG: for each figure, a row for each setting with its mean as a dot and its interval as a line.
 
-use super::conclusion::{Comparison, Conclusion, numbers};
+use super::conclusion::{Comparison, Conclusion};
 use super::report;
+use switchyard::export::database::interval::{Axis, numbers, spread};
+use switchyard_diagram::escaped;
 
 /// Pixels. A letter is at most about so wide.
 const ROW: usize = 24;
@@ -36,14 +38,10 @@ pub fn svg(conclusion: &Conclusion) -> String {
 
 fn panel(comparison: &Comparison, left: usize) -> String {
     let mut svg = format!("<text x='{MARGIN}' font-weight='bold'>{}</text>\n", escaped(&report::headline(comparison)));
-    let ends = || comparison.rows.iter().flat_map(|row| numbers(row.estimate)).flatten();
-    let Some(ticks) = ends().reduce(f64::min).zip(ends().reduce(f64::max)).map(|(low, high)| ticks(low, high)) else {
-        return svg;
-    };
-    let (first, last) = (ticks[0].0, ticks[ticks.len() - 1].0);
-    let x = |value: f64| format!("{:.1}", left as f64 + PLOT as f64 * (value - first) / (last - first));
+    let Some(axis) = Axis::of(comparison.rows.iter().map(|row| row.estimate)) else { return svg };
+    let x = |value: f64| format!("{:.1}", left as f64 + PLOT as f64 * axis.share(value));
     let bottom = ROW * comparison.rows.len() + ROW / 2;
-    for (tick, label) in &ticks {
+    for (tick, label) in axis.ticks() {
         let (x, y) = (x(*tick), bottom + 14);
         svg += &format!("<path d='M{x} 10V{bottom}' stroke='#ddd'/>");
         svg += &format!("<text x='{x}' y='{y}' text-anchor='middle' font-size='11' fill='#555'>{label}</text>\n");
@@ -57,23 +55,7 @@ fn panel(comparison: &Comparison, left: usize) -> String {
             svg += &format!("<path d='M{low} {y}H{high}' stroke='{colour}' stroke-width='2'/>");
         }
         svg.extend(mean.map(|mean| format!("<circle cx='{mean}' cy='{y}' r='4' fill='{colour}'/>")));
-        svg += &format!("<text x='{right}' y='{y}' dy='4'>{}</text>\n", report::spread(row.estimate));
+        svg += &format!("<text x='{right}' y='{y}' dy='4'>{}</text>\n", spread(row.estimate));
     }
     svg
-}
-
-/// Round numbers from `low` or below to `high` or above, with their labels; two at least.
-fn ticks(low: f64, high: f64) -> Vec<(f64, String)> {
-    let least = if high - low > 1e-9 * high.abs() { high - low } else { high.abs().max(1.0) } / 5.0;
-    let power = libm::floor(libm::log10(least));
-    let steps = [1.0, 2.0, 5.0, 10.0].map(|factor| factor * libm::pow(10.0, power));
-    let step = steps.into_iter().find(|step| *step >= least).unwrap_or(least);
-    let (first, digits) = ((low / step).floor(), (-power).max(0.0) as usize);
-    let count = ((high / step).ceil() - first).clamp(1.0, 10.0) as u8;
-    (0..=count).map(|place| (first + f64::from(place)) * step).map(|tick| (tick, format!("{tick:.digits$}"))).collect()
-}
-
-/// XML has no way to write a control character.
-fn escaped(text: &str) -> String {
-    text.replace(char::is_control, " ").replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }

@@ -3,11 +3,13 @@
 //! Settings share their seeds, and so their tasks (common random numbers). The interval of a difference is taken from the
 //! differences under each seed, which vary far less than the figures (Law, Simulation Modeling and Analysis, 10.2 and 11.2).
 
-use super::plan::{self, Design};
+use super::plan;
 use super::trials::Trials;
 use anyhow::Result;
 use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
+use switchyard::export::database::Design;
+use switchyard::export::database::interval::numbers;
 use switchyard::race::{Better, Estimate, Unit};
 
 /// Fewer seeds say too little about their spread to stop on.
@@ -123,12 +125,6 @@ fn compare<'a>(design: &'a Design, trials: &Trials, figure: usize, seeds: usize)
 
 fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
     Estimate::of(&values.flatten().collect::<Vec<_>>())
-}
-
-/// The mean and the ends of the interval.
-pub fn numbers(estimate: Option<Estimate>) -> [Option<f64>; 3] {
-    let end = |end: usize| Some(estimate?.interval?[end]);
-    [estimate.map(|it| it.mean), end(0), end(1)]
 }
 
 impl Conclusion<'_> {

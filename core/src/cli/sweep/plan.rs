@@ -8,12 +8,9 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::path::Path;
+use switchyard::export::database::{Design, SETTINGS_MAX, Stop};
 use switchyard::race::{self, FIGURES, Figure, Setting};
 use switchyard::scenario::{self, Scenario};
-
-/// Every setting's scenario and every trial's figures are in memory.
-const SETTINGS_MAX: usize = 1_000;
-const TRIALS_MAX: usize = 10_000_000;
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -31,28 +28,6 @@ struct Plan {
     figures: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     stop: Option<Stop>,
-}
-
-/// When fewer seeds are enough.
-#[derive(Clone, Copy, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Stop {
-    /// The most that half the interval of the first figure may be, as a share of its mean, in every setting.
-    pub within: f64,
-}
-
-/// What a database keeps of a plan: enough to conclude from its trials. Its fields are a part of the stored format.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct Design {
-    pub title: String,
-    /// Of the program.
-    pub version: String,
-    pub settings: Vec<Setting>,
-    pub figures: Vec<String>,
-    /// In decimal: JSON's numbers lose digits in many readers.
-    pub first_seed: String,
-    pub seeds: u32,
-    pub stop: Option<Stop>,
 }
 
 pub struct Sweep {
@@ -99,40 +74,11 @@ impl Sweep {
             seeds: plan.seeds,
             stop: plan.stop,
         };
-        design.check()?;
+        design.check().map_err(anyhow::Error::msg)?;
         let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
         let under = |setting: &Setting| under(&base, setting).with_context(|| format!("vary: {}", setting.name));
         let scenarios = design.settings.iter().map(under).collect::<Result<_>>()?;
         Ok(Self { design, scenario: base.to_yaml(), scenarios, figures, plan })
-    }
-}
-
-impl Design {
-    pub fn check(&self) -> Result<()> {
-        let Self { settings, figures, seeds, .. } = self;
-        ensure!((1..=SETTINGS_MAX).contains(&settings.len()), "vary: expected 1 to {SETTINGS_MAX} settings");
-        let most = TRIALS_MAX / settings.len();
-        ensure!((1..=most).contains(&(*seeds as usize)), "seeds: expected 1 to {most}, not {seeds}");
-        let are_distinct = figures.iter().collect::<BTreeSet<_>>().len() == figures.len();
-        ensure!(are_distinct && (1..=1_000).contains(&figures.len()), "figures: expected each once");
-        ensure!(self.first_seed.parse::<u64>().is_ok(), "the first seed is no number");
-        let is_share = |stop: Stop| stop.within > 0.0 && stop.within < 1.0;
-        ensure!(self.stop.is_none_or(is_share), "stop.within: expected a share above 0 and below 1, such as 0.01");
-        Ok(())
-    }
-
-    pub fn trials(&self) -> usize {
-        self.seeds as usize * self.settings.len()
-    }
-
-    pub fn seed(&self, replication: usize) -> u64 {
-        self.first_seed.parse::<u64>().unwrap_or(0).wrapping_add(replication as u64)
-    }
-
-    /// A hash of all that decides what a trial yields. The number of seeds is not in it: a plan can be given more.
-    pub fn key(&self, scenario: &str) -> String {
-        let all = serde_json::json!([self.version, scenario, self.settings, self.figures, self.first_seed]);
-        format!("{:016x}", xxhash_rust::xxh64::xxh64(all.to_string().as_bytes(), 0))
     }
 }
 

@@ -1,10 +1,11 @@
 //! A conclusion as text and as tables.
 
-use super::conclusion::{Comparison, Conclusion, Row, numbers};
+use super::conclusion::{Comparison, Conclusion, Row};
 use super::trials::Trials;
 use crate::cli::output;
 use anyhow::Result;
-use switchyard::race::{Better, Estimate, Unit};
+use switchyard::export::database::interval::{numbers, spread};
+use switchyard::race::{Better, Unit};
 
 pub fn text(conclusion: &Conclusion) -> String {
     let mut text = format!("{}\n{}\n", conclusion.design.title, extent(conclusion));
@@ -42,20 +43,7 @@ pub fn headline(comparison: &Comparison) -> String {
     format!("{}{unit}{verdict}", comparison.figure)
 }
 
-/// A mean with half its interval, to the second digit of that.
-pub fn spread(estimate: Option<Estimate>) -> String {
-    match numbers(estimate) {
-        [Some(mean), _, Some(high)] => {
-            let half = high - mean;
-            let digits = if half > 0.0 { (1.0 - libm::floor(libm::log10(half))).clamp(0.0, 6.0) as usize } else { 4 };
-            format!("{mean:.digits$} ± {half:.digits$}")
-        }
-        [Some(mean), ..] => format!("{mean:.4}"),
-        _ => "-".to_owned(),
-    }
-}
-
-pub fn csv(conclusion: &Conclusion) -> Result<Vec<u8>> {
+pub fn csv(conclusion: &Conclusion) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
     let head = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
     csv.write_record(head.split(','))?;
@@ -65,10 +53,10 @@ pub fn csv(conclusion: &Conclusion) -> Result<Vec<u8>> {
             csv.serialize((figure, setting, seeds, numbers(*estimate), against, numbers(*difference), wins))?;
         }
     }
-    Ok(csv.into_inner()?)
+    Ok(String::from_utf8(csv.into_inner()?)?)
 }
 
-pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials) -> Result<Vec<u8>> {
+pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials) -> Result<String> {
     let mut csv = csv::WriterBuilder::new().has_headers(false).from_writer(Vec::new());
     let figures = design.figures.iter().map(String::as_str);
     csv.write_record(["setting", "seed", "fingerprint", "unmet"].into_iter().chain(figures))?;
@@ -77,5 +65,5 @@ pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials
         let (name, fingerprint) = (&design.settings[setting].name, format!("{:016x}", trial.fingerprint));
         csv.serialize((name, design.seed(replication), fingerprint, &trial.unmet, &trial.values))?;
     }
-    Ok(csv.into_inner()?)
+    Ok(String::from_utf8(csv.into_inner()?)?)
 }

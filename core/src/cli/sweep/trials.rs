@@ -1,8 +1,8 @@
 //! The trials of a sweep, in memory and in the database.
 
-use super::plan::Design;
 use anyhow::{Context as _, Result, ensure};
 use rusqlite::{Connection, TransactionBehavior, params};
+use switchyard::export::database::Design;
 
 /// What came of one setting under one seed.
 #[derive(Clone, PartialEq)]
@@ -28,7 +28,7 @@ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
     let read = |row: rusqlite::Result<(i64, String, String)>| {
         let (number, design, scenario) = row?;
         let design: Design = serde_json::from_str(&design).with_context(|| format!("sweep {number}"))?;
-        design.check().with_context(|| format!("sweep {number}"))?;
+        design.check().map_err(anyhow::Error::msg).with_context(|| format!("sweep {number}"))?;
         Ok((number, design, scenario))
     };
     query.query_map([], |row| row.try_into())?.map(read).collect()

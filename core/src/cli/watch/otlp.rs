@@ -2,11 +2,11 @@
 //!
 //! A task is a span, and each of its attempts a span below it. A request is the root of the tasks that were sent for it.
 
-use crate::cli::lives::{Life, Lives};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use switchyard::clock::Time;
+use switchyard::export::lives::{Life, Lives};
 use switchyard::failure::Failure;
 use switchyard::ids::{RequestId, Seq, TaskId};
 use switchyard::scenario::Scenario;

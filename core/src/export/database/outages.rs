@@ -1,9 +1,9 @@
 //! Stretches of time in which a node was crashed or paused, or no control node was in office.
 
+use crate::clock::Time;
+use crate::ids::ReplicaId;
+use crate::trace::{Event, EventKind, Site};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard::clock::Time;
-use switchyard::ids::ReplicaId;
-use switchyard::trace::{Event, EventKind, Site};
 
 #[derive(Clone, Copy)]
 pub struct Outage {

@@ -1,31 +1,42 @@
 //! Tasks from their arrival to their end, out of the events. Only those that have not been taken are in memory.
 
+use crate::balance::Balance;
+use crate::clock::{Duration, Time};
+use crate::ids::{ClassId, NodeId, TaskId};
+use crate::place::Place;
+use crate::policy::Family;
+use crate::queue::Queue;
+use crate::trace::{Candidate, Event, EventKind, RequeueReason, Rule, Verdict, Why};
+use crate::world::World;
 use std::collections::BTreeMap;
-use switchyard::balance::Balance;
-use switchyard::clock::{Duration, Time};
-use switchyard::ids::{ClassId, NodeId, TaskId};
-use switchyard::place::Place;
-use switchyard::policy::Family;
-use switchyard::queue::Queue;
-use switchyard::trace::{Candidate, Event, EventKind, RequeueReason, Rule, Verdict, Why};
-use switchyard::world::World;
 
 /// What became of a task.
 pub struct Life {
+    /// Its number.
     pub task: TaskId,
+    /// Its name.
     pub name: String,
+    /// Its class.
     pub class: ClassId,
+    /// Its priority.
     pub priority: i32,
+    /// When it arrived.
     pub arrival: Time,
+    /// How much work it is.
     pub work: Duration,
+    /// When it first ran.
     pub first_run: Option<Time>,
     /// How long it ran or did I/O, lost attempts included.
     pub ran: Duration,
+    /// When it was completed or rejected.
     pub end: Option<Time>,
     /// `completed`, `rejected` or `open`.
     pub outcome: &'static str,
+    /// True when it was completed after its deadline.
     pub late: bool,
+    /// Its latest attempt.
     pub last: Option<Attempt>,
+    /// Those before that one, in order.
     pub earlier: Vec<Attempt>,
     /// Where it runs, since when: on two nodes if one of them was given up for dead.
     running: Vec<(NodeId, Time)>,
@@ -34,17 +45,23 @@ pub struct Life {
 
 /// One time that a task was given to a node.
 pub struct Attempt {
+    /// Its number among those of the task.
     pub number: u32,
+    /// The node.
     pub node: NodeId,
+    /// When the task was given to it.
     pub assigned: Time,
+    /// The rule that decided.
     pub why: Why,
     /// The number by which the chosen candidate was compared.
     pub score: Option<i64>,
+    /// When it began to run.
     pub started: Option<Time>,
     /// When and why the task went back to the dispatcher.
     pub requeued: Option<(Time, &'static str)>,
 }
 
+/// The tasks of a run that have not been taken.
 #[derive(Default)]
 pub struct Lives {
     open: BTreeMap<TaskId, Box<Life>>,
@@ -54,6 +71,7 @@ pub struct Lives {
 }
 
 impl Lives {
+    /// Takes note of an event.
     pub fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
         match event.kind {
             EventKind::TaskArrived { task, class, work, priority } => {
@@ -162,6 +180,7 @@ impl Life {
 
 impl Attempt {
     /// The key of the policy that decided.
+    #[must_use]
     pub fn rule(&self) -> &'static str {
         fn key<F: Family>(place: u8) -> &'static str {
             F::TABLE.get(usize::from(place)).map_or(F::NAME, |entry| entry.key)

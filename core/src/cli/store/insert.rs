@@ -1,0 +1,93 @@
+//! Hands the rows of a run to SQLite, a batch in each transaction.
+
+use rusqlite::types::ValueRef;
+use rusqlite::{Connection, Result, TransactionBehavior, params_from_iter};
+use std::ops::Range;
+use switchyard::export::database::{Batch, Cell, Origin, Reached, Table};
+
+/// Rows of one statement: SQLite then opens the table once for all of them.
+const AT_ONCE: usize = 32;
+
+/// Adds a run, as unfinished; its number.
+pub fn run(db: &mut Connection, origin: &Origin) -> Result<i64> {
+    let batch = origin.batch(&Reached::start());
+    let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+    let run = change.query_row("SELECT coalesce(max(run), 0) + 1 FROM runs", [], |row| row.get(0))?;
+    tables(&change, run, &batch)?;
+    change.commit().map(|()| run)
+}
+
+pub fn batch(db: &mut Connection, run: i64, batch: &Batch, reached: &Reached) -> Result<()> {
+    let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+    if batch.cells(Table::Metrics).len() > 0 {
+        change.execute("DELETE FROM metric_rows WHERE run = ?", [run])?;
+    }
+    tables(&change, run, batch)?;
+    change
+        .prepare_cached(
+            "UPDATE runs SET state = ?, reached_us = ?, events = ?, fingerprint = ?, claims_met = ? WHERE run = ?",
+        )?
+        .execute(params_from_iter(reached.cells().into_iter().chain([run.into()]).map(value)))?;
+    change.commit()
+}
+
+fn tables(db: &Connection, run: i64, batch: &Batch) -> Result<()> {
+    for table in Table::all() {
+        let count = batch.cells(table).len() / table.width();
+        let many = count - count % AT_ONCE;
+        for (rows, at_once) in [(0..many, AT_ONCE), (many..count, 1)] {
+            if !rows.is_empty() {
+                Rows { batch, table, rows }.insert(db, run, at_once)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Some rows of one table.
+struct Rows<'a> {
+    batch: &'a Batch,
+    table: Table,
+    rows: Range<usize>,
+}
+
+impl Rows<'_> {
+    /// A column that is equal in all rows is bound once. In a plain run more than half the columns of tasks are.
+    fn insert(&self, db: &Connection, run: i64, at_once: usize) -> Result<()> {
+        let (first, width) = (self.rows.start, self.table.width());
+        let cell = |row: usize, column: usize| self.batch.cell(self.table, row * width + column);
+        let varies =
+            |column: &usize| at_once == 1 || self.rows.clone().any(|row| cell(row, *column) != cell(first, *column));
+        let (varying, equal): (Vec<_>, Vec<_>) = (0..width).partition(varies);
+        let parameter = |place: usize, column: usize| 1 + place * width + column;
+        let row = |place: usize| {
+            let number = |column| parameter(if equal.contains(&column) { 0 } else { place }, column);
+            format!("({run},?{})", (0..width).map(|column| number(column).to_string()).collect::<Vec<_>>().join(",?"))
+        };
+        let (name, values) = (self.table.name(), (0..at_once).map(row).collect::<Vec<_>>().join(","));
+        // Unlike ABORT, FAIL needs no journal for each statement.
+        let conflict = if self.table == Table::Outages { "REPLACE" } else { "FAIL" };
+        let mut insert = db.prepare_cached(&format!("INSERT OR {conflict} INTO {name} VALUES {values}"))?;
+        for &column in &equal {
+            insert.raw_bind_parameter(parameter(0, column), value(cell(first, column)))?;
+        }
+        for start in self.rows.clone().step_by(at_once) {
+            for place in 0..at_once {
+                for &column in &varying {
+                    insert.raw_bind_parameter(parameter(place, column), value(cell(start + place, column)))?;
+                }
+            }
+            insert.raw_execute()?;
+        }
+        Ok(())
+    }
+}
+
+fn value(cell: Cell<'_>) -> ValueRef<'_> {
+    match cell {
+        Cell::Null => ValueRef::Null,
+        Cell::Integer(number) => ValueRef::Integer(number),
+        Cell::Real(number) => ValueRef::Real(number),
+        Cell::Text(text) => ValueRef::Text(text.as_bytes()),
+    }
+}

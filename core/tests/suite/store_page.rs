@@ -1,0 +1,127 @@
+//! The databases of the page and of the command line: each opens what the other writes.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use crate::store_cli::Folder;
+use std::fs;
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard_database::{Contents, Replay, State, Unread, save};
+
+/// Elections, outages, a task that is placed twice, and a claim that does not hold.
+const EVENTFUL: &str =
+    "{version: 1, title: 'eventful 运行', until: 8s, control: {raft: {nodes: 3}}, nodes: [{count: 2}],
+  policies: {detect: {heartbeat: 100ms, timeout: 400ms}},
+  workload: [{arrivals: {poisson: {rate: 20}}, service: {exponential: {mean: 90ms}}}],
+  script: [{at: 3s, crash: w1}, {at: 5s, restart: w1}], expect: {tally.completed: {min: 1000}}}";
+
+fn read(folder: &Folder, file: &str) -> Result<Contents, Unread> {
+    let bytes = |ending: &str| fs::read(folder.0.join(format!("{file}{ending}"))).unwrap_or_default();
+    Contents::read(&bytes(""), &bytes("-wal"))
+}
+
+fn version_1(folder: &Folder, file: &str, change: &str) -> Result<Contents, Unread> {
+    folder.db(file).execute_batch(&[include_str!("store_cli/1.sql"), change].concat()).unwrap();
+    read(folder, file)
+}
+
+#[test]
+fn a_saved_run_has_the_rows_that_the_command_line_writes_and_takes_more() {
+    let folder = Folder::new("saved");
+    folder.write("eventful.yaml", EVENTFUL);
+    let scenarios = [
+        ("eventful.yaml", Scenario::parse(EVENTFUL).unwrap()),
+        ("convoy-fcfs", builtin::scenario("convoy-fcfs").unwrap()),
+    ];
+    for (source, scenario) in scenarios {
+        let [page, line] = ["page", "line"].map(|maker| format!("{source}.{maker}.db"));
+        fs::write(folder.0.join(&page), save(source, &scenario, Time(1_000_000_000)).unwrap()).unwrap();
+        folder.call(&format!("run {source} --store {line}"));
+        let names = folder.rows(&line, "SELECT name FROM sqlite_schema WHERE type != 'index'");
+        let others =
+            ["pragma_application_id, pragma_user_version", "(SELECT type, name, tbl_name, sql FROM sqlite_schema)"];
+        for name in names.lines().chain(others) {
+            let query = format!("SELECT * FROM {name}");
+            assert_eq!(folder.rows(&page, &query), folder.rows(&line, &query), "{source}: {name}");
+        }
+        assert_eq!(folder.ok(&format!("show {page} 1")), folder.ok(&format!("show {line} 1")));
+        assert_eq!(folder.rows(&page, "PRAGMA integrity_check"), "ok");
+        folder.ok(&format!("run convoy-fcfs --store {page}"));
+        assert_eq!(folder.rows(&page, "SELECT count(*), (SELECT * FROM pragma_integrity_check) FROM runs"), "2,ok");
+    }
+    for table in ["earlier_attempts", "event_rows", "role_changes", "outages", "metric_rows", "claims"] {
+        assert_ne!(
+            folder.rows("eventful.yaml.page.db", &format!("SELECT * FROM {table} WHERE run = 1")),
+            "",
+            "{table}"
+        );
+    }
+}
+
+#[test]
+fn a_run_that_is_saved_on_its_way_is_kept_as_stopped_there() {
+    let scenario = Scenario::parse(EVENTFUL).unwrap();
+    let run = &Contents::read(&save("page", &scenario, Time(4_000_000)).unwrap(), &[]).unwrap().runs[&1];
+    assert_eq!((run.state, run.reached, run.claims.len()), (State::Stopped, Time(4_000_000), 0));
+    assert_eq!(run.replay(&Scenario::parse(&run.scenario).unwrap()), Replay::Same);
+}
+
+#[test]
+fn a_kept_run_is_listed_and_another_course_of_it_is_noticed() {
+    let folder = Folder::new("listed");
+    folder.write("eventful.yaml", EVENTFUL);
+    folder.call("run eventful.yaml --seed 18446744073709551615 --store runs.db");
+    let run = &read(&folder, "runs.db").unwrap().runs[&1];
+    assert_eq!((&*run.title, &*run.seed, run.state), ("eventful 运行", "18446744073709551615", State::Finished));
+    assert_eq!(run.claims, [("tally.completed".to_owned(), false)]);
+    let scenario = Scenario::parse(&run.scenario).unwrap();
+    assert_eq!(run.replay(&scenario), Replay::Same);
+    for other in [("seed", "2"), ("until", "9s"), ("until", "7s")] {
+        assert!(matches!(run.replay(&scenario.with(&[other]).unwrap()), Replay::Other(_)), "{other:?}");
+    }
+}
+
+#[test]
+fn a_killed_run_is_read_with_its_log_as_far_as_sqlite_reads_it() {
+    let folder = Folder::new("logged");
+    folder.write("endless.yaml", EVENTFUL);
+    let running = folder.start("run endless.yaml --until 1000h --store runs.db");
+    folder.await_rows("runs.db", "task_rows");
+    drop(running);
+    let run = &read(&folder, "runs.db").unwrap().runs[&1];
+    let found = format!("{},{}", run.reached.0, run.fingerprint);
+    assert_eq!(
+        (run.state, found),
+        (State::Unfinished, folder.rows("runs.db", "SELECT reached_us, fingerprint FROM runs"))
+    );
+}
+
+#[test]
+fn a_sweep_of_version_1_is_read_with_its_winner() {
+    let folder = Folder::new("swept");
+    let sweep = &version_1(&folder, "old.db", "").unwrap().sweeps[&1];
+    let rows = sweep.comparisons[0].rows.iter();
+    let rows: Vec<_> =
+        rows.map(|row| format!("{},{},{}", row.setting, row.estimate.unwrap().mean, u8::from(row.wins))).collect();
+    assert_eq!(
+        (sweep.trials, rows.join("\n")),
+        (4, folder.rows("old.db", "SELECT setting, mean, winner FROM estimates"))
+    );
+}
+
+#[test]
+fn a_file_that_is_no_database_of_this_version_is_told_apart() {
+    let folder = Folder::new("unread");
+    for (file, change, expected) in [
+        ("newer.db", "PRAGMA user_version = 2", Unread::Newer(2)),
+        ("foreign.db", "PRAGMA application_id = 0; PRAGMA user_version = 0", Unread::Foreign),
+        ("design.db", "UPDATE sweeps SET design = '{'", Unread::Damaged),
+        ("tables.db", "DROP TABLE claims", Unread::Damaged),
+    ] {
+        assert_eq!(version_1(&folder, file, change).err(), Some(expected), "{file}");
+    }
+    folder.db("empty.db").execute_batch("PRAGMA journal_mode = WAL").unwrap();
+    assert_eq!(read(&folder, "empty.db").err(), Some(Unread::Empty));
+}

@@ -1,0 +1,13 @@
+//! The database of `switchyard run --store` and `switchyard sweep`, as bytes: for a browser, which has no SQLite.
+//!
+//! [`Contents::read`] lists the runs and sweeps of a file, and [`save`] makes a file of one run. The tables and their rows
+//! are those of [`switchyard::export::database`]; [`sqlite`] is the file format below them.
+
+pub mod sqlite;
+mod contents;
+mod replay;
+mod save;
+
+pub use contents::{Comparison, Contents, Row, Run, State, Sweep, Unread};
+pub use replay::Replay;
+pub use save::{Unsaved, save};

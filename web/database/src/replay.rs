@@ -1,0 +1,58 @@
+//! Whether this version of the program runs a kept run as the version that kept it did.
+
+use crate::contents::{Run, State};
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard::world::World;
+
+/// The page waits for the answer: about as long as for a link into a long run.
+const EVENTS_MAX: u64 = 300_000;
+const STEPS: u64 = 1_000;
+/// Some steps make no event.
+const STEPS_MAX: u64 = 4 * EVENTS_MAX;
+
+/// What came of running it again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Replay {
+    /// The fingerprint is the kept one.
+    Same,
+    /// It is this one.
+    Other(Fingerprint),
+    /// The run is too long to be tried, or does not start.
+    Untried,
+}
+
+impl Run {
+    /// Runs its scenario as far as the run got.
+    #[must_use]
+    pub fn replay(&self, scenario: &Scenario) -> Replay {
+        let world = (self.events <= EVENTS_MAX).then(|| World::new(scenario).ok()).flatten();
+        let Some(mut world) = world else { return Replay::Untried };
+        // A finished run must also have no event after its last.
+        let left = self.events + u64::from(self.state == State::Finished);
+        let mut first = First { left, fingerprint: Fingerprint::default() };
+        let has_ended =
+            (0..STEPS_MAX / STEPS).any(|_| world.run_some(Time::NEVER, STEPS, &mut first) || first.left == 0);
+        match first.fingerprint {
+            _ if !has_ended => Replay::Untried,
+            fingerprint if fingerprint.to_string() == self.fingerprint => Replay::Same,
+            fingerprint => Replay::Other(fingerprint),
+        }
+    }
+}
+
+/// The fingerprint of the first events.
+struct First {
+    left: u64,
+    fingerprint: Fingerprint,
+}
+
+impl Sink for First {
+    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+        if self.left > 0 {
+            self.left -= 1;
+            self.fingerprint.emit(event, candidates);
+        }
+    }
+}

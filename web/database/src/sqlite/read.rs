@@ -1,0 +1,147 @@
+//! Reads a table from its first row to its last. Any bytes give rows or [`Damaged`], in a time linear in their length.
+
+use super::record::{self, Value};
+use super::{
+    APPLICATION_ID, CHANGES, Damaged, HEADER, MAGIC, PAGE_COUNT, PAGE_SIZE, RESERVED, Tree, USER_VERSION, VALID_FOR,
+    log, page_header, u16_at, u32_at,
+};
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// SQLite follows no deeper tree either.
+const DEPTH_MAX: usize = 20;
+
+/// True for the start of a database.
+#[must_use]
+pub fn is_database(head: &[u8]) -> bool {
+    head.starts_with(MAGIC)
+}
+
+/// A database in memory.
+pub struct Reader<'a> {
+    file: &'a [u8],
+    logged: BTreeMap<u32, &'a [u8]>,
+    page_size: usize,
+    /// Invariant: from 480 to `page_size`.
+    usable: usize,
+}
+
+/// Takes the rowid, which is 0 in a table without, and the values.
+type Visit<'v> = dyn FnMut(i64, &[Value]) -> Result<(), Damaged> + 'v;
+
+impl<'a> Reader<'a> {
+    /// A file with its write-ahead log, which may be empty.
+    ///
+    /// # Errors
+    /// The header is not SQLite's, or the file is shorter than it says.
+    pub fn new(file: &'a [u8], log: &'a [u8]) -> Result<Self, Damaged> {
+        let page_size = match u16_at(file, PAGE_SIZE)? {
+            1 => 1 << 16,
+            size => size,
+        };
+        let usable = page_size.saturating_sub((*file.get(RESERVED).ok_or(Damaged)?).into());
+        if !is_database(file) || !page_size.is_power_of_two() || usable < 480 {
+            return Err(Damaged);
+        }
+        let reader = Self { file, logged: log::pages(log, page_size), page_size, usable };
+        let header = reader.page(1)?;
+        let count = u32_at(header, PAGE_COUNT)?;
+        if count > 0 && u32_at(header, CHANGES) == u32_at(header, VALID_FOR) && reader.logged.is_empty() {
+            reader.page(count)?;
+        }
+        Ok(reader)
+    }
+
+    /// `PRAGMA application_id` and `PRAGMA user_version`.
+    ///
+    /// # Errors
+    /// There is no first page.
+    pub fn identity(&self) -> Result<(i32, i32), Damaged> {
+        let header = self.page(1)?;
+        Ok((u32_at(header, APPLICATION_ID)?.cast_signed(), u32_at(header, USER_VERSION)?.cast_signed()))
+    }
+
+    /// True when it has neither tables nor views.
+    ///
+    /// # Errors
+    /// There is no first page.
+    pub fn is_empty(&self) -> Result<bool, Damaged> {
+        let first = self.page(1)?;
+        Ok(first[HEADER] == Tree::Table.flag(true) && u16_at(first, HEADER + 3)? == 0)
+    }
+
+    /// Visits the rows of a table in the order of its key. In a table `WITHOUT ROWID` the key's columns come first.
+    ///
+    /// # Errors
+    /// There is no such table, its pages are damaged, or `visit` says so.
+    pub fn rows(&self, table: &str, visit: &mut Visit) -> Result<(), Damaged> {
+        let mut root = None;
+        self.walk(1, &mut |_, row| {
+            if let [Value::Text("table"), Value::Text(name), _, Value::Integer(page), ..] = *row
+                && name == table
+            {
+                root = u32::try_from(page).ok();
+            }
+            Ok(())
+        })?;
+        self.walk(root.ok_or(Damaged)?, visit)
+    }
+
+    fn walk(&self, root: u32, visit: &mut Visit) -> Result<(), Damaged> {
+        let bytes_left = self.file.len().saturating_add(self.logged.len() * self.page_size);
+        Walk { reader: self, seen: BTreeSet::new(), bytes_left }.tree(root, 0, visit)
+    }
+
+    /// The usable bytes of a page.
+    fn page(&self, number: u32) -> Result<&'a [u8], Damaged> {
+        let stored = || self.file.chunks_exact(self.page_size).nth(number.checked_sub(1)? as usize);
+        Ok(&self.logged.get(&number).copied().or_else(stored).ok_or(Damaged)?[..self.usable])
+    }
+}
+
+/// One pass through a b-tree.
+struct Walk<'a> {
+    reader: &'a Reader<'a>,
+    /// Pages that point in a circle would be read for ever.
+    seen: BTreeSet<u32>,
+    /// Cells that overlap would make more records than the file has room for.
+    bytes_left: usize,
+}
+
+impl<'a> Walk<'a> {
+    fn tree(&mut self, number: u32, depth: usize, visit: &mut Visit) -> Result<(), Damaged> {
+        let (page, start) = (self.page(number)?, if number == 1 { HEADER } else { 0 });
+        let is_leaf = page[start] & 8 != 0;
+        let tree = [Tree::Table, Tree::Index].into_iter().find(|tree| tree.flag(is_leaf) == page[start]);
+        let tree = tree.filter(|_| depth < DEPTH_MAX).ok_or(Damaged)?;
+        for place in 0..u16_at(page, start + 3)? {
+            let mut cell = page.get(u16_at(page, start + page_header(is_leaf) + 2 * place)?..).ok_or(Damaged)?;
+            if !is_leaf {
+                self.tree(u32_at(cell, 0)?, depth + 1, visit)?;
+                cell = &cell[4..];
+            }
+            if is_leaf || tree == Tree::Index {
+                let length = record::length(&mut cell)?;
+                let rowid = if tree == Tree::Table { record::varint(&mut cell)?.cast_signed() } else { 0 };
+                visit(rowid, &record::decode(&self.record(tree, cell, length)?)?)?;
+            }
+        }
+        if is_leaf { Ok(()) } else { self.tree(u32_at(page, start + 8)?, depth + 1, visit) }
+    }
+
+    fn record(&mut self, tree: Tree, cell: &'a [u8], length: usize) -> Result<Cow<'a, [u8]>, Damaged> {
+        self.bytes_left = self.bytes_left.checked_sub(length).ok_or(Damaged)?;
+        let (local, mut link) = cell.split_at_checked(tree.local(length, self.reader.usable)).ok_or(Damaged)?;
+        let mut record = Cow::Borrowed(local);
+        while record.len() < length {
+            link = self.page(u32_at(link, 0)?)?;
+            let more = (length - record.len()).min(link.len() - 4);
+            record.to_mut().extend_from_slice(&link[4..4 + more]);
+        }
+        Ok(record)
+    }
+
+    fn page(&mut self, number: u32) -> Result<&'a [u8], Damaged> {
+        if self.seen.insert(number) { self.reader.page(number) } else { Err(Damaged) }
+    }
+}

@@ -1,0 +1,131 @@
+//! A row as bytes: a header with the serial type of each value, then the values.
+
+use super::Damaged;
+use std::cmp::Ordering;
+
+/// SQLite's own limit, as it is usually compiled.
+const COLUMNS_MAX: usize = 2_000;
+/// The lengths of integers with the serial types 1 to 6.
+const WIDTHS: [usize; 6] = [1, 2, 3, 4, 6, 8];
+
+/// A value of a row.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Value<'a> {
+    /// Nothing.
+    Null,
+    /// An integer. SQLite also stores a whole number of a `REAL` column so.
+    Integer(i64),
+    /// A float.
+    Real(f64),
+    /// A text in UTF-8.
+    Text(&'a str),
+    /// Other bytes.
+    Blob(&'a [u8]),
+}
+
+impl Value<'_> {
+    /// The order of keys, with the collation `BINARY`.
+    pub(super) fn order(&self, other: &Self) -> Ordering {
+        let rank = |value: &Self| match *value {
+            Self::Null => (0, 0.0),
+            Self::Integer(number) => (1, number as f64),
+            Self::Real(number) => (1, number),
+            Self::Text(_) => (2, 0.0),
+            Self::Blob(_) => (3, 0.0),
+        };
+        match (self, other) {
+            (Self::Integer(own), Self::Integer(other)) => own.cmp(other),
+            (Self::Text(own), Self::Text(other)) => own.cmp(other),
+            (Self::Blob(own), Self::Blob(other)) => own.cmp(other),
+            _ => rank(self).partial_cmp(&rank(other)).unwrap_or(Ordering::Equal),
+        }
+    }
+}
+
+pub fn decode(record: &[u8]) -> Result<Vec<Value<'_>>, Damaged> {
+    let mut rest = record;
+    let header = length(&mut rest)?;
+    let mut types = record.get(record.len() - rest.len()..header).ok_or(Damaged)?;
+    let (mut body, mut values) = (&record[header..], Vec::new());
+    while !types.is_empty() {
+        let serial = length(&mut types)?;
+        let mut take = |count: usize| body.split_off(..count).ok_or(Damaged);
+        values.push(match serial {
+            _ if values.len() == COLUMNS_MAX => return Err(Damaged),
+            0 => Value::Null,
+            1..=6 => Value::Integer(signed(take(WIDTHS[serial - 1])?)),
+            7 => Value::Real(f64::from_bits(signed(take(8)?).cast_unsigned())),
+            8 => Value::Integer(0),
+            9 => Value::Integer(1),
+            10 | 11 => return Err(Damaged),
+            _ => match (take((serial - 12) / 2)?, serial % 2) {
+                (bytes, 1) if let Ok(text) = str::from_utf8(bytes) => Value::Text(text),
+                (bytes, _) => Value::Blob(bytes),
+            },
+        });
+    }
+    Ok(values)
+}
+
+pub fn encode(values: &[Value]) -> Vec<u8> {
+    let (mut types, mut body) = (Vec::new(), Vec::new());
+    for value in values {
+        let mut put = |bytes: &[u8], serial: usize| {
+            body.extend_from_slice(bytes);
+            serial
+        };
+        let serial = match *value {
+            Value::Null => 0,
+            Value::Integer(number @ (0 | 1)) => 8 + number as usize,
+            Value::Integer(number) => {
+                let bytes = number.to_be_bytes();
+                let place = WIDTHS.iter().position(|width| signed(&bytes[8 - width..]) == number).unwrap_or(5);
+                put(&bytes[8 - WIDTHS[place]..], place + 1)
+            }
+            // As SQLite stores it.
+            Value::Real(number) if number.is_nan() => 0,
+            Value::Real(number) => put(&number.to_be_bytes(), 7),
+            Value::Text(text) => put(text.as_bytes(), 13 + 2 * text.len()),
+            Value::Blob(bytes) => put(bytes, 12 + 2 * bytes.len()),
+        };
+        put_varint(&mut types, serial);
+    }
+    // The header's length counts the bytes that state it.
+    let own = (1..).find(|own| (types.len() + own) >> (7 * own) == 0).unwrap_or(1);
+    let mut record = Vec::with_capacity(own + types.len() + body.len());
+    put_varint(&mut record, types.len() + own);
+    record.extend(types);
+    record.extend(body);
+    record
+}
+
+/// Takes a varint off the front: up to eight bytes of seven bits, and a ninth of eight.
+pub fn varint(bytes: &mut &[u8]) -> Result<u64, Damaged> {
+    let mut number = 0;
+    for _ in 0..8 {
+        let byte = *bytes.split_off_first().ok_or(Damaged)?;
+        number = number << 7 | u64::from(byte & 0x7f);
+        if byte < 0x80 {
+            return Ok(number);
+        }
+    }
+    Ok(number << 8 | u64::from(*bytes.split_off_first().ok_or(Damaged)?))
+}
+
+/// A varint that counts something in memory.
+pub fn length(bytes: &mut &[u8]) -> Result<usize, Damaged> {
+    varint(bytes)?.try_into().map_err(|_| Damaged)
+}
+
+/// Lengths and counts of what is in memory are below 2^56, so the ninth byte is never needed.
+pub fn put_varint(bytes: &mut Vec<u8>, number: usize) {
+    let groups = (usize::BITS - number.leading_zeros()).div_ceil(7);
+    bytes.extend((1..groups).rev().map(|group| (number >> (7 * group)) as u8 | 0x80));
+    bytes.push(number as u8 & 0x7f);
+}
+
+/// Big-endian, in two's complement.
+fn signed(bytes: &[u8]) -> i64 {
+    let sign = if bytes.first().is_some_and(|first| *first >= 0x80) { -1 } else { 0 };
+    bytes.iter().fold(sign, |number, byte| number << 8 | i64::from(*byte))
+}

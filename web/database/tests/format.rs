@@ -1,0 +1,200 @@
+//! The file format against SQLite itself, in both directions, and against damage.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![allow(clippy::unwrap_used)]
+
+use rusqlite::Connection;
+use rusqlite::types::ValueRef;
+use std::fs;
+use std::path::PathBuf;
+use switchyard::rng::Rng;
+use switchyard_database::sqlite::{Damaged, Reader, Value, Writer};
+
+const PLAIN: &str = "CREATE TABLE plain (number INTEGER, text TEXT UNIQUE, real REAL)";
+const KEYED: &str =
+    "CREATE TABLE keyed (number INTEGER, text TEXT, real REAL, PRIMARY KEY (number, text)) WITHOUT ROWID";
+
+/// A file of one test, in a folder of its own.
+struct Scratch(PathBuf);
+
+impl Scratch {
+    fn new(name: &str) -> Self {
+        let folder = std::env::temp_dir().join(format!("switchyard-format-{name}-{}", std::process::id()));
+        fs::create_dir_all(&folder).unwrap();
+        Self(folder.join("a.db"))
+    }
+
+    fn open(&self) -> Connection {
+        let db = Connection::open(&self.0).unwrap();
+        db.execute_batch("PRAGMA synchronous = OFF").unwrap();
+        db
+    }
+
+    fn bytes(&self, ending: &str) -> Vec<u8> {
+        fs::read(self.0.with_extension(ending)).unwrap()
+    }
+}
+
+impl Drop for Scratch {
+    fn drop(&mut self) {
+        let _ = fs::remove_dir_all(self.0.parent().unwrap());
+    }
+}
+
+/// Integers of every width and both signs, with distinct texts of these lengths.
+fn samples(lengths: impl Iterator<Item = usize>) -> Vec<(i64, String)> {
+    let mut rng = Rng::stream(1, "samples");
+    let sample =
+        |(place, length)| (rng.bits().cast_signed() >> rng.below(64), format!("{place}é{}", "x".repeat(length)));
+    lengths.enumerate().map(sample).collect()
+}
+
+fn rows(samples: &[(i64, String)]) -> Vec<Vec<Value<'_>>> {
+    let real = |number: i64| if number % 3 == 0 { Value::Null } else { Value::Real((number % 1_000) as f64 + 0.5) };
+    samples.iter().map(|(number, text)| vec![Value::Integer(*number), Value::Text(text), real(*number)]).collect()
+}
+
+fn written(samples: &[(i64, String)]) -> Vec<u8> {
+    let mut writer = Writer::default();
+    writer.table("plain", PLAIN, &[&[1]], &rows(samples));
+    writer.table_without_rowid("keyed", KEYED, 2, rows(samples));
+    writer.finish((7, 3)).unwrap()
+}
+
+fn ours(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, Damaged> {
+    let mut rows = Vec::new();
+    Reader::new(file, log)?.rows(table, &mut |_, row| {
+        rows.push(format!("{row:?}"));
+        Ok(())
+    })?;
+    Ok(rows)
+}
+
+fn theirs(db: &Connection, query: &str) -> Vec<String> {
+    let mut query = db.prepare(query).unwrap();
+    let columns = 0..query.column_count();
+    let line = |row: &rusqlite::Row| {
+        let value = |column: usize| match row.get_ref_unwrap(column) {
+            ValueRef::Null => Value::Null,
+            ValueRef::Integer(number) => Value::Integer(number),
+            ValueRef::Real(number) => Value::Real(number),
+            ValueRef::Text(text) => Value::Text(str::from_utf8(text).unwrap()),
+            ValueRef::Blob(bytes) => Value::Blob(bytes),
+        };
+        Ok(format!("{:?}", columns.clone().map(value).collect::<Vec<_>>()))
+    };
+    query.query_map([], line).unwrap().map(Result::unwrap).collect()
+}
+
+fn assert_whole(db: &Connection, what: &str) {
+    assert_eq!(theirs(db, "PRAGMA integrity_check"), ["[Text(\"ok\")]"], "{what}");
+}
+
+#[test]
+fn sqlite_reads_and_changes_trees_of_every_shape() {
+    // Four long keys fill a page: each count ends a level at another place. Then the lengths at which records overflow.
+    let shapes = (0..40).chain(123..128).map(|count| samples(std::iter::repeat_n(960, count)));
+    let edges = [
+        samples(970..1_010),
+        samples(4_030..4_070),
+        samples((0..40).map(|it| it * 517)),
+        samples((0..3_000).map(|it| it % 9)),
+    ];
+    for (place, mut samples) in shapes.chain(edges).enumerate() {
+        let scratch = Scratch::new("shapes");
+        fs::write(&scratch.0, written(&samples)).unwrap();
+        let (db, what) = (scratch.open(), format!("shape {place}"));
+        assert_whole(&db, &what);
+        let lines = |samples: &[_]| rows(samples).iter().map(|row| format!("{row:?}")).collect::<Vec<_>>();
+        assert!(theirs(&db, "SELECT * FROM plain ORDER BY rowid") == lines(&samples), "{what}");
+        samples.sort();
+        assert!(theirs(&db, "SELECT * FROM keyed") == lines(&samples), "{what}");
+        db.execute_batch(
+            "INSERT INTO keyed SELECT number, 'new' || text, real FROM plain; DELETE FROM plain WHERE rowid % 2",
+        )
+        .unwrap();
+        assert_whole(&db, &what);
+    }
+}
+
+#[test]
+fn a_schema_of_any_length_has_its_root_on_the_first_page() {
+    for length in (3_900..4_100).step_by(10).chain([20_000]) {
+        let (scratch, mut writer) = (Scratch::new("schema"), Writer::default());
+        writer.view("long", &format!("CREATE VIEW long AS SELECT length('{}')", "x".repeat(length)));
+        fs::write(&scratch.0, writer.finish((7, 3)).unwrap()).unwrap();
+        let found = theirs(&scratch.open(), "SELECT * FROM long, pragma_application_id, pragma_user_version");
+        assert_eq!(found, [format!("[Integer({length}), Integer(7), Integer(3)]")]);
+        assert_whole(&scratch.open(), &length.to_string());
+    }
+}
+
+#[test]
+fn what_sqlite_writes_is_read_at_every_size_of_page() {
+    for size in [512, 4_096, 65_536] {
+        let scratch = Scratch::new("sizes");
+        let db = scratch.open();
+        db.execute_batch(&format!("PRAGMA page_size = {size}; BEGIN; {PLAIN}; {KEYED}")).unwrap();
+        for (number, text) in samples((0..600).chain([4_061, 17_000, 70_000, 140_000])) {
+            db.execute("INSERT INTO plain VALUES (?1, ?2, nullif(?1 % 5, 0) + 0.25)", (number, text)).unwrap();
+        }
+        db.execute_batch("INSERT INTO keyed SELECT * FROM plain; DELETE FROM keyed WHERE number % 7 = 3; COMMIT")
+            .unwrap();
+        for table in ["plain", "keyed"] {
+            let read = ours(&scratch.bytes("db"), &[], table).unwrap();
+            assert!(read.len() > 500 && read == theirs(&db, &format!("SELECT * FROM {table}")), "{table}, {size}");
+        }
+    }
+}
+
+#[test]
+fn a_log_counts_up_to_its_last_whole_commit() {
+    let scratch = Scratch::new("log");
+    let db = scratch.open();
+    db.execute_batch(&format!("{PLAIN}; PRAGMA journal_mode = WAL")).unwrap();
+    let add = || {
+        db.execute("INSERT INTO plain VALUES (1, hex(zeroblob(3000)) || (SELECT count(*) FROM plain), NULL)", [])
+            .unwrap()
+    };
+    add();
+    add();
+    let (file, mut log) = (scratch.bytes("db"), scratch.bytes("db-wal"));
+    let count = |file: &[u8], log: &[u8]| ours(file, log, "plain").unwrap().len();
+    assert_eq!([count(&file, &[]), count(&file, &log), count(&file, &log[..log.len() - 1])], [0, 2, 1]);
+    *log.last_mut().unwrap() ^= 1;
+    assert_eq!(count(&file, &log), 1);
+    // After a checkpoint the log begins anew, and old frames stay behind the new ones.
+    db.execute_batch("PRAGMA wal_checkpoint(RESTART); DELETE FROM plain WHERE rowid = 2").unwrap();
+    assert_eq!(count(&scratch.bytes("db"), &scratch.bytes("db-wal")), 1);
+}
+
+#[test]
+fn a_damaged_file_gives_rows_or_an_error() {
+    let file = written(&samples((0..24).map(|it| it * 200)));
+    let read = |file: &[u8]| {
+        let reader = Reader::new(file, &[])?;
+        ["plain", "keyed"].into_iter().try_for_each(|table| reader.rows(table, &mut |_, _| Ok(())))
+    };
+    assert_eq!(read(&file), Ok(()));
+    assert!((0..file.len()).step_by(97).all(|length| read(&file[..length]) == Err(Damaged)));
+    let (mut rng, mut refused) = (Rng::stream(1, "damage"), 0);
+    for _ in 0..3_000 {
+        let mut file = file.clone();
+        for _ in 0..6 {
+            // Headers and pointers are at the start of a page, and the cells of interior pages at its end.
+            let page = rng.bits() as usize % (file.len() / 4_096);
+            let at = page * 4_096 + (4_096 - 24 + rng.bits() as usize % if page == 0 { 140 } else { 48 }) % 4_096;
+            file[at] = (rng.bits() as u8) >> rng.below(8);
+        }
+        refused += usize::from(read(&file).is_err());
+    }
+    assert!(refused > 500, "{refused}");
+}
+
+#[test]
+fn a_page_that_is_its_own_child_is_refused() {
+    let mut file = written(&samples(std::iter::repeat_n(960, 20)));
+    let root = file.chunks(4_096).position(|page| page[0] == 5).unwrap();
+    file[root * 4_096 + 8..][..4].copy_from_slice(&(root as u32 + 1).to_be_bytes());
+    assert_eq!(ours(&file, &[], "plain"), Err(Damaged));
+}
