@@ -19,12 +19,14 @@
 //! `saved` lays `saved-sheet` with `save-name`, `save-now`, `saved-said`, `saved-list` and `left-list` of `saved-run`, each with `run-name`, `open-run`, `export-run`, `delete-run`,
 //! `exercise` with `goal` (`data-mark`), `task-node`, `do-{input}`, `task-{queue,balance,place}-policy`, `task-apply`, `task-again`, `code`;
 //! `open-cluster` shows `cluster-view`, whose parts all begin with `cluster-`;
+//! `database-sheet` with `database-run-{n}`, `database-sweep-{n}`, `database-result`, `chart-{figure}`, `database-log`; `database-again`;
 //! while a run is presented `said`, `said-more`, `cue-back`, `cue-on`, `room`, `present`, `blank`;
 //! then `restore`, `import-runs`, `export-runs`; `offer` with `take-offer` and `decline-offer`; where there is room for less, `tab-details` and
 //! `tab-stage`. The `.page` element carries `data-playing`.
 
 mod change;
 mod cluster;
+mod database;
 mod embedding;
 mod jobs;
 mod keeping;
@@ -41,6 +43,7 @@ use crate::background::{Background, News};
 use crate::branches::Branches;
 use crate::cluster::{cluster, leaves_key_to};
 use crate::compare::compare;
+use crate::database::database;
 use crate::editor::Editor;
 use crate::embed::dialog::Dialog;
 use crate::embed::talk::Order;
@@ -312,6 +315,7 @@ impl Component for App {
             Sheet::Embed => html! { <Dialog ..scene.clone() /> },
             Sheet::Palette => html! { <Palette ..scene.clone() /> },
             Sheet::Protocols => html! { <Chooser ..scene.clone() /> },
+            Sheet::Database => database(&scene),
             Sheet::Saved => html! { <Saved ..scene.clone() /> },
         };
         let (embed, task) =

@@ -2,8 +2,8 @@
 //! what it tells, and both ends of the line.
 //!
 //! The worker is a program of its own with the simulation in it (`src/worker.rs`), and is fetched when it is first needed.
-//! Both ends speak JSON texts, which the core reads anyway. Questions about a cluster and their answers travel in arrays
-//! instead, with files beside them: they may be longer than the core's texts. A worker does one job after the other, and is
+//! Both ends speak JSON texts, which the core reads anyway. Questions about a cluster with their files, their answers and
+//! all that is written travel in arrays instead: they may be longer than the core's texts. A worker does one job after the other, and is
 //! ended at any moment: so there is nothing to be tidied up, and cancelling never waits. That, and hearing of it when the worker cannot be loaded, is why this stands on
 //! the browser's own interface and not on `gloo-worker`.
 
@@ -245,7 +245,10 @@ pub fn serve() {
     let on_message = Closure::<dyn FnMut(MessageEvent)>::new(|event: MessageEvent| {
         let Some(text) = event.data().as_string() else { return spawn_local(answer(event.data().unchecked_into())) };
         let outcome = from_text(&text).map_err(|error| error.to_string()).and_then(work);
-        tell(&outcome.unwrap_or_else(News::Failed));
+        match outcome.unwrap_or_else(News::Failed) {
+            News::Written(text) => post(&Array::of1(&text.into())),
+            news => tell(&news),
+        }
     });
     if let Some(scope) = scope() {
         scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));

@@ -47,7 +47,7 @@ pub enum Msg {
 /// What an answer of the worker is for.
 enum Wanted {
     Preview,
-    File(String),
+    File(Data, String),
 }
 
 /// The sheet.
@@ -112,7 +112,7 @@ impl Component for Export {
             }
             Msg::Write(data) => {
                 let name = format!("switchyard-{}.{}", self.moment, data.ending());
-                self.order(cx, data.ending(), Wanted::File(name));
+                self.order(cx, data.ending(), Wanted::File(data, name));
                 return true;
             }
             Msg::Failed(why) => {
@@ -198,7 +198,8 @@ impl Export {
     fn hear(&mut self, news: News) {
         match news {
             News::Written(text) => match self.wanted.pop_front() {
-                Some(Wanted::File(name)) => self.problem = save::text(&text, &name).err(),
+                Some(Wanted::File(Data::Database, name)) => self.problem = save::database(&text, &name).err(),
+                Some(Wanted::File(_, name)) => self.problem = save::text(&text, &name).err(),
                 // Of several that were asked for, the last is the one that is meant.
                 Some(Wanted::Preview) if !self.wanted.iter().any(|next| matches!(next, Wanted::Preview)) => {
                     self.drawn = Some(text.into());

@@ -1,13 +1,16 @@
 //! Files that a person hands to the page, by the picker or by dropping them on it.
 //!
-//! A folder, and files among which is a dump of a Kubernetes cluster, are shown as a cluster. Of other files the first is run.
+//! A folder, and files among which is a dump of a Kubernetes cluster, are shown as a cluster. A database is listed. Of
+//! other files the first is run.
 
 mod folder;
 
 use crate::action::Command;
 use crate::cluster::{Dump, Source};
+use crate::database;
 use js_sys::{Function, Reflect, Uint8Array};
 use switchyard::cluster::{is_dump, is_manifest_name};
+use switchyard_database::sqlite::is_log;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DragEvent, Event, File, FileList, HtmlInputElement};
@@ -41,11 +44,16 @@ pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
     });
 }
 
-/// Opens files as a cluster, or the first of them as a run.
+/// Opens files as a database or a cluster, or the first of them as a run.
 pub fn open(files: Vec<File>, emit: Callback<Command>) {
     spawn_local(async move {
         for file in files.iter().take(FILES_MAX) {
-            if head(file).await.is_some_and(|head| is_dump(&head)) {
+            let Some(head) = head(file).await else { continue };
+            if let Some(command) = database::open(file, &head, &files).await {
+                return emit.emit(command);
+            }
+            // A database may hold the text of a dump, and so may its log.
+            if !is_log(&head) && is_dump(&head) {
                 return emit.emit(as_cluster(files.clone()));
             }
         }

@@ -22,7 +22,7 @@
 //! | [`topbar`], [`lead`], [`stage`], [`inspector`], [`panels`], [`transport`] | the page from top to bottom |
 //! | [`peek`], [`herald`] | what a pointer rests on, and what a screen reader says |
 //! | [`race`], [`protocols`], [`resilience`], [`compare`], [`jobs`], [`cluster`], [`exercise`], [`present`] | views beside the stage or in its place |
-//! | [`menu`], [`palette`], [`help`], [`editor`], [`branches`], [`stops`], [`export`] | sheets over the page |
+//! | [`menu`], [`palette`], [`help`], [`editor`], [`branches`], [`stops`], [`export`], [`database`] | sheets over the page |
 //! | [`still`] | figures as SVG, without a browser |
 //! | [`app`], [`crash_box`] | the root, and what is shown after a panic |
 
@@ -72,6 +72,7 @@ pub mod protocols;
 pub mod resilience;
 pub mod jobs;
 pub mod cluster;
+pub mod database;
 pub mod sheet;
 pub mod editor;
 pub mod export;

@@ -9,6 +9,8 @@ mod frontier;
 mod lane;
 mod sweep;
 
+pub(crate) use figures::figure_label;
+
 use crate::action::{Command, LaneWish};
 use crate::frame::Frame;
 use crate::icons::icon;

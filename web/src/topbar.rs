@@ -98,7 +98,7 @@ fn opener(scene: &Scene) -> Html {
     let onchange = move |event: Event| files::open(files::picked(&event), emit.clone());
     // The menu clicks it: a browser asks for files at a click alone.
     html! {
-        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.json,.gz,.swf,.csv,.dot,.gv,.txt,.switchyard" data-testid="open"
+        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.json,.gz,.swf,.csv,.dot,.gv,.txt,.switchyard,.db,.db-wal" data-testid="open"
             aria-label={scene.say(Text::OpenHint)} {onchange} />
     }
 }

@@ -9,6 +9,7 @@ pub use selection::{Selection, about, about_entry, about_event, subject_of};
 use crate::action::Command;
 use crate::background::{Plan, Sweep};
 use crate::cluster::Dump;
+use crate::database::Opened;
 use crate::embed::Embed;
 use crate::exercise::Task;
 use crate::frame::Frame;
@@ -257,6 +258,8 @@ pub enum Sheet {
     Protocols,
     /// The cluster that is shown, as a link or a file.
     Cluster,
+    /// The runs and sweeps of a database.
+    Database,
 }
 
 /// The race, while the page shows one.
@@ -354,6 +357,8 @@ pub struct Ui {
     pub jobs: Option<Jobs>,
     /// The Kubernetes cluster that stands there.
     pub cluster: Option<Dump>,
+    /// The database that was opened last.
+    pub database: Option<Opened>,
     /// The exercise that the run is for.
     pub task: Option<Rc<Task>>,
     /// The room, while the run is presented.

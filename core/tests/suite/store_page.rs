@@ -101,7 +101,11 @@ fn a_killed_run_is_read_with_its_log_as_far_as_sqlite_reads_it() {
 #[test]
 fn a_sweep_of_version_1_is_read_with_its_winner() {
     let folder = Folder::new("swept");
-    let sweep = &version_1(&folder, "old.db", "").unwrap().sweeps[&1];
+    let sweep =
+        &version_1(&folder, "old.db", "UPDATE trial_rows SET unmet = iif(setting + replication, NULL, 'a claim')")
+            .unwrap()
+            .sweeps[&1];
+    assert_eq!(sweep.unmet, 1);
     let rows = sweep.comparisons[0].rows.iter();
     let rows: Vec<_> =
         rows.map(|row| format!("{},{},{}", row.setting, row.estimate.unwrap().mean, u8::from(row.wins))).collect();

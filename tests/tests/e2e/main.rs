@@ -24,6 +24,7 @@ mod sharing;
 mod resilience;
 mod saving;
 mod export;
+mod database;
 mod elastic;
 mod embed;
 mod snippet;

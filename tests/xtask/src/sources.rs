@@ -11,7 +11,7 @@ use anyhow::Result;
 use crate::{page::hash, sizes};
 
 /// What the playground is made of.
-pub const PLAYGROUND: &[&str] = &["Cargo.lock", "Cargo.toml", "core/src", "web/src", "static"];
+pub const PLAYGROUND: &[&str] = &["Cargo.lock", "Cargo.toml", "core/src", "web/database", "web/src", "static"];
 /// What the whole site is made of.
 pub const SITE: &[&str] =
     &["Cargo.lock", "Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "core", "static", "tests/xtask/src", "web"];

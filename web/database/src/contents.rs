@@ -85,6 +85,8 @@ pub struct Sweep {
     pub design: Design,
     /// How many trials are kept.
     pub trials: usize,
+    /// In how many of them a claim of the scenario does not hold.
+    pub unmet: usize,
     /// In the order of the design; empty until the sweep was concluded.
     pub comparisons: Vec<Comparison>,
 }
@@ -176,12 +178,14 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
     struct Stored {
         design: String,
         trials: usize,
+        unmet: usize,
         estimates: BTreeMap<String, BTreeMap<String, Row>>,
     }
     let design = |row: &[Value]| Ok(Stored { design: text(row, 2)?.to_owned(), ..Stored::default() });
     let mut sweeps = latest(reader, "sweeps", unlisted, design)?;
-    belonging(reader, "trial_rows", &mut sweeps, |sweep, _| {
+    belonging(reader, "trial_rows", &mut sweeps, |sweep, row| {
         sweep.trials += 1;
+        sweep.unmet += usize::from(text(row, 5).is_ok());
         Ok(())
     })?;
     belonging(reader, "estimates", &mut sweeps, |sweep, row| {
@@ -191,7 +195,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         sweep.estimates.entry(text(row, 1)?.to_owned()).or_default().insert(read.setting.clone(), read);
         Ok(())
     })?;
-    let sweep = |(number, Stored { design, trials, mut estimates })| {
+    let sweep = |(number, Stored { design, trials, unmet, mut estimates })| {
         let design: Design = from_text(&design).map_err(|_| Damaged)?;
         design.check().map_err(|_| Damaged)?;
         let comparison = |figure: &String| {
@@ -200,7 +204,7 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
             Some(Comparison { figure: figure.clone(), rows })
         };
         let comparisons = design.figures.iter().filter_map(comparison).collect();
-        Ok((number, Sweep { design, trials, comparisons }))
+        Ok((number, Sweep { design, trials, unmet, comparisons }))
     };
     sweeps.into_iter().map(sweep).collect()
 }

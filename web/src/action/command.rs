@@ -2,6 +2,7 @@
 
 use crate::background::Plan;
 use crate::cluster::Dump;
+use crate::database;
 use crate::jobs::JobsWish;
 use crate::present::PresentWish;
 use crate::saved::offer::Keep;
@@ -123,6 +124,8 @@ pub enum Command {
     Jobs(JobsWish),
     /// Shows a Kubernetes cluster, or the run again.
     Cluster(Option<Dump>),
+    /// Shows a database of runs and sweeps, or begins one of its runs.
+    Database(database::Wish),
     /// Saves runs, and opens those that are kept.
     Keep(Keep),
 }

@@ -205,6 +205,7 @@ impl App {
                 self.ui_mut().banner = Some(Banner::error(title, detail));
             }
             Command::Cluster(dump) => self.change_cluster(cx, dump),
+            Command::Database(wish) => self.change_database(cx, wish),
             Command::Share if self.ui.cluster.is_some() => self.ui_mut().sheet = Sheet::Cluster,
             Command::Share => self.share(),
             Command::Reset => self.begin_again(),
@@ -318,7 +319,7 @@ impl App {
     }
 
     /// Begins another scenario, or says why not. True when it began.
-    fn begin(&mut self, scenario: Result<Scenario, Refusal>, name: &str) -> bool {
+    pub(super) fn begin(&mut self, scenario: Result<Scenario, Refusal>, name: &str) -> bool {
         let lang = self.ui.lang;
         let begun = scenario.and_then(|scenario| {
             self.player.load(scenario).map_err(|message| Refusal { message, path: String::new(), place: None })

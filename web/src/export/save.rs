@@ -1,7 +1,9 @@
 //! Hands files to the person: texts as they are, and figures as dots.
 
 use crate::page;
-use js_sys::Array;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use js_sys::{Array, Uint8Array};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -23,13 +25,27 @@ pub fn address(svg: &str) -> String {
 /// # Errors
 /// Why not, in the browser's words.
 pub fn text(text: &str, name: &str) -> Result<(), String> {
+    part(&JsValue::from_str(text), name)
+}
+
+/// Saves a database, which is given in Base64, under a name.
+///
+/// # Errors
+/// Why not, in the browser's words.
+pub fn database(base64: &str, name: &str) -> Result<(), String> {
+    part(&Uint8Array::from(&STANDARD.decode(base64).map_err(|error| error.to_string())?[..]), name)
+}
+
+/// Saves a text or an array of bytes: one constructor of the browser takes both.
+fn part(content: &JsValue, name: &str) -> Result<(), String> {
     let kind = BlobPropertyBag::new();
     kind.set_type(match name.rsplit('.').next() {
+        Some("db") => "application/vnd.sqlite3",
         Some("svg") => "image/svg+xml",
         Some("html") => "text/html;charset=utf-8",
         _ => "text/plain;charset=utf-8",
     });
-    let parts = Array::of1(&JsValue::from_str(text));
+    let parts = Array::of1(content);
     let blob = Blob::new_with_str_sequence_and_options(&parts, &kind).map_err(|error| said(&error))?;
     file(&blob, name)
 }

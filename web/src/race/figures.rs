@@ -74,6 +74,11 @@ const MEAN: &str = "turnaround_mean";
 /// How many wait now: a figure of a moment, which the core's table of whole runs does not have.
 const WAITING: &str = "waiting";
 
+/// What a race calls the figure with this key, if it shows it.
+pub(crate) fn figure_label(key: &str) -> Option<Text> {
+    [&SHOWN[..], &RESILIENCE, &ELASTIC, &BATCH].into_iter().flatten().find(|(own, _)| *own == key).map(|line| line.1)
+}
+
 /// One figure of all lanes.
 pub(super) struct Line {
     key: &'static str,

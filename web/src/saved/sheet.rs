@@ -160,6 +160,7 @@ impl Component for Saved {
                     if self.saved().next().is_some() {
                         <button class="plain boxed" data-testid="export-runs" onclick={link.callback(|_| Msg::Export(None))}>{ icon("download") }{ scene.say(Text::ExportRuns) }</button>
                     }
+                    { crate::database::way_back(scene) }
                 </footer>
             </Leaf>
         }

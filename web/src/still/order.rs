@@ -3,6 +3,8 @@
 use super::{Dress, Kind, Wish, draw};
 use crate::player::Player;
 use crate::text::{Lang, Text};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
 use std::io;
 use switchyard::clock::Time;
@@ -11,10 +13,11 @@ use switchyard::export::metrics;
 use switchyard::export::ndjson::Lines;
 use switchyard::export::shiviz::Clocks;
 use switchyard::export::tasks::Table;
-use switchyard::link;
 use switchyard::session::Session;
 use switchyard::trace::Sink;
 use switchyard::world::World;
+use switchyard::{builtin, link};
+use switchyard_database::{Unsaved, save};
 
 /// A table or a log of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,11 +32,13 @@ pub enum Data {
     Metrics,
     /// The events with vector clocks, for ShiViz.
     Shiviz,
+    /// What `switchyard run --store` keeps. As the text of an order it is in Base64.
+    Database,
 }
 
 impl Data {
     /// All of them.
-    pub const ALL: [Self; 5] = [Self::Events, Self::Tasks, Self::Bars, Self::Metrics, Self::Shiviz];
+    pub const ALL: [Self; 6] = [Self::Events, Self::Tasks, Self::Bars, Self::Metrics, Self::Shiviz, Self::Database];
 
     /// The end of its file's name.
     #[must_use]
@@ -44,6 +49,7 @@ impl Data {
             Self::Bars => "gantt.csv",
             Self::Metrics => "metrics.csv",
             Self::Shiviz => "shiviz.log",
+            Self::Database => "db",
         }
     }
 
@@ -56,6 +62,7 @@ impl Data {
             Self::Bars => Text::DataBars,
             Self::Metrics => Text::DataMetrics,
             Self::Shiviz => Text::DataShiviz,
+            Self::Database => Text::DataDatabase,
         }
     }
 }
@@ -88,13 +95,13 @@ impl Order {
         let link = link::decode(&self.run).map_err(|error| error.to_string())?;
         let session = Session::with_inputs(link.scenario.clone(), link.inputs().to_vec());
         let session = session.map_err(|problem| problem.to_string())?;
+        let lang = Lang::of_tag(&self.lang);
         if let Some(data) = Data::ALL.into_iter().find(|data| data.ending() == self.what) {
-            return written(data, &session, link.at).map_err(|error| error.to_string());
+            return written(data, &session, link.at, lang).map_err(|error| error.to_string());
         }
         let kind = Kind::ALL.into_iter().find(|kind| kind.key() == self.what);
         let kind = kind.ok_or_else(|| format!("there is no figure {:?}", self.what))?;
         let dress = Dress::ALL.into_iter().find(|dress| dress.key() == self.dress).unwrap_or_default();
-        let lang = Lang::of_tag(&self.lang);
         let wish =
             Wish { kind, lang, dress, width: self.width, caption: self.caption, link: self.link, ..Wish::default() };
         Ok(draw(&mut Player::with(session), link.at, &wish))
@@ -105,8 +112,9 @@ impl Order {
 const STEPS: u64 = 1_000;
 
 /// The data of a run until `at`.
-fn written(data: Data, session: &Session, at: Time) -> io::Result<String> {
-    let mut world = World::new(&session.to_scenario()).map_err(|problem| io::Error::other(problem.to_string()))?;
+fn written(data: Data, session: &Session, at: Time, lang: Lang) -> io::Result<String> {
+    let scenario = session.to_scenario();
+    let mut world = World::new(&scenario).map_err(|problem| io::Error::other(problem.to_string()))?;
     let mut out = Vec::new();
     match data {
         Data::Events => {
@@ -134,6 +142,13 @@ fn written(data: Data, session: &Session, at: Time) -> io::Result<String> {
             go(&mut world, at, &mut clocks, |_, _| ());
             clocks.write(&world, &mut out)?;
         }
+        Data::Database => {
+            return match save(builtin::key_of(&scenario).unwrap_or("page"), &scenario, at) {
+                Ok(file) => Ok(STANDARD.encode(file)),
+                Err(Unsaved::Scenario(problem)) => Err(io::Error::other(problem.to_string())),
+                Err(Unsaved::TooLong) => Err(io::Error::other(lang.say(Text::DatabaseTooLong))),
+            };
+        }
     }
     String::from_utf8(out).map_err(io::Error::other)
 }
@@ -148,7 +163,6 @@ fn go<S: Sink>(world: &mut World, to: Time, sink: &mut S, mut pause: impl FnMut(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::builtin;
 
     fn order(what: &str) -> Order {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();

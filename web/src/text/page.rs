@@ -90,10 +90,12 @@ mod elastic;
 mod batch;
 #[macro_use]
 mod cluster;
+#[macro_use]
+mod database;
 
 /// The last of the chain: it has them all.
 macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience elastic batch cluster gathered] }
+frame! { [stage time inspector panels plane containers events race jobs files embed present protocols resilience elastic batch cluster database gathered] }

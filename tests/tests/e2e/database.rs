@@ -1,0 +1,69 @@
+//! Databases: one that the page saves is the one that is made natively, and one that it opens shows its runs and sweeps.
+
+use anyhow::{Context, Result, anyhow, ensure};
+use switchyard::clock::Time;
+use switchyard::export::database::APPLICATION;
+use switchyard::{builtin, link};
+use switchyard_database::save;
+use switchyard_database::sqlite::Value::{Integer, Null, Real, Text};
+use switchyard_database::sqlite::Writer;
+
+use crate::export::{CATCH, saved};
+use crate::files::open_file;
+use crate::harness::visit;
+
+const DESIGN: &str = r#"{"title":"<b>two</b>","version":"0.1.0","settings":[{"name":"fcfs","sets":[]},{"name":"sjf","sets":[]}],
+    "figures":["wait_mean"],"first_seed":"1","seeds":9,"stop":null}"#;
+
+#[tokio::test]
+async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
+    visit("a_run_is_saved_as_a_database_and_opened_from_it", async |page| {
+        let (scenario, at) = (builtin::scenario("leader-crash").context("it is built in")?, Time(4_000_000));
+        page.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await?;
+        let _: bool = page.ask(CATCH, vec![]).await?;
+        page.type_text("w").await?;
+        let (name, _, size, text) = saved(page, "save-db").await?;
+        let file = save("leader-crash", &scenario, at).map_err(|why| anyhow!("{why:?}"))?;
+        ensure!(size as usize == file.len() && text == String::from_utf8_lossy(&file), "{name} has other bytes");
+
+        page.open("").await?;
+        open_file(page, "cut.db", &file[..file.len() / 2]).await?;
+        page.says("banner", &["cut.db", "cut short"]).await?;
+        open_file(page, "kept.db", &file).await?;
+        page.says("database-run-1", &[&scenario.title, "stopped at 0:04.000"]).await?;
+        page.click("database-run-1").await?;
+        page.says("note", &["Run 1 of kept.db", "the same fingerprint"]).await?;
+        ensure!(page.complaints().await?.is_empty(), "{:?}", page.complaints().await?);
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
+    visit("a_sweep_is_shown_with_its_intervals_and_its_winner", async |page| {
+        let estimate = |setting, mean: f64, difference: [_; 3], wins| {
+            let own = [Integer(1), Text("wait_mean"), Text(setting), Integer(9)];
+            let interval = [mean, mean - 0.5, mean + 0.5].map(Real);
+            [&own[..], &interval, &[Text("sjf")], &difference, &[Integer(wins)]].concat()
+        };
+        let estimates = vec![estimate("fcfs", 4.0, [2.0, 1.75, 2.25].map(Real), 0), estimate("sjf", 2.0, [Null; 3], 1)];
+        // The page reads no SQL.
+        let mut writer = Writer::default();
+        for empty in ["runs", "documents", "claims", "trial_rows"] {
+            writer.table(empty, "", &[], &[]);
+        }
+        writer.table("sweeps", "", &[], &[vec![Null, Text("key"), Text(DESIGN), Text("")]]);
+        writer.table_without_rowid("estimates", "", 3, estimates);
+
+        page.open("").await?;
+        open_file(page, "plan.db", &writer.finish((APPLICATION, 1)).context("it is small")?).await?;
+        page.says("database-sweep-1", &["<b>two</b>", "2 settings"]).await?;
+        page.says("chart-wait_mean", &["sjf is best", "4.00 ± 0.50", "2.00 ± 0.25"]).await?;
+        let dots = "return [...document.querySelectorAll('.db-plot circle')].map((dot) => dot.getAttribute('cx'))";
+        let dots: Vec<String> = page.ask(dots, vec![]).await?;
+        ensure!(dots == ["75.00%", "25.00%"], "on an axis from 1 to 5: {dots:?}");
+        Ok(())
+    })
+    .await
+}

@@ -1,0 +1,48 @@
+//! What wishes about a database change.
+
+use super::App;
+use crate::database::{Wish, clipped};
+use crate::library;
+use crate::text::Text;
+use crate::ui::{Banner, Sheet};
+use switchyard_database::Replay;
+use yew::Context;
+
+impl App {
+    #[inline(never)]
+    pub(super) fn change_database(&mut self, cx: &Context<Self>, wish: Wish) {
+        let ui = self.ui_mut();
+        // A banner would lie under the sheet.
+        (ui.sheet, ui.banner) = (Sheet::None, None);
+        match wish {
+            Wish::Show(opened) => (ui.database, ui.sheet) = (Some(opened), Sheet::Database),
+            Wish::Refuse(name, refusal) => {
+                ui.banner = Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), refusal.told(ui.lang, &name)));
+            }
+            Wish::Run(number) => self.begin_kept(cx, number),
+        }
+    }
+
+    /// Begins a kept run's scenario, and says whether it takes the course that was kept.
+    fn begin_kept(&mut self, cx: &Context<Self>, number: i64) {
+        let (lang, Some(opened)) = (self.ui.lang, self.ui.database.clone()) else { return };
+        let Some(run) = opened.contents.runs.get(&number) else { return };
+        let name = lang.fill(Text::DatabaseRun, &[&number.to_string(), &opened.name]);
+        let scenario = library::parse(&run.scenario);
+        let replay = scenario.as_ref().map_or(Replay::Untried, |scenario| run.replay(scenario));
+        if !self.begin(scenario, &name) {
+            return;
+        }
+        let (version, kept) = (clipped(&run.version), clipped(&run.fingerprint));
+        self.ui_mut().banner = Some(match replay {
+            Replay::Same => return self.say(cx, lang.fill(Text::DatabaseSame, &[&name])),
+            Replay::Other(here) => Banner::error(
+                lang.say(Text::DatabaseOther).to_owned(),
+                lang.fill(Text::DatabaseFingerprints, &[&version, &kept, &here.to_string()]),
+            ),
+            Replay::Untried => {
+                Banner::notice(lang.fill(Text::Opened, &[&name]), lang.fill(Text::DatabaseUntried, &[&version]))
+            }
+        });
+    }
+}
