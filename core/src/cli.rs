@@ -7,6 +7,7 @@ mod cluster;
 mod input;
 mod lab;
 mod list;
+mod made_by;
 mod manual;
 mod output;
 mod progress;

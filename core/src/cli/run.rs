@@ -3,6 +3,7 @@
 mod drive;
 
 use super::input::{self, Overrides};
+use super::made_by::MadeBy;
 use super::store::Keeper;
 use super::watch::otlp::Traces;
 use super::watch::{self, Watch};
@@ -15,7 +16,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::clock::Time;
 use switchyard::export::database::{End, Origin};
-use switchyard::export::document::{Document, MadeBy};
+use switchyard::export::document::Document;
 use switchyard::export::funnels::Funnels;
 use switchyard::export::gantt::Bars;
 use switchyard::export::ndjson::Lines;
@@ -88,7 +89,10 @@ fn experiment(options: &Options) -> Result<ExitCode> {
     let subject = lab::open(&options.scenario, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
-        Format::Text | Format::Json => lab::tell(&subject, options.format == Format::Json, file),
+        Format::Text | Format::Json => {
+            let made_by = MadeBy::new(&options.scenario, &options.overrides, None);
+            lab::tell(&subject, &made_by, options.format == Format::Json, file)
+        }
         Format::EtcdTrace => {
             let trace = subject.etcd_trace().context("only a schedule of Raft has such a trace")?;
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
@@ -115,12 +119,14 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let watch = Watch::new(&options.watching, &found.scenario, &options.scenario, &world)?;
     let keeper = options.keeper(&found.scenario)?;
     found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
+    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&found.scenario));
     let fingerprint = Fingerprint::default();
     let mut run = Run { world, fingerprint, progress, shared: found.shared, stop, stopped: false, keeper, watch };
     match options.format {
         Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.finish(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
             out.write_all(alert_rules::text(&found.scenario.alarms).as_bytes())?;
+            writeln!(out, "# {made_by}")?;
             out.flush()?;
             return Ok(ExitCode::SUCCESS);
         }
@@ -139,7 +145,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             traces.write((&found.scenario, &run.world, run.fingerprint), epoch, &mut out)?;
         }
         Format::Ndjson => {
-            let mut lines = Lines::new(&mut out);
+            let mut lines = Lines::new(made_by.in_ndjson(&mut out)?);
             run.finish(&mut lines, |_, lines| lines.check())?;
         }
         Format::Csv => {
@@ -148,7 +154,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 table.learn_names(world);
                 Ok(())
             })?;
-            table.write(&run.world, &mut out)?;
+            table.write(&run.world, made_by.in_csv(&mut out)?)?;
         }
         Format::GanttCsv => {
             let mut bars = Bars::default();
@@ -156,17 +162,20 @@ pub fn run(options: &Options) -> Result<ExitCode> {
                 bars.learn_names(world);
                 Ok(())
             })?;
-            bars.write(&run.world, &mut out)?;
+            bars.write(&run.world, made_by.in_csv(&mut out)?)?;
         }
         Format::Funnels => {
             let mut funnels = Funnels::default();
             run.finish(&mut funnels, |world, funnels| funnels.tell(world, &mut out))?;
             funnels.finish(&mut out)?;
+            writeln!(out, "{made_by}")?;
         }
         Format::Shiviz => {
             let mut clocks = Clocks::default();
             run.finish(&mut clocks, |_, _| Ok(()))?;
             clocks.write(&run.world, &mut out)?;
+            // ShiViz passes over a line that no clock follows.
+            writeln!(out, "{made_by}")?;
             if clocks.left_out() > 0 {
                 writeln!(io::stderr(), "note: the last {} events are left out: too many clocks", clocks.left_out())?;
             }
@@ -174,20 +183,17 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
-    let json = || {
-        let overrides = options.overrides.pairs();
-        Document::new(&report, &view, MadeBy::new(&options.scenario, &overrides, &found.scenario), run.stopped).text()
-    };
+    let text = || format!("{}{made_by}\n", summary::text(&found.scenario, &view, &report));
+    let json = || Document::new(&report, &view, &made_by.0, run.stopped).text();
     if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
-        let text = summary::text(&found.scenario, &view, &report);
-        let end = End { report: &report, text, json: json(), is_early: run.stopped };
+        let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = keeper.finish(&run.world, run.fingerprint, &end)?;
         writeln!(io::stderr(), "kept as run {number} of {}", file.display())?;
     }
     match options.format {
-        Format::Text => out.write_all(summary::text(&found.scenario, &view, &report).as_bytes())?,
+        Format::Text => out.write_all(text().as_bytes())?,
         Format::Json => out.write_all(json().as_bytes())?,
-        Format::Metrics => metrics::write(&view.metrics.series, view.now, &mut out)?,
+        Format::Metrics => metrics::write(&view.metrics.series, view.now, made_by.in_csv(&mut out)?)?,
         Format::Ndjson
         | Format::Csv
         | Format::GanttCsv

@@ -206,7 +206,7 @@ impl Sink for Recorder {
             self.roles.push((event.seq, event.at, replica, role, term.0));
         }
         if self.all_events || !is_routine(&event.kind) {
-            let json = serde_json::to_string(&Line { event: &event, candidates }).expect("an event is plain data");
+            let json = Line { event: &event, candidates }.json();
             self.batch.add(Table::Events, &row![event.seq.0, event.at, event.kind.task().map(|task| task.0), &json]);
         }
     }
