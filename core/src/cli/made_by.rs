@@ -5,24 +5,18 @@ use super::output;
 use serde::Serialize;
 use std::fmt;
 use std::io::{self, Write};
-use switchyard::scenario::{Policies, Scenario};
+use switchyard::export::document;
+use switchyard::scenario::Scenario;
 
-/// With the scenario, enough to make an output again.
+/// The library's, with the places that it has in the command line's formats.
 #[derive(Serialize)]
-pub struct MadeBy<'a> {
-    version: &'static str,
-    source: &'a str,
-    overrides: Vec<(&'a str, &'a str)>,
-    /// At the start.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    policies: Option<&'a Policies>,
-}
+#[serde(transparent)]
+pub struct MadeBy<'a>(pub document::MadeBy<'a>);
 
 impl<'a> MadeBy<'a> {
     /// `scenario` is `None` for an experiment of the laboratory, which has no policies.
     pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
-        let policies = scenario.map(|scenario| &scenario.policies);
-        Self { version: env!("CARGO_PKG_VERSION"), source, overrides: overrides.pairs(), policies }
+        Self(document::MadeBy::new(source, overrides.pairs(), scenario))
     }
 
     /// The same table of CSV with one more column, `made_by`, which has JSON in its first row. Readers of CSV know no comments.
@@ -40,9 +34,7 @@ impl<'a> MadeBy<'a> {
 /// One line for the end of a text.
 impl fmt::Display for MadeBy<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let sets: String = self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
-        let source = super::input::name(self.source);
-        let line = format!("made by switchyard {} from {source}{sets}", self.version);
+        let line = self.0.line(&super::input::name(self.0.source));
         f.write_str(&output::harmless(&line).replace('\n', " "))
     }
 }

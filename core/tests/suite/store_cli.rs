@@ -141,7 +141,9 @@ fn the_tasks_are_those_of_the_table_and_the_events_those_of_the_trace() {
         let kept = folder.rows("runs.db", &format!("SELECT {columns} FROM tasks WHERE run = {run} ORDER BY task"));
         assert_eq!(kept, table.lines().skip(1).map(line).collect::<Vec<_>>().join("\n"), "{key}");
         let events = folder.rows("runs.db", &format!("SELECT json FROM events WHERE run = {run} ORDER BY seq"));
-        assert!(events == folder.ok(&format!("run {key} --format ndjson")).trim_end(), "{key}");
+        // The first line of the trace begins with `made_by`.
+        let trace = folder.ok(&format!("run {key} --format ndjson"));
+        assert!(trace.trim_end().ends_with(&events[1..]) && trace.lines().count() == events.lines().count(), "{key}");
     }
 }
 

@@ -1,0 +1,61 @@
+//! A report with what made it: what `switchyard run --format json` prints, and a database keeps.
+
+use super::Report;
+use crate::scenario::{Policies, Scenario};
+use crate::view::{ControlTally, View};
+use serde::Serialize;
+
+/// The fields of the report, and those that follow them.
+#[derive(Serialize)]
+pub struct Document<'a> {
+    #[serde(flatten)]
+    report: &'a Report<'a>,
+    /// `None` for a run that was stopped before its end.
+    claims_met: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    control: Option<&'a ControlTally>,
+    made_by: &'a MadeBy<'a>,
+}
+
+/// With the scenario, enough to make an output again.
+#[derive(Serialize)]
+pub struct MadeBy<'a> {
+    version: &'static str,
+    /// The file, key or link, as it was given.
+    pub source: &'a str,
+    overrides: Vec<(&'a str, &'a str)>,
+    /// At the start.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    policies: Option<&'a Policies>,
+}
+
+impl<'a> MadeBy<'a> {
+    /// `scenario` is `None` for an experiment of the laboratory, which has no policies.
+    #[must_use]
+    pub fn new(source: &'a str, overrides: Vec<(&'a str, &'a str)>, scenario: Option<&'a Scenario>) -> Self {
+        let policies = scenario.map(|scenario| &scenario.policies);
+        Self { version: env!("CARGO_PKG_VERSION"), source, overrides, policies }
+    }
+
+    /// One line for the end of a text, which calls the source `name`.
+    #[must_use]
+    pub fn line(&self, name: &str) -> String {
+        let sets: String = self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
+        format!("made by switchyard {} from {name}{sets}", self.version)
+    }
+}
+
+impl<'a> Document<'a> {
+    /// `is_early` says that the run was stopped before its end, where its claims say nothing.
+    #[must_use]
+    pub fn new(report: &'a Report<'a>, view: &'a View, made_by: &'a MadeBy<'a>, is_early: bool) -> Self {
+        let (claims_met, control) = ((!is_early).then(|| report.is_met()), view.protocol.map(|_| &view.control_tally));
+        Self { report, claims_met, control, made_by }
+    }
+
+    /// As indented JSON.
+    #[must_use]
+    pub fn text(&self) -> String {
+        serde_json::to_string_pretty(self).expect("a report is plain data") + "\n"
+    }
+}
