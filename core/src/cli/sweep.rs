@@ -13,6 +13,7 @@ mod slurm;
 mod trials;
 mod work;
 
+use super::made_by::MadeBy;
 use super::{output, store};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, ValueEnum};
@@ -21,6 +22,7 @@ use std::io::{self, Write};
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::process::ExitCode;
+use switchyard::export::document;
 use trials::Trials;
 
 /// Kubernetes takes no more in an indexed Job that counts failures for each index.
@@ -136,11 +138,18 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     let conclusion = conclusion::of(&sweep.design, &trials).context("trials are missing")?;
     conclusion.keep(&mut db, trials.sweep).with_context(named)?;
+    let plan = options.plan.to_string_lossy();
+    let made_by = MadeBy(document::MadeBy::new(&plan, Vec::new(), None));
+    let signed = |table: String| -> Result<String> {
+        let mut signed = Vec::new();
+        made_by.in_csv(&mut signed)?.write_all(table.as_bytes())?;
+        Ok(String::from_utf8(signed)?)
+    };
     let text = match options.format {
         Format::Text => output::harmless(&report::text(&conclusion)),
-        Format::Csv => report::csv(&conclusion)?,
+        Format::Csv => signed(report::csv(&conclusion)?)?,
         Format::Json => output::json(&conclusion)? + "\n",
-        Format::TrialsCsv => report::trials_csv(&conclusion, &trials)?,
+        Format::TrialsCsv => signed(report::trials_csv(&conclusion, &trials)?)?,
     };
     output::write(options.output.as_deref(), &text)?;
     if let Some(file) = &options.chart {

@@ -177,6 +177,22 @@ fn the_views_tell_of_waiting_attempts_and_outages() {
 }
 
 #[test]
+fn the_time_without_a_leader_is_the_sum_of_its_outages() {
+    let folder = Folder::new("leaderless");
+    let script = "script: [{at: 2s, pause: leader}, {at: 4s, crash: leader}]";
+    folder.write(
+        "paused.yaml",
+        &format!("version: 1\nuntil: 6s\ncontrol: {{raft: {{nodes: 3}}}}\nnodes: [{{}}]\n{script}\n"),
+    );
+    for (run, scenario) in (1..).zip(["leader-crash", "stale-leader", "paused.yaml"]) {
+        let json = folder.ok(&format!("run {scenario} --format json --store runs.db"));
+        let counted = serde_json::from_str::<serde_json::Value>(&json).unwrap()["control"]["leaderless_us"].to_string();
+        let query = format!("SELECT round(sum(seconds) * 1e6) FROM unavailable WHERE kind = 'leader' AND run = {run}");
+        assert!(counted != "0" && counted == folder.rows("runs.db", &query), "{scenario}: {counted}");
+    }
+}
+
+#[test]
 fn a_killed_run_leaves_a_whole_database_that_says_how_far_it_got_and_the_old_output() {
     let folder = Folder::new("killed");
     folder.write("endless.yaml", ENDLESS);

@@ -33,6 +33,7 @@ fn a_trial_is_the_run_with_that_setting_and_seed() {
     let run = result(&folder, "run queue.yaml --until 20s --seed 1 --set policies.queue=sjf --set nodes.0.count=2");
     let last = format!("sjf count=2,1,{},,", run["fingerprint"].as_str().unwrap());
     assert!(table.lines().count() == 33 && table.lines().last().unwrap().starts_with(&last), "{table}");
+    assert!(table.contains(",made_by\n") && table.contains(r#"""source"":""plan.yaml"""#), "{table}");
     let kept = folder.rows("plan.db", "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'");
     assert!(
         (kept.parse::<f64>().unwrap() - run["metrics"]["all"]["turnaround"]["mean"].as_f64().unwrap()).abs() < 1e-12
