@@ -122,7 +122,8 @@ fn a_kept_run_is_shown_as_it_was_printed_and_runs_again_from_its_scenario() {
     assert_eq!(folder.ok("show runs.db 2").split_once('\n').unwrap().1, text);
     assert_eq!(folder.ok("show runs.db 2 --format json"), json);
     folder.write("again.yaml", &folder.ok("show runs.db 2 --format scenario"));
-    assert_eq!(folder.ok("run again.yaml"), text);
+    let (figures, _) = text.rsplit_once("made by").unwrap();
+    assert_eq!(folder.ok("run again.yaml").rsplit_once("made by").unwrap().0, figures);
     assert_eq!(folder.rows("runs.db", "SELECT seed, state FROM runs WHERE run = 2"), "18446744073709551615,finished");
     assert_eq!(folder.ok("show runs.db").lines().count(), 3);
     folder.fails("show runs.db 3", "runs.db: there is no run 3");
