@@ -121,6 +121,10 @@ fn hash(script: &str) -> String {
     format!(" 'sha256-{}'", STANDARD.encode(Sha256::digest(script)))
 }
 
+fn text(dist: &Path, file: &str) -> Result<String> {
+    fs::read_to_string(dist.join(file)).with_context(|| format!("cannot read {file}"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -87,7 +87,11 @@ const WAITING: &str = "waiting";
 
 /// What a race calls the figure with this key, if it shows it.
 pub(crate) fn figure_label(key: &str) -> Option<Text> {
-    [&SHOWN[..], &RESILIENCE, &ELASTIC, &BATCH].into_iter().flatten().find(|(own, _)| *own == key).map(|line| line.1)
+    [&SHOWN[..], &RESILIENCE, &ELASTIC, &BATCH, &DISKS]
+        .into_iter()
+        .flatten()
+        .find(|(own, _)| *own == key)
+        .map(|line| line.1)
 }
 
 /// One figure of all lanes.

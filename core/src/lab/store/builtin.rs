@@ -2,13 +2,7 @@
 
 macro_rules! builtin {
     ($name:literal, $is_coordination:literal, $title:literal, $summary:literal $(,)?) => {
-        (
-            $name,
-            $is_coordination,
-            include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../static/lab/scenarios/store/", $name, ".yaml")),
-            $title,
-            $summary,
-        )
+        ($name, $is_coordination, static_text!("lab/scenarios/store/", $name, ".yaml"), $title, $summary)
     };
 }
 
