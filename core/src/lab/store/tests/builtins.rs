@@ -48,7 +48,7 @@ fn a_fast_clock_loses_a_write_that_version_vectors_keep() {
     assert_eq!(answers(&clocks, "read"), ["1", "1", "3"]);
     assert!(tells(&clocks, "were lost: 1.") && marks(&clocks, "x = 2").is_empty());
     assert_eq!(answers(&vectors, "read"), ["[2 1]", "[2 1]", "3"]);
-    assert!(tells(&vectors, "were lost: 0.") && tells(&vectors, "knows: 0."));
+    assert!(tells(&vectors, "were lost: 0.") && tells(&vectors, "replaced: 0."));
 }
 
 #[test]
