@@ -927,6 +927,20 @@ export interface Checkpoints {
   every: Duration;
 }
 
+/**
+ * The reaction of a control node to a corrupted entry. With any checksums a worker discards a
+ * corrupted result.
+ */
+export type Checksums =
+  /** There are no checksums: a node believes what it reads. */
+  | "none"
+  /** The node stays down. */
+  | "crash"
+  /** The node cuts its log before the entry, which may lose committed entries. */
+  | "truncate"
+  /** The node fetches the entry from a peer, and stays out of the protocol until then. */
+  | "repair";
+
 /** The state of a circuit breaker. */
 export type Circuit =
   /** Calls pass. */
@@ -1441,6 +1455,11 @@ export interface ControlTally {
   broken: number;
   /** The last entry that was applied anywhere. */
   entries: number;
+  /**
+   * Microseconds in which no node was in office, or only paused ones. A leader that is cut off counts
+   * until it leaves office.
+   */
+  leaderless_us: number;
   /** Times a leader began to decide. */
   offices: number;
   /** Orders of deposed leaders that workers refused. */
@@ -1459,14 +1478,20 @@ export interface ControlView {
   delay: Seconds;
   /** The same in its protocol's own words, where those of `replica` are not. */
   details: Details | null;
+  /** The entries on its disk that are corrupted, ascending. */
+  disk_corrupted: Index[];
   /** Writes that it had called durable and that a crash took. */
   disk_forgot: number;
   /** True while its disk takes no writes. */
   disk_full: boolean;
   /** How many writes its disk may call durable that are not; 0 while it tells the truth. */
   disk_lies: number;
+  /** Corrupted entries that it read without checksums, and believed. */
+  disk_misread: number;
   /** How many of them there are now: its next crash takes them. */
   disk_owes: number;
+  /** Entries that it cut off its log at a failed checksum, whether they were committed or not. */
+  disk_truncated: number;
   /** The timer that makes it campaign. */
   election: TimerView | null;
   /** How it is. */
@@ -1487,6 +1512,8 @@ export interface ControlView {
   region: RegionId;
   /** The region's name; empty when the scenario has none. */
   region_name: string;
+  /** True while it is down and asks its peers for corrupted entries. */
+  repairing: boolean;
   /** Its replica of the protocol. While it is down, what will be there when it restarts. */
   replica: ReplicaView;
   /** True while its dispatcher decides: it leads, and its ledger is complete. */
@@ -1680,6 +1707,58 @@ export interface DetectorFigures {
   time_to_suspect: number;
   /** The highest suspicion of each of the first workers: it is given up at 1. */
   trend: Trend;
+}
+
+/** An event about corrupted data. `index` is a place in the log of the control node where it happens. */
+export type DiskEvent =
+  /** The disk corrupted an entry. The node does not know. */
+  | { event: "entry_corrupted"; index: number }
+  /** A node without checksums read a corrupted entry, and believes it. */
+  | { event: "entry_misread"; index: number }
+  /** A node that starts found a corrupted entry; this is the first. */
+  | { event: "checksum_failed"; index: number; reaction: Checksums }
+  /** The node cut so many entries off its log, from this one on. */
+  | { entries: number; event: "log_truncated"; index: number }
+  /** A peer's copy replaced the corrupted entry. */
+  | { event: "entry_repaired"; from: ReplicaId; index: number }
+  /** A peer's snapshot replaced the log up to this entry. */
+  | { event: "snapshot_fetched"; from: ReplicaId; index: number }
+  /** The leader does not have the corrupted entry, so it was never committed. */
+  | { event: "entry_uncommitted"; index: number; leader: ReplicaId }
+  /** A worker's disk corrupted so many results. The worker does not know. */
+  | { event: "results_corrupted"; node: NodeId; results: number }
+  /** A worker that starts found a corrupted result, and does not report it. */
+  | { event: "result_discarded"; node: NodeId; task: TaskId }
+  /** The ledger recorded the task as done with a corrupted result. */
+  | { event: "wrong_result_accepted"; node: NodeId; task: TaskId };
+
+/** What disks corrupted, and what came of it. */
+export interface DiskFigures {
+  /** Times a promise was found broken. */
+  broken: number;
+  /** Entries and results that were corrupted. */
+  corrupted: number;
+  /** Corrupted results that workers discarded. */
+  discarded_results: number;
+  /** Control nodes that found a corrupted entry and have not started since. */
+  down: number;
+  /** Corrupted entries that a peer's copy or snapshot replaced. */
+  repaired: number;
+  /** Entries that were cut off logs, from a corrupted one on. */
+  truncated: number;
+  /** Tasks that were recorded as done with a corrupted result. */
+  wrong_results: number;
+}
+
+/** How the nodes of a replicated control plane and their workers use their disks. */
+export interface Disks {
+  /** What a node does about corrupted data, which it reads when it restarts. */
+  checksums?: Checksums;
+  /**
+   * Workers keep the result of a task on disk until it is acknowledged, and report it again after a
+   * crash.
+   */
+  results?: boolean;
 }
 
 /** Why a container was taken away from its node. */
@@ -2073,7 +2152,9 @@ export type EventKind =
   /** The protocol of the control plane, another one than Raft, decided something, here with its reason. */
   | { event: "consensus"; note: ProtocolWhy }
   /** An event about resilience. Files name it as they do the others. */
-  | Incident;
+  | Incident
+  /** An event about corrupted data, named likewise. */
+  | DiskEvent;
 
 /** A length of time, or never. */
 export type EvictionDelay = Duration | "never";
@@ -2179,6 +2260,11 @@ export interface Families {
 
 /** Faults a second, by kind. What is not named does not happen. */
 export interface FaultRates {
+  /**
+   * A control node's disk corrupts one of the last 16 entries of its log, which shows at its next
+   * restart.
+   */
+  corrupt_disk?: number;
   /** A control node crashes, and restarts. */
   crash?: number;
   /** One way between two control nodes is cut. */
@@ -2969,7 +3055,18 @@ export type Input =
   /** A worker shows signs of failure for so long, and then crashes. */
   | { warn: Spell }
   /** The clients of this class withdraw their open requests. */
-  | { cancel: string };
+  | { cancel: string }
+  /** A control node's disk corrupts an entry of its log. The node reads it when it restarts. */
+  | {
+    corrupt_disk: {
+      /** How many entries before the last; the first of the log when it has fewer. */
+      back?: number;
+      /** Which node. */
+      node: string;
+    };
+  }
+  /** A worker's disk corrupts the results that it holds. The worker reads them when it restarts. */
+  | { corrupt_results: string };
 
 /** A promise. */
 export type Invariant =
@@ -3162,7 +3259,9 @@ export type MessageKind =
   /** Between control nodes: what another protocol than the first says, in its words. */
   | MessageName
   /** Of a client, or of a membership protocol. */
-  | ResilienceMessage;
+  | ResilienceMessage
+  /** Between control nodes: about a corrupted entry. */
+  | RepairMessage;
 
 /** A message between control nodes, as the literature of their protocol calls it. */
 export type MessageName = "Accept" | "Accepted" | "Ack" | "AckEpoch" | "AckNewLeader" | "Alive" | "Chosen" | "Commit" | "CommitLeader" | "DoViewChange" | "FollowerInfo" | "GetState" | "Leading" | "Learn" | "Nack" | "NewEpoch" | "NewLeader" | "NewState" | "Nominate" | "Ping" | "Pong" | "Prepare" | "PrepareOk" | "Promise" | "Propose" | "Recovery" | "RecoveryResponse" | "Replicate" | "Replicated" | "Stale" | "StartView" | "StartViewChange" | "Sync" | "Synced" | "Values" | "View" | "Vote" | "append" | "append_reply" | "leader_beat" | "pre_vote" | "read_index" | "read_index_reply" | "request_vote" | "snapshot" | "snapshot_reply" | "timeout_now" | "vote";
@@ -3204,6 +3303,8 @@ export interface Metrics {
   cost: number;
   /** The part of `cost` that went into busy processors. */
   cost_used: number;
+  /** Corrupted data, in a scenario with `disks`. */
+  disks?: DiskFigures | null;
   /** Autoscalers, the bill and data, where the run has autoscalers or data. */
   elastic?: ElasticView | null;
   /**
@@ -4577,6 +4678,13 @@ export type Remedy =
   /** Does nothing about a worker, because the budget is spent. */
   | { withheld: { node: NodeId } };
 
+/** A message between control nodes about a corrupted entry. */
+export type RepairMessage =
+  /** Who has this entry? */
+  | "repair_request"
+  /** The entry, a snapshot that contains it, or that it was never committed. */
+  | "repair_reply";
+
 /** A replica of the control plane; below `REPLICAS_MAX`. */
 export type ReplicaId = number;
 
@@ -4931,6 +5039,8 @@ export interface Scenario {
   control?: ConsensusPolicy | null;
   /** State on the nodes, which moves when they come and go. */
   data?: Data | null;
+  /** Checksums, and results on the disks of workers. */
+  disks?: Disks | null;
   /** Which attempts of clients are answered with an error. */
   errors?: Errors | null;
   /**
@@ -5602,7 +5712,19 @@ export type Step =
   /** A worker shows signs of failure for so long, and then crashes. */
   | { at: Time; warn: Spell }
   /** The clients of this class withdraw their open requests. */
-  | { at: Time; cancel: string };
+  | { at: Time; cancel: string }
+  /** A control node's disk corrupts an entry of its log. The node reads it when it restarts. */
+  | {
+    at: Time;
+    corrupt_disk: {
+      /** How many entries before the last; the first of the log when it has fewer. */
+      back?: number;
+      /** Which node. */
+      node: string;
+    };
+  }
+  /** A worker's disk corrupts the results that it holds. The worker reads them when it restarts. */
+  | { at: Time; corrupt_results: string };
 
 /** Why a container is to end. */
 export type StopReason =
@@ -6196,6 +6318,10 @@ export interface WorkerView {
   region: RegionId;
   /** The region's name; empty when the scenario has none. */
   region_name: string;
+  /** Results on its disk, in a scenario with `disks.results`. */
+  results: number;
+  /** How many of them are corrupted. */
+  results_corrupted: number;
   /** What runs. */
   running: TaskView[];
   /** Its speed now; 1 does one second of work in one second. */

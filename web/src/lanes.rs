@@ -23,7 +23,7 @@ const BATCH: u64 = 2_000;
 const EVENTS: usize = 60_000;
 
 /// The parts of a scenario beside its policies in which the page's lanes may differ. The page has no forms for them.
-const OTHER_PARTS: [&str; 3] = ["autoscale", "data", "batch"];
+const OTHER_PARTS: [&str; 4] = ["autoscale", "data", "batch", "disks"];
 
 /// What one lane runs under.
 #[derive(Clone, Debug, PartialEq)]
