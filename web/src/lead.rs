@@ -47,7 +47,7 @@ impl Lead {
     fn of(scene: &Scene) -> Self {
         let lead = Self::of_moment(scene);
         let view = &scene.frame.view;
-        let asked = lead.said == scene.say(Text::LeadWho);
+        let asked = [Text::LeadWho, Text::LeadVacant].iter().any(|text| lead.said == scene.say(*text));
         if scene.frame.playing || scene.frame.at_end() || !(asked || view.next == Seq(0)) {
             return lead;
         }
@@ -117,7 +117,9 @@ impl Lead {
                     nodes.iter().find(|node| node.replica.role == Role::Candidate && node.health == Health::Up);
                 let next = stands.filter(|_| up > majority);
                 let offer = if next.is_some() { crash(next, Text::LeadCrashToo) } else { back(first) };
-                Self { said: lang.say(Text::LeadWho).to_owned(), offer }
+                // Behind a cut a leader steps down, and the node that is down may have been a follower.
+                let text = if frame.view.cuts.is_empty() { Text::LeadWho } else { Text::LeadVacant };
+                Self { said: lang.say(text).to_owned(), offer }
             }
         }
     }

@@ -23,7 +23,7 @@ sections! { $ disks:
     BreachByMisread: "{0} had believed a corrupted entry. The protocol assumes that a disk returns what was written.", "此前 {0} 采信了损坏的条目。协议假定磁盘读出的就是写入的内容。";
     BreachByTruncation: "{0} had cut its log at a corrupted entry. The protocol assumes that a node keeps what it has acknowledged.", "此前 {0} 从损坏的条目处截断了日志。协议假定节点不会丢弃已确认的条目。";
     Repairing: "repairing its log", "正在修复日志";
-    CorruptedEntries: "corrupted entries", "损坏的条目";
+    CorruptedEntries: "corrupted at index", "损坏条目的索引";
     ResultsOnDisk: "results on disk", "磁盘上的结果";
     CorruptedResults: "corrupted results", "损坏的结果";
     VerdictPromises: "Fewest broken promises: {0}, against {1} in the worst lane.", "违反性质的次数最少：{0} 次；最差的赛道有 {1} 次。";

@@ -59,6 +59,7 @@ sections! { $ stage:
     LeadOwn: "Your own scenario", "自定义场景";
     LeadCrash: "Crash the leader", "让领导者宕机";
     LeadCrashToo: "Crash {0} too", "让 {0} 也宕机";
+    LeadVacant: "The network is cut, and no node leads. Who leads next?", "网络被切断，目前没有领导者。下一个领导者会是谁？";
     LeadWho: "The leader has crashed. Who leads next?", "领导者已宕机。下一个领导者会是谁？";
     LeadNew: "{0} leads now.", "现在由 {0} 担任领导者。";
     LeadNewWhole: "{0} leads now, and no task was lost.", "现在由 {0} 担任领导者，没有任务丢失。";
