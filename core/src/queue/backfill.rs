@@ -121,12 +121,12 @@ impl Backfill {
     }
 
     fn look_for_room(&mut self, place: usize) {
-        let Some(Waiting { item, slot }) = self.waiting.get(place).cloned() else { return };
-        let Some(earlier) = self.plan.earliest(&item, slot) else { return };
-        if let Some(slot) = slot {
-            self.plan.remove(slot, &item);
+        let Some(Waiting { item, slot }) = self.waiting.get(place) else { return };
+        let Some(earlier) = self.plan.earliest(item, *slot) else { return };
+        match *slot {
+            Some(slot) => self.plan.shift(slot, earlier, item),
+            None => drop(self.plan.insert(earlier, item)),
         }
-        self.plan.insert(earlier, &item);
         self.settle(place, Some(earlier));
     }
 

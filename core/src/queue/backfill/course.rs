@@ -1,18 +1,18 @@
-//! What is free on one machine from now on: an ordered list of steps, in blocks that know the least and the most that is
-//! free in them. A search passes over a block that fits a task as a whole, or nowhere, or only in windows that
-//! are too short.
+//! What is free on one machine from now on: an ordered list of steps, in blocks. A change touches the steps of its stretch
+//! alone; what a block knows of all its steps is worked out when it is asked for.
+
+mod windows;
 
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, Resources};
+use std::cell::OnceCell;
+use windows::Bounds;
 
 /// Amounts that may fall below zero, when more is promised than there will be.
 pub(super) type Amounts = [i64; 3];
 
-/// A block is split beyond so many steps.
-const BLOCK: usize = 64;
-
-/// A block remembers its windows for so many needs; it is searched step by step for others.
-const NEEDS: usize = 16;
+/// A block is split beyond so many steps, and two neighbours with half as many are merged.
+const BLOCK: usize = 32;
 
 pub(super) fn amounts(of: &Resources) -> Amounts {
     [of.cpu, of.memory, of.disk].map(i64::from)
@@ -34,27 +34,23 @@ pub(super) struct Course {
     pub speed: u32,
     /// Invariant: never empty, and no block is. Steps ascend; the first is now, the last goes on for ever.
     blocks: Vec<Block>,
+    /// When the first step of each block begins.
+    begins: Vec<Time>,
+    bounds: Bounds,
 }
 
 #[derive(Clone)]
 struct Block {
     steps: Vec<Step>,
-    /// Invariant: of each resource, the least and the most of all steps.
-    least: Amounts,
-    most: Amounts,
-    /// For the needs that were searched for since the steps last changed.
-    windows: Vec<(Amounts, Windows)>,
+    /// Empty after a change.
+    range: OnceCell<Range>,
 }
 
-/// The stretches of a block in which a need fits, where it does not fit in every step.
+/// Of each resource, the least and the most that is free in some steps.
 #[derive(Clone, Copy)]
-struct Windows {
-    /// When the first step begins in which it does not.
-    first_end: Time,
-    /// The longest that ends in the block.
-    longest: Duration,
-    /// The start of the one that reaches the end of the block.
-    open: Option<Time>,
+struct Range {
+    least: Amounts,
+    most: Amounts,
 }
 
 #[derive(Clone, Copy)]
@@ -63,45 +59,35 @@ struct Step {
     free: Amounts,
 }
 
+/// Where a step stands.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Place {
+    block: usize,
+    step: usize,
+}
+
+impl Range {
+    const EMPTY: Self = Self { least: [i64::MAX; 3], most: [i64::MIN; 3] };
+
+    fn with(self, free: &Amounts) -> Self {
+        Self { least: each(&self.least, free, i64::min), most: each(&self.most, free, i64::max) }
+    }
+}
+
 impl Block {
     fn new(steps: Vec<Step>) -> Self {
-        let mut block = Self { steps, least: [0; 3], most: [0; 3], windows: Vec::new() };
-        block.sum_up();
-        block
+        Self { steps, range: OnceCell::new() }
     }
 
-    fn windows(&mut self, need: &Amounts) -> Option<Windows> {
-        if let Some((_, known)) = self.windows.iter().find(|(other, _)| other == need) {
-            return Some(*known);
-        }
-        if self.windows.len() == NEEDS {
-            return None;
-        }
-        let mut windows = Windows { first_end: Time::NEVER, longest: Duration::ZERO, open: None };
-        for step in &self.steps {
-            if fits(&step.free, need) {
-                windows.open.get_or_insert(step.at);
-            } else {
-                windows.first_end = windows.first_end.min(step.at);
-                windows.longest = windows.longest.max(step.at.since(windows.open.take().unwrap_or(step.at)));
-            }
-        }
-        self.windows.push((*need, windows));
-        Some(windows)
-    }
-
-    fn sum_up(&mut self) {
-        self.windows.clear();
-        let first = self.steps[0].free;
-        (self.least, self.most) = self.steps.iter().fold((first, first), |(least, most), step| {
-            (each(&least, &step.free, i64::min), each(&most, &step.free, i64::max))
-        });
+    fn range(&self) -> &Range {
+        self.range.get_or_init(|| self.steps.iter().fold(Range::EMPTY, |range, step| range.with(&step.free)))
     }
 }
 
 impl Course {
     pub fn new(node: NodeId, speed: u32, now: Time, free: Amounts) -> Self {
-        Self { node, speed, blocks: vec![Block::new(vec![Step { at: now, free }])] }
+        let blocks = vec![Block::new(vec![Step { at: now, free }])];
+        Self { node, speed, blocks, begins: vec![now], bounds: Bounds::default() }
     }
 
     /// How long some work takes here, and at least a moment.
@@ -116,109 +102,125 @@ impl Course {
 
     /// True when more is promised somewhere than there will be.
     pub fn is_overdrawn(&self) -> bool {
-        self.blocks.iter().any(|block| block.least.iter().any(|least| *least < 0))
+        self.blocks.iter().any(|block| !fits(&block.range().least, &[0; 3]))
+    }
+
+    /// The step that covers `at`, which is not before now.
+    #[inline]
+    fn place(&self, at: Time) -> Place {
+        let block = self.begins.partition_point(|begin| *begin <= at) - 1;
+        Place { block, step: self.blocks[block].steps.partition_point(|step| step.at <= at) - 1 }
+    }
+
+    #[inline]
+    fn step(&self, place: Place) -> &Step {
+        &self.blocks[place.block].steps[place.step]
     }
 
     /// What came before `now` is over.
     pub fn advance(&mut self, now: Time) {
-        let over = self.blocks.partition_point(|block| block.steps[0].at <= now).saturating_sub(1);
-        self.blocks.drain(..over);
-        let block = &mut self.blocks[0];
-        let over = block.steps.partition_point(|step| step.at <= now).saturating_sub(1);
-        if over > 0 {
-            block.steps.drain(..over);
-            block.sum_up();
+        if now <= self.begins[0] {
+            return;
         }
-        block.steps[0].at = block.steps[0].at.max(now);
-        block.windows.clear();
+        let over = self.place(now);
+        self.remove_blocks(0..over.block);
+        let block = &mut self.blocks[0];
+        if over.step > 0 {
+            block.steps.drain(..over.step);
+            block.range.take();
+        }
+        (block.steps[0].at, self.begins[0]) = (now, now);
+    }
+
+    fn remove_blocks(&mut self, blocks: std::ops::Range<usize>) {
+        if !blocks.is_empty() {
+            self.blocks.drain(blocks.clone());
+            self.begins.drain(blocks.clone());
+            self.bounds.remove(blocks);
+        }
     }
 
     /// Adds `change` to what is free from `from` until `to`; returns the most that is free there then.
     pub fn change(&mut self, from: Time, to: Time, change: &Amounts) -> Amounts {
-        let mut most = [i64::MIN; 3];
+        let mut most = Range::EMPTY.most;
         if from >= to {
             return most;
         }
-        self.cut(from);
-        self.cut(to);
-        let first = self.blocks.partition_point(|block| block.steps[0].at <= from) - 1;
-        for block in &mut self.blocks[first..] {
-            if block.steps[0].at >= to {
-                break;
-            }
-            for step in block.steps.iter_mut().filter(|step| (from..to).contains(&step.at)) {
+        let first = self.cut(self.place(from), from);
+        let gives = change.iter().any(|change| *change > 0);
+        let mut next = first;
+        let last = loop {
+            let block = &mut self.blocks[next.block];
+            let mut before = Range::EMPTY;
+            while let Some(step) = block.steps.get_mut(next.step).filter(|step| step.at < to) {
+                before = before.with(&step.free);
                 step.free = each(&step.free, change, |free, change| free + change);
-                most = each(&most, &step.free, i64::max);
+                next.step += 1;
             }
-            block.sum_up();
+            block.range.take();
+            let risen = Range { most: each(&before.most, change, |free, change| free + change), ..before };
+            most = each(&most, &risen.most, i64::max);
+            if gives {
+                self.bounds.forget(next.block, &risen);
+            }
+            if self.begins.get(next.block + 1).is_none_or(|begin| *begin >= to) {
+                break Place { step: next.step - 1, ..next };
+            }
+            next = Place { block: next.block + 1, step: 0 };
+        };
+        self.end_change(last, to, change);
+        self.join(first);
+        self.balance(last.block);
+        if first.block < last.block {
+            self.balance(first.block);
         }
-        self.join(from);
-        self.join(to);
         most
     }
 
-    /// Lets a step begin at `at`, which is not before now. Nothing begins at [`Time::NEVER`].
-    fn cut(&mut self, at: Time) {
-        if at == Time::NEVER {
-            return;
+    /// Lets a step begin at `at`, within the one at `place`.
+    fn cut(&mut self, place: Place, at: Time) -> Place {
+        let step = *self.step(place);
+        if step.at == at {
+            return place;
         }
-        let place = self.blocks.partition_point(|block| block.steps[0].at <= at) - 1;
-        let steps = &mut self.blocks[place].steps;
-        let after = steps.partition_point(|step| step.at <= at);
-        if steps[after - 1].at == at {
-            return;
+        self.blocks[place.block].steps.insert(place.step + 1, Step { at, ..step });
+        Place { step: place.step + 1, ..place }
+    }
+
+    /// Ends at `to` a change that was made to all of the step at `last`. Nothing begins at [`Time::NEVER`].
+    fn end_change(&mut self, last: Place, to: Time, change: &Amounts) {
+        let (steps, after) = (&mut self.blocks[last.block].steps, Place { step: last.step + 1, ..last });
+        let end = steps.get(after.step).map(|step| step.at).or(self.begins.get(last.block + 1).copied());
+        if end.unwrap_or(Time::NEVER) == to {
+            return self.join(after);
         }
-        steps.insert(after, Step { at, free: steps[after - 1].free });
-        if steps.len() > BLOCK {
-            let rest = steps.split_off(BLOCK / 2);
-            self.blocks[place].sum_up();
-            self.blocks.insert(place + 1, Block::new(rest));
+        let free = each(&steps[last.step].free, change, |free, change| free - change);
+        steps.insert(after.step, Step { at: to, free });
+    }
+
+    /// Takes a step away when it is like the one before, in the same block.
+    fn join(&mut self, place: Place) {
+        let steps = &mut self.blocks[place.block].steps;
+        if (1..steps.len()).contains(&place.step) && steps[place.step].free == steps[place.step - 1].free {
+            steps.remove(place.step);
         }
     }
 
-    /// Takes away the step that begins at `at` when it is like the one before, in the same block.
-    fn join(&mut self, at: Time) {
-        let place = self.blocks.partition_point(|block| block.steps[0].at <= at) - 1;
-        let steps = &mut self.blocks[place].steps;
-        let step = steps.partition_point(|step| step.at < at);
-        if (1..steps.len()).contains(&step) && steps[step].at == at && steps[step].free == steps[step - 1].free {
-            steps.remove(step);
+    /// Splits a block that has grown, or merges one that has shrunk with the next.
+    fn balance(&mut self, block: usize) {
+        let count = self.blocks[block].steps.len();
+        if count > BLOCK {
+            let rest = self.blocks[block].steps.split_off(BLOCK / 2);
+            self.begins.insert(block + 1, rest[0].at);
+            self.blocks.insert(block + 1, Block::new(rest));
+            self.bounds.split(block);
+        } else if self.blocks.get(block + 1).is_some_and(|next| count + next.steps.len() <= BLOCK / 2) {
+            let next = std::mem::take(&mut self.blocks[block + 1].steps);
+            self.blocks[block].steps.extend(next);
+            self.join(Place { block, step: count });
+            self.bounds.merge(block);
+            self.remove_blocks(block + 1..block + 2);
         }
-    }
-
-    /// The earliest start for a task that needs so much for so long; none after `latest`. From `own` on it has room.
-    pub fn earliest(&mut self, need: &Amounts, length: Duration, latest: Time, own: Time) -> Option<Time> {
-        let mut start: Option<Time> = None;
-        let is_over = |start: Option<Time>, at: Time| match start {
-            Some(start) => at >= own || at >= start + length,
-            None => at >= own || at > latest,
-        };
-        for block in &mut self.blocks {
-            let begin = block.steps[0].at;
-            if is_over(start, begin) {
-                return start;
-            }
-            if fits(&block.least, need) {
-                start = start.or(Some(begin));
-            } else if !fits(&block.most, need) {
-                start = None;
-            } else if !is_over(None, block.steps[block.steps.len() - 1].at)
-                && let Some(windows) = block.windows(need).filter(|windows| windows.longest < length)
-            {
-                if is_over(start, windows.first_end) {
-                    return start;
-                }
-                start = windows.open;
-            } else {
-                for step in &block.steps {
-                    if is_over(start, step.at) {
-                        return start;
-                    }
-                    start = if fits(&step.free, need) { start.or(Some(step.at)) } else { None };
-                }
-            }
-        }
-        start
     }
 
     /// How much is free from now on without a break, as far as that is enough for something that needs `least`.
@@ -226,7 +228,7 @@ impl Course {
         let mut free = self.blocks[0].steps[0].free;
         let mut room = vec![(self.blocks[0].steps[0].at, free)];
         for block in &self.blocks {
-            if fits(&block.least, &free) {
+            if fits(&block.range().least, &free) {
                 continue; // as much as before it
             }
             for step in &block.steps {
@@ -251,37 +253,5 @@ impl Room {
     pub fn fits(&self, need: &Amounts, end: Time) -> bool {
         let until_end = self.0.partition_point(|(from, _)| *from < end);
         until_end > 0 && fits(&self.0[until_end - 1].1, need)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::rng::Rng;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
-
-    #[test]
-    fn the_earliest_start_is_the_first_moment_from_which_the_task_fits() {
-        const END: u64 = 1_500;
-        let mut rng = Rng::stream(1, "course");
-        let mut course = Course::new(NodeId(0), 1_000, Time(0), [8, 4, 0]);
-        let mut free = vec![[8, 4, 0]; 2 * END as usize];
-        for turn in 0..1_500 {
-            let now = turn / 8;
-            course.advance(Time(now));
-            let from = now + rng.below(END - now);
-            let (to, change) = (from + rng.below(12), [1 - rng.below(5) as i64, -(rng.below(2) as i64), 0]);
-            course.change(Time(from), Time(to), &change);
-            free[from as usize..to as usize].iter_mut().for_each(|free| *free = each(free, &change, |a, b| a + b));
-
-            let (need, length) = ([rng.below(8) as i64, rng.below(4) as i64, 0], 1 + rng.below(40));
-            let latest = now + rng.below(END);
-            let own = if rng.below(2) == 0 { latest } else { Time::NEVER.0 };
-            let has_room = |start: &u64| (*start..own.min(start + length)).all(|at| fits(&free[at as usize], &need));
-            let expected = (now..own.min(latest + 1)).find(has_room).map(Time);
-            assert_eq!(course.earliest(&need, Duration(length), Time(latest), Time(own)), expected, "turn {turn}");
-        }
-        assert!(course.blocks.len() > 10);
     }
 }

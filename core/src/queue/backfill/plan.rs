@@ -147,9 +147,10 @@ impl Plan {
         for course in &mut self.courses {
             let latest = best.map_or(Time::NEVER, |best| best.start);
             let own = has.filter(|slot| slot.node == course.node).map_or(Time::NEVER, |slot| slot.start);
-            let start = course.earliest(&need, course.time_for(item.remaining), latest, own);
-            let slot = start.map(|start| Slot { start, node: course.node });
-            best = slot.into_iter().chain(best).min();
+            if let Some(start) = course.earliest(&need, course.time_for(item.remaining), latest, own) {
+                let slot = Slot { start, node: course.node };
+                best = Some(best.map_or(slot, |best| best.min(slot)));
+            }
         }
         best.filter(|best| Some(*best) != has)
     }
@@ -168,6 +169,16 @@ impl Plan {
         if let Some(end) = self.end(slot, item) {
             self.give(slot.node, slot.start.max(self.now), end, &amounts(&item.demand));
         }
+    }
+
+    /// Moves a task's room forward. Where the two overlap, nothing changes.
+    pub fn shift(&mut self, from: Slot, to: Slot, item: &Item) {
+        let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else { return };
+        let need = amounts(&item.demand);
+        let overlap = from.node == to.node && from.start < new_end;
+        let (taken_until, given_from) = if overlap { (from.start, new_end) } else { (new_end, from.start) };
+        self.take(to.node, to.start, taken_until, &need);
+        self.give(from.node, given_from, old_end, &need);
     }
 
     /// A task begins to run in the room that was set aside for it.
