@@ -21,6 +21,7 @@ nodes: [{count: 16}]
 network: {latency: {uniform: {low: 1ms, high: 2ms}}}
 workload: [{arrivals: {poisson: {rate: 1000}}, service: {exponential: {mean: 10ms}}, limit: 1000000}]
 END
+sed -e 's/count: 16/count: 2/' -e 's/limit: 1000000/limit: 100000/' "$folder/raft.yaml" >"$folder/raft-backlog.yaml"
 
 # JOBS jobs of 1 to 128 processors on 256, GAP seconds apart, which ask for 1 to FACTOR times the time that they take.
 swf() {
@@ -55,6 +56,7 @@ measure() {
 measure mm1.yaml
 measure mm1.yaml --format csv
 measure raft.yaml
+measure raft-backlog.yaml
 measure backlog.swf --set policies.queue=easy
 measure exact.swf --set policies.queue=conservative
 measure overestimated.swf --set policies.queue=conservative

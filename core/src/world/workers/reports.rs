@@ -60,13 +60,16 @@ pub(in crate::world) struct Post {
     hops: u8,
     /// Attempts that are over, newest last.
     over: VecDeque<(TaskId, u32)>,
+    /// The highest task of any order so far. An order for a higher one is new, without a search of the queue.
+    highest: Option<TaskId>,
 }
 
 impl Post {
     /// Forgets what is not on the disk.
     pub fn forget(&mut self) {
         let results = std::mem::take(&mut self.results);
-        *self = Self { leader: self.leader, term: self.term, timer: self.timer, results, ..Self::default() };
+        let Self { leader, term, timer, highest, .. } = *self;
+        *self = Self { leader, term, timer, highest, results, ..Self::default() };
     }
 
     /// Something came from a control node.
@@ -340,8 +343,12 @@ impl World {
     /// the same task it drops.
     fn is_new(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let Item { task, attempt, .. } = *item;
-        let Some(plane) = &self.plane else { return true };
-        let post = &plane.posts[node.index()];
+        let Some(plane) = &mut self.plane else { return true };
+        let post = &mut plane.posts[node.index()];
+        if post.highest < Some(task) {
+            post.highest = Some(task);
+            return true;
+        }
         if post.over.contains(&(task, attempt)) {
             let report = post.unacked.iter().map(|said| said.body).find(|body| about(body) == Some((task, attempt)));
             if let Some(report) = report {
