@@ -185,19 +185,21 @@ impl FromStr for Time {
 impl fmt::Display for Duration {
     /// The shortest exact form: `0s`, `250us`, `12.5ms`, `1.5s`, and seconds for anything longer.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (unit, size, digits) = match self.0 {
+        let (unit, size, mut digits) = match self.0 {
             0 => return f.write_str("0s"),
             1..1_000 => ("us", 1, 0),
             1_000..SECOND => ("ms", 1_000, 3),
             _ => ("s", SECOND, 6),
         };
         let whole = self.0 / size;
-        let rest = self.0 % size;
+        let mut rest = self.0 % size;
         if rest == 0 {
             return write!(f, "{whole}{unit}");
         }
-        let fraction = format!("{rest:0digits$}");
-        write!(f, "{whole}.{}{unit}", fraction.trim_end_matches('0'))
+        while rest % 10 == 0 {
+            (rest, digits) = (rest / 10, digits - 1);
+        }
+        write!(f, "{whole}.{rest:0digits$}{unit}")
     }
 }
 

@@ -9,11 +9,14 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
 /// So many of the last runs are looked at one by one.
-const NEAR: usize = 8;
+const NEAR: usize = 16;
 
 /// The most single entries that are gathered in one run. Room is taken for all of them at once, so that a log that grows
 /// copies nothing.
 const GATHERED: usize = 128;
+
+/// The room that is taken instead after a shared run: single entries between batches are few.
+const BETWEEN: usize = 4;
 
 /// Adjacent entries.
 #[derive(Clone, Debug)]
@@ -223,12 +226,9 @@ impl<C> Log<C> {
         if self.runs.back()?.0 <= index {
             return Some(self.runs.len() - 1);
         }
-        for place in (self.runs.len().saturating_sub(NEAR)..self.runs.len()).rev() {
-            if self.runs[place].0 <= index {
-                return Some(place);
-            }
-        }
-        Some(self.runs.partition_point(|(first, _)| *first <= index) - 1)
+        let behind = self.runs.iter().rev().take(NEAR).position(|(first, _)| *first <= index);
+        let near = behind.map(|behind| self.runs.len() - behind);
+        Some(near.unwrap_or_else(|| self.runs.partition_point(|(first, _)| *first <= index)) - 1)
     }
 }
 
@@ -262,8 +262,9 @@ impl<C: Clone> Log<C> {
                 members |= self.note(&entry);
                 match self.runs.back_mut() {
                     Some((_, Run::Own(entries))) if entries.len() < GATHERED => entries.push(entry),
-                    _ => {
-                        let mut entries = Vec::with_capacity(GATHERED);
+                    last => {
+                        let room = if matches!(last, Some((_, Run::Shared(_)))) { BETWEEN } else { GATHERED };
+                        let mut entries = Vec::with_capacity(room);
                         entries.push(entry);
                         self.runs.push_back((first, Run::Own(entries)));
                     }

@@ -212,8 +212,9 @@ impl World {
 
     /// Notes and timers at once; the rest now, or once what was written before it is durable.
     fn perform(&mut self, control: ReplicaId, out: Outbox<Process>, mut cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let mut rest = out.into_effects();
-        rest.retain(|effect| {
+        let effects = out.into_effects();
+        let (mut writes, mut has_rest) = (false, false);
+        for effect in &effects {
             match *effect {
                 Effect::Note(note) if !note.is_news() => {}
                 Effect::Note(note) => {
@@ -224,27 +225,26 @@ impl World {
                 }
                 Effect::SetTimer { timer, min, max } => self.set_timer(control, timer, min, max),
                 Effect::CancelTimer(timer) => self.cancel_timer(control, timer),
-                _ => return true,
+                Effect::Persist(_) => (writes, has_rest) = (true, true),
+                _ => has_rest = true,
             }
-            false
-        });
+        }
         self.check_office(control, cause, sink);
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let sync = replica.disk.sync;
-        let writes = rest.iter().any(|effect| matches!(effect, Effect::Persist(_)));
-        if rest.is_empty() {
-            return self.keep_room(rest);
+        if !has_rest {
+            return self.keep_room(effects);
         }
         if let Some(probe) = self.plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
             probe.costs.disk_writes += u64::from(writes);
         }
         if replica.held.is_empty() && !(writes && (!sync.is_zero() || replica.disk.full)) {
-            return self.carry_out(control, rest, cause, sink);
+            return self.carry_out(control, effects, cause, sink);
         }
         // One write after the other; what comes after a write waits for it.
         let last = replica.held.back().map_or(self.now, |held| held.due);
         let due = if writes { last.max(self.now) + sync } else { last };
-        replica.held.push_back(Held { due, effects: rest, cause });
+        replica.held.push_back(Held { due, effects, cause });
         self.pending.push(due.max(self.now), Rank::Timer, Timer::Synced(control));
     }
 
@@ -264,6 +264,7 @@ impl World {
         }
     }
 
+    /// Passes over notes and timers, which [`World::perform`] has seen to.
     fn carry_out(&mut self, control: ReplicaId, mut effects: Vec<Effect>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         // Where proposals stand is known before what stands there is applied.
         for effect in &effects {

@@ -213,6 +213,9 @@ impl World {
 
     /// How long a length of time is on a clock of this rate.
     pub(in crate::world) fn on_clock(time: Duration, rate: u32) -> Duration {
+        if rate == 1_000 {
+            return time;
+        }
         Duration((u128::from(time.0) * 1_000 / u128::from(rate.max(1))) as u64)
     }
 }

@@ -44,8 +44,7 @@ impl World {
 
     fn send_far(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let Envelope { from, to, body, cause } = *envelope;
-        let [a, b] = [from, to].map(|site| self.region_of(site, body.task()));
-        let distance = self.setup.distance(a, b);
+        let distance = self.setup.distance(self.region_of(from, body.task()), self.region_of(to, body.task()));
         let replicated = self.plane.is_some();
         let reliable = !body.is_heartbeat();
         let network = &mut self.network;
