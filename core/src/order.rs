@@ -13,6 +13,30 @@ use crate::ids::TaskId;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
+/// `collect` for ordered maps and sets, by insertion. Their own `collect` sorts first, with a copy of the library's sort for
+/// each place where it is called.
+pub(crate) trait Gather: Iterator + Sized {
+    fn gather<C: Default + Extend<Self::Item>>(self) -> C {
+        let mut all = C::default();
+        all.extend(self);
+        all
+    }
+
+    /// Stops at the first error.
+    fn try_gather<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
+    where
+        Self: Iterator<Item = Result<T, E>>,
+    {
+        let mut all = C::default();
+        for item in self {
+            all.extend([item?]);
+        }
+        Ok(all)
+    }
+}
+
+impl<I: Iterator> Gather for I {}
+
 /// The stable sorts of the library, compiled once for all types.
 pub(crate) trait Sort<T> {
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);

@@ -11,6 +11,7 @@ use super::sentence::{Phrase, Sentence};
 use super::snapshot::Snapshot;
 use crate::kube::{Container, Effect, NodeId, PodTemplate, Quantities, Reason, Scheduler, Toleration};
 use crate::order;
+use crate::order::Gather as _;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -96,7 +97,7 @@ impl<'a> Trial<'a> {
         // With less than a tenth of its request it would be another pod.
         let best = near.max_by_key(|verdict| permille(verdict)).filter(|verdict| permille(verdict) >= 100)?;
         let requests = self.snapshot.cluster().requests(self.pod.template);
-        let mut requests: Quantities = requests.map(|(name, asked)| (name.to_owned(), asked)).collect();
+        let mut requests: Quantities = requests.map(|(name, asked)| (name.to_owned(), asked)).gather();
         requests.extend(lacking(best).map(|(name, _, free)| (name.clone(), free)));
         let (new, old): (Vec<_>, Vec<_>) =
             lacking(best).map(|(name, asked, free)| (named(name, free), named(name, asked))).unzip();

@@ -11,6 +11,7 @@ use super::snapshot::Refusal;
 use crate::import::tree::{entries, text};
 use crate::kube::image::with_tag;
 use crate::link::LINK_LIMIT;
+use crate::order::Gather as _;
 use crate::scenario::yaml::{Node, Value};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -127,7 +128,7 @@ impl Aliases {
         let known =
             KNOWN.iter().copied().chain(KINDS.map(|(kind, _)| kind)).chain(ZONES).chain(POOLS).chain(CONTROL_PLANE);
         let mut aliases =
-            Self { of: known.map(|word| (word.to_owned(), word.to_owned())).collect(), counts: BTreeMap::new() };
+            Self { of: known.map(|word| (word.to_owned(), word.to_owned())).gather(), counts: BTreeMap::new() };
         let label = |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
         for item in items {
             // A Deployment is found by the name of its ReplicaSet.

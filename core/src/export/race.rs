@@ -2,6 +2,7 @@
 
 use super::io_error;
 use super::summary::seconds;
+use crate::order::Gather as _;
 use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit, frontier};
 use crate::scenario::Scenario;
 use serde_json::{Map, Value, json};
@@ -258,8 +259,8 @@ fn lane(lane: &Row) -> Value {
     });
     json!({
         "name": lane.setting.name,
-        "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).collect::<Map<_, _>>(),
-        "figures": figures(std::slice::from_ref(lane)).map(figure).collect::<Map<_, _>>(),
+        "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).gather::<Map<_, _>>(),
+        "figures": figures(std::slice::from_ref(lane)).map(figure).gather::<Map<_, _>>(),
         "against_first": paired,
         "first_difference": parted,
         "fingerprint": format!("{:016x}", lane.fingerprint),

@@ -3,6 +3,7 @@
 mod labels;
 mod machines;
 
+use crate::order::Gather as _;
 use labels::is_common;
 pub(super) use labels::label_as_kubelet;
 
@@ -53,7 +54,7 @@ pub(super) fn nodes(services: &[ServiceSpec], host: [f64; 3]) -> Vec<NodeSpec> {
                     .iter()
                     .filter(|(name, size)| !RESOURCES.contains(&name.as_str()) && **size > 0.0)
                     .map(|(name, size)| (name.clone(), *size as u64))
-                    .collect(),
+                    .gather(),
                 ..NodeSpec::default()
             }),
         }
@@ -68,7 +69,7 @@ type Amounts = BTreeMap<String, f64>;
 
 /// What each machine has to have, and no less than `host`.
 fn sizes(services: &[ServiceSpec], machines: &[Machine], host: &Amounts) -> Amounts {
-    let mut largest = host.keys().map(|name| (name.clone(), 0.0)).collect::<Amounts>();
+    let mut largest = host.keys().map(|name| (name.clone(), 0.0)).gather::<Amounts>();
     let mut held = vec![Amounts::new(); machines.len()];
     for service in services {
         let places = places(service, machines);
@@ -92,7 +93,7 @@ fn sizes(services: &[ServiceSpec], machines: &[Machine], host: &Amounts) -> Amou
         let most = if RESOURCES.contains(&name.as_str()) { 4_000_000.0 } else { 1e15 };
         (name, (needed.min(most) + 0.999).floor().max(host.floor()))
     };
-    largest.into_iter().map(size).collect()
+    largest.into_iter().map(size).gather()
 }
 
 /// What each container of a service holds of a machine.
@@ -100,7 +101,7 @@ fn amounts(service: &ServiceSpec) -> Amounts {
     let (requests, limits) = (&service.requests, &service.limits);
     let common = [requests.cpu.or(limits.cpu), requests.memory.or(limits.memory), requests.disk.or(limits.disk)];
     let common = RESOURCES.into_iter().zip(common).map(|(name, amount)| (name.to_owned(), amount.unwrap_or(0.0)));
-    common.chain(requests.extended.iter().map(|(name, amount)| (name.clone(), *amount as f64))).collect()
+    common.chain(requests.extended.iter().map(|(name, amount)| (name.clone(), *amount as f64))).gather()
 }
 
 /// What these machines are made up with, beside their number and size: a sentence, when there is anything. What every

@@ -17,6 +17,7 @@ mod job;
 
 use super::{Imported, incoming};
 use crate::clock::{Duration, Time};
+use crate::order::Gather as _;
 use crate::policy::Policy;
 use crate::scenario::{Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
 use job::Job;
@@ -195,7 +196,7 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
         return vec![Source::written(classes.name(first), jobs.iter().map(task).collect())];
     }
     let source = |(place, count)| (place, Source::written(classes.name(place), Vec::with_capacity(count)));
-    let mut sources: BTreeMap<i64, Source> = counts.into_iter().map(source).collect();
+    let mut sources: BTreeMap<i64, Source> = counts.into_iter().map(source).gather();
     for job in jobs {
         if let Some(source) = sources.get_mut(&classes.place(job)) {
             source.tasks.push(task(job, with_memory));
@@ -232,7 +233,7 @@ impl Classes {
         if !(2..=8).contains(&queues.len()) {
             return Self::Sizes;
         }
-        let mut names: BTreeMap<_, _> = queues.into_iter().map(|queue| (queue, format!("queue {queue}"))).collect();
+        let mut names: BTreeMap<_, _> = queues.into_iter().map(|queue| (queue, format!("queue {queue}"))).gather();
         // `; Queue: 0 interactive`
         for line in header.iter().filter_map(|line| line.strip_prefix("Queue:")) {
             let mut words = line.split_whitespace();

@@ -2,6 +2,7 @@
 //! and what nobody asked for is told at the end.
 
 use crate::hint::{hint, short};
+use crate::order::Gather as _;
 use crate::scenario::Flaw;
 use crate::scenario::yaml::{Node, Pair, Value};
 use std::collections::BTreeMap;
@@ -138,7 +139,7 @@ pub(crate) fn labels(node: &Node) -> Result<BTreeMap<String, String>, Flaw> {
                 Some((key, value)) => (key.to_owned(), value.to_owned()),
                 None => (label, String::new()),
             })
-            .collect()),
+            .gather()),
         _ => {
             let read = |pair: &Pair| {
                 let value = match pair.node.value {
@@ -147,7 +148,7 @@ pub(crate) fn labels(node: &Node) -> Result<BTreeMap<String, String>, Flaw> {
                 };
                 Ok((pair.key.to_string(), value))
             };
-            entries(node)?.iter().map(read).collect()
+            entries(node)?.iter().map(read).try_gather()
         }
     }
 }

@@ -14,6 +14,7 @@ use super::node::Node;
 use super::pod::PodTemplate;
 use super::taint::Effect;
 use super::{Invalid, image};
+use crate::order::Gather as _;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -226,7 +227,7 @@ impl Cluster {
         self.rooms[place].pods_max = node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
         self.marks[place] = Mark::Gone;
         if let Some(mut node) = node {
-            node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).collect();
+            node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
             let guarded =
                 node.unschedulable || node.taints.iter().any(|taint| taint.effect != Effect::PreferNoSchedule);
             self.marks[place] = if guarded { Mark::Guarded } else { Mark::Plain };

@@ -1,6 +1,7 @@
 //! What is different in two branches at one moment: nodes, tasks, figures.
 
 use crate::ids::{NodeId, ReplicaId, TaskId};
+use crate::order::Gather as _;
 use crate::view::{ControlView, View, WorkerView};
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -109,5 +110,5 @@ fn places(view: &View) -> BTreeMap<TaskId, (Option<NodeId>, bool)> {
         let running = worker.running.iter().map(|task| (task.id, (Some(worker.id), true)));
         running.chain(worker.queue.tasks.iter().map(|task| (task.id, (Some(worker.id), false))))
     });
-    central.chain(local).collect()
+    central.chain(local).gather()
 }

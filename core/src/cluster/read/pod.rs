@@ -12,6 +12,7 @@ use crate::import::kubernetes::object::Object;
 use crate::import::kubernetes::{objects, priority};
 use crate::import::tree::{each, field, need, read, text};
 use crate::kube::{Container, Effect, NodeAffinity, PodTemplate, Quantities, Scheduler};
+use crate::order::Gather as _;
 use crate::scenario::Flaw;
 use crate::scenario::yaml::Node;
 use std::sync::Arc;
@@ -126,7 +127,7 @@ fn containers(spec: &Node, defaults: Option<&Container>, pod: &mut PodTemplate) 
     pod.containers.iter_mut().chain(&mut pod.init_containers).for_each(|container| container.limits.clear());
     let requests = total.requests.into_iter().map(|(name, amount)| (format!("requests.{name}"), amount));
     let limits = total.limits.into_iter().map(|(name, amount)| (format!("limits.{name}"), amount));
-    Ok(requests.chain(limits).chain([("pods".to_owned(), 1)]).collect())
+    Ok(requests.chain(limits).chain([("pods".to_owned(), 1)]).gather())
 }
 
 fn container(node: &Node, defaults: Option<&Container>) -> Result<Container, Flaw> {

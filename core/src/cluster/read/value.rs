@@ -4,6 +4,7 @@ use crate::cluster::resource::is_cpu;
 use crate::import::quantity::quantity;
 use crate::import::tree::{entries, field, items, labels, misfit, read};
 use crate::kube::{Invalid, Labels, Quantities};
+use crate::order::Gather as _;
 use crate::scenario::Flaw;
 use crate::scenario::yaml::{Node, Pair, Value};
 
@@ -51,7 +52,7 @@ pub fn quantities(node: &Node, key: &str) -> Result<Quantities, Flaw> {
         let whole = if (value - value.round()).abs() <= value * 1e-15 { value.round() } else { value.ceil() };
         Ok((pair.key.to_string(), whole as i64))
     };
-    Ok(read(node, key, |map| entries(map)?.iter().map(one).collect())?.unwrap_or_default())
+    Ok(read(node, key, |map| entries(map)?.iter().map(one).try_gather())?.unwrap_or_default())
 }
 
 /// Seconds, of which Kubernetes takes 64 bits; less than none are none.

@@ -4,6 +4,7 @@ use super::rules::Range;
 use crate::clock::Duration;
 use crate::import::quantity::{MEBIBYTE, quantity};
 use crate::import::tree::{entries, field, items, read, text, whole};
+use crate::order::Gather as _;
 use crate::scenario::yaml::{Node, Value};
 use crate::scenario::{Amounts, Flaw, Health};
 use std::collections::{BTreeMap, BTreeSet};
@@ -94,14 +95,14 @@ pub fn resources(node: &Node) -> Result<Resources, Flaw> {
         let amount = quantity(node).map_err(|flaw| flaw.within(name))?;
         Ok(if matches!(name, "memory" | "ephemeral-storage") { amount / MEBIBYTE } else { amount })
     };
-    said.map(|pair| Ok((pair.key.to_string(), amount(&pair.key, &pair.node)?))).collect()
+    said.map(|pair| Ok((pair.key.to_string(), amount(&pair.key, &pair.node)?))).try_gather()
 }
 
 /// What a pod holds: its containers together, or its largest init container with those that stay, whichever is more; and
 /// what each pod costs on top.
 pub fn held(containers: &[Container], init: &[Container], overhead: &Resources) -> Resources {
     let all = containers.iter().chain(init).flat_map(|container| container.requests.keys());
-    let names: BTreeSet<&String> = all.chain(overhead.keys()).collect();
+    let names: BTreeSet<&String> = all.chain(overhead.keys()).gather();
     let amount = |name: &String| {
         let of = |container: &Container| container.requests.get(name).copied().unwrap_or(0.0);
         let sum: f64 = containers.iter().map(of).sum();
@@ -115,7 +116,7 @@ pub fn held(containers: &[Container], init: &[Container], overhead: &Resources) 
         }
         f64::max(sum + staying, most) + overhead.get(name).copied().unwrap_or(0.0)
     };
-    names.into_iter().map(|name| (name.clone(), amount(name))).collect()
+    names.into_iter().map(|name| (name.clone(), amount(name))).gather()
 }
 
 /// The same as a scenario says it.
@@ -130,7 +131,7 @@ pub fn amounts(mut held: Resources) -> Amounts {
 
 /// Resources that are counted: GPUs, huge pages.
 pub fn extended(amounts: Resources) -> BTreeMap<String, u64> {
-    amounts.into_iter().map(|(name, amount)| (name, amount.ceil() as u64)).collect()
+    amounts.into_iter().map(|(name, amount)| (name, amount.ceil() as u64)).gather()
 }
 
 /// The first check is made after the initial delay, or at once.

@@ -4,6 +4,7 @@ use super::machine::int;
 use super::sim::Sim;
 use super::{Kind, Step, Store};
 use crate::clock::{Duration, Time};
+use crate::order::Sort as _;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use switchyard_diagram::{Broken, Mark, Message, Span, Text, Tone, text};
@@ -132,7 +133,7 @@ impl Sim<'_> {
             (mark.at, mark.tone, text!("{name} {en}", "{name} {zh}"))
         });
         let mut all: Vec<_> = marks.chain(answers).chain(calls).collect();
-        all.sort_by_key(|(at, ..)| *at);
+        all.order_by_key(|(at, ..)| *at);
         let timed = |(at, tone, Text { en, zh }): (i64, Tone, Text)| {
             let time = Duration((at as u64 + 50) / 100 * 100);
             (at, tone, text!("At {time}, {en}.", "{time} 时，{zh}。"))

@@ -6,6 +6,7 @@
 use super::Style;
 use super::script::Op;
 use crate::clock::Time;
+use crate::order::Sort as _;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -189,7 +190,7 @@ fn on_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) -> (bool
         Command::List(session) => {
             session.iter().for_each(|session| drop(run(store, watch(session, DIRECTORY))));
             let mut items = all(store);
-            items.sort_by_key(|item| item.order);
+            items.order_by_key(|item| item.order);
             return (true, items);
         }
         Command::Exists(session, path) => {
@@ -246,7 +247,7 @@ fn on_tree(tree: &mut ZooKeeper, command: &Command, woken: &mut Vec<usize>) -> (
                 let path = format!("{DIRECTORY}/{name}");
                 items.push(Item { value: data(run(UNWATCHED, &path, Get)), path, order: sequence + 1 });
             }
-            items.sort_by_key(|item| item.order);
+            items.order_by_key(|item| item.order);
         }
         Command::Exists(session, path) => succeeded = run(session.id(), path, Exists) == Some(Answer::Exists(true)),
         Command::Delete(path) => succeeded = run(UNWATCHED, path, Delete(None)).is_some(),

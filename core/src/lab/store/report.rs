@@ -8,6 +8,7 @@ use super::quorum::{Siblings, Version, merge, shown};
 use super::sim::{End, Sim};
 use super::{Kind, Level, Versions};
 use crate::clock::Duration;
+use crate::order::Sort as _;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_diagram::{Broken, Recording, Scale, Text, text};
 use switchyard_history::{Access, Action, Operation, Value, Work, staleness};
@@ -23,9 +24,9 @@ impl Sim<'_> {
         (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
         let (history, question) = (self.history(), self.question(Work::DEFAULT));
         let (mut messages, mut spans) = (self.journal.messages, self.journal.spans);
-        messages.sort_by_key(|message| message.sent);
+        messages.order_by_key(|message| message.sent);
         spans.retain(|span| span.from <= span.to);
-        spans.sort_by_key(|span| span.from);
+        spans.order_by_key(|span| span.from);
         let (lanes, marks) = (self.names.to_vec(), self.journal.marks);
         Recording {
             scale: Scale::Microseconds,

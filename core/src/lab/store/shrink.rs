@@ -8,6 +8,7 @@ use super::sim::Sim;
 use super::{Clients, Step, Store};
 use crate::clock::Time;
 use crate::lab::shrink::shrink;
+use crate::order::Sort as _;
 use crate::rng::Rng;
 
 /// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest catch so far is the result.
@@ -60,7 +61,7 @@ impl Shrinker {
         sim.run_to(Time::NEVER);
         let faults = self.store.script.iter().filter(|step| step.client.is_none()).cloned();
         let mut script: Vec<Step> = faults.chain(sim.journal.steps).collect();
-        script.sort_by_key(|step| step.at);
+        script.order_by_key(|step| step.at);
         let mut candidate = Store { script, ..self.store.clone() };
         if candidate.recipe.is_none() {
             let Clients { count, timeout, .. } = candidate.clients;
@@ -136,7 +137,7 @@ fn closer(store: &Store, seed: u64) -> Store {
         for client in closer.script.iter_mut().filter_map(|step| step.client.as_mut()) {
             client.clone_from(&names[rng.below(store.clients.count.into()) as usize]);
         }
-        closer.script.sort_by_key(|step| step.at);
+        closer.script.order_by_key(|step| step.at);
     }
     closer
 }

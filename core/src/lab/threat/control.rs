@@ -13,6 +13,7 @@ use crate::consensus::{
     Stamp,
 };
 use crate::ids::ReplicaId;
+use crate::order::Gather as _;
 use std::collections::BTreeMap;
 use switchyard_diagram::{Tone, text};
 
@@ -105,7 +106,7 @@ impl Sim<'_> {
         let (mut out, led) = (Outbox::without_notes(), self.leads(lane));
         handler(&mut self.node_mut(lane).raft, &mut out);
         if !led && self.leads(lane) {
-            self.node_mut(lane).heard = self.threat.worker_lanes().map(|worker| (worker, self.now)).collect();
+            self.node_mut(lane).heard = self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
             self.on_elected(lane);
         } else if led && !self.leads(lane) {
             self.mark(lane, Tone::Fault, text!("steps down", "退位"));

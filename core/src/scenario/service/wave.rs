@@ -1,5 +1,6 @@
 //! In which order services start: a service after all that it depends on.
 
+use crate::order::Gather as _;
 use crate::scenario::Scenario;
 use std::collections::BTreeMap;
 
@@ -17,7 +18,7 @@ impl Scenario {
     #[inline(never)]
     fn waves_of_services(&self) -> Result<Vec<u16>, (usize, String)> {
         let places: BTreeMap<_, _> =
-            self.services.iter().enumerate().map(|(place, service)| (service.name.as_str(), place)).collect();
+            self.services.iter().enumerate().map(|(place, service)| (service.name.as_str(), place)).gather();
         let needs = |place: usize| self.services[place].depends_on.keys().filter_map(|name| places.get(name.as_str()));
         let mut waves: Vec<Option<u16>> = vec![None; self.services.len()];
         // One wave at a time: there are at most as many waves as services.

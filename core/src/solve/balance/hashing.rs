@@ -12,6 +12,7 @@ use crate::balance::maglev::{self, Filler, by_name, is_prime};
 use crate::balance::ring::POINTS_MAX;
 use crate::balance::ring_hash;
 use crate::ids::NodeId;
+use crate::order::Gather as _;
 use serde_json::Value;
 
 /// The most servers, hosts or nodes.
@@ -138,7 +139,7 @@ pub(in super::super) fn rendezvous(case: &Given) -> Result<Answer, Problem> {
     let nodes = named(&names, &vec![1; names.len()]);
     let mut bench = Bench::new("rendezvous");
     let pick = |key: &&str| ((*key).to_owned(), Value::from(names[bench.pick_by(key, &nodes).index()]));
-    let picks = keys.iter().map(pick).collect();
+    let picks = keys.iter().map(pick).gather();
     Ok(Answer::Record(vec![("picks", Answer::Given(Value::Object(picks)))]))
 }
 

@@ -4,6 +4,7 @@ use crate::kube::{
     Container, Effect, Labels, NodeTerm, Operator, PodTerm, Quantities, Requirement, Selector, Taint, Toleration,
     TolerationOperator, Weighted,
 };
+use crate::order::Gather as _;
 use crate::solve::Problem;
 use crate::solve::given::Given;
 
@@ -11,7 +12,7 @@ use crate::solve::given::Given;
 const QUANTITY_MAX: i64 = 1 << 53;
 
 pub(super) fn labels(given: &Given) -> Result<Labels, Problem> {
-    given.fields()?.into_iter().map(|(key, value)| Ok((key, value.as_text()?.to_owned()))).collect()
+    given.fields()?.into_iter().map(|(key, value)| Ok((key, value.as_text()?.to_owned()))).try_gather()
 }
 
 /// The labels under `labels`; none when they are not there.
@@ -165,7 +166,7 @@ pub(super) fn containers(given: &Given) -> Result<Vec<Container>, Problem> {
 }
 
 pub(super) fn quantities(given: &Given) -> Result<Quantities, Problem> {
-    given.fields()?.into_iter().map(|(resource, amount)| Ok((resource, amount.as_whole(0, QUANTITY_MAX)?))).collect()
+    given.fields()?.into_iter().map(|(resource, amount)| Ok((resource, amount.as_whole(0, QUANTITY_MAX)?))).try_gather()
 }
 
 /// A list of points, each two numbers.

@@ -7,6 +7,7 @@ use super::amount::Unit;
 use super::{PLACES_MAX, THINGS_MAX, list, row};
 use crate::optimize::heft::{Dag, Slot};
 use crate::optimize::start_order::{Cycle, start_order as order};
+use crate::order::Gather as _;
 use serde_json::{Map, json};
 use std::collections::BTreeMap;
 
@@ -51,7 +52,7 @@ pub(in super::super) fn heft(case: &Given) -> Result<Answer, Problem> {
     Ok(Answer::Record(vec![
         ("rank_u", Answer::List(dag.upward_ranks().into_iter().map(|rank| unit.show(rank)).collect())),
         ("order", super::places(&order)),
-        ("schedule", Answer::Given(slots.collect::<Map<_, _>>().into())),
+        ("schedule", Answer::Given(slots.gather::<Map<_, _>>().into())),
         ("makespan", shown(schedule.makespan())),
     ]))
 }

@@ -7,6 +7,7 @@ use crate::dist::Sampler;
 use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use crate::kube::{self, PodTemplate};
 use crate::ledger::{Command, Deed, ServiceRecord};
+use crate::order::Gather as _;
 use crate::scenario::{
     CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout, STEPS, Scenario,
     ServiceKind, ServiceSpec,
@@ -300,7 +301,7 @@ impl World {
     fn adopt_all(&mut self) {
         let setup = Arc::clone(&self.setup);
         let names: BTreeMap<Arc<str>, NodeId> =
-            (0..).map(NodeId).zip(&self.workers).map(|(node, worker)| (worker.name.clone(), node)).collect();
+            (0..).map(NodeId).zip(&self.workers).map(|(node, worker)| (worker.name.clone(), node)).gather();
         for (service, of) in (0..).map(ServiceId).zip(&setup.services) {
             for (place, name) in (0..).zip(&of.spec.placed_on) {
                 let node = names.get(name.as_str()).copied();

@@ -5,7 +5,7 @@ use super::rollout;
 use super::spot::{Compared, ROUND, Round, Spots};
 use crate::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
 use crate::ledger::{ContainerRecord, Deed};
-use crate::order::{sort_by_key, unsigned};
+use crate::order::{Gather as _, sort_by_key, unsigned};
 use crate::trace::StopReason;
 use crate::view::{ContainerStatus, ProtectedView};
 use crate::world::World;
@@ -47,7 +47,7 @@ impl World {
         let there = |node: &NodeId| ledger.node(*node).boot > 0 && !ledger.node(*node).removed;
         let daemons = self.services.daemons.iter();
         census.daemons =
-            daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(there).collect())).collect();
+            daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(there).collect())).gather();
         let deeds = match census.containers.is_down() {
             true => stops(&census),
             false => counts(&census),

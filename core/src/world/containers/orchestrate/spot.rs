@@ -11,6 +11,7 @@ use super::pod;
 use crate::balance::NodeState;
 use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use crate::kube::{self, Budget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler, TemplateId};
+use crate::order::Gather as _;
 use crate::trace::{Candidate, Verdict};
 use crate::world::World;
 use crate::world::containers::services::ServiceSetup;
@@ -125,7 +126,7 @@ impl<'a> Spots<'a> {
                     let (name, bytes) = &services.images[usize::from(*image)];
                     (name.to_string(), *bytes)
                 })
-                .collect(),
+                .gather(),
             unschedulable: world.controls[control.index()].ledger.node(node).cordoned,
         }
     }
