@@ -89,14 +89,21 @@ pub fn named(key: &str, shift: bool) -> String {
 #[must_use]
 pub fn shown(key: &str) -> String {
     if let Some(key) = key.strip_prefix("Ctrl+") {
-        return format!("Ctrl {}", shown(&key.to_ascii_uppercase().replace("SHIFT+", "⇧ ")));
+        return format!("Ctrl {}", shown(key).to_ascii_uppercase());
     }
-    key.replace("Shift+", "⇧ ")
-        .replace("ArrowLeft", "←")
-        .replace("ArrowRight", "→")
-        .replace("Escape", "Esc")
-        .replace("Page", "Page ")
-        .replace(' ', if key == " " { "␣" } else { " " })
+    if let Some(key) = key.strip_prefix("Shift+") {
+        return format!("⇧ {}", shown(key));
+    }
+    let name = match key {
+        "ArrowLeft" => "←",
+        "ArrowRight" => "→",
+        "Escape" => "Esc",
+        "PageUp" => "Page Up",
+        "PageDown" => "Page Down",
+        " " => "␣",
+        key => key,
+    };
+    name.to_owned()
 }
 
 /// True when something lies over the page and has the focus: what is below must not move.

@@ -5,8 +5,9 @@
 //! one table of verbs in [`action`]. Components draw what can be read and focused, ten times a second at most; what
 //! moves with every frame is written by [`stage::paint`]. A paused page writes nothing.
 //!
-//! The build parts the program: what a first view runs is fetched at once, all other functions afterwards. So what no first
-//! view shows is a function of its own; `#[inline(never)]` keeps a short one from being copied into its caller.
+//! The build parts the program: what a first view runs is fetched at once, all other functions afterwards, and so are the
+//! arms of its functions that it does not take. Constants go with the code that names them, a table as a whole: so [`text`] has
+//! sections. A first view formats no float with `{}`, which would bring 6 kB; [`figures`] does without.
 //!
 //! # The map
 //!

@@ -46,10 +46,17 @@ pub fn place_of(scenario: &Scenario) -> Option<usize> {
     TITLES.iter().position(|(known, _)| *known == key)
 }
 
+/// How many workers this scenario has, where the page can count them.
+#[must_use]
+pub fn workers_of(scenario: &Scenario) -> Option<u16> {
+    u16::try_from(cost::worker_count(scenario)).ok()
+}
+
 /// How many workers this scenario has, when it is the default one with that many.
+#[inline(never)]
 #[must_use]
 pub fn scale_of(scenario: &Scenario) -> Option<u16> {
-    let workers = u16::try_from(cost::worker_count(scenario)).ok()?;
+    let workers = workers_of(scenario)?;
     let default = builtin(0)?;
     (default.title == scenario.title && (default == *scenario || cost::scaled(&default, workers) == *scenario))
         .then_some(workers)

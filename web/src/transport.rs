@@ -2,7 +2,7 @@
 
 use crate::action::{self, ACTIONS, Command, Group, Situation};
 use crate::branches::{chooser, seek_on, tree};
-use crate::figures::stamp;
+use crate::figures::{decimal, stamp};
 use crate::icons::icon;
 use crate::page;
 use crate::speed::Speed;
@@ -90,7 +90,7 @@ fn timeline(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let reach = frame.reach;
     let share = |at: Time| at.0 as f64 / reach.0.max(1) as f64 * 100.0;
-    let place = |at: Time| format!("left:{:.2}%", share(at).clamp(0.0, 100.0));
+    let place = |at: Time| format!("left:{}%", decimal(share(at).clamp(0.0, 100.0), 2));
     let seek = seek_on(scene, ".timeline", reach);
     let onkeydown = slider_keys(scene);
     html! {
@@ -101,12 +101,12 @@ fn timeline(scene: &Scene) -> Html {
                 <path d={density(&frame.timeline.heights(reach, COLUMNS))} />
             </svg>
             <div class="rail">
-                <div class="known" ~style={format!("width:{:.2}%", share(frame.known_until).min(100.0))}></div>
+                <div class="known" ~style={format!("width:{}%", decimal(share(frame.known_until).min(100.0), 2))}></div>
                 // Who led when, in the colours of the terms; a later leader lies over a stale one.
                 { for frame.timeline.reigns().leaders().into_iter().take(LEADERS).rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(frame.known_until).min(reach);
                     let width = share(end) - share(from);
-                    html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", share(from), width.max(0.0))}></i> }
+                    html! { <i class={term_class(term)} ~style={format!("left:{}%;width:{}%", decimal(share(from), 2), decimal(width.max(0.0), 2))}></i> }
                 }) }
             </div>
             { for merged(frame.timeline.notable(), reach.0 as f64 * MARK_PX / page::rail_px()).map(|group| {

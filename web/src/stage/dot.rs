@@ -149,7 +149,8 @@ pub(super) fn write(element: &Element, name: &str, value: &str) {
 
 /// A coordinate with the minus that browsers read; people read another.
 pub(crate) fn coordinate(value: f64, places: u32) -> String {
-    figures::decimal(value, places).replace('−', "-")
+    let text = figures::decimal(value, places);
+    text.strip_prefix('−').map_or_else(|| text.clone(), |digits| format!("-{digits}"))
 }
 
 #[cfg(test)]

@@ -133,7 +133,9 @@ impl Painter {
         let Some(yard) = self.element(document, "yard") else { return };
         let Some((gateway, hub)) = rect(&yard, "gateway").zip(rect(&yard, "hub")) else { return };
         let shown = gateway.width > 0.0;
-        let mut places: BTreeMap<_, _> = sites(&yard).into_iter().collect();
+        // `collect` would bring a sort and a second way to build a tree into the first view.
+        let mut places = BTreeMap::new();
+        places.extend(sites(&yard));
         let mut clients = places.iter().filter(|(site, _)| matches!(site, Site::Client(_))).map(|(_, place)| place.x);
         let first = clients.next();
         let in_column = clients.all(|x| first.is_some_and(|first| (x - first).abs() < 1.0));

@@ -1,7 +1,7 @@
 //! How the page is divided: how high the panels are, and which one stands beside the others. Remembered by the browser.
 
 use super::Tab;
-use crate::page;
+use crate::{figures, page};
 
 /// Where there is room for two panels side by side, in CSS pixels.
 pub const WIDE: f64 = 1_200.0;
@@ -79,7 +79,7 @@ impl Layout {
     #[must_use]
     pub fn style(&self) -> String {
         let height = self.height.map_or_else(String::new, |height| format!("--panels:{height}px;"));
-        format!("{height}--split:{}%", f64::from(self.split) / 10.0)
+        format!("{height}--split:{}%", figures::short(f64::from(self.split) / 10.0, 1))
     }
 }
 

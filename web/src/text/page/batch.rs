@@ -2,9 +2,6 @@
 
 sections! { $ batch:
     {
-    GroupBatch: "Big jobs and teams", "大作业与多团队";
-    }
-    {
     RuleBatch: "a node that holds its input, else the one with the most free processors", "优先选存有输入的节点，否则选空闲处理器最多的";
     BatchDone: "jobs done", "已完成作业";
     BatchTurnaround: "job turnaround", "作业周转时间";

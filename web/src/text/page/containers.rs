@@ -148,7 +148,6 @@ sections! { $ containers:
     KindContainers: "containers", "容器";
     Opened: "{0} was opened.", "已打开 {0}。";
     OpenedWithout: "{0} was opened. These parts of it are not used:", "已打开 {0}。其中以下内容未被使用：";
-    GroupContainers: "Containers", "容器";
     CsPending: "waits for a node", "等待节点";
     CsPlaced: "placed", "已放置";
     CsPulling: "fetching its image", "拉取镜像";

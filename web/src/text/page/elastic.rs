@@ -2,9 +2,6 @@
 
 sections! { $ elastic:
     {
-    GroupScaling: "Autoscaling and data", "弹性伸缩与数据";
-    }
-    {
     ScalingBoard: "Size, bill and data", "规模、账单与数据";
     ScalingReplicas: "containers wanted", "期望容器数";
     ScalingReversals: "changes of direction", "扩缩反转次数";

@@ -16,6 +16,15 @@ sections! { $ frame:
     GroupBalance: "Choice of a node", "选择节点";
     GroupPlacement: "Placement", "放置";
     GroupFaults: "Faults and load", "故障与负载";
+    GroupContainers: "Containers", "容器";
+    GroupClients: "Clients and retries", "客户端与重试";
+    GroupPrevention: "Preventing overload", "防止过载";
+    GroupDetection: "Detection and alarms", "故障检测与告警";
+    GroupHealing: "Healing", "自愈";
+    GroupAvailability: "High availability", "高可用";
+    GroupScaling: "Autoscaling and data", "弹性伸缩与数据";
+    GroupBatch: "Big jobs and teams", "大作业与多团队";
+    JobsTitle: "Type your jobs", "输入作业";
     Edit: "Edit", "编辑";
     EditHint: "Edit the scenario as text", "以文本方式编辑场景";
     Open: "Open", "打开";

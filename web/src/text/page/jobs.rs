@@ -3,7 +3,6 @@
 sections! { $ jobs:
     {
     // The table of jobs.
-    JobsTitle: "Type your jobs", "输入作业";
     JobsJob: "Job", "作业";
     JobsArrival: "Arrival", "到达时间";
     JobsBurst: "Burst", "运行时间";

@@ -46,6 +46,10 @@ sections! { $ plane:
     NoLog: "The control plane of this run is one node: there is no log to copy.", "本次运行的控制平面只有一个节点：没有需要复制的日志。";
     LogLegend: "Colour: term. Dashed: not known to be committed. Line: applied. ● the leader knows that the logs agree up to here. ↑ what it sends next. Hatched: in the snapshot.", "颜色：任期。虚线：尚未确认提交。横线：已应用。● 领导者确认日志到此一致。↑ 下一个要发送的条目。斜纹：已在快照中。";
     TermsLegend: "Colour: term. Full: leads. Striped: stands for election. Thin: follows. Dotted: down. A click goes to where it began.", "颜色：任期。实心：领导者。条纹：候选人。细线：跟随者。点线：宕机。点击可跳到其开始处。";
+    }
+
+    {
+    // The ring, and its first leader.
     Follower: "follower", "跟随者";
     PreCandidate: "pre-candidate", "预候选人";
     Candidate: "candidate", "候选人";
@@ -59,6 +63,12 @@ sections! { $ plane:
     RingCommitted: "{0} entries committed", "已提交 {0} 个条目";
     RingCommittedOne: "1 entry committed", "已提交 1 个条目";
     ReplicaLabel: ", term {0}, {1}", "，任期 {0}，{1}";
+    EvTookOffice: "{0} starts to schedule as the leader of term {1}", "{0} 作为任期 {1} 的领导者开始调度";
+    EvTookOfficeOpen: "{0} starts to schedule as the leader of term {1}; unfinished tasks: {2}", "{0} 作为任期 {1} 的领导者开始调度，接手 {2} 个未完成的任务";
+    }
+
+    {
+    // What control nodes hold and do, and what can be done to them.
     RoleInTerm: "{0}, term {1}", "{0}，任期 {1}";
     NobodyYet: "none", "无";
     Entries: "{0} entries", "{0} 个条目";
@@ -113,8 +123,6 @@ sections! { $ plane:
     LeaderCrash: "Crash the leader", "使领导者宕机";
 
     EvOrderRefused: "{0} refuses the {1} for {2}: it comes from the leader of term {3}, and term {4} has begun", "{0} 拒绝关于 {2} 的{1}：它来自任期 {3} 的领导者，而任期 {4} 已经开始";
-    EvTookOffice: "{0} starts to schedule as the leader of term {1}", "{0} 作为任期 {1} 的领导者开始调度";
-    EvTookOfficeOpen: "{0} starts to schedule as the leader of term {1}; unfinished tasks: {2}", "{0} 作为任期 {1} 的领导者开始调度，接手 {2} 个未完成的任务";
     EvLeftOffice: "{0} is no longer the leader; it led term {1}", "{0} 不再是领导者，它的任期是 {1}";
     EvReplicaCrashed: "{0} crashes; what is on its disk is kept", "{0} 宕机；磁盘上的内容仍然保留";
     EvReplicaCrashedLost: "{0} crashes; {1} writes were not on its disk yet and are lost", "{0} 宕机；{1} 次写入尚未落盘，已丢失";

@@ -2,13 +2,6 @@
 
 sections! { $ resilience:
     {
-    GroupClients: "Clients and retries", "客户端与重试";
-    GroupPrevention: "Preventing overload", "防止过载";
-    GroupDetection: "Detection and alarms", "故障检测与告警";
-    GroupHealing: "Healing", "自愈";
-    GroupAvailability: "High availability", "高可用";
-    }
-    {
     Resilience: "Resilience", "容错";
     ResilienceNone: "This run has no clients that wait, no detector figures and no spares. Choose some under Resilience in the details.", "本次运行没有等待答复的客户端、检测器指标或备机。可以在详情的“容错”一栏里选用。";
     RetryFamily: "Retry", "重试";
