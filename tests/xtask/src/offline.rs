@@ -10,14 +10,16 @@ use sha2::{Digest as _, Sha256};
 use crate::{
     lab,
     pages::{HEADERS, PLAIN},
+    shorten::trimmed,
     site::SHOTS,
     sizes,
 };
 
 const SOURCES: &str = "static/offline";
 /// What is copied as it is; the logo lies one folder above.
-const COPIED: [&str; 6] =
-    ["icon-192.png", "icon-512.png", "../logo.svg", "maskable-512.png", "manifest.webmanifest", "offline.js"];
+const COPIED: [&str; 5] = ["icon-192.png", "icon-512.png", "../logo.svg", "maskable-512.png", "manifest.webmanifest"];
+/// What every page fetches.
+const SCRIPT: &str = "offline.js";
 const WORKER: &str = "sw.js";
 /// The pages that start the program.
 const DOORS: [&str; 2] = ["play/index.html", "embed/index.html"];
@@ -45,6 +47,7 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
         let to = dist.join(name.trim_start_matches("../"));
         fs::copy(root.join(SOURCES).join(name), to).with_context(|| format!("cannot copy {name}"))?;
     }
+    fs::write(dist.join(SCRIPT), trimmed(&fs::read_to_string(root.join(SOURCES).join(SCRIPT))?))?;
     for file in sizes::files(dist)?.iter().filter(|file| file.extension().is_some_and(|ending| ending == "html")) {
         let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
         if is_apart(&name) {

@@ -14,7 +14,7 @@ use anyhow::{Context, Result};
 
 use crate::{
     page::hash,
-    sizes,
+    playground, sizes,
     step::{output_of, run, step},
     tools,
 };
@@ -34,6 +34,8 @@ const LAYOUT: &str = "--low-memory-unused";
 const LEVEL: &str = "-O2";
 /// A function that is copied into its only caller packs worse.
 const INLINING: &str = "--one-caller-inline-max-function-size=0";
+/// The playground's first part has its segments already: `wasm-opt` would part them at every eight zeros, which packs worse.
+const SEGMENTS: &str = "--skip-pass=memory-packing";
 /// How many results are kept: those of a few builds.
 const KEPT: usize = 20;
 
@@ -91,7 +93,14 @@ fn optimise(wasm_opt: &Path, files: Vec<(usize, PathBuf, PathBuf)>) {
 fn one(wasm_opt: &Path, from: &Path, to: &Path) -> Result<()> {
     // Written under another name first, so that an interrupted run leaves no half of a file to be found.
     let partial = to.with_extension("partial");
-    run(Command::new(wasm_opt).args([LEVEL, INLINING, LAYOUT]).args(FEATURES).arg(from).arg("-o").arg(&partial))?;
+    let is_first = from.file_name().is_some_and(|name| name.to_string_lossy().starts_with(playground::NAME));
+    run(Command::new(wasm_opt)
+        .args([LEVEL, INLINING, LAYOUT])
+        .args(is_first.then_some(SEGMENTS))
+        .args(FEATURES)
+        .arg(from)
+        .arg("-o")
+        .arg(&partial))?;
     Ok(fs::rename(partial, to)?)
 }
 

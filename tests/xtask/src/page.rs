@@ -1,6 +1,7 @@
 //! The playground's page out of `static/index.html`, as trunk reads it: what is marked `data-trunk` becomes a file of the
 //! site with a hash in its name, or a part of the page. So the same page is served by trunk, where it is installed, and
-//! needs nothing that is not. All style sheets become one file: one request, and a third less when packed.
+//! needs nothing that is not. All style sheets become one file: one request, and a third less when packed. Where
+//! the program is in parts, sheets that are marked `data-later` come within the part that shows what they are about.
 
 use std::{
     fs,
@@ -10,21 +11,34 @@ use std::{
 
 use anyhow::{Context, Result, bail, ensure};
 
+use crate::shorten::trimmed;
+
 /// Where the page and its files are.
 const SOURCES: &str = "static";
 /// How an element says that it is for the bundler.
 const MARK: &str = "data-trunk";
+/// How a style sheet says that no first view needs it.
+const LATER: &str = " data-later";
 /// What trunk replaces by a nonce of its own server. A static site has the same for every visitor, so that it would protect
 /// from nothing; it needs none, as all its scripts are files.
 const NONCE: &str = " 'nonce-{{NONCE}}'";
 /// Where the page says how its background worker is started.
 const WORKER: &str = "\"./switchyard-worker_loader.js\"";
 
+/// Which style sheets the page links to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Sheets {
+    /// All.
+    All,
+    /// Those of a first view: the program brings [`later_styles`].
+    First,
+}
+
 /// The page, with its files written into `site`. `program` and `worker` are what the names of their files begin with.
 ///
 /// # Errors
 /// When a file is missing, or the page has something for trunk that is not known here.
-pub fn write(root: &Path, site: &Path, program: &str, worker: &str) -> Result<String> {
+pub fn write(root: &Path, site: &Path, program: &str, worker: &str, sheets: Sheets) -> Result<String> {
     let sources = root.join(SOURCES);
     let read = |file: &str| fs::read_to_string(sources.join(file)).with_context(|| format!("cannot read {file}"));
     let put_as = |file: &str, content: String| -> Result<String> {
@@ -38,6 +52,7 @@ pub fn write(root: &Path, site: &Path, program: &str, worker: &str) -> Result<St
     let page = replaced(&read("index.html")?, |tag| {
         let file = || attribute(tag, "href").with_context(|| format!("{tag} names no file"));
         Ok(match (attribute(tag, "rel"), attribute(tag, "src")) {
+            (Some("css"), _) if sheets == Sheets::First && tag.contains(LATER) => String::new(),
             (Some("css"), _) => {
                 styles += &stripped(&read(file()?)?);
                 String::new()
@@ -46,7 +61,7 @@ pub fn write(root: &Path, site: &Path, program: &str, worker: &str) -> Result<St
             (Some("copy-file"), _) => fs::copy(sources.join(file()?), site.join(file()?)).map(|_| String::new())?,
             (Some("rust"), _) if attribute(tag, "data-type") == Some("worker") => String::new(),
             (Some("rust"), _) => format!("<script type=\"module\" src=\"./{program}_start.js\"></script>"),
-            (None, Some(script)) => format!("<script src=\"./{}\"></script>", put(script)?),
+            (None, Some(script)) => format!("<script src=\"./{}\"></script>", put_as(script, trimmed(&read(script)?))?),
             _ => bail!("static/index.html has something for trunk that `cargo xtask` does not know: {tag}"),
         })
     })?;
@@ -60,16 +75,37 @@ pub fn write(root: &Path, site: &Path, program: &str, worker: &str) -> Result<St
         <link rel=\"modulepreload\" href=\"./{program}.js\" crossorigin=\"anonymous\">\
         <link rel=\"preload\" href=\"./{program}_bg.wasm\" crossorigin=\"anonymous\" as=\"fetch\" type=\"application/wasm\"><script"
     );
-    let page = page.replace(NONCE, "").replace(WORKER, &format!("\"./{worker}_loader.js\""));
+    let page = trimmed(&without(&page, "<!--", "-->"))
+        .replace(NONCE, "")
+        .replace(WORKER, &format!("\"./{worker}_loader.js\""));
     Ok(page
         .replacen("<script", &early, 1)
         .replace("</head>", &format!("<link rel=\"stylesheet\" href=\"./{styles}\"/></head>")))
 }
 
+/// The sheets from the first that is marked as later on. Those among them that the page has already are repeated, so that the
+/// same rules win as in one file.
+///
+/// # Errors
+/// When a file is missing.
+pub fn later_styles(root: &Path) -> Result<String> {
+    let read =
+        |file: &str| fs::read_to_string(root.join(SOURCES).join(file)).with_context(|| format!("cannot read {file}"));
+    let page = read("index.html")?;
+    let sheets =
+        page.split('<').filter(|tag| attribute(tag, "rel") == Some("css")).skip_while(|tag| !tag.contains(LATER));
+    sheets.map(|tag| Ok(stripped(&read(attribute(tag, "href").context("a sheet names its file")?)?))).collect()
+}
+
+/// A text without its comments.
+fn without(text: &str, opening: &str, closing: &str) -> String {
+    text.split(closing).map(|part| part.split_once(opening).map_or(part, |(code, _)| code)).collect()
+}
+
 /// A style sheet without comments, indentation and the spaces around punctuation. No string in the page's sheets has any of these.
 #[must_use]
 pub fn stripped(sheet: &str) -> String {
-    let code: String = sheet.split("*/").map(|part| part.split_once("/*").map_or(part, |(code, _)| code)).collect();
+    let code = without(sheet, "/*", "*/");
     let lines = code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect();
     let tight = [("; }", "}"), (" { ", "{"), ("; ", ";"), (": ", ":"), (", ", ","), (" {\n", "{"), ("}\n", "}")];
     tight.into_iter().fold(lines, |sheet: String, (wide, narrow)| sheet.replace(wide, narrow))
@@ -139,7 +175,7 @@ mod tests {
         let site = std::env::temp_dir().join(format!("switchyard-page-{}", std::process::id()));
         fs::create_dir_all(&site)?;
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        let page = write(root, &site, "program-0a", "worker-0b")?;
+        let page = write(root, &site, "program-0a", "worker-0b", Sheets::All)?;
         for there in ["src=\"./program-0a_start.js\"", "\"./worker-0b_loader.js\"", "href=\"./program-0a_bg.wasm\""] {
             assert!(page.contains(there), "{there}");
         }
@@ -147,6 +183,22 @@ mod tests {
         assert!(page.find("_bg.wasm") < page.find("<script"));
         let named = crate::sizes::painted_with(&page);
         assert!(named.len() == 3 && named.iter().all(|file| site.join(file).is_file()), "{named:?}");
+        Ok(fs::remove_dir_all(site)?)
+    }
+
+    #[test]
+    fn a_first_view_and_the_later_styles_have_all_rules_and_end_alike() -> Result<()> {
+        let site = std::env::temp_dir().join(format!("switchyard-sheets-{}", std::process::id()));
+        fs::create_dir_all(&site)?;
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
+        let linked = |sheets| {
+            let named = crate::sizes::painted_with(&write(root, &site, "program", "worker", sheets)?);
+            anyhow::Ok(fs::read_to_string(site.join(&named[2]))?)
+        };
+        let (all, first, later) = (linked(Sheets::All)?, linked(Sheets::First)?, later_styles(root)?);
+        let before = all.strip_suffix(&later).context("the later styles are the end of all")?;
+        assert!(first.starts_with(before) && first.contains(".still-page{"));
+        assert!(later.contains(".racer{") && !first.contains(".racer{") && !later.contains(".logo{"));
         Ok(fs::remove_dir_all(site)?)
     }
 }

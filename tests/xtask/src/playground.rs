@@ -9,11 +9,11 @@ use anyhow::{Context, Result, ensure};
 
 use crate::{
     browser::Browser,
-    page::{self, hash},
+    page::{self, Sheets, hash},
     pages,
     parts::{self, visit},
     programs::{self, Bound, Profile, Program, bind},
-    shorten::shortened,
+    shorten::{shortened, trimmed},
     step::step,
 };
 
@@ -34,11 +34,11 @@ const START: &str = "import init, * as bindings from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 window.wasmBindings = bindings;
 ";
-/// What starts a program in parts. It fetches beside the first what is needed at once: the words of the page's language, and
-/// everything for a link that says what to show, or for panels that were left open. The part for the first clicks follows the
-/// first directly. The rest is fetched after that, except where the browser asks to be sent little: there it comes when it is
-/// needed. Where a service worker keeps the site, everything is at hand and is taken at once: without a network nothing comes
-/// later, as requests that a page waits for pass the worker by.
+/// What starts a program in parts. It fetches beside the first what is needed at once: the words of the page's language,
+/// everything for a link that says what to show, or for panels that were left open, and the part for the first clicks for a
+/// page that opens paused. Else that part follows the first directly. The rest is fetched after that, except where the browser
+/// asks to be sent little: there it comes when it is needed. Where a service worker keeps the site, everything is at hand and is
+/// taken at once: without a network nothing comes later, as requests that a page waits for pass the worker by.
 const START_PARTED: &str = include_str!("parts/start.js");
 
 /// Writes the pages that run the program into `site`, with all that they load. Where a browser tells what a first view runs,
@@ -59,12 +59,10 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
         Some(browser) => {
             let views = views(root, &bound, &worker, &browser)?;
             let linked = fs::read(programs::linked(root, profile, Program::Page))?;
-            let mut modules = step("parting the program: 5 to 30 seconds", || {
-                let mut of = of(&views, parts::count(&bound.wasm)?);
-                parts::bring_helpers_forward(&bound.wasm, &mut of)?;
-                parts::parted(&bound.wasm, &linked, &of)
-            })?;
+            let mut modules =
+                step("parting the program: 10 to 40 seconds", || parts::parted(&bound.wasm, &linked, &views))?;
             ensure!(modules.len() == 1 + LATER.len(), "the program has {} parts", modules.len());
+            parts::add_styles(&mut modules, page::later_styles(root)?)?;
             Files { script: shortened(&bound.script, &mut modules)?, modules }
         }
         None if profile == Profile::Release => {
@@ -75,31 +73,23 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     files.write(root, site, &worker)
 }
 
-/// The part of each function: that of the first list that has it, or the last part.
-fn of(views: &[Vec<usize>], count: usize) -> Vec<usize> {
-    let mut of = vec![views.len(); count];
-    for (part, view) in views.iter().enumerate().rev() {
-        view.iter().for_each(|place| of[*place] = part);
-    }
-    of
-}
-
 /// What a first view runs in each language, and then what the first clicks do. A program that was visited once is not
 /// visited again.
 fn views(root: &Path, bound: &Bound, worker: &Bound, browser: &Browser) -> Result<Vec<Vec<usize>>> {
     let kept = root.join("target/first-view");
-    let known = kept.join(format!("{}.json", hash(&[&bound.wasm])));
+    let watched = parts::watched(&bound.wasm)?;
+    let known = kept.join(format!("{}.json", hash(&[&watched])));
     if let Ok(text) = fs::read(&known) {
         return serde_json::from_slice(&text).with_context(|| format!("cannot read {}", known.display()));
     }
-    let views = step("visiting the page, to see what a first view runs: about 40 seconds", || {
+    let views = step("visiting the page, to see what a first view runs: about a minute", || {
         let site = kept.join("site");
         if site.exists() {
             fs::remove_dir_all(&site)?;
         }
         fs::create_dir_all(&site)?;
         let script = with_loader(&bound.script, visit::WATCH, "")?;
-        Files { script, modules: vec![parts::watched(&bound.wasm)?] }.write(root, &site, worker)?;
+        Files { script, modules: vec![watched] }.write(root, &site, worker)?;
         let views = visit::first_views(&site, browser, &LANGUAGES)?;
         fs::remove_dir_all(site)?;
         Ok(views)
@@ -133,15 +123,15 @@ impl Files {
         }
         let parted = self.modules.len() > 1;
         let script = if parted {
-            let list = format!("const PARTS = [\"\", \"./{}\"];\n{LOADER}", later.join("\", \"./"));
+            let list = format!("const PARTS = [\"\", \"./{}\"];\n{}", later.join("\", \"./"), trimmed(LOADER));
             with_loader(&self.script, &list, ", prefetch")?
         } else {
             self.script
         };
         let wasm = format!("{}_bg.wasm", Program::Page.name());
         put(&format!("{name}.js"), script.replace(&wasm, &format!("{name}_bg.wasm")).as_bytes())?;
-        let start = if parted { START_PARTED } else { START };
-        put(&format!("{name}_start.js"), start.replace("NAME", &name).as_bytes())?;
+        let (start, sheets) = if parted { (START_PARTED, Sheets::First) } else { (START, Sheets::All) };
+        put(&format!("{name}_start.js"), trimmed(start).replace("NAME", &name).as_bytes())?;
 
         let worker_name =
             format!("{}-{}", Program::Worker.name(), page::hash(&[worker.script.as_bytes(), &worker.wasm]));
@@ -151,7 +141,7 @@ impl Files {
             "importScripts('./{worker_name}.js');wasm_bindgen({{module_or_path:'./{worker_name}_bg.wasm'}});\n"
         );
         put(&format!("{worker_name}_loader.js"), loader.as_bytes())?;
-        pages::write(site, &page::write(root, site, &name, &worker_name)?)
+        pages::write(site, &page::write(root, site, &name, &worker_name, sheets)?)
     }
 }
 
@@ -166,11 +156,6 @@ fn with_loader(script: &str, loader: &str, exports: &str) -> Result<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_function_is_in_the_part_of_the_first_language_that_runs_it() {
-        assert_eq!(of(&[vec![0, 3], vec![0, 1]], 5), [0, 1, 2, 0, 2]);
-    }
 
     #[test]
     fn the_script_gets_its_loader() -> Result<()> {

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use anyhow::Result;
 use walrus::ModuleConfig;
 
-/// Gives the imports numbers for names, in the modules and in the script that is returned. The script also loses its
-/// indentation: none of its strings spans lines.
+/// Gives the imports numbers for names, in the modules and in the script that is returned. The script is also
+/// [`trimmed`].
 ///
 /// # Errors
 /// When a module is not wasm.
 pub fn shortened(script: &str, modules: &mut [Vec<u8>]) -> Result<String> {
-    let (mut names, mut short) = (BTreeMap::new(), String::new());
-    for line in script.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//")) {
+    let (script, mut names, mut short) = (trimmed(script), BTreeMap::new(), String::new());
+    for line in script.lines() {
         short += &match line.split_once(": ").filter(|(name, _)| name.starts_with("__wbg_") && !name.contains(' ')) {
             Some((name, rest)) => {
                 let next = format!("i{}", names.len());
@@ -31,6 +31,13 @@ pub fn shortened(script: &str, modules: &mut [Vec<u8>]) -> Result<String> {
         *wasm = module.emit_wasm();
     }
     Ok(short)
+}
+
+/// A script without indentation, empty lines and lines of comment. In none of the site's does a string have any that count.
+#[must_use]
+pub fn trimmed(script: &str) -> String {
+    let lines = script.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with("//"));
+    lines.flat_map(|line| [line, "\n"]).collect()
 }
 
 #[cfg(test)]

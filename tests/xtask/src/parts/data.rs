@@ -1,38 +1,55 @@
 //! Which part brings which constants.
 
-use std::{collections::HashMap, ops::Range};
+use std::{
+    collections::{BTreeSet, HashMap},
+    ops::Range,
+};
 
 use anyhow::{Context, Result, ensure};
 use walrus::{ConstExpr, ir::Value};
 
-use super::{Program, references::References};
+use super::{NEXT, Program, references::References};
 
 /// Runs of constants nearer than this are one: each costs about so much.
 const GAP: u32 = 8;
+
+/// Fewer zeros than this pack better than the head of another segment does.
+const ZEROS: usize = 256;
 
 /// The constants of later parts: the bytes, each run with its address.
 pub struct Data {
     /// For each part: what it brings. For the first: what it leaves out.
     pub runs: Vec<Vec<(u32, Vec<u8>)>>,
+    /// The slots of the table whose numbers stand only in what [`NEXT`] and the part after it bring.
+    pub late_slots: BTreeSet<u32>,
 }
 
 impl Data {
     /// Shares the constants out to those who refer to them.
     pub fn shared(program: &Program, references: &References, of: &[usize]) -> Result<Self> {
-        let names = program.functions.iter().map(|id| program.module.funcs.get(*id).name.as_deref());
-        let part_of: HashMap<&str, usize> = names.zip(of).filter_map(|(name, part)| Some((name?, *part))).collect();
-        ensure!(part_of.len() > of.len() / 2, "the program has lost its functions' names");
-        // A function that has another name by now counts as one of the first part.
-        let part = |name: &str| part_of.get(name).copied().unwrap_or(0);
-        let first = references.reached(|name| part(name) == 0, true);
-        let count = of.iter().max().map_or(1, |last| last + 1);
-        let all = references.reached(|_| true, true);
-        let mut runs = vec![bytes(program, all.runs_without(&first, 0))?];
-        for number in 1..count {
-            let reached = references.reached(|name| part(name) == number, false);
-            runs.push(bytes(program, reached.runs_without(&first, GAP))?);
+        // A function and its tails have one name.
+        let mut pieces: HashMap<&str, Vec<(usize, Vec<u64>)>> = HashMap::new();
+        for (place, id) in program.functions.iter().enumerate() {
+            if let Some(name) = &program.module.funcs.get(*id).name {
+                pieces.entry(name).or_default().push((of[place], program.uses(place).numbers));
+            }
         }
-        Ok(Self { runs })
+        ensure!(pieces.len() > of.len() / 2, "the program has lost its functions' names");
+        let is_in = |part: usize, name: &str, number: u32| {
+            // A function that has another name by now counts as one of the first part.
+            let Some(pieces) = pieces.get(name) else { return part == 0 };
+            let mut naming = pieces.iter().filter(|(_, numbers)| numbers.contains(&number.into())).peekable();
+            if naming.peek().is_some() { naming.any(|piece| piece.0 == part) } else { pieces[0].0 == part }
+        };
+        let reached = |part| references.reached(|name, number| is_in(part, name, number), part == 0);
+        let (mut first, mut later) = (reached(0), Vec::from_iter((1..=NEXT + 1).map(reached)));
+        // No first view panics, so the functions that do are in this part or the one after it.
+        first.leave_panics_to(&mut later[NEXT - 1]);
+        let all = references.reached(|_, _| true, true);
+        let late_slots = later[..NEXT - 1].iter().fold(&all.slots - &first.slots, |late, part| &late - &part.slots);
+        let runs =
+            [all.runs_without(&first, 0)].into_iter().chain(later.iter().map(|part| part.runs_without(&first, GAP)));
+        Ok(Self { runs: runs.map(|runs| bytes(program, runs)).collect::<Result<_>>()?, late_slots })
     }
 }
 
@@ -50,10 +67,33 @@ fn bytes(program: &Program, runs: Vec<Range<u32>>) -> Result<Vec<(u32, Vec<u8>)>
     Ok(found)
 }
 
+/// The runs of bytes that have to be written to a memory of zeros.
+pub fn written(bytes: &[u8]) -> Vec<Range<usize>> {
+    let mut runs: Vec<Range<usize>> = Vec::new();
+    for at in (0..bytes.len()).filter(|at| bytes[*at] != 0) {
+        match runs.last_mut() {
+            Some(run) if at - run.end < ZEROS => run.end = at + 1,
+            _ => runs.push(at..at + 1),
+        }
+    }
+    runs
+}
+
 /// Where a segment starts, when that is a plain number.
 pub fn address(kind: &walrus::DataKind) -> Option<u32> {
     match kind {
         walrus::DataKind::Active { offset: ConstExpr::Value(Value::I32(offset)), .. } => Some(offset.cast_unsigned()),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn long_runs_of_zeros_are_not_written() {
+        let bytes = [&[0, 1][..], &[0; ZEROS - 1], &[2], &[0; ZEROS], &[3, 0]].concat();
+        assert_eq!(written(&bytes), [1..ZEROS + 2, 2 * ZEROS + 2..2 * ZEROS + 3]);
     }
 }

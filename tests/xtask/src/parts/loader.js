@@ -12,10 +12,20 @@ const prefetch = async (part) => {
 
 // Called by the program, in the middle of what it does: so it has to be there at once.
 const load = (part) => {
+  // The last part counts on what the one before it puts into the table.
+  if (part === 3) wasm.e2();
   try {
     const module = fetched[part] ?? new WebAssembly.Module(bytes(new URL(PARTS[part], import.meta.url)));
-    new WebAssembly.Instance(module, { ...__wbg_get_imports(), first: wasm });
+    // Functions of the first part are imported by their slots.
+    const first = new Proxy({}, { get: (_, name) => wasm[name] ?? wasm.table.get(Number(name)) });
+    new WebAssembly.Instance(module, { ...__wbg_get_imports(), first });
     wasm[`p${part}`].value = 1;
+    for (const styles of WebAssembly.Module.customSections(module, "styles")) {
+      const sheet = new CSSStyleSheet();
+      sheet.replaceSync(new TextDecoder().decode(styles));
+      // After the page's sheet, and before those of components.
+      document.adoptedStyleSheets.unshift(sheet);
+    }
   } catch (error) {
     dispatchEvent(new CustomEvent("switchyard-cut-off", { detail: error }));
     throw error;

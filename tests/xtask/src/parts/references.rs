@@ -18,8 +18,8 @@ const CONSTANT: &str = ".rodata";
 
 /// The data of a linked program, and who refers to it.
 pub struct References {
-    /// What each function refers to, by its mangled name; symbols by number.
-    functions: BTreeMap<String, Vec<usize>>,
+    /// What each function refers to, by its mangled name: symbols by number, each with what stands for it in the code.
+    functions: BTreeMap<String, Vec<(usize, u32)>>,
     /// What each symbol refers to.
     symbols: Vec<Symbol>,
     /// What data without a name refers to.
@@ -28,8 +28,11 @@ pub struct References {
     constant: Range<u32>,
 }
 
-/// A named piece of data.
+/// A named piece of data, or a function with its slot in the table.
 struct Symbol {
+    slot: Option<u32>,
+    /// True for a place in the source and for the name of its file, which only a panic reads.
+    is_source: bool,
     place: Range<u32>,
     refers: Vec<usize>,
 }
@@ -53,19 +56,25 @@ impl References {
         read.resolved(linked)
     }
 
-    /// The bytes of memory that can be reached from these functions without leaving the constants, and from all data that
-    /// can be written to when `and_variables`.
-    pub fn reached(&self, is_in: impl Fn(&str) -> bool, and_variables: bool) -> Constants {
-        let from = self.functions.iter().filter(|(name, _)| is_in(name)).flat_map(|(_, refers)| refers.iter().copied());
-        let is_variable = |number: &usize| and_variables && !self.is_constant(*number);
+    /// What can be reached without leaving the constants: from the numbers in functions that `is_in` takes, and from all data
+    /// that can be written to when `and_variables`.
+    pub fn reached(&self, is_in: impl Fn(&str, u32) -> bool, and_variables: bool) -> Constants {
+        let all = self.functions.iter().flat_map(|(name, refers)| refers.iter().map(move |refers| (name, *refers)));
+        let from = all.filter(|(name, (_, stands))| is_in(name, *stands)).map(|(_, (symbol, _))| symbol);
+        let is_variable =
+            |number: &usize| and_variables && !self.is_constant(*number) && self.symbols[*number].slot.is_none();
         let variables = (0..self.symbols.len()).filter(is_variable);
         let mut open: Vec<usize> = from.chain(variables).chain(self.nameless.iter().copied()).collect();
         let mut reached: BTreeSet<usize> = open.iter().copied().collect();
         while let Some(number) = open.pop() {
             open.extend(self.symbols[number].refers.iter().copied().filter(|next| reached.insert(*next)));
         }
-        let places = reached.into_iter().filter(|number| self.is_constant(*number));
-        Constants { bytes: places.flat_map(|number| self.symbols[number].place.clone()).collect() }
+        let slots = reached.iter().filter_map(|number| self.symbols[*number].slot).collect();
+        let constants =
+            reached.iter().copied().filter(|number| self.is_constant(*number)).map(|number| &self.symbols[number]);
+        let bytes = |symbol: &Symbol| symbol.place.clone();
+        let read = constants.clone().filter(|symbol| !symbol.is_source).flat_map(bytes).collect();
+        Constants { bytes: constants.flat_map(bytes).collect(), read, slots }
     }
 
     fn is_constant(&self, number: usize) -> bool {
@@ -74,12 +83,21 @@ impl References {
     }
 }
 
-/// Addresses of constants.
+/// Addresses of constants, and slots of functions.
 pub struct Constants {
     bytes: BTreeSet<u32>,
+    /// Those of `bytes` that are read without a panic.
+    read: BTreeSet<u32>,
+    pub slots: BTreeSet<u32>,
 }
 
 impl Constants {
+    /// Gives those that only a panic reads to a part that is there before one begins.
+    pub fn leave_panics_to(&mut self, other: &mut Self) {
+        other.bytes.extend(&self.bytes - &self.read);
+        self.bytes.clone_from(&self.read);
+    }
+
     /// Those that are not in `others`, as runs. Up to `gap` bytes between two runs are taken along.
     pub fn runs_without(&self, others: &Self, gap: u32) -> Vec<Range<u32>> {
         let mut runs: Vec<Range<u32>> = Vec::new();
@@ -183,15 +201,21 @@ impl Read {
         let places: Vec<_> = self.symbols.iter().map(|symbol| symbol.as_ref().map(place)).collect();
         let mut symbols: Vec<_> = places
             .iter()
-            .map(|place| Symbol { place: place.clone().unwrap_or_default(), refers: Vec::new() })
+            .map(|place| Symbol {
+                slot: None,
+                is_source: false,
+                place: place.clone().unwrap_or_default(),
+                refers: Vec::new(),
+            })
             .collect();
-        let mut functions: BTreeMap<String, Vec<usize>> = BTreeMap::new();
+        let mut functions: BTreeMap<String, Vec<_>> = BTreeMap::new();
         for entry in self.in_code.iter().filter(|entry| is_address(entry.ty)) {
             let at = self.code + entry.offset as usize;
-            self.agrees(linked, at, entry, &places)?;
+            let stands = stands(linked, at, entry, &places)?;
+            symbols[entry.index as usize].slot = is_slot(entry.ty).then_some(stands);
             let body = self.bodies.partition_point(|body| body.end <= at);
             let name = self.function_names.get(&(self.imports + u32::try_from(body)?)).cloned().unwrap_or_default();
-            functions.entry(name).or_default().push(entry.index as usize);
+            functions.entry(name).or_default().push((entry.index as usize, stands));
         }
         // Who refers from where: symbols in the order of their addresses.
         let mut order: Vec<usize> = (0..symbols.len()).filter(|number| !symbols[*number].place.is_empty()).collect();
@@ -200,7 +224,8 @@ impl Read {
         let mut nameless = Vec::new();
         for entry in self.in_data.iter().filter(|entry| is_address(entry.ty)) {
             let at = self.data + entry.offset as usize;
-            self.agrees(linked, at, entry, &places)?;
+            let stands = stands(linked, at, entry, &places)?;
+            symbols[entry.index as usize].slot = is_slot(entry.ty).then_some(stands);
             let inside =
                 self.segments.iter().find(|segment| segment.file.contains(&at)).context("data has a segment")?;
             let address = inside.address + u32::try_from(at - inside.file.start)?;
@@ -221,30 +246,50 @@ impl Read {
         };
         let (_, constant) = self.segments.iter().enumerate().find(named).context("the linker names its constants")?;
         let size = u32::try_from(constant.file.len())?;
+        mark_sources(&mut symbols, &linked[constant.file.clone()], constant.address);
         Ok(References { functions, symbols, nameless, constant: constant.address..constant.address + size })
-    }
-
-    /// Fails unless the address that stands at a place of the file is the one that the symbol table says.
-    fn agrees(&self, linked: &[u8], at: usize, entry: &RelocationEntry, places: &[Option<Range<u32>>]) -> Result<()> {
-        let Some(Some(place)) = places.get(entry.index as usize) else { return Ok(()) };
-        if place.start == u32::MAX {
-            return Ok(());
-        }
-        let bytes = linked.get(at..at + 5).context("a place in the file")?;
-        let stands = if entry.ty == Reloc::MemoryAddrI32 {
-            u32::from_le_bytes([bytes[0], bytes[1], bytes[2], bytes[3]])
-        } else {
-            // Five bytes of seven bits, whatever the number.
-            bytes.iter().rev().fold(0, |value, byte| value << 7 | u32::from(byte & 127))
-        };
-        let said = i64::from(place.start) + entry.addend;
-        ensure!(i64::from(stands) == said, "an address of {said} is {stands} in the program");
-        Ok(())
     }
 }
 
+/// Finds each `core::panic::Location` among the constants that begin at `address`: four words, the first of which points to the
+/// name of a file. Such a name ends in a zero, which `file!()` and other strings do not.
+fn mark_sources(symbols: &mut [Symbol], constants: &[u8], address: u32) {
+    let bytes =
+        |place: &Range<u32>| constants.get(place.start.checked_sub(address)? as usize..(place.end - address) as usize);
+    for number in 0..symbols.len() {
+        if let [file] = symbols[number].refers[..]
+            && symbols[number].place.len() == 16
+            && bytes(&symbols[file].place).is_some_and(|name| name.ends_with(b".rs\0"))
+        {
+            symbols[number].is_source = true;
+            symbols[file].is_source = true;
+        }
+    }
+}
+
+/// The number at a place of the file. Fails when it is an address, and another than the symbol table says.
+fn stands(linked: &[u8], at: usize, entry: &RelocationEntry, places: &[Option<Range<u32>>]) -> Result<u32> {
+    let bytes = linked.get(at..at + 5).context("a place in the file")?;
+    let stands = if matches!(entry.ty, Reloc::MemoryAddrI32 | Reloc::TableIndexI32) {
+        u32::from_le_bytes([bytes[0], bytes[1], bytes[2], bytes[3]])
+    } else {
+        // Five bytes of seven bits, whatever the number.
+        bytes.iter().rev().fold(0, |value, byte| value << 7 | u32::from(byte & 127))
+    };
+    let place = places.get(entry.index as usize).context("a symbol of the table")?;
+    if let Some(place) = place.as_ref().filter(|place| place.start != u32::MAX) {
+        let said = i64::from(place.start) + entry.addend;
+        ensure!(i64::from(stands) == said, "an address of {said} is {stands} in the program");
+    }
+    Ok(stands)
+}
+
 fn is_address(ty: Reloc) -> bool {
-    matches!(ty, Reloc::MemoryAddrLeb | Reloc::MemoryAddrSleb | Reloc::MemoryAddrI32)
+    matches!(ty, Reloc::MemoryAddrLeb | Reloc::MemoryAddrSleb | Reloc::MemoryAddrI32) || is_slot(ty)
+}
+
+fn is_slot(ty: Reloc) -> bool {
+    matches!(ty, Reloc::TableIndexSleb | Reloc::TableIndexI32)
 }
 
 #[cfg(test)]
@@ -253,30 +298,53 @@ mod tests {
 
     #[test]
     fn runs_take_short_gaps_along_and_leave_out_what_others_have() {
-        let constants = |bytes: &[u32]| Constants { bytes: bytes.iter().copied().collect() };
+        let constants = |bytes: &[u32]| Constants {
+            bytes: bytes.iter().copied().collect(),
+            read: BTreeSet::new(),
+            slots: BTreeSet::new(),
+        };
         let all = constants(&[1, 2, 3, 6, 20, 21]);
         assert_eq!(all.runs_without(&constants(&[]), 0), [1..4, 6..7, 20..22]);
         assert_eq!(all.runs_without(&constants(&[2, 20]), 4), [1..7, 21..22]);
     }
 
     #[test]
+    fn places_in_the_source_are_left_to_the_part_that_panics() {
+        let symbol = |place, refers: &[usize]| Symbol { slot: None, is_source: false, place, refers: refers.to_vec() };
+        let mut symbols =
+            vec![symbol(100..105, &[]), symbol(105..109, &[]), symbol(110..126, &[0]), symbol(126..142, &[1])];
+        mark_sources(&mut symbols, b"a.rs\0b.rs", 100);
+        let functions = [("early".to_owned(), vec![(2, 110), (3, 126)])].into();
+        let references = References { functions, symbols, nameless: Vec::new(), constant: 100..150 };
+        let (mut first, mut next) = (references.reached(|_, _| true, true), references.reached(|_, _| false, false));
+        first.leave_panics_to(&mut next);
+        assert_eq!(next.runs_without(&first, 0), [100..105, 110..126]);
+        assert_eq!(first.runs_without(&next, 0), [105..109, 126..142]);
+    }
+
+    #[test]
     fn constants_are_followed_from_functions_and_through_each_other() {
-        let symbol = |place, refers: &[usize]| Symbol { place, refers: refers.to_vec() };
+        let symbol = |place, refers: &[usize]| Symbol { slot: None, is_source: false, place, refers: refers.to_vec() };
         let references = References {
-            functions: [("early", vec![0]), ("late", vec![2])].map(|(name, refers)| (name.to_owned(), refers)).into(),
+            functions: [("early", vec![(0, 100)]), ("late", vec![(2, 110)])]
+                .map(|(name, refers)| (name.to_owned(), refers))
+                .into(),
             symbols: vec![
                 symbol(100..102, &[1]),
                 symbol(104..105, &[]),
-                symbol(110..112, &[1]),
+                symbol(110..112, &[1, 5]),
                 symbol(200..208, &[4]),
                 symbol(120..121, &[]),
+                Symbol { slot: Some(7), ..symbol(0..0, &[]) },
             ],
             nameless: Vec::new(),
             constant: 100..150,
         };
         let bytes = |constants: Constants| constants.bytes.into_iter().collect::<Vec<_>>();
-        assert_eq!(bytes(references.reached(|name| name == "early", false)), [100, 101, 104]);
-        assert_eq!(bytes(references.reached(|name| name == "late", false)), [104, 110, 111]);
-        assert_eq!(bytes(references.reached(|_| false, true)), [120]);
+        assert_eq!(bytes(references.reached(|name, _| name == "early", false)), [100, 101, 104]);
+        assert_eq!(bytes(references.reached(|_, stands| stands == 110, false)), [104, 110, 111]);
+        assert_eq!(bytes(references.reached(|_, _| false, true)), [120]);
+        assert_eq!(references.reached(|name, _| name == "late", false).slots, [7].into());
+        assert_eq!(references.reached(|name, _| name == "early", true).slots, [].into());
     }
 }

@@ -1,13 +1,16 @@
 import init, * as bindings from './NAME.js';
 const [CHINESE, NEXT, LATER] = [1, 2, 3];
 const prefetch = (...parts) => Promise.all(parts.map(bindings.prefetch));
-const program = fetch(new URL('./NAME_bg.wasm', import.meta.url));
+// It is compiled while it comes. Where that fails, `init` tries again in other ways, and says why.
+const address = new URL('./NAME_bg.wasm', import.meta.url);
+const program = Promise.resolve().then(() => WebAssembly.compileStreaming(fetch(address))).catch(() => address);
 const chinese = document.documentElement.lang.startsWith("zh");
 const kept = navigator.serviceWorker?.controller;
 const whole = kept || location.hash || location.search || document.querySelector("[data-closer]");
-const needed = Promise.all([(chinese || kept) && prefetch(CHINESE), whole && prefetch(NEXT, LATER)]);
+const paused = matchMedia("(prefers-reduced-motion: reduce)").matches;
+const needed = Promise.all([(chinese || kept) && prefetch(CHINESE), whole ? prefetch(NEXT, LATER) : paused && prefetch(NEXT)]);
 // The next part is asked for as soon as the line is free, before the start keeps this thread busy.
-await Promise.all([needed, program.then((first) => first.clone().arrayBuffer())]);
+await Promise.all([needed, program]);
 const next = prefetch(NEXT);
 await init({ module_or_path: program });
 window.wasmBindings = bindings;

@@ -1,7 +1,6 @@
 //! Which functions a first view runs: the built page is opened in a browser, with a program that tells.
 
 use std::{
-    collections::BTreeSet,
     fs,
     io::{BufRead, BufReader, Read, Write},
     net::TcpStream,
@@ -28,13 +27,16 @@ const CLICKS: [&str; 5] = ["lead-do", "play", "control-n2", "worker-w1", "menu"]
 const PAUSE: Duration = Duration::from_millis(800);
 /// The widths of windows.
 const PHONE: u32 = 500;
+const TABLET: u32 = 820;
 const DESK: u32 = 1440;
 /// How long the driver may take to answer.
 const PATIENCE: Duration = Duration::from_secs(60);
-/// What the watched program calls instead of the loader of parts.
-pub const WATCH: &str = "const ran = (globalThis.ran = new Set());\nconst load = (place) => ran.add(place);\n";
+/// The moments at which a sweep is drawn lie so many milliseconds apart, taken all together.
+const SWEEP_STEP: usize = 10;
+/// What is added to the script of the watched program.
+pub const WATCH: &str = include_str!("watch.js");
 
-/// The places of the functions that a first view ran in each of these languages; last, all that ran until after some clicks.
+/// The functions and tails that a first view ran in each of these languages; last, all that ran until after some clicks.
 ///
 /// # Errors
 /// When the browser does not start, or the page runs nothing.
@@ -44,12 +46,15 @@ pub fn first_views(site: &Path, browser: &Browser, languages: &[&str]) -> Result
     let driver = browser.start_driver()?;
     let address = format!("{}play/", server.address());
     let (driver, address) = (&driver, &address);
-    let (mut views, clicks): (Vec<_>, Vec<_>) = thread::scope(|scope| {
-        let visit = |language| scope.spawn(move || Window::open(driver, browser)?.first_view(address, language));
-        let visits: Vec<_> = languages.iter().copied().map(visit).collect();
-        visits.into_iter().map(|visit| visit.join().expect("a visit ends without a panic")).collect::<Result<_>>()
+    let visits = thread::scope(|scope| {
+        let visit =
+            |(language, width)| scope.spawn(move || Window::open(driver, browser)?.visit(address, language, width));
+        let visits: Vec<_> = languages.iter().copied().zip([PHONE, TABLET].into_iter().cycle()).map(visit).collect();
+        visits.into_iter().map(|visit| visit.join().expect("a visit ends without a panic")).collect::<Result<Vec<_>>>()
     })?;
-    views.push(clicks.concat());
+    let mut views: Vec<_> = visits.iter().map(|[_, view, _]| view.clone()).collect();
+    views[0].extend(visits.iter().flat_map(|[glance, ..]| glance));
+    views.push(visits.into_iter().flat_map(|[.., all]| all).collect());
     Ok(views)
 }
 
@@ -68,11 +73,13 @@ impl<'a> Window<'a> {
     }
 
     /// A glance at the page in a narrow window, of a browser that has never chosen a language when this is its first visit,
-    /// and then a visit in a wide one and in this language. Returns what ran before the first click, and in all.
-    fn first_view(&self, address: &str, language: &str) -> Result<(Vec<usize>, Vec<usize>)> {
-        self.resize(PHONE)?;
+    /// and then a visit in a wide one and in this language. Returns what ran in the glance, in the visit before its first
+    /// click, and in all of the visit.
+    fn visit(&self, address: &str, language: &str, narrow: u32) -> Result<[Vec<usize>; 3]> {
+        self.resize(narrow)?;
         self.ask("url", &json!({ "url": address }))?;
-        let glance = self.ran_until(FIRST_VIEW)?;
+        let mut glance = self.ran_until(FIRST_VIEW)?;
+        glance.extend(self.sweep(narrow)?);
         self.resize(DESK)?;
         self.run(&format!("localStorage.setItem('switchyard.lang', '{language}')"))?;
         self.ask("refresh", &json!({}))?;
@@ -81,7 +88,19 @@ impl<'a> Window<'a> {
         self.click("lead-do")?;
         self.ran_until(FIRST_CLICK)?;
         CLICKS.iter().try_for_each(|id| self.click(id))?;
-        Ok((glance.union(&visit).copied().collect(), self.ran_until(0.0)?.into_iter().collect()))
+        Ok([glance, visit, self.ran_until(0.0)?])
+    }
+
+    /// What first views run that are drawn at other moments each, however busy the machine is. Two windows take turns.
+    fn sweep(&self, narrow: u32) -> Result<Vec<usize>> {
+        let (mut ran, first) = (Vec::new(), if narrow == PHONE { 0 } else { SWEEP_STEP });
+        for phase in (first..100).step_by(2 * SWEEP_STEP) {
+            self.run(&format!("sessionStorage.setItem('sweep', '[{phase}, {FIRST_VIEW}]')"))?;
+            self.ask("refresh", &json!({}))?;
+            ran.extend(self.ran_until(FIRST_VIEW)?);
+        }
+        self.run("sessionStorage.removeItem('sweep')")?;
+        Ok(ran)
     }
 
     /// Moves the mouse to an element and clicks there.
@@ -103,7 +122,7 @@ impl<'a> Window<'a> {
     }
 
     /// What has run when the page's clock has passed `ms`: a busy machine sees as much as an idle one.
-    fn ran_until(&self, ms: f64) -> Result<BTreeSet<usize>> {
+    fn ran_until(&self, ms: f64) -> Result<Vec<usize>> {
         let clock = "return Number(document.querySelector('[data-testid=scrubber]')?.ariaValueNow ?? 0)";
         let began = Instant::now();
         while self.run(clock)?.as_f64() < Some(ms) {
