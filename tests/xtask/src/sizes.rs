@@ -12,7 +12,7 @@ use anyhow::{Context, Result};
 use crate::{lab, page::attribute, pages::PLAIN, playground, site::SHOTS};
 
 /// The most that a first view of the playground may weigh, in gzip: page, styles, scripts and the first part of the program.
-const PLAYGROUND: usize = 267_000;
+const PLAYGROUND: usize = 266_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
 const MODULE: usize = 1_520_000;
@@ -269,7 +269,7 @@ switchyard-later-0a1b.wasm       900.0      300.0      250.0
 switchyard-web-0a1b.js            40.0       10.0        9.0
 switchyard-web-0a1b_bg.wasm      900.0      250.0      200.0
 all files                       1842.0      560.9      459.8
-playground, first view           940.0      260.0      209.0  of 267.0
+playground, first view           940.0      260.0      209.0  of 266.0
 module wasm and js                 0.0        0.0        0.0  of 1520.0
 embed script                       0.0        0.0        0.0  of 6.0
 laboratory, page                   0.0        0.0        0.0  of 190.0
@@ -277,10 +277,10 @@ laboratory, worker                 0.0        0.0        0.0  of 1750.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
         assert!(sizes.excess().is_empty());
-        sizes.rows.push(row("switchyard-web-0a1b_start.js", 1, 7_001, 1));
+        sizes.rows.push(row("switchyard-web-0a1b_start.js", 1, 6_001, 1));
         sizes.paints[0].gzip = 60_001;
         assert_eq!(sizes.excess().len(), 2, "{:?}", sizes.excess());
-        assert!(sizes.excess()[0].starts_with("playground, first view: 267.0 kB in gzip"), "{:?}", sizes.excess());
+        assert!(sizes.excess()[0].starts_with("playground, first view: 266.0 kB in gzip"), "{:?}", sizes.excess());
     }
 
     #[test]
