@@ -196,7 +196,7 @@ impl fmt::Display for Duration {
         if rest == 0 {
             return write!(f, "{whole}{unit}");
         }
-        while rest % 10 == 0 {
+        while rest.is_multiple_of(10) {
             (rest, digits) = (rest / 10, digits - 1);
         }
         write!(f, "{whole}.{rest:0digits$}{unit}")
