@@ -52,6 +52,28 @@ async fn a_first_view_runs_nothing_of_later_parts() -> Result<()> {
     .await
 }
 
+/// Takes the type from whatever is fetched.
+const UNTYPED: &str = "
+    const typed = fetch;
+    fetch = async (...asked) => new Response(await (await typed(...asked)).arrayBuffer());";
+
+#[tokio::test]
+async fn the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm() -> Result<()> {
+    visit("the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm", async |page| {
+        page.as_a_newcomer().await?;
+        page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": UNTYPED })).await?;
+        page.open("").await?;
+        leader(page, None).await?;
+        page.click("lead-do").await?;
+        page.says("lead", &["Who leads next?"]).await?;
+        let complaints = page.complaints().await?;
+        let are_of_the_type = complaints.iter().all(|said| said.contains("application/wasm"));
+        ensure!(!complaints.is_empty() && are_of_the_type, "{complaints:?}");
+        Ok(())
+    })
+    .await
+}
+
 #[tokio::test]
 async fn a_first_view_in_chinese_runs_the_chinese_part_alone() -> Result<()> {
     visit("a_first_view_in_chinese_runs_the_chinese_part_alone", async |page| {

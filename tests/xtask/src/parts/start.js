@@ -12,6 +12,6 @@ const needed = Promise.all([(chinese || kept) && prefetch(CHINESE), whole ? pref
 // The next part is asked for as soon as the line is free, before the start keeps this thread busy.
 await Promise.all([needed, program]);
 const next = prefetch(NEXT);
-await init({ module_or_path: program });
+await init({ module_or_path: await program });
 window.wasmBindings = bindings;
 if (!whole && !navigator.connection?.saveData) next.then(() => prefetch(LATER, CHINESE));
