@@ -227,6 +227,9 @@ impl Background {
 impl Drop for Background {
     fn drop(&mut self) {
         self.worker.terminate();
+        // A worker that is ended while it loads may still raise an error, after its handlers are freed.
+        self.worker.set_onmessage(None);
+        self.worker.set_onerror(None);
     }
 }
 
