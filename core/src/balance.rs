@@ -30,6 +30,7 @@ pub(crate) mod bandit;
 pub(crate) mod hash;
 pub(crate) mod ring;
 mod walk;
+mod tiers;
 pub(crate) mod locality;
 #[cfg(test)]
 mod drive;
@@ -175,6 +176,18 @@ impl Context<'_> {
 pub trait Balancer: Send {
     /// The chosen node: one of the eligible ones, `None` only when there is none.
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId>;
+
+    /// The same choice as [`Balancer::pick`], given that only the nodes in `changed` differ from those of the last choice. A
+    /// balancer may use that to keep an index.
+    fn pick_after(
+        &mut self,
+        cx: &mut Context,
+        request: &Request,
+        nodes: &[NodeState],
+        _changed: &[NodeId],
+    ) -> Option<NodeId> {
+        self.pick(cx, request, nodes)
+    }
 
     /// `task` left `node`: it was finished there, `response` after it was given to the node, or it was taken away.
     fn finished(&mut self, _now: Time, _node: NodeId, _task: TaskId, _response: Option<Duration>) {}

@@ -221,6 +221,11 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
+    /// True while it has lost its log in a crash, and takes part in nothing until others have told it.
+    fn is_recovering(&self) -> bool {
+        false
+    }
+
     /// This moment as plain data.
     fn view(&self) -> ReplicaView;
 

@@ -41,7 +41,7 @@
 //! | [`import`], [`builtin`] | scenarios from other files, those that come with the program |
 //! | [`dist`], [`swarm`] | draws of service times and arrivals, and of faults |
 //! | [`view`], [`expect`] | one moment as plain data for readers; claims about it |
-//! | [`check`] | promises that are looked at after every step |
+//! | [`progress`], [`check`] | what a run has left undone, and why; promises that are looked at after every step |
 //! | [`pending`], [`ledger`], [`stats`] | what is due; what was decided; what was measured |
 //! | [`world`] | one clock, one network, clients, control plane, workers |
 //! | [`session`] | a world that goes forward and back, takes input, and branches |
@@ -100,6 +100,7 @@ pub mod dist;
 pub mod swarm;
 pub mod view;
 pub mod expect;
+pub mod progress;
 pub mod check;
 pub mod pending;
 pub mod ledger;

@@ -6,11 +6,13 @@
 
 mod flow;
 mod usage;
+mod stopwatch;
 mod tails;
 mod histogram;
 mod trend;
 
 pub use flow::Flow;
+pub(crate) use stopwatch::Stopwatch;
 pub use tails::Tails;
 pub use trend::Gatherer;
 pub use usage::{Meters, Usage};

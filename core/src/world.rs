@@ -20,6 +20,7 @@
 //! | `resilience` | clients that wait and retry, admission, detectors, healing, alarms, spares |
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
 //! | `batch` | jobs in stages, gangs, queues with guaranteed shares, checkpoints, speculative copies |
+//! | `progress` | what unfinished tasks wait for |
 //! | `view` | what pages and reports read |
 //!
 //! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes
@@ -39,16 +40,18 @@ mod chance;
 mod resilience;
 mod elastic;
 mod batch;
+mod progress;
 mod view;
 
 use crate::builtin;
-use crate::clock::{Duration, Time};
+use crate::clock::Time;
+use crate::consensus::Term;
 use crate::graph::Graph;
 use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::pending::{Pending, Rank};
 use crate::rng::Rng;
 use crate::scenario::{Input, Problem, Scenario, Step};
-use crate::stats::{ClassStats, Flow, Mean, Tails, Usage};
+use crate::stats::{ClassStats, Flow, Mean, Stopwatch, Tails, Usage};
 use crate::swarm;
 use crate::trace::{AnySink, Candidate, Event, EventKind, Sink, Site, Violation};
 use clients::dependencies::Vertex;
@@ -78,13 +81,22 @@ struct Counts {
     fenced: u64,
     moved: u64,
     offices: u64,
+    /// The last leader with its term, and how often a leader took the same office again.
+    office: Option<(ReplicaId, Term)>,
+    renewals: u64,
     refused: u64,
     stale_reads: u64,
     missed: u64,
     broken: u64,
-    /// The time with a leader, without the stretch that began at `led_since`.
-    led: Duration,
-    led_since: Option<Time>,
+    cancelled: u64,
+    /// The time with a leader that is not paused, and the part of it in which that leader could commit.
+    led: Stopwatch,
+    available: Stopwatch,
+    /// When the last input happened, or the last change of workers or containers.
+    disturbed: Time,
+    /// When a task was last taken from a lost worker, and when a worker last sent one back.
+    requeued_at: Time,
+    returned_at: Time,
 }
 
 /// A whole simulated system at one moment. A clone goes on exactly like the original.
@@ -122,6 +134,8 @@ pub struct World {
     network: Network,
     services: Services,
     workers: Vec<Worker>,
+    /// The workers in the order of their names.
+    by_name: Vec<NodeId>,
     /// Workers that have to decide what to run, in the order in which they came to.
     undecided: Vec<NodeId>,
     flow: Flow,
@@ -220,6 +234,7 @@ impl World {
             network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
             services: Services::new(scenario)?,
             workers: Vec::new(),
+            by_name: Vec::new(),
             undecided: Vec::new(),
             flow: Flow::default(),
             usage: Usage::default(),

@@ -4,6 +4,7 @@
 //! faults come every few milliseconds, and only safety counts.
 
 mod load;
+pub mod progress;
 pub mod resilience;
 mod storm;
 mod witness;

@@ -3,7 +3,7 @@
 
 use switchyard::trace::Invariant;
 use switchyard::world::World;
-use switchyard_tests::soak::{Trial, resilience};
+use switchyard_tests::soak::{Trial, progress, resilience};
 
 const SEEDS: u64 = 2_000;
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
@@ -23,6 +23,13 @@ fn with_all_of_resilience_on_every_task_ends_once_and_every_request_in_time() {
     let report = resilience::run_all(0..SEEDS, || {});
     assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), &report.bad[..report.bad.len().min(20)]);
     assert!(report.never().is_empty(), "the runs were too easy for {:?}", report.never());
+}
+
+#[test]
+fn whatever_features_are_drawn_together_every_task_ends_after_the_last_fault() {
+    let report = progress::run_all(0..300, || {});
+    assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), report.bad);
+    assert!(report.never().is_empty(), "no seed had {:?}", report.never());
 }
 
 /// In this seed a worker shares its processors between two attempts of one task.

@@ -128,13 +128,13 @@ impl Lead {
     fn of_workers(scene: &Scene) -> Self {
         let (frame, lang) = (&scene.frame, scene.ui.lang);
         let workers = &frame.view.workers;
+        let watched = frame.session().scenario().policies.detect.is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
-            let said = lang.fill(Text::LeadWorkerDown, &[&down.name]);
+            let said = lang.fill(if watched { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched }, &[&down.name]);
             let back = lang.fill(Text::LeadBack, &[&down.name]);
             return Self { said, offer: Some((back, doing(frame, lang, Input::Restart(down.name.clone())).ok())) };
         }
         let busy = |worker: &&WorkerView| (worker.running.len(), std::cmp::Reverse(worker.id));
-        let watched = frame.session().scenario().policies.detect.is_some();
         let busiest = workers.iter().filter(|worker| worker.health == Health::Up && watched).max_by_key(busy);
         let offer = busiest.map(|worker| {
             let command = doing(frame, lang, Input::Crash(worker.name.clone())).ok();

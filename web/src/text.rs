@@ -9,6 +9,7 @@ mod class;
 mod glossary;
 mod page;
 mod policy;
+mod progress;
 mod protocol;
 mod scenario;
 mod trouble;
@@ -18,6 +19,7 @@ pub use class::class_name;
 pub use glossary::meaning;
 pub use page::Text;
 pub use policy::{param_help, param_name, policy_name, policy_summary};
+pub use progress::unfinished_sentence;
 pub use protocol::{phrase, reason_sentence};
 pub use scenario::{GROUPS, scenario_group, scenario_summary, scenario_title};
 

@@ -14,7 +14,7 @@ pub use promise::{breach, excuses, promise_text};
 
 use crate::figures::{decimal, length, stamp};
 use crate::frame::Frame;
-use crate::text::{Lang, Text, policy_name};
+use crate::text::{Lang, Text, policy_name, unfinished_sentence};
 use crate::timeline::Mark;
 use switchyard::balance::Balance;
 use switchyard::consensus::Term;
@@ -228,8 +228,10 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
         let [ready, desired] = [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
         return calm(lang.fill(Text::NarrateContainers, &[&ready, &desired]));
     }
-    if let Some(story) = view.metrics.batch.as_ref().and_then(|_| job::stuck(frame, lang)) {
-        return calm(story);
+    if view.over
+        && let Some(stuck) = story::unfinished(frame).filter(|unfinished| unfinished.stuck > 0)
+    {
+        return calm(unfinished_sentence(lang, &stuck));
     }
     if view.over {
         return calm(lang.fill(Text::NarrateOver, &[&tally.completed.to_string(), &tally.rejected.to_string()]));

@@ -6,9 +6,11 @@
 //! nginx's lowering of a weight after errors is left out.
 
 use super::smooth_weighted_round_robin::Turns;
+use super::tiers::{self, Tiers};
 use super::{Balancer, Context, NodeState, Request};
 use crate::ids::NodeId;
 use crate::policy::{Entry, Measure};
+use crate::trace::CANDIDATES;
 use std::cmp::Ordering;
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
@@ -21,17 +23,24 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     build: |_| Box::<LeastConnections>::default(),
 };
 
+/// An index costs about so many passes over the nodes, and is made after as many choices in a row that could have used it.
+const INDEX_AFTER: u32 = 32;
+
 #[derive(Clone, Default)]
 struct LeastConnections {
     turns: Turns,
+    /// While there is an index, it has the credits.
+    index: Option<Tiers>,
+    passes: u32,
 }
 
-impl Balancer for LeastConnections {
-    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+impl LeastConnections {
+    /// Chooses by a pass over all nodes.
+    fn pass(&mut self, cx: &mut Context, nodes: &[NodeState]) -> Option<NodeId> {
         let mut best: Option<&NodeState> = None;
         let mut tied = false;
         for node in nodes.iter().filter(|node| node.eligible) {
-            cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
+            note(cx, node);
             match best.map_or(Ordering::Less, |best| compare(node, best)) {
                 Ordering::Less => (best, tied) = (Some(node), false),
                 Ordering::Equal => tied = true,
@@ -44,15 +53,46 @@ impl Balancer for LeastConnections {
         }
         self.turns.pick(nodes, |node| node.eligible && compare(node, best).is_eq(), |_, _| {})
     }
+}
+
+impl Balancer for LeastConnections {
+    fn pick(&mut self, cx: &mut Context, _request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+        self.passes = 0;
+        if let Some(index) = self.index.take() {
+            self.turns.credits = index.into_credits();
+        }
+        self.pass(cx, nodes)
+    }
+
+    fn pick_after(&mut self, cx: &mut Context, _: &Request, nodes: &[NodeState], changed: &[NodeId]) -> Option<NodeId> {
+        if self.passes < INDEX_AFTER {
+            self.passes += 1;
+            return self.pass(cx, nodes);
+        }
+        let index = self.index.get_or_insert_with(|| Tiers::new(nodes, &self.turns.credits));
+        changed.iter().for_each(|node| index.update(&nodes[node.index()]));
+        let chosen = &nodes[index.pick()?.index()];
+        // Of all that a pass notes, an event keeps the first few and the chosen one.
+        let first = nodes.iter().filter(|node| node.eligible).take(CANDIDATES);
+        let is_among = first.inspect(|node| note(cx, node)).filter(|node| node.id == chosen.id).count() > 0;
+        if !is_among {
+            note(cx, chosen);
+        }
+        Some(chosen.id)
+    }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
         Box::new(self.clone())
     }
 }
 
+fn note(cx: &mut Context, node: &NodeState) {
+    cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
+}
+
 /// The order of active / weight.
 pub(super) fn compare(a: &NodeState, b: &NodeState) -> Ordering {
-    (u64::from(a.active) * u64::from(b.weight)).cmp(&(u64::from(b.active) * u64::from(a.weight)))
+    tiers::compare((a.active, a.weight), (b.active, b.weight))
 }
 
 #[cfg(test)]

@@ -29,7 +29,7 @@ struct SmoothWeightedRoundRobin {
 #[derive(Clone, Default)]
 pub(super) struct Turns {
     /// Invariant: the credits of nodes that always took part together sum to 0 between picks.
-    credits: Vec<i64>,
+    pub(super) credits: Vec<i64>,
 }
 
 impl Turns {

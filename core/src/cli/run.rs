@@ -183,8 +183,9 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
-    let text = || format!("{}{made_by}\n", summary::text(&found.scenario, &view, &report));
-    let json = || Document::new(&report, &view, &made_by.0, run.stopped).text();
+    let undone = run.world.progress();
+    let text = || format!("{}{made_by}\n", summary::with_progress(&found.scenario, &view, &report, &undone));
+    let json = || Document::new(&report, &view, &made_by.0, run.stopped).with_progress(&undone).text();
     if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
         let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = keeper.finish(&run.world, run.fingerprint, &end)?;

@@ -307,6 +307,11 @@ macro_rules! protocols {
                     $(Self::$Name(params) => params.abilities()),+
                 }
             }
+            fn waits_for_all(&self) -> bool {
+                match self {
+                    $(Self::$Name(params) => params.waits_for_all()),+
+                }
+            }
         }
 
         impl Reason for AnyNote {
@@ -419,6 +424,12 @@ macro_rules! protocols {
             fn lease(&self) -> Option<AnyTimer> {
                 match self {
                     $(Self::$Name(hosted) => hosted.replica.lease().map(AnyTimer::$Name)),+
+                }
+            }
+
+            fn is_recovering(&self) -> bool {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.is_recovering()),+
                 }
             }
 

@@ -69,6 +69,11 @@ pub trait Settings: Copy + Debug + PartialEq + 'static {
 
     /// What the protocol can do with these.
     fn abilities(&self) -> Abilities;
+
+    /// True when a leader commits only what all its peers have, and a majority is not enough.
+    fn waits_for_all(&self) -> bool {
+        false
+    }
 }
 
 /// What a message between replicas is for.

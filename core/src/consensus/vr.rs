@@ -163,6 +163,10 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         view
     }
 
+    fn is_recovering(&self) -> bool {
+        self.mode == Mode::Recovering
+    }
+
     fn details(&self) -> Option<Details> {
         let Numbers { starts, view, last_normal_view } = self.numbers;
         let mut durable = vec![("view-number", view.into()), ("nonce", starts.into())];

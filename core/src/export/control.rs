@@ -1,6 +1,7 @@
 //! The control plane in a summary: its figures, a rule that is broken on purpose, a broken promise, and what the probe found.
 
 use super::summary::seconds;
+use crate::progress::Progress;
 use crate::scenario::Scenario;
 use crate::view::{ControlTally, ProbeFigures, View};
 use std::fmt::{Result, Write as _};
@@ -10,7 +11,7 @@ pub(super) fn mistake(out: &mut String, scenario: &Scenario) -> Result {
     broken.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "a rule of {protocol} is broken on purpose: {mistake}"))
 }
 
-pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View) -> Result {
+pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View, progress: &Progress) -> Result {
     let length = out.len();
     if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
         let ControlTally { term, offices, entries, leaderless_us, .. } = view.control_tally;
@@ -20,6 +21,13 @@ pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View) -> Res
             out,
             "{protocol}: {offices} {leaders} up to period {term}, {leaderless} without one, {entries} entries committed"
         )?;
+        if progress.unavailable_us > leaderless_us {
+            writeln!(out, "nothing could be committed for {}", seconds(progress.unavailable_us as f64 / 1e6))?;
+        }
+        if progress.renewals > 0 {
+            let times = if progress.renewals == 1 { "time" } else { "times" };
+            writeln!(out, "a primary lost its lease and regained it {} {times}", progress.renewals)?;
+        }
     }
     mistake(out, scenario)?;
     if let Some(violation) = view.broken {

@@ -1,6 +1,7 @@
 //! A report with what made it: what `switchyard run --format json` prints, and a database keeps.
 
 use super::Report;
+use crate::progress::Progress;
 use crate::scenario::{Policies, Scenario};
 use crate::view::{ControlTally, View};
 use serde::Serialize;
@@ -14,6 +15,8 @@ pub struct Document<'a> {
     claims_met: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
     control: Option<&'a ControlTally>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    progress: Option<&'a Progress>,
     made_by: &'a MadeBy<'a>,
 }
 
@@ -50,7 +53,13 @@ impl<'a> Document<'a> {
     #[must_use]
     pub fn new(report: &'a Report<'a>, view: &'a View, made_by: &'a MadeBy<'a>, is_early: bool) -> Self {
         let (claims_met, control) = ((!is_early).then(|| report.is_met()), view.protocol.map(|_| &view.control_tally));
-        Self { report, claims_met, control, made_by }
+        Self { report, claims_met, control, progress: None, made_by }
+    }
+
+    /// The same with what the run has left undone.
+    #[must_use]
+    pub fn with_progress(self, progress: &'a Progress) -> Self {
+        Self { progress: Some(progress), ..self }
     }
 
     /// As indented JSON.

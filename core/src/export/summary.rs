@@ -7,6 +7,7 @@ use crate::expect::Claim;
 use crate::place::Place;
 use crate::policy::{Family, ParamKind, Value};
 use crate::predict::Predict;
+use crate::progress::Progress;
 use crate::queue::Queue;
 use crate::scenario::{Binding, Scenario};
 use crate::view::{PolicyView, Series, Summary, Tally, View, WorkerView};
@@ -17,13 +18,19 @@ const WORKERS: usize = 32;
 /// The width of bars and sparklines, in characters.
 const WIDTH: usize = 60;
 
-/// The page. Every line is shorter than 100 characters, the title and the summary aside.
+/// The page of a run of which only the view is known.
 #[must_use]
 pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
+    with_progress(scenario, view, report, &Progress::default())
+}
+
+/// The page. Every line is shorter than 100 characters, the title, the summary and the sentence on unfinished work aside.
+#[must_use]
+pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress: &Progress) -> String {
     let mut out = String::new();
     // Writing to a text cannot fail.
     let _ = head(&mut out, scenario, view);
-    let _ = super::control::control(&mut out, scenario, view);
+    let _ = super::control::control(&mut out, scenario, view, progress);
     let _ = super::resilience::resilience(&mut out, view);
     let _ = super::elastic::elastic(&mut out, view);
     let _ = super::batch::batch(&mut out, view);
@@ -35,7 +42,7 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
         if !view.services.is_empty() {
             out.push('\n');
         }
-        let _ = tasks(&mut out, view);
+        let _ = tasks(&mut out, view, progress);
     }
     let _ = workers(&mut out, &view.workers);
     if !alone {
@@ -92,7 +99,7 @@ fn unquoted(value: &serde_json::Value) -> String {
     }
 }
 
-fn tasks(out: &mut String, view: &View) -> std::fmt::Result {
+fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result {
     writeln!(
         out,
         "{:<20}{:>8}  {:<11}{:>10}{:>10}{:>10}{:>10}{:>10}",
@@ -112,7 +119,8 @@ fn tasks(out: &mut String, view: &View) -> std::fmt::Result {
         (submitting, "on their way"),
         (waiting, "waiting"),
         (running, "running"),
-        (rejected, if view.metrics.batch.is_some() { "cancelled or rejected" } else { "rejected" }),
+        (progress.cancelled, "cancelled"),
+        (rejected.saturating_sub(progress.cancelled), "rejected"),
         (preempted * u64::from(reclaims), "preempted"),
         (requeued, "given out anew"),
         (fenced, "refused as out of date"),
@@ -120,6 +128,12 @@ fn tasks(out: &mut String, view: &View) -> std::fmt::Result {
     ] {
         if count > 0 {
             write!(out, ", {count} {what}")?;
+        }
+    }
+    if let Some(unfinished) = &progress.unfinished {
+        write!(out, "\n{}", unfinished.sentence)?;
+        if unfinished.broken {
+            write!(out, "\npromise broken: no progress for more than {}", unfinished.bound)?;
         }
     }
     let metrics = &view.metrics;

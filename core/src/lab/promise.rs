@@ -11,11 +11,17 @@ pub(super) enum Promise {
     CommitConsistency,
     /// A read sees every write that was answered or read before it began.
     Linearizability,
+    /// That of [`crate::progress`].
+    Progress,
 }
 
 impl Promise {
     pub fn all() -> impl Iterator<Item = Self> {
-        Invariant::ALL.into_iter().map(Self::Log).chain([Self::CommitConsistency, Self::Linearizability])
+        Invariant::ALL.into_iter().map(Self::Log).chain([
+            Self::CommitConsistency,
+            Self::Linearizability,
+            Self::Progress,
+        ])
     }
 
     pub fn key(self) -> &'static str {
@@ -49,6 +55,7 @@ impl Promise {
                 ];
             }
             Self::Linearizability => return ["linearizability", "线性一致性", "a read was stale", "读到了过期的值"],
+            Self::Progress => return ["progress", "活性", "no progress", "任务停滞不前"],
         };
         match invariant {
             Invariant::ElectionSafety => {

@@ -22,6 +22,8 @@ use switchyard_diagram::{Chance, Text, text};
 const STEPS_MAX: u64 = 2_000_000;
 /// A figure takes a whole view of the world, so a sentence with one is tried after so many steps, and at the end.
 const FIGURE_EVERY: u64 = 128;
+/// Progress takes a look at every unfinished task, and is checked after so many steps, and at the end.
+const PROGRESS_EVERY: u64 = 4_096;
 /// Where storms end in a run that has no `until`.
 const STORMS_END: Time = Time(10_000_000);
 /// Moments of a curve, besides those of the script.
@@ -29,10 +31,11 @@ const MOMENTS: u64 = 20;
 
 pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
     let of_tasks = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
+    let of_tasks = of_tasks.into_iter().chain([Promise::Progress.breach()]);
     let breaches = [Promise::Log(Invariant::ElectionSafety), Promise::Linearizability];
     let of_replicas = [Condition::any_breach(), text!("two leaders", "同时有两个领导者")];
     let of_replicas = of_replicas.into_iter().chain(breaches.map(Promise::breach)).filter(|_| scenario.is_replicated());
-    of_replicas.chain(of_tasks.into_iter().filter(|_| !scenario.nodes.is_empty())).collect()
+    of_replicas.chain(of_tasks.filter(|_| !scenario.nodes.is_empty())).collect()
 }
 
 pub(super) fn hunt(
@@ -131,12 +134,17 @@ fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, 
 fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<Hit> {
     let is_costly = matches!(condition, Condition::Sentence(sentence) if sentence.has_figure());
     let wants_reads = matches!(condition, Condition::Breach(Promise::Linearizability));
+    let wants_progress = matches!(condition, Condition::AnyBreach | Condition::Breach(Promise::Progress));
     for step in 1..=STEPS_MAX {
         let mut seen = Seen::default();
         let ended = world.run_some(until, 1, &mut seen);
         let is_stale = wants_reads && seen.read && world.figure("control.stale_reads") > Some(0.0);
         let broken = world.broken().map(|it| Promise::Log(it.invariant));
-        let broken = is_stale.then_some(Promise::Linearizability).or(broken);
+        let is_stalled = wants_progress
+            && (ended || step % PROGRESS_EVERY == 0)
+            && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken);
+        let broken =
+            is_stale.then_some(Promise::Linearizability).or(broken).or(is_stalled.then_some(Promise::Progress));
         let is_due = !is_costly || ended || step % FIGURE_EVERY == 0;
         if condition.holds(broken, |sentence: &Predicate| is_due && sentence.holds(world, seen.happened)) {
             return Some(Hit { at: world.now(), broken });

@@ -75,7 +75,9 @@ fn next(rule: Rule, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) 
 
 /// How long a node needs for a task, alone.
 pub(super) fn time(task: &Request, node: &NodeState) -> u64 {
-    match node.capacity.fits(&task.demand) {
+    // What a node without tasks lacks is held by containers, and is not worth waiting for.
+    let is_idle = node.active == 0 && node.backlog.is_zero();
+    match if is_idle { node.free } else { node.capacity }.fits(&task.demand) {
         true => node.time_for(task.work).0.min(NEVER / 2),
         false => NEVER,
     }

@@ -280,11 +280,7 @@ impl Scenario {
                 return fault("timeout", "expected more than one heartbeat, or every node is taken for dead");
             }
         }
-        self.policies.takes(&self.policies.place).map_err(|problem| fault(problem.within("place")))?;
-        match self.policies.queue_limit {
-            Some(0) => Err(fault(Problem::new("queue_limit", "a queue holds at least 1"))),
-            _ => Ok(()),
-        }
+        self.policies.takes(&self.policies.place).map_err(|problem| fault(problem.within("place")))
     }
 
     fn check_expectations(&self) -> Checked {

@@ -76,7 +76,7 @@ policies! {
     /// What the order and the choice take a task's work for.
     predict: PredictPolicy, unless "is_exact";
     detect
-    /// The most tasks a queue holds; a task that finds it full is rejected.
+    /// The most tasks a queue holds; a task that finds it full is rejected. With 0 a task runs at once or is rejected.
     queue_limit: Option<u32>, unless "Option::is_none";
     /// How long clients wait.
     client: Option<Client>, unless "Option::is_none";

@@ -128,6 +128,11 @@ impl World {
         self.batch.as_deref().is_some_and(|batch| has(batch, task))
     }
 
+    /// True for a task of a job that was withdrawn.
+    pub(super) fn is_cancelled_member(&self, task: TaskId) -> bool {
+        self.batch.as_deref().is_some_and(|batch| batch.cancellation(task).is_some())
+    }
+
     #[inline(never)]
     pub(super) fn on_batch_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {

@@ -11,6 +11,7 @@
 //! | `propose` | proposals, and what follows from them |
 //! | `apply` | committed entries become commands of the ledger |
 //! | `leadership` | who serves, and what a new leader recovers |
+//! | `lapse` | what a primary remembers until its lease is renewed |
 //! | `membership` | control nodes that join and leave |
 
 pub(super) mod node;
@@ -22,4 +23,5 @@ pub(super) mod host;
 pub(super) mod propose;
 pub(super) mod apply;
 pub(super) mod leadership;
+pub(super) mod lapse;
 pub(super) mod membership;

@@ -144,6 +144,7 @@ impl World {
 
     /// A worker crashed, froze, left or came back.
     pub(super) fn on_health_changed(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        self.counts.disturbed = self.now;
         if self.resilience.is_some() {
             self.note_health(node);
             self.assign_units(cause, sink);

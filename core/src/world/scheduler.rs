@@ -3,6 +3,7 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `policies` | the policies in force, and changes of them |
+//! | `nodes` | the table of nodes, and which are eligible |
 //! | `dispatch` | early and late binding |
 //! | `place` | placement of several waiting tasks at once |
 //! | `explain` | keeps what a filter-and-score decision was made from |
@@ -11,6 +12,7 @@
 //! | `boost` | queues whose order changes with time |
 
 pub(super) mod policies;
+pub(super) mod nodes;
 pub(super) mod dispatch;
 pub(super) mod place;
 pub(super) mod explain;

@@ -48,6 +48,11 @@ pub(in crate::world) struct Setup {
     pub fetch: Vec<Duration>,
     /// Thousandths of data that cross between nodes in a second.
     pub bandwidth: Option<u64>,
+    /// The mean latency of a message within a region, and the share of messages that is lost.
+    latency: Duration,
+    pub loss: f64,
+    /// How long a job may pass up nodes without its input.
+    pub locality_wait: Duration,
 }
 
 pub(in crate::world) struct SourceSetup {
@@ -119,6 +124,9 @@ impl Setup {
             demand: Vec::new(),
             fetch: Vec::new(),
             bandwidth: scenario.network.bandwidth.map(|rate| (rate * 1_000.0 + 0.5) as u64),
+            latency: scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean()),
+            loss: scenario.network.loss,
+            locality_wait: scenario.batch.as_ref().map_or(Duration::ZERO, |batch| batch.locality_wait),
         };
         setup.read_regions(scenario);
         for source in &scenario.workload {
@@ -141,6 +149,11 @@ impl Setup {
             setup.fetch = (0..setup.vertices.len()).map(fetch).collect();
         }
         Ok(setup)
+    }
+
+    /// The mean time of a message between the regions that are furthest apart.
+    pub fn longest_way(&self) -> Duration {
+        self.latency + self.distances.iter().copied().max().unwrap_or_default()
     }
 
     /// Latency added between two regions.

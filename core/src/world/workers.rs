@@ -7,6 +7,7 @@
 //! | `io` | tasks that wait for an I/O |
 //! | `processor_sharing` | all tasks at once, each slower |
 //! | `agent` | containers on a worker: pulls, starts, health checks, restarts |
+//! | `colocation` | requests that pass the queue, and tasks that lose their room to containers |
 //! | `reports` | results that are repeated until a leader has recorded them |
 //! | `results` | those results on its disk |
 
@@ -15,5 +16,6 @@ pub(super) mod run;
 pub(super) mod io;
 pub(super) mod processor_sharing;
 pub(super) mod agent;
+pub(super) mod colocation;
 pub(super) mod reports;
 pub(super) mod results;

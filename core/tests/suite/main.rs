@@ -44,6 +44,7 @@ mod plane;
 mod predicate;
 mod predicting;
 mod probes;
+mod progress;
 mod protocols;
 mod race;
 mod raft;

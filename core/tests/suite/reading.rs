@@ -158,7 +158,6 @@ fn numbers_out_of_range_are_refused() {
         "line 3, column 41, workload.0.tasks.0.priority: 2000000 is out of range: expected -1000000 to 1000000",
     );
     wrong_after_node("network: {loss: 1}", "line 3, column 17, network.loss: 1 is out of range: expected 0 to 0.9");
-    wrong_after_node("policies: {queue_limit: 0}", "line 3, column 25, policies.queue_limit: a queue holds at least 1");
     wrong_after_node("until: 0", "line 3, column 8, until: a run ends after its start, and within 285 years");
 }
 

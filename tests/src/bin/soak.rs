@@ -3,14 +3,24 @@
 use indicatif::{ProgressBar, ProgressStyle};
 use std::ops::Range;
 use std::process::ExitCode;
-use switchyard_tests::soak::{Report, Trial, resilience};
+use switchyard::scenario::Scenario;
+use switchyard_tests::soak::{Report, Trial, progress, resilience};
 
 const USAGE: &str =
-    "soak FIRST COUNT [PROTOCOL]        runs these seeds; `resilience` for clients, detectors and healing
+    "soak FIRST COUNT [PROTOCOL]        runs these seeds; `resilience` for clients, detectors and healing,
+                                   `progress` for features drawn together
 soak mistakes FIRST COUNT [NAME]   the first seed that shows each mistake
 soak show SEED [PROTOCOL]          its scenario under load, for `switchyard run -`
 soak storm SEED [PROTOCOL]         its storm
 soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake";
+
+/// A soak that draws its protocol: its name, its runs, and the scenario of a seed.
+type Mixed = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario);
+
+const MIXED: [Mixed; 2] = [
+    (resilience::NAME, |seeds, done| resilience::run_all(seeds, done), resilience::scenario),
+    (progress::NAME, |seeds, done| progress::run_all(seeds, done), progress::scenario),
+];
 
 fn main() -> ExitCode {
     let arguments: Vec<_> = std::env::args().skip(1).collect();
@@ -22,22 +32,21 @@ fn main() -> ExitCode {
         _ => Trial::all().collect(),
     };
     trials.retain(|it| name.is_none_or(|name| it.protocol == name || it.mistake.is_some_and(|(key, _)| key == name)));
-    let is_resilience = name.is_some_and(|name| name == resilience::NAME);
-    match (command, &numbers[..], trials.first()) {
-        ("", &[first, count], None) if is_resilience => {
-            let good =
-                watched(resilience::NAME, count, &|done| resilience::run_all(first..first.saturating_add(count), done));
+    let mixed = MIXED.iter().find(|mixed| name.is_some_and(|name| name == mixed.0));
+    match (command, &numbers[..], trials.first(), mixed) {
+        ("", &[first, count], _, Some((name, run, _))) => {
+            let good = watched(name, count, &|done| run(first..first.saturating_add(count), done));
             return ExitCode::from(u8::from(!good));
         }
-        ("show", &[seed], None) if is_resilience => print!("{}", resilience::scenario(seed).to_yaml()),
-        ("" | "mistakes", &[first, count], Some(_)) => {
+        ("show", &[seed], _, Some((.., scenario))) => print!("{}", scenario(seed).to_yaml()),
+        ("" | "mistakes", &[first, count], Some(_), _) => {
             let run = if command.is_empty() { soak } else { hunt };
             let failed = trials.iter().filter(|trial| !run(**trial, first..first.saturating_add(count))).count();
             return ExitCode::from(u8::from(failed > 0));
         }
-        ("show", &[seed], Some(trial)) => print!("{}", trial.scenarios(seed)[0].to_yaml()),
-        ("storm", &[seed], Some(trial)) => print!("{}", trial.scenarios(seed)[1].to_yaml()),
-        ("shrink", &[seed], Some(trial)) => print!("{}", trial.shrink(seed).to_yaml()),
+        ("show", &[seed], Some(trial), _) => print!("{}", trial.scenarios(seed)[0].to_yaml()),
+        ("storm", &[seed], Some(trial), _) => print!("{}", trial.scenarios(seed)[1].to_yaml()),
+        ("shrink", &[seed], Some(trial), _) => print!("{}", trial.shrink(seed).to_yaml()),
         _ => {
             eprintln!("{USAGE}");
             return ExitCode::from(2);

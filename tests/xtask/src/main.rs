@@ -64,7 +64,8 @@ enum Task {
         /// The first of them
         #[arg(long, default_value_t = 0)]
         first: u64,
-        /// Only this protocol; or `resilience`, for clients, detectors and healing under all of them
+        /// Only this protocol; or `resilience`, for clients, detectors and healing under all of them; or `progress`, for features
+        /// drawn together
         #[arg(long)]
         protocol: Option<String>,
         /// Break each rule in turn, and name the first seed that shows the harm

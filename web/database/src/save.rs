@@ -49,8 +49,10 @@ pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, Unsa
     let view = world.view();
     let report = Report::new(scenario, &view, &world, fingerprint);
     let made_by = MadeBy::new(source, Vec::new(), Some(scenario));
-    let text = format!("{}{}\n", summary::text(scenario, &view, &report), made_by.line(source));
-    let end = End { report: &report, text, json: Document::new(&report, &view, &made_by, is_early).text(), is_early };
+    let progress = world.progress();
+    let text = format!("{}{}\n", summary::with_progress(scenario, &view, &report, &progress), made_by.line(source));
+    let json = Document::new(&report, &view, &made_by, is_early).with_progress(&progress).text();
+    let end = End { report: &report, text, json, is_early };
     let reached = recorder.finish(&world, fingerprint, &end);
     file(&[&origin.batch(&reached), &recorder.batch]).ok_or(Unsaved::TooLong)
 }

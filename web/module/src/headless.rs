@@ -8,7 +8,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
 use switchyard::export::Report;
-use switchyard::predicate::Facts;
+use switchyard::progress::Progress;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::view::View;
@@ -26,6 +26,8 @@ struct Outcome<'a> {
     met: bool,
     #[serde(flatten)]
     report: Report<'a>,
+    /// What is left undone, and why.
+    progress: Progress,
 }
 
 /// [`Options`] and [`Limits`] in one object. Not flattened: then unknown fields would go unnoticed.
@@ -45,14 +47,9 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
 }
 
 /// The report of a moment.
-pub fn report(
-    scenario: &Scenario,
-    view: &View,
-    facts: &dyn Facts,
-    fingerprint: Fingerprint,
-) -> Result<JsValue, Thrown> {
-    let report = Report::new(scenario, view, facts, fingerprint);
-    to_js(&Outcome { over: view.over, met: report.is_met(), report })
+pub fn report(scenario: &Scenario, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
+    let report = Report::new(scenario, view, world, fingerprint);
+    to_js(&Outcome { over: view.over, met: report.is_met(), report, progress: world.progress() })
 }
 
 /// Runs a scenario to its end and keeps nothing of its past: several times as fast as a session, for sweeps.

@@ -243,14 +243,16 @@ fn containers(scene: &Scene) -> Html {
 
 /// Where tasks stand.
 fn tally(scene: &Scene) -> Html {
-    let tally = &scene.frame.view.tally;
+    let (tally, session) = (&scene.frame.view.tally, scene.frame.session());
+    let (cancelled, unavailable) = (session.world().cancelled(), session.world().unavailable());
     let lines = [
         ("arrived", Text::Arrived, tally.arrived),
         ("submitting", Text::Submitting, tally.submitting),
         ("waiting", Text::Waiting, tally.waiting),
         ("running", Text::Running, tally.running),
         ("completed", Text::Completed, tally.completed),
-        ("rejected", Text::Rejected, tally.rejected),
+        ("cancelled", Text::Cancelled, cancelled),
+        ("rejected", Text::Rejected, tally.rejected.saturating_sub(cancelled)),
         ("requeued", Text::Requeued, tally.requeued),
         ("fenced", Text::Fenced, tally.fenced),
         ("moved", Text::Moved, tally.moved),
@@ -262,6 +264,9 @@ fn tally(scene: &Scene) -> Html {
                 { for lines.map(|(key, name, count)| html! {
                     <div key={key}><dt>{ scene.say(name) }</dt><dd data-testid={format!("tally-{key}")}>{ count }</dd></div>
                 }) }
+                if !scene.frame.view.control.is_empty() {
+                    <div><dt>{ scene.say(Text::Unavailable) }</dt><dd data-testid="unavailable">{ crate::figures::length(unavailable) }</dd></div>
+                }
             </dl>
         </section>
     }

@@ -48,14 +48,6 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: JobEvent) -
     }
 }
 
-/// What to say of a run that has fallen quiet before its end while jobs wait.
-#[inline(never)]
-pub(super) fn stuck(frame: &Frame, lang: Lang) -> Option<String> {
-    let view = &frame.view;
-    let waiting = view.metrics.batch.as_ref()?.jobs.iter().filter(|job| job.status == BatchStatus::Waiting).count();
-    (view.over && view.now < view.until && waiting > 0).then(|| filled(lang, Text::NarrateStuck, &[&waiting]))
-}
-
 pub(super) fn mark(event: &JobEvent) -> Option<Mark> {
     match event {
         JobEvent::GangStopped { .. } | JobEvent::JobEnded { failed: true, .. } => Some(Mark::Down),

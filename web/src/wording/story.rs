@@ -2,12 +2,13 @@
 
 use super::{counts, headline, narrate, sentence};
 use crate::figures::length;
-use crate::frame::Frame;
-use crate::text::{Lang, Text};
+use crate::frame::{Frame, Side};
+use crate::text::{Lang, Text, unfinished_sentence};
 use switchyard::clock::Duration;
 use switchyard::consensus::raft::Why;
 use switchyard::consensus::{Milestone, Role};
 use switchyard::ids::ReplicaId;
+use switchyard::progress::Unfinished;
 use switchyard::trace::{Event, EventKind, Site};
 
 /// How far back the story of an election is looked for, in events.
@@ -27,6 +28,29 @@ pub struct Story {
 /// What stands below the stage at this moment.
 #[must_use]
 pub fn told(frame: &Frame, lang: Lang) -> Story {
+    let story = latest(frame, lang);
+    if frame.view.over { with_unfinished(frame, lang, story) } else { story }
+}
+
+/// What the run has left undone. Other stages share its session and have views of their own, so they get nothing.
+#[inline(never)]
+pub(super) fn unfinished(frame: &Frame) -> Option<Unfinished> {
+    (frame.side == Side::Here).then(|| frame.session().world().progress().unfinished)?
+}
+
+/// At the end of a run, work that is stuck goes before the last news, and work in progress after it.
+#[inline(never)]
+fn with_unfinished(frame: &Frame, lang: Lang, story: Story) -> Story {
+    let Some(unfinished) = unfinished(frame) else { return story };
+    let sentence = unfinished_sentence(lang, &unfinished);
+    match unfinished.stuck {
+        0 => Story { more: sentence, ..story },
+        _ if unfinished.broken => Story { said: sentence, more: lang.say(Text::NoProgress).to_owned() },
+        _ => Story { said: sentence, more: String::new() },
+    }
+}
+
+fn latest(frame: &Frame, lang: Lang) -> Story {
     let news = narrate(frame, lang);
     // What happens to workers is told when it happens; then the story of who leads stands again.
     let about_leader = frame.view.control.len() > 1

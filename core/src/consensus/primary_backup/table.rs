@@ -105,4 +105,8 @@ impl Settings for Params {
     fn abilities(&self) -> Abilities {
         Abilities { leases: true, ordered_links: true, ..Abilities::default() }
     }
+
+    fn waits_for_all(&self) -> bool {
+        true
+    }
 }

@@ -16,6 +16,7 @@ use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, ReplicaId, Resources, TaskId};
 use crate::order::Sort as _;
 use crate::pending::TimerId;
+use crate::progress::Cause;
 use crate::scenario::GangAdmission;
 use crate::trace::{AnySink, JobEvent, Rule, Site};
 use crate::world::scheduler::dispatch::Dispatcher;
@@ -70,11 +71,19 @@ impl Batch {
     }
 }
 
+impl Dispatcher {
+    /// What is free on the nodes that take tasks.
+    fn room(&self) -> Room {
+        let rule = self.rule(&Resources::default());
+        Room(self.nodes.iter().map(|node| rule.admits(node).then_some(node.free)).collect())
+    }
+}
+
 impl<'a> Scheduler<'a> {
     pub fn new(batch: &'a Batch, books: &'a Books, dispatcher: &'a Dispatcher, now: Time) -> Self {
         let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| amounts(&node.capacity));
         let total = up.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|it| sum[it] + node[it]));
-        let room = Room(dispatcher.nodes.iter().map(|node| node.up.then_some(node.free)).collect());
+        let room = dispatcher.room();
         let usage = batch.plan.queues.usage(total);
         let mut scheduler = Self { batch, books, dispatcher, now, room, usage, passing: Vec::new(), wake: Time::NEVER };
         for (job, books) in books.jobs.iter().enumerate().filter(|(_, it)| it.given.len() + it.holds.len() > 0) {
@@ -281,6 +290,20 @@ impl World {
         Scheduler::new(batch, &batch.books[control.index()], &self.controls[control.index()].dispatcher, self.now)
     }
 
+    /// Why no job can start, in a cluster where nothing runs; `None` when one could.
+    pub(in crate::world) fn gang_obstacle(&self) -> Option<Cause> {
+        let books = self.serving_books().filter(|books| !books.jobs.is_empty())?;
+        let scheduler = self.scheduler(self.serving_control()?);
+        let is_asked = (0..books.jobs.len()).any(|job| scheduler.ask(job).is_some());
+        let is_short = |ask: &Ask| {
+            scheduler.room.count(&ask.need) < ask.count.saturating_sub(books.jobs[ask.job].holds.len()) as u64
+        };
+        let holders = books.jobs.iter().filter(|job| !job.holds.is_empty()).count();
+        let is_stuck =
+            is_asked && books.jobs.iter().all(|job| job.given.is_empty()) && scheduler.asks().iter().all(is_short);
+        is_stuck.then_some(if holders > 1 { Cause::GangDeadlock } else { Cause::GangTooLarge })
+    }
+
     /// Gives out what can be given out of jobs, and recalls what has to stop.
     #[inline(never)]
     pub(in crate::world) fn schedule_jobs(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
@@ -331,8 +354,7 @@ impl World {
         if self.batch().plan.spec.gangs != GangAdmission::OneByOne {
             return;
         }
-        let nodes = &self.controls[control.index()].dispatcher.nodes;
-        let mut room = Room(nodes.iter().map(|node| node.up.then_some(node.free)).collect());
+        let mut room = self.controls[control.index()].dispatcher.room();
         let scheduler = self.scheduler(control);
         let asks: Vec<_> = (0..self.batch().jobs.len()).map(|job| scheduler.ask(job)).collect();
         for (books, ask) in self.batch_mut().books_mut(control).jobs.iter_mut().zip(asks) {

@@ -8,19 +8,27 @@
 //! For each class of tasks it has a session with the ledger, open from the start, and what it asks for has a number in it
 //! that stays the same through all of this: what is asked for twice is recorded once (dissertation section 6.3). A ledger
 //! that keeps too many sessions closes one; the gateway then opens another and asks anew.
+//!
+//! Tasks pass a sliding window, as segments do in TCP: beyond [`WINDOW`] they wait in a backlog, in order, and are not sent.
+//! So a session never needs more replies than the ledger keeps, and an outage costs the same in each of its seconds.
 
 use crate::clock::{Duration, Time};
-use crate::consensus::{REPLICAS_MAX, ReplicaSet, SessionId, Stamp};
-use crate::ids::{ReplicaId, Seq};
+use crate::consensus::{REPLICAS_MAX, REPLIES, ReplicaSet, SessionId, Stamp};
+use crate::ids::{ClassId, ReplicaId, Seq, TaskId};
 use crate::ledger::{Command, Deed};
 use crate::order::{AscendingMap, sort_by_key};
 use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, Site};
+use crate::world::control::host::Plane;
 use crate::world::network::message::Body;
 use crate::world::{Timer, World};
+use std::collections::VecDeque;
 
 /// How long the gateway waits for an answer.
 const PATIENCE: Duration = Duration::from_millis(400);
+
+/// The most commands that are open at once, and the most serials from a session's oldest open command to its newest.
+pub(in crate::world) const WINDOW: usize = REPLIES;
 
 /// How often it follows redirects before it waits.
 const HOPS: u8 = 3;
@@ -37,6 +45,10 @@ pub(in crate::world) struct Gateway {
     mute: ReplicaSet,
     /// What is not known to be recorded.
     pub asks: AscendingMap<Number, Ask>,
+    /// Submissions that wait for room in the window, oldest first.
+    backlog: VecDeque<(Command, ClassId, Option<Seq>)>,
+    /// When a command was last recorded, or the first was asked for after that.
+    answered_at: Time,
     /// By class.
     sessions: Vec<ClientSession>,
     /// The highest number of a session so far.
@@ -111,9 +123,22 @@ impl Gateway {
             heard: [Time::ZERO; REPLICAS_MAX],
             mute: ReplicaSet::EMPTY,
             asks: AscendingMap::default(),
+            backlog: VecDeque::new(),
+            answered_at: Time::ZERO,
             sessions,
             last_session,
         }
+    }
+
+    /// Since when it has had nothing recorded, if a task is among what it waits for.
+    pub fn waits_since(&self, task: TaskId) -> Option<Time> {
+        (!self.backlog.is_empty() || self.asks.get((0, task.0)).is_some()).then_some(self.answered_at)
+    }
+
+    /// True when the window has room for the next command of a class.
+    fn has_room(&self, class: ClassId) -> bool {
+        let span = |session: &ClientSession| Some(session.serial + 1 - session.unanswered.first_key()?);
+        self.asks.len() < WINDOW && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
     }
 
     fn hear(&mut self, from: ReplicaId, now: Time) {
@@ -181,9 +206,31 @@ impl World {
             Command::Submit { task, .. } => self.class_of(task),
             _ => None,
         };
+        let Some(Plane { gateway, .. }) = self.plane.as_deref_mut() else { return };
+        match class.filter(|class| !gateway.backlog.is_empty() || !gateway.has_room(*class)) {
+            Some(class) => gateway.backlog.push_back((command, class, cause)),
+            None => self.open_ask(command, class, cause, sink),
+        }
+    }
+
+    /// Sends as much of the backlog as the window has room for.
+    fn slide_window(&mut self, sink: &mut AnySink<'_>) {
+        while let Some(Plane { gateway, .. }) = self.plane.as_deref_mut()
+            && let Some(&(command, class, cause)) = gateway.backlog.front()
+            && gateway.has_room(class)
+        {
+            gateway.backlog.pop_front();
+            self.open_ask(command, Some(class), cause, sink);
+        }
+    }
+
+    fn open_ask(&mut self, command: Command, class: Option<ClassId>, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let Some(plane) = &mut self.plane else { return };
         let Some(number) = number_of(&command) else { return };
-        let Gateway { asks, sessions, leader, .. } = &mut plane.gateway;
+        let Gateway { asks, sessions, leader, answered_at, .. } = &mut plane.gateway;
+        if asks.is_empty() {
+            *answered_at = self.now;
+        }
         if asks.get(number).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
             let stamp = session.map_or_else(Stamp::default, ClientSession::next);
@@ -248,10 +295,12 @@ impl World {
                 let number = number_of(&command);
                 if let Some(ask) = number.and_then(|number| gateway.answered(number)) {
                     self.pending.cancel(ask.timer);
+                    gateway.answered_at = self.now;
                 }
                 if let Command::Register { session } = command {
                     self.on_session_opened(session, cause, sink);
                 }
+                self.slide_window(sink);
             }
             Body::Expired { session } => {
                 if let Some(session) = gateway.renew(session) {

@@ -40,7 +40,7 @@ pub(in crate::world) struct Task {
     pub forecast: bool,
     /// What it adds to the backlog of the node it is given to.
     pub given: Duration,
-    /// When the dispatcher gave it to that node, or found it there.
+    /// When the dispatcher gave it to that node, or found it there; before that, when it was recorded.
     pub given_at: Time,
     /// What the central queue's discipline remembers of it.
     pub mark: i64,
@@ -116,8 +116,8 @@ impl Tasks {
     }
 
     /// Those that have not ended.
-    pub fn open(&self) -> impl Iterator<Item = &Task> {
-        self.known.iter().filter(|task| task.ended.is_none())
+    pub fn open(&self) -> impl Iterator<Item = (TaskId, &Task)> {
+        (self.forgotten..).map(TaskId).zip(&self.known).filter(|(_, task)| task.ended.is_none())
     }
 
     /// The first that is so.

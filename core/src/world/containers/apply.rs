@@ -23,6 +23,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
         self.measure(deed);
+        self.counts.disturbed = self.now;
         let cause = grounds.cause;
         let site = Site::Control(control);
         let kind = match *deed {

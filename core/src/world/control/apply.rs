@@ -9,7 +9,7 @@ use crate::consensus::{Entries, Index, Payload, Proposal, Protocol, Request, Req
 use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Outcome};
 use crate::pending::Rank;
-use crate::trace::{AnySink, EventKind, Rule, Site, Why};
+use crate::trace::{AnySink, CANDIDATES, EventKind, Rule, Site, Why};
 use crate::world::control::node::{Draft, Reason};
 use crate::world::control::propose::Grounds;
 use crate::world::faults::inject::READS;
@@ -36,7 +36,11 @@ impl World {
                 Payload::Command { command, stamp } => {
                     self.apply_command(control, (index, entry.term), stamp, &command, cause, sink);
                 }
-                Payload::Noop | Payload::Membership(_) => drop(self.observe(index, entry.term)),
+                Payload::Noop => drop(self.observe(index, entry.term)),
+                Payload::Membership(_) => {
+                    self.observe(index, entry.term);
+                    self.count_led_time();
+                }
             }
         }
     }
@@ -65,7 +69,8 @@ impl World {
     ) {
         let node = &mut self.controls[control.index()];
         let serving = node.serving;
-        let outcome = match node.ledger.repeats(command) {
+        let is_report = matches!(command, Command::Finish { .. } | Command::Return { .. });
+        let outcome = match is_report && node.ledger.knows(command) {
             true => Outcome::Ignored,
             false => node.ledger.record(stamp, index, command),
         };
@@ -114,7 +119,8 @@ impl World {
     /// Something is to be recorded: it waits until everything of this instant has happened.
     #[inline(never)]
     pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, grounds: Grounds) {
-        let (compared, attempt) = (std::mem::take(&mut self.why), self.attempt.take());
+        let (mut compared, attempt) = (std::mem::take(&mut self.why), self.attempt.take());
+        compared.shrink_to(2 * CANDIDATES); // a balancer may have noted every node
         let node = &mut self.controls[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);

@@ -65,6 +65,8 @@ pub(in crate::world) struct Plane {
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
     pub gateway: crate::world::clients::gateway::Gateway,
+    /// The replicas that were recovering when availability was last counted.
+    pub recovering: ReplicaSet,
     /// Who is to vote in the end, and how to get there.
     pub goal: Option<(ReplicaSet, ChangeWay)>,
     /// What was recorded when each read was asked, by its number.
@@ -100,6 +102,7 @@ impl World {
             checker: LogChecker::default(),
             packets: crate::world::network::datagram::Packets::new(seed, params.abilities().ordered_links),
             gateway,
+            recovering: ReplicaSet::EMPTY,
             goal: None,
             reads: Vec::new(),
             posts: vec![crate::world::workers::reports::Post::default(); self.workers.len()],
@@ -196,8 +199,12 @@ impl World {
         if let Some(probe) = &mut plane.probe {
             probe.on_role(control, process.status(), self.now);
         }
+        let has_recovered = plane.recovering.contains(control) && !process.is_recovering();
         if let Err(violation) = plane.checker.look(control, process) {
             self.report(violation, cause, sink);
+        }
+        if has_recovered {
+            self.count_led_time();
         }
     }
 

@@ -5,8 +5,9 @@
 //! queue, what is given out keeps its place on its node. Then it says to everybody that it leads, and repeats every
 //! order that is not done, under the same attempt number; whoever has it already ignores it. So whatever the leader
 //! before had decided and not said is said now, and nothing is given out twice.
+//!
+//! A primary that only lacked its lease for a while is no new leader: see `lapse`.
 
-use crate::clock::Duration;
 use crate::consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Status, Term};
 use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::ledger::{Command, Deed};
@@ -15,6 +16,7 @@ use crate::rng::Rng;
 use crate::trace::{AnySink, Displaced, EventKind, PolicyFamily, RequeueReason, Site};
 use crate::view::TaskStatus;
 use crate::world::World;
+use crate::world::control::lapse::Lapse;
 use crate::world::control::propose::Grounds;
 use crate::world::network::message::Body;
 use crate::world::scheduler::dispatch::Dispatcher;
@@ -60,24 +62,13 @@ impl World {
 
     /// A node that serves and does not lead any more, or leads in another term, leaves office.
     pub(in crate::world) fn check_office(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let node = &self.controls[control.index()];
-        let Some(replica) = node.replica.as_ref().filter(|_| node.serving) else { return };
-        if !replica.leads_in(replica.office) {
+        let node = &mut self.controls[control.index()];
+        let Some(replica) = &mut node.replica else { return };
+        if node.serving && !replica.leads_in(replica.office) {
             self.leave_office(control, cause, sink);
+        } else if replica.lapse.is_some() && !replica.is_primary(control) {
+            replica.lapse = None;
         }
-    }
-
-    /// Called when a node takes office or leaves it, is paused or resumes.
-    pub(in crate::world) fn count_led_time(&mut self) {
-        let mut serving = self.controls.iter().filter(|node| node.serving);
-        let is_led = serving.any(|node| node.replica.as_ref().is_some_and(|replica| !replica.paused));
-        self.counts.led = self.led_time();
-        self.counts.led_since = is_led.then_some(self.now);
-    }
-
-    /// How long a node that is not paused has been in office.
-    pub(in crate::world) fn led_time(&self) -> Duration {
-        Duration(self.counts.led.0 + self.counts.led_since.map_or(0, |since| self.now.0 - since.0))
     }
 
     /// The dispatcher stops, and what it wanted recorded is dropped.
@@ -89,13 +80,16 @@ impl World {
         self.unwatch_all(control);
         self.pending.cancel(self.controls[control.index()].dispatcher.boost);
         let idle = self.no_dispatcher();
+        let has_leases = self.holds_leases();
         let node = &mut self.controls[control.index()];
-        node.dispatcher = idle;
+        let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
+        let is_lapse = has_leases && replica.is_primary(control);
+        let (choices, term) = (Lapse::choices(&node.ledger), replica.office);
+        replica.lapse = is_lapse.then(|| Box::new(Lapse { dispatcher, choices, term, since: self.now }));
         replica.drafts.remove_while(|_| true);
         replica.given = replica.next_draft;
-        let term = replica.office.0;
-        self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term });
+        self.emit(sink, Site::Control(control), cause, EventKind::LeftOffice { term: term.0 });
     }
 
     /// A leader has applied everything that leaders before it may have recorded.
@@ -114,7 +108,10 @@ impl World {
         }
         replica.office = term;
         node.serving = true;
-        self.counts.offices += 1;
+        match self.counts.office.replace((control, term)) == Some((control, term)) {
+            true => self.counts.renewals += 1,
+            false => self.counts.offices += 1,
+        }
         self.count_led_time();
         self.audit_answers();
         let node = &self.controls[control.index()];
@@ -147,9 +144,14 @@ impl World {
             if record.boot > 0 {
                 let worker = &self.workers[node.index()];
                 self.controls[control.index()].dispatcher.join(node, worker, &record, self.now);
-                self.watch(control, node);
             }
         }
+        self.controls[control.index()].end_lapse(self.now);
+        for node in (0..self.workers.len() as u16).map(NodeId) {
+            self.watch(control, node);
+        }
+        // With early binding a waiting task is bound at once, to the room that containers leave.
+        self.keep_containers(control);
         let open = self.controls[control.index()].ledger.open();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();
         let arrival = |task: TaskId| self.tasks.get(task).map_or(0, |task| task.arrival.0);
@@ -160,7 +162,6 @@ impl World {
                 _ => self.dispatch_returned(control, task, RequeueReason::NodeLost, cause, sink),
             }
         }
-        self.keep_containers(control);
     }
 
     /// Says again what is given out, and takes away what is given to nodes that are gone.
@@ -255,8 +256,11 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &self.controls[control.index()];
+        let node = &mut self.controls[control.index()];
         if !node.serving {
+            if let (Site::Worker(worker), Body::Heartbeat { .. }) = (from, body) {
+                node.hear_in_lapse(worker, self.now);
+            }
             let Some(process) = node.replica.as_ref().and_then(|replica| replica.process.as_ref()) else { return };
             let Status { role, leader, .. } = process.status();
             let leader = leader.filter(|leader| *leader != control);

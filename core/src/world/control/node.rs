@@ -15,6 +15,7 @@ use crate::trace::Candidate;
 use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::Mail;
+use crate::world::control::lapse::Lapse;
 use crate::world::control::repair::Repairing;
 use crate::world::scheduler::dispatch::Dispatcher;
 use std::collections::VecDeque;
@@ -61,6 +62,8 @@ pub(in crate::world) struct Replica {
     pub timeouts: u64,
     /// The term in which it serves, or did last.
     pub office: Term,
+    /// There while it is the primary and does not serve.
+    pub lapse: Option<Box<Lapse>>,
     /// What its dispatcher and its clients want recorded, and the log has not taken yet, in order.
     pub drafts: AscendingMap<RequestId, Draft>,
     /// The number of the next draft, and of the first that was not yet given to the protocol.
@@ -131,6 +134,7 @@ impl ControlNode {
             rng,
             timeouts: 0,
             office: Term(0),
+            lapse: None,
             drafts: AscendingMap::default(),
             next_draft: 1,
             given: 1,

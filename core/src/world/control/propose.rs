@@ -96,6 +96,9 @@ impl World {
         let told = match *command {
             Command::Submit { task, .. } => {
                 self.counts.recorded += 1;
+                if let Some(task) = self.plane.as_ref().and_then(|_| self.tasks.get_mut(task)) {
+                    task.given_at = self.now;
+                }
                 self.emit(sink, site, cause, EventKind::TaskSubmitted { task })
             }
             Command::Reject { task } => self.note_rejected(control, task, grounds, sink),
@@ -117,18 +120,22 @@ impl World {
                 told
             }
             Command::Return { task, .. } => {
+                self.counts.returned_at = self.now;
                 let reason = returned(grounds);
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::Requeue { task, reason, .. } => {
-                self.counts.requeued += 1;
+                (self.counts.requeued, self.counts.requeued_at) = (self.counts.requeued + 1, self.now);
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::NodeDown { node, silence } => {
                 let timeout = self.regime.detect().map_or(silence, |detect| detect.timeout);
                 self.emit(sink, site, cause, EventKind::NodeDown { node, silence, timeout })
             }
-            Command::NodeUp { node } => self.emit(sink, site, cause, EventKind::NodeUp { node }),
+            Command::NodeUp { node } => {
+                self.counts.disturbed = self.now;
+                self.emit(sink, site, cause, EventKind::NodeUp { node })
+            }
             Command::SetPolicy { family, choice } => self.note_policy(control, family, choice, cause, sink),
             Command::Container(ref deed) => self.note_deed(control, deed, attempt, grounds, sink),
             Command::Register { session } => {
@@ -370,6 +377,7 @@ impl World {
         }
         self.flow.leave(self.now);
         self.note_end(id, None);
+        self.counts.cancelled += u64::from(self.is_cancelled(id) || self.is_cancelled_member(id));
         let reason = grounds.rejects.unwrap_or(RejectReason::QueueFull);
         self.emit(sink, Site::Control(control), grounds.cause, EventKind::TaskRejected { task: id, reason })
     }

@@ -69,6 +69,22 @@ impl World {
         state!(self).scalers = scalers;
     }
 
+    /// True for a task that a container serves.
+    pub(in crate::world) fn is_request(&self, task: TaskId) -> bool {
+        self.scaler_for(task).is_some()
+    }
+
+    /// The service of a request, and the nodes of its ready containers.
+    pub(in crate::world) fn serving_nodes(&self, task: TaskId) -> Option<(&str, Vec<NodeId>)> {
+        let scaler = self.scaler_for(task)?;
+        Some((&scaler.view.name, scaler.replicas.iter().map(|replica| replica.node).collect()))
+    }
+
+    fn scaler_for(&self, task: TaskId) -> Option<&Scaler> {
+        let scalers = &self.resilience.as_ref()?.elastic.as_ref()?.scalers;
+        scalers.iter().find(|scaler| Some(scaler.class) == self.class_of(task))
+    }
+
     pub(super) fn on_request(&mut self, task: TaskId) {
         let Some(task) = self.tasks.get_mut(task) else { return };
         if let Some(scaler) = state!(self).scaler_of(Some(task.class)) {

@@ -156,6 +156,12 @@ impl World {
         store.readers.contains(&task.class).then(shard)
     }
 
+    /// The nodes that the ledger names for the shard that a task reads.
+    pub(in crate::world) fn shard_holders(&self, task: TaskId) -> Option<&[NodeId]> {
+        let shard = self.is_elastic().then(|| self.shard_read_by(task))??;
+        Some(self.ledger().shards().holders(shard))
+    }
+
     /// True while a node has a copy.
     pub(super) fn has_shards(&self, node: NodeId) -> bool {
         self.elastic()
@@ -169,7 +175,7 @@ impl World {
         let (Some(shard), Some(store)) = (self.shard_read_by(task), &state!(self).store) else { return };
         let control = &mut self.controls[control.index()];
         let holders = control.ledger.shards().holders(shard);
-        for node in &mut control.dispatcher.nodes {
+        for node in control.dispatcher.nodes.iter_mut() {
             node.eligible &= holders.contains(&node.id) && !store.missed.contains(&(shard, node.id));
         }
     }

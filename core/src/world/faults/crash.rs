@@ -65,12 +65,10 @@ impl World {
             Input::Restart(name) => self.with_control(name, |world, node| world.restart_replica(node, sink)),
             Input::Pause(name) => self.with_control(name, |world, node| {
                 world.change(node, |replica| replica.paused = true);
-                world.count_led_time();
                 world.emit(sink, Site::Control(node), None, EventKind::ReplicaPaused);
             }),
             Input::Resume(name) => self.with_control(name, |world, node| {
                 world.change(node, |replica| replica.paused = false);
-                world.count_led_time();
                 world.emit(sink, Site::Control(node), None, EventKind::ReplicaResumed);
                 world.catch_up(node, sink);
             }),
@@ -139,7 +137,7 @@ impl World {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let lost = replica.unsynced();
         let timers = std::mem::take(&mut replica.timers);
-        replica.process = None;
+        (replica.process, replica.lapse) = (None, None);
         let forgotten = replica.disk.crash();
         if let Some(plane) = &mut self.plane {
             plane.checker.crashed(control);
@@ -175,6 +173,7 @@ impl World {
         self.change(control, |replica| replica.halted = false);
         let cause = self.emit(sink, Site::Control(control), cause, EventKind::ReplicaRestarted);
         self.boot(control, cause, sink);
+        self.count_led_time();
     }
 
     pub(in crate::world) fn change(&mut self, control: ReplicaId, change: impl FnOnce(&mut Replica)) {

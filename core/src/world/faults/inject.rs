@@ -153,7 +153,7 @@ impl World {
         }
     }
 
-    fn holds_leases(&self) -> bool {
+    pub(in crate::world) fn holds_leases(&self) -> bool {
         self.plane.as_ref().is_some_and(|plane| plane.params.abilities().leases)
     }
 

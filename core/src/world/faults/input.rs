@@ -25,6 +25,7 @@ impl World {
         if self.check_input(input).is_err() {
             return; // what was allowed when it was scripted may no longer make sense
         }
+        self.counts.disturbed = self.now;
         if (self.resilience.is_some() || input.resilience_key().is_some())
             && self.on_resilience_input(input, cause, sink)
         {
@@ -36,6 +37,7 @@ impl World {
             if let Some(leader) = leader {
                 self.note_fault(leader);
             }
+            self.count_led_time();
             return;
         }
         if self.on_services(input, sink) || self.on_members(input, sink) {
@@ -154,8 +156,12 @@ impl World {
 
     /// The node with this name.
     pub(in crate::world) fn node(&self, name: &str) -> Result<NodeId, String> {
-        let place = self.workers.iter().position(|worker| &*worker.name == name);
-        place.map(|place| NodeId(place as u16)).ok_or_else(|| format!("there is no node {name:?}"))
+        self.place_by_name(name).map(|place| self.by_name[place]).map_err(|_| format!("there is no node {name:?}"))
+    }
+
+    /// Where a name stands in `by_name`, or would.
+    fn place_by_name(&self, name: &str) -> Result<usize, usize> {
+        self.by_name.binary_search_by(|node| self.workers[node.index()].name.as_ref().cmp(name))
     }
 
     fn with_node(&mut self, name: &str, act: impl FnOnce(&mut Self, NodeId)) {
@@ -171,9 +177,8 @@ impl World {
         }
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
-        if self.node(&name).is_ok() {
-            return Err(format!("there are two nodes named {name:?}"));
-        }
+        let Err(place) = self.place_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
+        self.by_name.insert(place, node);
         let region = self.setup.region(spec.region.as_deref());
         let queue = self.local_queue(node, 1);
         let mut worker = Worker::new(name, spec, region, queue, self.now);

@@ -17,7 +17,7 @@ pub const LATENCY: Duration = Duration::from_millis(1);
 
 /// The most messages on one way, from one site to another. What comes beyond that and is said again anyway (heartbeats, what
 /// waits for an answer, datagrams of control nodes) is lost at once; of everything else there is no more than there
-/// are tasks.
+/// are tasks. The gateway's ways hold more while they deliver.
 pub(in crate::world) const WAY: u32 = 1_024;
 
 /// A message with its addresses and the event that led to it.

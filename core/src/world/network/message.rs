@@ -164,7 +164,9 @@ impl Body {
             | Self::Submit { .. }
             | Self::Reply { .. }
             | Self::Order { .. }
-            | Self::Recall { .. } => false,
+            | Self::Recall { .. }
+            | Self::Host { .. }
+            | Self::Halt { .. } => false,
             _ => replicated,
         }
     }

@@ -13,6 +13,7 @@ use crate::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
 use crate::pending::{Rank, TimerId};
 use crate::scenario::Input;
 use crate::trace::{AnySink, DropReason, EventKind, Site};
+use crate::world::clients::gateway::WINDOW;
 use crate::world::control::inbox::Mail;
 use crate::world::network::link::{Envelope, InFlight, WAY};
 use crate::world::network::message::Body;
@@ -70,12 +71,15 @@ impl World {
         let way = network.way(from, to);
         let link = network.link(way);
         let crowded = link.crowd >= WAY && body.is_said_again(replicated);
+        let crowd = link.crowd;
         // Lost tries delay the one that arrives; it also waits for what was sent before it on this connection.
         let tries = if reliable { u64::from(losses) } else { 0 };
         let arrives = (self.now + transit + Duration((transit + RETRY).0 * tries)).max(link.due);
-        if crowded {
+        if crowded && !self.carries_window(envelope, crowd) {
             return self.crowd_out(envelope, arrives, sink);
         }
+        let network = &mut self.network;
+        let link = network.link(way);
         // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
         link.due = arrives + Duration(u64::from(tries > 0));
         let flight = InFlight {
@@ -96,6 +100,14 @@ impl World {
         if let Some(later) = again {
             self.double(slot, later);
         }
+    }
+
+    /// True when a way with `crowd` messages on it takes one more of the gateway's, or for it. While it delivers, it holds a
+    /// whole window with the repetitions that a slow round trip adds.
+    #[cold]
+    fn carries_window(&self, &Envelope { from, to, .. }: &Envelope, crowd: u32) -> bool {
+        let delivers = !self.network.is_dead(from, to) && !self.is_full(to);
+        (from == Site::Gateway || to == Site::Gateway) && delivers && (crowd as usize) < 4 * WINDOW
     }
 
     /// The same message arrives again so much later. A connection drops it then; a heartbeat is heard twice.

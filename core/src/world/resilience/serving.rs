@@ -54,6 +54,24 @@ impl World {
         self.resilience.as_ref()?.marks.get(&task)?.dropped
     }
 
+    /// True for an attempt that its client has withdrawn.
+    pub(in crate::world) fn is_cancelled(&self, task: TaskId) -> bool {
+        self.dropped(task).is_some_and(|(reason, _)| reason == Failure::Cancelled)
+    }
+
+    /// How many attempts have not ended although their clients wait for them no more.
+    pub(in crate::world) fn abandoned(&self) -> u64 {
+        let attempts = self.resilience.iter().flat_map(|state| state.attempts.values());
+        attempts.filter(|attempt| !attempt.awaited && attempt.stage == Stage::Open).count() as u64
+    }
+
+    /// True when a worker is ejected, a spare, or not among those of the task's source.
+    pub(in crate::world) fn is_kept_from(&self, task: TaskId, node: NodeId) -> bool {
+        let own = self.own_workers(task);
+        (!own.is_empty() && !own.contains(&node))
+            || self.resilience.as_ref().is_some_and(|state| state.barred().any(|barred| barred == node))
+    }
+
     /// `admit` is the admission rule that decided it, if one did. The first reason stands.
     fn drop_task(
         &mut self,
@@ -181,6 +199,7 @@ impl World {
     }
 
     pub(super) fn lift_bar(&mut self, node: NodeId) {
+        self.counts.disturbed = self.now;
         for control in &mut self.controls {
             if let Some(known) = control.dispatcher.nodes.get_mut(node.index()) {
                 known.up = control.ledger.node(node).accepts();

@@ -23,6 +23,7 @@ use crate::world::World;
 use crate::world::containers::orchestrate::Orchestrator;
 use crate::world::control::propose::Grounds;
 use crate::world::network::message::Body;
+use crate::world::scheduler::nodes::{Eligibility, Nodes};
 use crate::world::scheduler::place::request;
 use crate::world::scheduler::policies::build_queue;
 use crate::world::setup::milli;
@@ -37,8 +38,8 @@ pub(in crate::world) struct Dispatcher {
     pub placer: Box<dyn Placer>,
     pub rng: Rng,
     pub predictor: Box<dyn Predictor>,
+    pub nodes: Nodes,
     /// By node.
-    pub nodes: Vec<NodeState>,
     pub members: Vec<Member>,
     /// Tasks that no node can be chosen for now, with early binding.
     pub parked: VecDeque<TaskId>,
@@ -109,7 +110,7 @@ impl Dispatcher {
             balancer: policies.balance.build(),
             predictor: policies.predict.build(),
             rng,
-            nodes: Vec::new(),
+            nodes: Nodes::default(),
             members: Vec::new(),
             parked: VecDeque::new(),
             given: Vec::new(),
@@ -147,30 +148,25 @@ impl Dispatcher {
 
     /// What a task takes of a node in the books: no processor where they are shared.
     pub fn need(&self, demand: &Resources) -> Resources {
-        if self.late && self.central.shares() { demand.without_cpu() } else { *demand }
+        self.rule(demand).need
     }
 
-    /// Marks the nodes that can be chosen for a task, and says why the others cannot; true when there is one.
+    /// What makes a node eligible for a task.
+    #[inline]
+    pub fn rule(&self, demand: &Resources) -> Eligibility {
+        let shares = self.late && self.central.shares();
+        let need = if shares { demand.without_cpu() } else { *demand };
+        Eligibility { need, limit: self.limit.filter(|_| !self.late), shares }
+    }
+
+    /// Marks the nodes that can be chosen for a task; true when there is one.
     pub fn mark_eligible(&mut self, demand: &Resources) -> bool {
-        let demand = &self.need(demand);
-        if self.no_room_for.is_some_and(|less| demand.fits(&less)) {
+        let rule = self.rule(demand);
+        if self.no_room_for.is_some_and(|less| rule.need.fits(&less)) {
             return false;
         }
-        let (late, limit) = (self.late, self.limit);
-        let mut any = false;
-        let mut mark = |node: &mut NodeState, room: bool| {
-            node.eligible = node.up && room;
-            any |= node.eligible;
-        };
-        for node in &mut self.nodes {
-            let room = match late {
-                true => node.free.fits(demand),
-                // What containers hold is not free.
-                false => node.free.fits(demand) && limit.is_none_or(|limit| node.active < places(node, limit)),
-            };
-            mark(node, room);
-        }
-        self.no_room_for = (!any).then_some(*demand);
+        let any = self.nodes.mark(rule);
+        self.no_room_for = (!any).then_some(rule.need);
         any
     }
 
@@ -217,7 +213,7 @@ impl Dispatcher {
     #[inline]
     fn reserve(&mut self, item: &Item, node: NodeId, now: Time) -> Resources {
         let need = self.need(&item.demand);
-        let state = &mut self.nodes[node.index()];
+        let state = self.nodes.load(node);
         state.active += 1;
         state.backlog += item.remaining;
         if self.late {
@@ -266,7 +262,7 @@ impl World {
         if self.is_member(task) {
             return self.queue_member(control, task, cause, sink);
         }
-        if dispatcher.limit.is_some_and(|limit| dispatcher.central.len() >= limit as usize) {
+        if dispatcher.limit.is_some_and(|limit| limit > 0 && dispatcher.central.len() >= limit as usize) {
             return self.reject(control, task, RejectReason::QueueFull, cause, sink);
         }
         self.enqueue_central(control, task, Entrance::Arrived, cause, sink);
@@ -392,8 +388,16 @@ impl World {
             why: if sink.on { Some(&mut self.why) } else { None },
         };
         let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
+        let is_canary = canary.is_some();
         let (balancer, place) = canary.unwrap_or((balancer, self.regime.policies.balance.index()));
-        let Some(node) = balancer.pick(&mut cx, &request, nodes) else { return };
+        let picked = nodes.show(|nodes, changed| match changed.filter(|_| !is_canary) {
+            Some(changed) => balancer.pick_after(&mut cx, &request, nodes, changed),
+            None => balancer.pick(&mut cx, &request, nodes),
+        });
+        if is_canary {
+            nodes.forget_changes(); // the other balancer has not seen them
+        }
+        let Some(node) = picked else { return };
         let rule = Rule::Balance(place as u8);
         self.settle(control, item, node, rule, cause, sink);
     }
@@ -470,25 +474,23 @@ impl World {
         }
         self.why.truncate(CANDIDATES);
         let dispatcher = &self.controls[control.index()].dispatcher;
-        for (node, member) in dispatcher.nodes.iter().zip(&dispatcher.members) {
-            if self.why.len() == CANDIDATES {
-                break;
-            }
-            if !node.eligible && !member.removed {
-                let verdict = match () {
-                    () if member.suspected => Verdict::Down,
-                    () if !node.capacity.fits(demand) => Verdict::TooSmall,
-                    () if self.resilience.is_some()
-                        && (!node.up || dispatcher.limit.is_none() && node.free.fits(demand)) =>
-                    {
-                        Verdict::Excluded
-                    }
-                    () => Verdict::NoRoom,
-                };
-                self.why.push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
-            }
+        let [present, ruled_out] = dispatcher.nodes.census();
+        let nodes =
+            dispatcher.nodes.iter().zip(&dispatcher.members).filter(|(node, _)| !node.eligible && !node.removed);
+        for (node, member) in nodes.take(ruled_out.min(CANDIDATES - self.why.len())) {
+            let verdict = match () {
+                () if member.suspected => Verdict::Down,
+                () if !node.capacity.fits(demand) => Verdict::TooSmall,
+                () if self.resilience.is_some()
+                    && (!node.up || dispatcher.limit.is_none() && node.free.fits(demand)) =>
+                {
+                    Verdict::Excluded
+                }
+                () => Verdict::NoRoom,
+            };
+            self.why.push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
         }
-        dispatcher.members.iter().filter(|member| !member.removed).count() as u32
+        present as u32
     }
 
     /// How long ago a task was given to its node, as far as the dispatcher knows.
@@ -508,7 +510,7 @@ impl World {
     ) {
         let Some((given, held)) = self.tasks.get(task).map(|task| (task.given, task.held)) else { return };
         let dispatcher = &mut self.controls[control.index()].dispatcher;
-        let state = &mut dispatcher.nodes[node.index()];
+        let state = dispatcher.nodes.load(node);
         state.active -= 1;
         // A deposed leader may have counted with another number.
         state.backlog = state.backlog.saturating_sub(given);
@@ -540,13 +542,37 @@ impl World {
                 self.bind(control, task, None, sink);
             }
         }
-        let now = self.now;
         if !self.regime.is_late() {
             return;
         }
-        if !self.controls[place].dispatcher.placer.defers() {
-            return self.place_all(control, sink);
+        match self.controls[place].dispatcher.placer.defers() {
+            true => self.balance_all(control, sink),
+            false => self.place_all(control, sink),
         }
+        if self.controls[place].dispatcher.limit == Some(0) {
+            self.reject_waiting(control, sink);
+        }
+    }
+
+    /// A central queue without a waiting room rejects the new tasks that found no node, unless room is being made.
+    #[cold]
+    fn reject_waiting(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let mut new = Vec::new();
+        if dispatcher.recalled.is_empty() && !dispatcher.awaits_record {
+            dispatcher.central.for_each(&mut |item| new.extend((item.attempt == 0).then_some(item.task)));
+        }
+        new.retain(|task| dispatcher.central.remove(*task).is_some());
+        dispatcher.undecided |= !new.is_empty();
+        for task in new {
+            self.reject(control, task, RejectReason::QueueFull, None, sink);
+        }
+    }
+
+    /// Gives out the head of the central queue to the balancer's choice, for as long as it has room.
+    #[inline]
+    fn balance_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let (place, now) = (control.index(), self.now);
         loop {
             let dispatcher = &mut self.controls[place].dispatcher;
             dispatcher.show_nodes(now);
@@ -604,11 +630,6 @@ fn new_placer(policy: &PlacePolicy, outline: Option<Outline>) -> Box<dyn Placer>
         placer.prepare(&outline);
     }
     placer
-}
-
-/// How many tasks a node takes with this limit on its queue: those that wait, and one for each processor.
-fn places(node: &NodeState, limit: u32) -> u32 {
-    limit.saturating_add((node.capacity.cpu / 1_000).max(1))
 }
 
 /// A node's resources in the world's units.

@@ -24,7 +24,7 @@ impl World {
             refused: self.counts.refused,
             stale_reads: self.counts.stale_reads,
             broken: self.counts.broken,
-            leaderless_us: self.plane.as_ref().map_or(0, |_| self.now.0 - self.led_time().0),
+            leaderless_us: self.plane.as_ref().map_or(0, |_| self.now.0 - self.counts.led.until(self.now).0),
             entries: self.plane.as_ref().map_or(0, |plane| plane.observed.0),
         }
     }

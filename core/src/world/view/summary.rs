@@ -149,8 +149,10 @@ impl World {
 
     /// Tasks whose deadline has passed and that are neither done nor turned away.
     fn overdue(&self) -> u64 {
-        self.tasks.open().filter(|task| task.traits.deadline.is_some_and(|due| task.arrival + due < self.now)).count()
-            as u64
+        self.tasks
+            .open()
+            .filter(|(_, task)| task.traits.deadline.is_some_and(|due| task.arrival + due < self.now))
+            .count() as u64
     }
 
     /// Everything known of one task; `None` when it does not exist or ended long ago.

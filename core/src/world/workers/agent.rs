@@ -161,6 +161,7 @@ impl World {
             }
             worker.meter(now);
             worker.free.take(&demand);
+            worker.must_sift = true;
             self.arm_shared(node);
             self.pull(node, id, sink);
         }

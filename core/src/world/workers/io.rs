@@ -74,7 +74,7 @@ impl World {
         self.did_io(task, now.since(item.queued));
         self.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
         let item = Item { queued: now, ..item };
-        self.workers[node.index()].queue.enqueue(now, item, Entrance::Unblocked);
+        self.enqueue_local(node, item, Entrance::Unblocked);
         self.must_schedule(node);
     }
 

@@ -67,6 +67,13 @@ impl Worker {
         self.share = shares.then(share);
     }
 
+    /// True when one of its tasks has a time at which it ends or stops, or at which its I/O does.
+    pub fn advances(&self) -> bool {
+        let shared = self.share.iter().map(|share| share.timer);
+        let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
+        self.is_well() && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
+    }
+
     /// Processors that its tasks ask for where they share them, in thousandths.
     fn load(&self) -> u64 {
         self.share.as_ref().map_or(0, |share| share.load)
@@ -90,7 +97,7 @@ impl Worker {
 
     /// That part, as a number; 1 where processors are not shared.
     pub fn part_of_speed(&self) -> f64 {
-        let (part, whole) = if self.share.is_some() { self.part() } else { (1, 1) };
+        let (part, whole) = if self.load() > 0 { self.part() } else { (1, 1) };
         part as f64 / whole as f64
     }
 
@@ -137,7 +144,7 @@ impl Worker {
     /// A task runs from now on.
     #[inline]
     pub fn put(&mut self, running: Running) {
-        if let Some(share) = &mut self.share {
+        if let Some(share) = self.share.as_mut().filter(|_| running.shares()) {
             share.load += u64::from(running.item.demand.cpu);
             share.stops.insert((stop(&running), key(&running)));
             share.places.insert(key(&running), self.running.len());
@@ -148,10 +155,10 @@ impl Worker {
     /// Where the attempt whose timer is due stands among those that run.
     #[inline]
     pub fn place_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
-        match &self.share {
-            Some(share) => share.stops.iter().find(|(_, run)| run.0 == task).map(|(_, run)| share.places[run]),
-            None => self.running.iter().position(|it| it.item.task == task && it.item.attempt as u8 == attempt),
-        }
+        let shared =
+            |share: &Share| share.stops.iter().find(|(_, run)| run.0 == task).map(|(_, run)| share.places[run]);
+        let own = || self.running.iter().position(|it| it.item.task == task && it.item.attempt as u8 == attempt);
+        self.share.as_ref().and_then(shared).or_else(own)
     }
 
     /// Takes out a task that stops. One that came to its goal has been served a little too much.
@@ -166,10 +173,10 @@ impl Worker {
             share.load -= u64::from(running.item.demand.cpu);
             share.stops.remove(&(stop(&running), key(&running)));
             share.places.remove(&key(&running));
-            share.places.extend(self.running.get(place).map(|moved| (key(moved), place)));
+            share.places.extend(self.running.get(place).filter(|it| it.shares()).map(|moved| (key(moved), place)));
         }
         let (new_part, new_whole) = self.part();
-        if let Some(share) = &mut self.share {
+        if let Some(share) = self.share.as_mut().filter(|_| running.shares()) {
             let over = share.served.saturating_sub(stop(&running));
             // At least `over`, since nobody goes slower for it.
             let due = (over * new_part * whole).checked_div(new_whole * part).unwrap_or(0);

@@ -28,6 +28,9 @@ const PATIENCE: Duration = Duration::from_millis(500);
 /// After so many heartbeats without a word it turns to the next control node.
 const SILENCE: u8 = 3;
 
+/// How often it follows redirects before it waits.
+const HOPS: u8 = 3;
+
 /// How many reports that were acknowledged it remembers.
 const REMEMBERED: usize = 64;
 
@@ -98,6 +101,11 @@ impl Post {
         let next = others.clone().find(|node| !self.mute.contains(*node)).or_else(|| others.next())?;
         self.asked = Some((next, self.leader));
         Some(next)
+    }
+
+    /// The tasks whose reports are not acknowledged.
+    pub fn reported(&self) -> impl Iterator<Item = TaskId> {
+        self.unacked.iter().filter_map(|said| said.body.task())
     }
 
     /// Forgets what it had to say, where `is_settled`.
@@ -223,7 +231,7 @@ impl World {
         let post = &mut plane.posts[node.index()];
         post.silent += 1;
         if post.silent > SILENCE {
-            post.silent = 0;
+            (post.silent, post.hops) = (0, 0);
             post.leader = ReplicaId((post.leader.0 + 1) % nodes);
         }
     }
@@ -236,6 +244,7 @@ impl World {
         let Site::Control(from) = envelope.from else { return false };
         let Some(plane) = &mut self.plane else { return true };
         let post = &mut plane.posts[node.index()];
+        let silent = post.silent;
         post.hear(from);
         match envelope.body {
             Body::Order { term, ref item } => {
@@ -275,10 +284,15 @@ impl World {
                 }
                 false
             }
-            Body::Redirect { leader: Some(leader), .. } if post.leader == from && post.hops < 3 => {
-                post.hops += 1;
-                post.leader = leader;
-                self.repeat_reports(node, cause, sink);
+            Body::Redirect { leader: Some(leader), .. } if post.leader == from => {
+                if post.hops < HOPS {
+                    post.hops += 1;
+                    post.leader = leader;
+                    self.repeat_reports(node, cause, sink);
+                } else {
+                    // A redirect that is not followed is no answer, or heartbeats would go to a follower for ever.
+                    post.silent = silent;
+                }
                 false
             }
             _ => false,
@@ -349,8 +363,8 @@ impl World {
             post.highest = Some(task);
             return true;
         }
-        if post.over.contains(&(task, attempt)) {
-            let report = post.unacked.iter().map(|said| said.body).find(|body| about(body) == Some((task, attempt)));
+        let report = post.unacked.iter().map(|said| said.body).find(|body| about(body) == Some((task, attempt)));
+        if report.is_some() || post.over.contains(&(task, attempt)) {
             if let Some(report) = report {
                 self.send(Site::Worker(node), self.control_of(node), report, cause, sink);
             }

@@ -19,12 +19,20 @@ impl World {
     /// Lets a worker start whatever it can start now.
     #[inline]
     pub(in crate::world) fn schedule_worker(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        if !self.workers[node.index()].agent.hosted.is_empty()
-            && self.workers[node.index()].is_well()
-            && self.admit(node, sink)
-        {
-            return; // containers go before tasks
+        let worker = &self.workers[node.index()];
+        // Containers go before tasks.
+        if worker.agent.hosted.is_empty() || !worker.is_well() || !self.admit(node, sink) {
+            self.start_queued(node, sink);
         }
+        let worker = &self.workers[node.index()];
+        if worker.must_sift && worker.is_well() {
+            self.sift(node, sink);
+        }
+    }
+
+    /// Starts tasks in the order of the worker's queue, until the first has no room.
+    #[inline]
+    fn start_queued(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         loop {
             let now = self.now;
             let worker = &mut self.workers[node.index()];
@@ -150,10 +158,10 @@ impl World {
     #[inline]
     fn arm(&mut self, node: NodeId, place: usize) {
         let worker = &self.workers[node.index()];
-        if worker.share.is_some() {
+        let running = &worker.running[place];
+        if worker.share.is_some() && running.shares() {
             return self.arm_shared(node);
         }
-        let running = &worker.running[place];
         let whole = worker.time_for(running.item.left.get().saturating_sub(running.io_at));
         // An I/O at the end of a slice is an end of the slice too, so it comes when that does.
         let cut = |late| if self.ruling(node).arrival_first() { late } else { Rank::EarlySlice };
@@ -267,7 +275,7 @@ impl World {
         } else {
             item.queued = now;
             let entrance = if rule == Rule::Slice { Entrance::Expired } else { Entrance::Preempted };
-            self.workers[node.index()].queue.enqueue(now, item, entrance);
+            self.enqueue_local(node, item, entrance);
         }
         self.must_schedule(node);
     }

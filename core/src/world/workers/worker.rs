@@ -55,6 +55,8 @@ pub(in crate::world) struct Worker {
     pub inbox: Vec<Envelope>,
     /// True while it stands in the world's list of the undecided.
     pub undecided: bool,
+    /// True when it may hold a request that has not started, or a task that does not fit beside its containers.
+    pub must_sift: bool,
     /// True while its next heartbeat is pending.
     pub beating: bool,
     pub last_task: Option<TaskId>,
@@ -83,6 +85,13 @@ pub(in crate::world) struct Running {
     pub timer: TimerId,
     /// The event that put it to run.
     pub started: Option<Seq>,
+}
+
+impl Running {
+    /// Whether it takes part where processors are shared. A request runs on those of its container, at full speed.
+    pub fn shares(&self) -> bool {
+        self.item.demand.cpu > 0
+    }
 }
 
 /// What containers go by when they choose among nodes.
@@ -154,6 +163,7 @@ impl Worker {
             boost: TimerId::NONE,
             inbox: Vec::new(),
             undecided: false,
+            must_sift: false,
             beating: false,
             last_task: None,
             joined,
@@ -220,8 +230,8 @@ impl Worker {
     #[inline]
     pub(in crate::world) fn left(&self, running: &Running, now: Time) -> Duration {
         match &self.share {
-            Some(share) => self.shared_left(share, running, now),
-            None => running.item.left.get().saturating_sub(self.done(running, now)).max(running.io_at),
+            Some(share) if running.shares() => self.shared_left(share, running, now),
+            _ => running.item.left.get().saturating_sub(self.done(running, now)).max(running.io_at),
         }
     }
 
@@ -338,7 +348,7 @@ impl World {
             self.start(node, item, Why { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
-        worker.queue.enqueue(self.now, Item { queued: self.now, ..*item }, Entrance::Arrived);
+        self.enqueue_local(node, Item { queued: self.now, ..*item }, Entrance::Arrived);
         self.expect_boost(node);
         if sink.on {
             let length = self.workers[node.index()].queue.len() as u32;
@@ -348,7 +358,14 @@ impl World {
     }
 
     /// The dispatcher wants a task back.
-    fn on_recall(&mut self, node: NodeId, task: TaskId, attempt: u32, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn on_recall(
+        &mut self,
+        node: NodeId,
+        task: TaskId,
+        attempt: u32,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         let worker = &mut self.workers[node.index()];
         let same = |item: &Item| item.task == task && item.attempt == attempt;
         if let Some(place) = worker.running.iter().position(|running| same(&running.item)) {

@@ -21,7 +21,7 @@ sections! { $ batch:
     StageFetching: "{0} fetching", "取数 {0}";
     StageCopies: "{0} with a copy", "副本 {0}";
     QueueShare: "{0} %, guaranteed {1} %", "占用 {0}%，保底 {1}%";
-    NarrateStuck: "Nothing can move. Jobs that wait for room which never comes: {0}.", "再也动不了了：{0} 个作业在等永远不会空出来的位置。";
+    NoProgress: "No fault lasts that would explain it: the promise of progress is broken.", "没有任何未结束的故障可以解释这一点：活性被破坏了。";
     VerdictJobsDone: "Most jobs done: {1}, against {0}.", "完成的作业最多：{1} 个，最少的只有 {0} 个。";
     VerdictStarved: "Shortest wait for a guaranteed share: {0}, against {1}.", "等待保底份额的时间最短：{0}，最长的是 {1}。";
     VerdictJobs: "Shortest mean turnaround of jobs: {0}, against {1}.", "作业平均周转时间最短：{0}，最长的是 {1}。";

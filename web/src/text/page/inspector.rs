@@ -20,7 +20,9 @@ sections! { $ inspector:
     Waiting: "waiting", "等待";
     Running: "running", "运行";
     Completed: "completed", "完成";
+    Cancelled: "cancelled", "取消";
     Rejected: "rejected", "拒绝";
+    Unavailable: "unable to commit", "无法提交的时长";
     Requeued: "given out again", "重新分配";
     Fenced: "outdated results", "过期结果";
     Moved: "keys remapped", "重新映射的键";

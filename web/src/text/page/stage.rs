@@ -68,6 +68,7 @@ sections! { $ stage:
     LeadRunOn: "Run on and see", "继续运行，看结果";
     LeadBack: "Restart {0}", "重启 {0}";
     LeadWorkerDown: "{0} has crashed. Its tasks go to the other workers.", "{0} 已宕机，它的任务由其他工作节点接手。";
+    LeadWorkerUnwatched: "{0} has crashed. Without a failure detector its tasks wait until it is back.", "{0} 已宕机。没有故障检测器，它的任务只能等它重启。";
     LeadCrashWorker: "Crash {0}", "让 {0} 宕机";
     LeadRace: "Compare policies", "比较策略";
     StoryCrashed: "{0} has crashed.", "{0} 已宕机。";

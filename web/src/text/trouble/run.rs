@@ -166,7 +166,6 @@ lines! {
     "{listed} regions for {count} control nodes", "{1} 个控制节点却有 {0} 个区域";
     "control nodes never rest: say when the run ends", "控制节点不会自行停止：请写明运行何时结束";
     "expected more than one heartbeat, or every node is taken for dead", "应大于一个心跳间隔，否则每个节点都会被判定为宕机";
-    "a queue holds at least 1", "队列至少要能容纳 1 个任务";
     "expected min, max or both", "应有 min、max 或两者";
     "expected finite bounds", "上下限必须是有限的数";
     "min {min} is above max {max}: nothing lies between them", "min 的值 {0} 大于 max 的值 {1}：两者之间没有任何值";

@@ -1,0 +1,32 @@
+//! The total time for which a condition has held.
+
+use crate::clock::{Duration, Time};
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Stopwatch {
+    /// Until `changed`.
+    total: Duration,
+    changed: Time,
+    is_on: bool,
+}
+
+impl Stopwatch {
+    pub fn set(&mut self, now: Time, is_on: bool) {
+        if is_on != self.is_on {
+            *self = Self { total: self.until(now), changed: now, is_on };
+        }
+    }
+
+    pub fn until(&self, now: Time) -> Duration {
+        if self.is_on { self.total + now.since(self.changed) } else { self.total }
+    }
+
+    pub fn is_on(&self) -> bool {
+        self.is_on
+    }
+
+    /// When it was last started or stopped.
+    pub fn changed(&self) -> Time {
+        self.changed
+    }
+}

@@ -1,0 +1,72 @@
+//! A lapse: a primary does not serve until its lease is renewed or its new backups have its state.
+//!
+//! It is the same process afterwards, and no other has led. On a slow network lapses come several times a second, so a failure
+//! detector that began anew after each would never time out, and round robin would never get past the first worker.
+
+use crate::clock::Time;
+use crate::consensus::{Protocol as _, Term};
+use crate::ids::{NodeId, ReplicaId};
+use crate::ledger::Ledger;
+use crate::trace::PolicyFamily;
+use crate::world::World;
+use crate::world::control::node::{ControlNode, Replica};
+use crate::world::scheduler::dispatch::Dispatcher;
+
+#[derive(Clone)]
+pub(in crate::world) struct Lapse {
+    /// As it was when the lapse began.
+    pub dispatcher: Dispatcher,
+    /// The balancer and the predictor in force then.
+    pub choices: [Option<u16>; 2],
+    /// The view in which it served.
+    pub term: Term,
+    pub since: Time,
+}
+
+impl Lapse {
+    pub fn choices(ledger: &Ledger) -> [Option<u16>; 2] {
+        [PolicyFamily::Balance, PolicyFamily::Predict].map(|family| ledger.policy(family))
+    }
+}
+
+impl Replica {
+    /// True while the latest view that it knows names it, whether it may serve or not.
+    pub fn is_primary(&self, id: ReplicaId) -> bool {
+        self.process.as_ref().is_some_and(|process| process.status().leader == Some(id))
+    }
+}
+
+impl World {
+    /// The primary of the latest view that is in a lapse, and not paused.
+    pub(in crate::world) fn lapsed_primary(&self) -> Option<ReplicaId> {
+        let term = |node: &ControlNode| Some(node.replica.as_ref().filter(|it| it.is_well())?.lapse.as_ref()?.term);
+        let primaries = self.controls.iter().zip(0..).filter_map(|(node, id)| Some((term(node)?, id)));
+        primaries.max().map(|(_, id)| ReplicaId(id))
+    }
+}
+
+impl ControlNode {
+    /// A heartbeat arrived at a node that does not serve.
+    pub fn hear_in_lapse(&mut self, worker: NodeId, now: Time) {
+        let lapse = self.replica.as_mut().and_then(|replica| replica.lapse.as_mut());
+        if let Some(member) = lapse.and_then(|lapse| lapse.dispatcher.members.get_mut(worker.index())) {
+            member.last_heard = now;
+        }
+    }
+
+    /// Gives the dispatcher, just made from the ledger, what the ledger does not hold.
+    pub fn end_lapse(&mut self, now: Time) {
+        let Some(replica) = &mut self.replica else { return };
+        let Some(lapse) = replica.lapse.take() else { return };
+        let Lapse { dispatcher: before, choices, term, since } = *lapse;
+        let dispatcher = &mut self.dispatcher;
+        // Workers that get no answer turn to other control nodes, so silence during the lapse is no evidence.
+        for (member, before) in dispatcher.members.iter_mut().zip(&before.members) {
+            member.last_heard = (before.last_heard + now.since(since)).min(now);
+        }
+        if term == replica.office && choices == Lapse::choices(&self.ledger) {
+            let Dispatcher { balancer, predictor, rng, .. } = before;
+            (dispatcher.balancer, dispatcher.predictor, dispatcher.rng) = (balancer, predictor, rng);
+        }
+    }
+}

@@ -1,0 +1,87 @@
+//! Whether the control plane can commit, and which fault or setting keeps it from that.
+
+use crate::clock::Duration;
+use crate::consensus::{Protocol as _, ReplicaSet, Settings as _, quorum};
+use crate::ids::ReplicaId;
+use crate::progress::Cause;
+use crate::trace::Site;
+use crate::world::World;
+use crate::world::control::node::Replica;
+
+/// From this share of lost messages on, several heartbeats in a row are lost often enough to depose leaders.
+const LOSSY: f64 = 0.1;
+
+impl World {
+    fn replicas_that(&self, is: &dyn Fn(ReplicaId, &Replica) -> bool) -> ReplicaSet {
+        let nodes = self.controls.iter().zip((0..).map(ReplicaId));
+        nodes.filter_map(|(node, id)| is(id, node.replica.as_deref()?).then_some(id)).collect()
+    }
+
+    /// Called after whatever can change who is in office, or whom that node reaches.
+    pub(in crate::world) fn count_led_time(&mut self) {
+        let Some(plane) = &self.plane else { return };
+        let leaders = self.replicas_that(&|id, replica| self.controls[id.index()].serving && !replica.paused);
+        let recovering = self.replicas_that(&|_, it| it.process.as_ref().is_some_and(|it| it.is_recovering()));
+        let commits = |leader: ReplicaId| {
+            let process = self.controls[leader.index()].replica.as_ref().and_then(|replica| replica.process.as_ref());
+            let Some(view) = process.map(|process| process.view()) else { return false };
+            let is_dead = |from, to| self.network.is_dead(Site::Control(from), Site::Control(to));
+            let writers = self.replicas_that(&|id, replica| {
+                replica.is_well() && !replica.disk.full && !is_dead(leader, id) && !is_dead(id, leader)
+            });
+            let writers = writers.difference(recovering);
+            writers.contains(leader)
+                && match plane.params.waits_for_all() {
+                    true => view.peers.iter().all(|peer| writers.contains(peer.id)),
+                    false => quorum::is_quorum(&view.membership, writers),
+                }
+        };
+        let can_commit = leaders.iter().any(commits);
+        self.counts.led.set(self.now, !leaders.is_empty());
+        self.counts.available.set(self.now, can_commit);
+        self.plane.iter_mut().for_each(|plane| plane.recovering = recovering);
+    }
+
+    /// Why nothing will be committed until a node comes back, if that is so.
+    pub(super) fn lost_quorum(&self) -> Option<Cause> {
+        let plane = self.plane.as_ref().filter(|_| !self.counts.available.is_on())?;
+        let processes = self.controls.iter().filter_map(|node| node.replica.as_ref()?.process.as_ref());
+        let latest = processes.map(|process| process.view()).max_by_key(|view| view.membership_index);
+        let members = latest.map_or(plane.membership, |view| view.membership);
+        let up = self.replicas_that(&|_, replica| replica.is_well());
+        if plane.params.waits_for_all() {
+            return up.is_empty().then_some(Cause::NoQuorum);
+        }
+        match () {
+            () if !quorum::is_quorum(&members, up) => Some(Cause::NoQuorum),
+            () => (!quorum::is_quorum(&members, up.difference(plane.recovering))).then_some(Cause::LogLost),
+        }
+    }
+
+    /// A fault that has not ended, or a setting under which the protocol promises no progress.
+    pub(super) fn lasting_fault(&self) -> Option<Cause> {
+        let is_cut = !self.network.cuts().is_empty() || !self.network.impaired.is_empty();
+        let Some(plane) = &self.plane else { return is_cut.then_some(Cause::Partition) };
+        let any = |is: &dyn Fn(&Replica) -> bool| !self.replicas_that(&|_, replica| is(replica)).is_empty();
+        let can_commit = self.counts.available.is_on();
+        // Elections end only where a round trip with its writes is much shorter than the timeouts (Raft, section 5.6).
+        let is_slow = |replica: &Replica| {
+            let writes =
+                replica.held.back().map_or(Duration::ZERO, |held| held.due.since(self.now)).max(replica.disk.sync);
+            let round = self.round_trip().0.saturating_add(2 * (writes.0 + replica.delay.0));
+            round.saturating_mul(3) > plane.params.patience()[0].0 * 2 || replica.clock_rate != 1_000
+        };
+        match () {
+            () if plane.params.waits_for_all() && !can_commit && any(&|it| !it.is_well()) => Some(Cause::NoPrimary),
+            () if any(&|replica| replica.disk.full) => Some(Cause::DiskFull),
+            () if is_cut => Some(Cause::Partition),
+            () if self.broken.is_some() || plane.protocol.mistake.is_some() => Some(Cause::Unsafe),
+            () => (any(&is_slow) || self.setup.loss >= LOSSY).then_some(Cause::TooSlow),
+        }
+    }
+
+    /// The mean time of a message and its answer between the regions that are furthest apart.
+    pub(super) fn round_trip(&self) -> Duration {
+        Duration(self.setup.longest_way().0.saturating_mul(2))
+    }
+}

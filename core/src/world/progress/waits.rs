@@ -1,0 +1,191 @@
+//! What one unfinished task waits for.
+
+use super::SLACK;
+use crate::clock::Time;
+use crate::ids::{ClassId, NodeId, ReplicaId, Resources, TaskId};
+use crate::progress::Cause;
+use crate::view::TaskStatus;
+use crate::world::World;
+use crate::world::clients::source::Task;
+
+pub(super) enum Wait {
+    /// It runs, is on its way, or waits for tasks that run.
+    Turn,
+    /// It waits for another task of its graph.
+    Dependency,
+    /// It cannot go on, and that is right.
+    Blocked(Cause, Time),
+    /// The dispatcher could give it to a worker, and no worker is busy.
+    Dispatch(Time),
+    /// Something else has been due since then; the cause holds if that lasts.
+    Due(Cause, Time),
+}
+
+/// Where a task is that a worker was given.
+#[derive(Clone, Copy, PartialEq)]
+enum Place {
+    Nowhere,
+    Network,
+    Worker,
+    Reported,
+}
+
+/// One look at the world, for all tasks.
+pub(super) struct Survey<'a> {
+    world: &'a World,
+    /// By task, from `first` on.
+    places: Vec<Place>,
+    first: u32,
+    /// True when a task gets on at some worker.
+    pub is_busy: bool,
+    /// When one last did.
+    active: Time,
+    lost_quorum: Option<Cause>,
+    gangs: Option<Cause>,
+    /// The last answer of [`World::placing_obstacle`] that went over all workers, for the many tasks that are alike.
+    known: Option<((ClassId, Resources), Option<Cause>)>,
+}
+
+impl<'a> Survey<'a> {
+    pub fn new(world: &'a World) -> Self {
+        let first = world.tasks.next_id().0 - world.tasks.len() as u32;
+        let mut places = vec![Place::Nowhere; world.tasks.len()];
+        let mut put = |task: TaskId, place| {
+            if let Some(known) = task.0.checked_sub(first).and_then(|place| places.get_mut(place as usize)) {
+                *known = place;
+            }
+        };
+        world.network.in_flight().filter_map(|it| it.envelope.body.task()).for_each(|task| put(task, Place::Network));
+        for (node, worker) in (0..).map(NodeId).zip(&world.workers) {
+            let is_given = |task: &TaskId| world.ledger().get(*task).is_some_and(|record| record.node == Some(node));
+            let reported = world.plane.iter().flat_map(|plane| plane.posts[node.index()].reported());
+            reported.filter(is_given).for_each(|task| put(task, Place::Reported));
+            let begun =
+                worker.running.iter().map(|it| it.item.task).chain(worker.blocked.iter().map(|it| it.item.task));
+            begun.filter(is_given).for_each(|task| put(task, Place::Worker));
+            worker.queue.for_each(&mut |item| {
+                if is_given(&item.task) {
+                    put(item.task, Place::Worker);
+                }
+            });
+        }
+        let is_busy = world.workers.iter().any(|worker| worker.advances());
+        let active = world.workers.iter().map(|worker| worker.metered).fold(world.last_report(), Time::max);
+        let gangs = world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
+        Self { world, places, first, is_busy, active, lost_quorum: world.lost_quorum(), gangs, known: None }
+    }
+
+    pub fn wait_of(&mut self, id: TaskId, task: &Task) -> Wait {
+        let world = self.world;
+        match world.ledger().get(id).map(|record| (record.status, record.node)) {
+            Some((Some(TaskStatus::Assigned), Some(node))) => self.at_worker(id, task, node),
+            Some(_) => self.at_dispatcher(id, task),
+            None => match world.plane.as_ref().and_then(|plane| plane.gateway.waits_since(id)) {
+                Some(since) => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(task.arrival))),
+                None if world.network.cuts().is_empty() => Wait::Turn,
+                None => Wait::Due(Cause::Partition, task.arrival),
+            },
+        }
+    }
+
+    /// Why a dispatcher has given out nothing since then.
+    pub fn dispatch_cause(&self, since: Time) -> Cause {
+        let available = self.world.counts.available;
+        let is_down = self.world.plane.is_some() && !available.is_on() && available.changed() <= since + SLACK;
+        if is_down { Cause::NoCommit } else { Cause::Idle }
+    }
+
+    /// The next step of a task needs an entry in the log.
+    fn for_commit(&self, task: &Task, otherwise: Wait) -> Wait {
+        let since = self.world.counts.available.changed().max(task.arrival);
+        self.lost_quorum.map_or(otherwise, |cause| Wait::Blocked(cause, since))
+    }
+
+    fn at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
+        let world = self.world;
+        let control = world.serving_control().unwrap_or(ReplicaId(0));
+        let since = task.given_at.max(task.io_until);
+        let wait = if world.serving_control().is_some() && world.waits_for(control, id) > 0 {
+            Wait::Dependency
+        } else if let Some(cause) = self.obstacle(id, task) {
+            Wait::Blocked(cause, since.min(world.now))
+        } else if let Some(cause) = self.gangs.filter(|_| world.is_member(id)) {
+            Wait::Blocked(cause, since.max(self.active).min(world.now))
+        } else if self.is_busy {
+            Wait::Turn
+        } else {
+            Wait::Dispatch(since.max(self.active))
+        };
+        self.for_commit(task, wait)
+    }
+
+    fn at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
+        let (world, worker) = (self.world, &self.world.workers[node.index()]);
+        let since = task.given_at.max(worker.metered);
+        let policies = &world.regime.policies;
+        match self.places[(id.0 - self.first) as usize] {
+            _ if worker.removed => self.for_commit(task, Wait::Due(Cause::NoCommit, since)),
+            _ if !worker.is_well() && policies.detect.is_none() && policies.detector.is_none() => {
+                Wait::Blocked(Cause::Undetected, worker.metered.max(task.arrival))
+            }
+            _ if !worker.is_well() => {
+                self.for_commit(task, Wait::Due(Cause::Unnoticed, worker.metered.max(task.arrival)))
+            }
+            Place::Worker if worker.advances() => Wait::Turn,
+            Place::Network if world.network.cuts().is_empty() && world.network.impaired.is_empty() => Wait::Turn,
+            Place::Worker | Place::Network => Wait::Due(Cause::Idle, since),
+            Place::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
+            Place::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.given_at)),
+        }
+    }
+
+    /// Why no worker could take a task even if it ran no other.
+    fn obstacle(&mut self, id: TaskId, task: &Task) -> Option<Cause> {
+        let (world, demand) = (self.world, &task.traits.demand);
+        if let Some(holders) = world.shard_holders(id) {
+            let cause = world.placing_obstacle(id, demand, &mut holders.iter().copied());
+            return cause.map(|cause| if cause == Cause::NoWorker { Cause::NoShard } else { cause });
+        }
+        let kind = (task.class, *demand);
+        let known = self.known.filter(|known| known.0 == kind).unwrap_or_else(|| {
+            (kind, world.placing_obstacle(id, demand, &mut (0..world.workers.len() as u16).map(NodeId)))
+        });
+        self.known.insert(known).1
+    }
+}
+
+impl World {
+    /// When a worker's report was last recorded.
+    fn last_report(&self) -> Time {
+        self.last_completion.max(self.counts.returned_at)
+    }
+
+    /// Goes by what the workers are, not by what the dispatcher believes: a wrong belief is no excuse.
+    fn placing_obstacle(
+        &self,
+        task: TaskId,
+        demand: &Resources,
+        among: &mut dyn Iterator<Item = NodeId>,
+    ) -> Option<Cause> {
+        let serving = self.serving_nodes(task).map(|(_, nodes)| nodes);
+        let mut cause = Cause::NoWorker;
+        for node in among {
+            let Some(worker) = self.workers.get(node.index()) else { continue };
+            if !worker.is_well() || self.ledger().node(node).cordoned || self.is_kept_from(task, node) {
+                continue;
+            }
+            cause = match &serving {
+                Some(nodes) if !nodes.contains(&node) => Cause::NoContainer,
+                _ if self.fits_beside_containers(worker, demand) && self.is_given_room(node, demand) => return None,
+                _ => Cause::NoRoom,
+            };
+        }
+        Some(cause)
+    }
+
+    /// With early binding the dispatcher wants a task's whole demand beside the containers, also where processors are shared.
+    fn is_given_room(&self, node: NodeId, demand: &Resources) -> bool {
+        let state = self.dispatcher().nodes.get(node.index());
+        self.regime.is_late() || state.is_none_or(|state| state.free.fits(demand))
+    }
+}

@@ -1,0 +1,31 @@
+//! A healthy system finishes its work, and a run that does not says why.
+
+mod causes;
+mod finishing;
+
+use switchyard::clock::Time;
+use switchyard::export::{Report, summary};
+use switchyard::scenario::Scenario;
+use switchyard::trace::{Fingerprint, Sink};
+use switchyard::world::World;
+
+fn parse(text: &str) -> Scenario {
+    Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+fn run_into(text: &str, sink: &mut impl Sink) -> World {
+    let mut world = World::new(&parse(text)).unwrap();
+    world.run(Time::NEVER, sink);
+    world
+}
+
+fn run(text: &str) -> World {
+    run_into(text, &mut ())
+}
+
+fn page(text: &str) -> String {
+    let (scenario, world) = (parse(text), run(text));
+    let view = world.view();
+    let report = Report::new(&scenario, &view, &world, Fingerprint::default());
+    summary::with_progress(&scenario, &view, &report, &world.progress())
+}

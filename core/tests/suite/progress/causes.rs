@@ -1,0 +1,88 @@
+//! What a run says of the work that it leaves undone.
+
+use super::{page, run};
+use switchyard::clock::Time;
+use switchyard::lab::Subject;
+use switchyard::progress::Cause;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// 1 task, which arrives at 5 s.
+const TASK: &str = "until: 1m\nnodes: [{count: 1}]\nworkload: [{class: work, tasks: [{arrival: 5s, work: 2s}]}]\n";
+const TWO_DOWN: &str = "{at: 3s, crash: n1}, {at: 3s, crash: n2}";
+
+#[test]
+fn where_being_stuck_is_right_the_cause_is_named_and_the_promise_kept() {
+    let back = "{at: 4s, restart: n1}, {at: 4s, restart: n2}";
+    let web = "services: [{name: web, replicas: 1, requests: {cpu: 1}";
+    let cases = [
+        (Cause::NoQuorum, 5, format!("control: raft\nscript: [{TWO_DOWN}]")),
+        (Cause::LogLost, 5, format!("control: {{vr: {{disk: false}}}}\nscript: [{TWO_DOWN}, {back}]")),
+        (Cause::NoPrimary, 5, "control: primary_backup\nscript: [{at: 3s, crash: n3}]".to_owned()),
+        (Cause::DiskFull, 5, "control: raft\nscript: [{at: 3s, fill_disk: n1}, {at: 3s, fill_disk: n2}]".to_owned()),
+        (Cause::Partition, 5, "control: zab\nscript: [{at: 3s, partition: [[n1], [n2], [n3]]}]".to_owned()),
+        (Cause::Partition, 5, "script: [{at: 3s, isolate: w1}]".to_owned()),
+        (Cause::TooSlow, 5, "control: primary_backup\nnetwork: {latency: {fixed: 100ms}}".to_owned()),
+        (Cause::Undetected, 6, "script: [{at: 6s, crash: w1}]".to_owned()),
+        (
+            Cause::NoWorker,
+            5,
+            "policies: {detect: {heartbeat: 100ms, timeout: 1s}}\nscript: [{at: 1s, crash: w1}]".to_owned(),
+        ),
+        (Cause::NoRoom, 5, format!("{web}}}]")),
+    ];
+    for (cause, since, more) in cases {
+        let unfinished = run(&format!("{TASK}{more}")).progress().unfinished.unwrap_or_else(|| panic!("{more}"));
+        let found = (unfinished.cause, unfinished.stuck, unfinished.since.0 / 1_000_000, unfinished.broken);
+        assert_eq!(found, (cause, 1, since, false), "{more}");
+    }
+}
+
+#[test]
+fn a_run_that_is_cut_off_is_not_stuck() {
+    let load = |rate, more| {
+        format!(
+            "until: 30s\nnodes: [{{count: 1}}]\nworkload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 100ms}}}}]\n{more}"
+        )
+    };
+    let restarts = "until: 2m\nnodes: [{count: 1}]\nworkload: [{tasks: [{work: 20s}]}]\nnetwork: {loss: 0.4}
+policies: {detect: {heartbeat: 100ms, timeout: 450ms}}";
+    let cases = [
+        (Cause::InProgress, TASK.replace("1m", "6s")),
+        (Cause::InProgress, TASK.replace("work: 2s", "work: 1h") + "control: raft"),
+        (Cause::Overload, load(20, "")),
+        (Cause::Abandoned, load(20, "policies: {client: {timeout: 200ms}}")),
+        (Cause::Restarted, restarts.to_owned()),
+    ];
+    for (cause, text) in cases {
+        let unfinished = run(&text).progress().unfinished.unwrap();
+        assert_eq!((unfinished.cause, unfinished.stuck, unfinished.broken), (cause, 0, false), "{text}");
+    }
+}
+
+#[test]
+fn the_summary_says_how_much_since_when_and_why() {
+    let page = page(&format!("{TASK}control: raft\nscript: [{TWO_DOWN}]"));
+    assert!(
+        page.contains("\n1 task is unfinished, stuck since 5s: no majority of the control nodes is up.\n"),
+        "{page}"
+    );
+    assert!(!page.contains("promise broken"), "{page}");
+    assert!(!super::page(TASK).contains("unfinished"));
+}
+
+#[test]
+fn time_with_a_leader_that_reaches_no_majority_is_unavailable() {
+    let world = run("until: 20s\ncontrol: {raft: {check_quorum: false}}\nnodes: [{count: 1}]
+script: [{at: 5s, crash: follower}, {at: 6s, crash: follower}]");
+    let leaderless = world.view().control_tally.leaderless_us;
+    assert!(leaderless < 500_000);
+    assert_eq!(world.progress().unavailable_us, leaderless + 14_000_000);
+    assert_eq!(world.now(), Time(20_000_000));
+}
+
+#[test]
+fn a_hunt_finds_no_stall_in_a_healthy_system() {
+    let text = format!("version: 1\n{TASK}control: raft");
+    assert!(Subject::open(&text).unwrap().hunt("no progress", 0..10, &mut |_| true).unwrap().is_none());
+}

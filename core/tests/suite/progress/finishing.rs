@@ -1,0 +1,170 @@
+//! Runs that have to finish: a backlog at the gateway, tasks beside containers, a lease that lapses.
+
+use super::{page, run, run_into};
+use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// 6,000 tasks arrive while 2 of 3 control nodes are down: more than a session keeps replies for.
+fn backlog(control: &str, outage: u32) -> String {
+    format!(
+        "until: {}s
+control: {control}
+nodes: [{{count: 8, cpu: 4}}]
+workload: [{{arrivals: {{deterministic: {{every: 100us}}}}, service: {{fixed: 1ms}}, start: 1100ms, limit: 6000}}]
+script: [{{at: 1s, crash: n1}}, {{at: 1s, crash: n2}}, {{at: {outage}s, restart: n1}}, {{at: {outage}s, restart: n2}}]",
+        outage + 3
+    )
+}
+
+#[test]
+fn a_backlog_beyond_the_window_is_recorded_after_an_outage() {
+    for control in ["raft", "primary_backup"] {
+        let tally = run(&backlog(control, 2)).tally();
+        assert_eq!((tally.completed, tally.fenced), (6_000, 0), "{control}");
+    }
+}
+
+#[test]
+fn the_gateway_repeats_no_more_than_its_window() {
+    let steps =
+        |limit: &str| run(&backlog("raft", 3).replace("6000", limit).replace("until: 6s", "until: 2900ms")).steps();
+    // Each of the further tasks arrives and reaches the gateway, and costs nothing else.
+    assert_eq!(steps("9000") - steps("6000"), 2 * 3_000);
+}
+
+/// A node of 2 processors whose second container comes at 5 s, while `first` runs and `second` waits.
+fn crowded(nodes: &str, queue: &str, more: &str) -> String {
+    format!(
+        "until: 10m
+nodes: {nodes}
+services: [{{name: web, replicas: 1, requests: {{cpu: 1}}}}]
+policies: {{queue: {queue}, balance: least_connections}}
+workload:
+  - {{class: reports, tasks: [{{name: first, work: 10s}}, {{name: second, arrival: 1s, work: 20s}}]}}
+{more}"
+    )
+}
+
+#[test]
+fn requests_do_not_wait_behind_a_task_that_has_no_room() {
+    let more = "  - {class: web, arrivals: {deterministic: {every: 1s}}, service: {fixed: 900ms}, limit: 60}
+autoscale: {services: [{service: web, class: web, max: 2, target: 50, every: 5s, down: {window: 30s}}]}";
+    for queue in ["fcfs", "sjf", "round_robin", "easy", "processor_sharing"] {
+        let view = run(&crowded("[{cpu: 2}]", queue, more)).view();
+        let requests = &view.classes.iter().find(|class| class.name == "web").unwrap().metrics;
+        assert_eq!(view.tally.completed, 62, "{queue}");
+        assert!((requests.turnaround.max - 0.9).abs() < 1e-6, "{queue}: {:?}", requests.turnaround);
+    }
+}
+
+#[test]
+fn a_task_that_loses_its_room_to_a_container_goes_to_another_node() {
+    let more = "script: [{at: 5s, scale: {service: web, replicas: 2}}, {at: 30s, add_node: {cpu: 1}}]";
+    for queue in ["fcfs", "easy", "conservative", "processor_sharing"] {
+        let world = run(&crowded("[{cpu: 2}]", queue, more));
+        assert_eq!(world.tally().completed, 2, "{queue}");
+        assert!(world.view().workers[1].finished > 0, "{queue}");
+    }
+}
+
+#[test]
+fn where_processors_are_shared_no_task_goes_to_a_node_that_containers_fill() {
+    let world = run("until: 1m
+nodes: [{name: full, cpu: 2}, {name: free, cpu: 1}]
+services: [{name: web, replicas: 1, requests: {cpu: 2}}]
+policies: {binding: late, queue: processor_sharing}
+workload: [{arrivals: {deterministic: {every: 2s}}, service: {fixed: 1s}, limit: 4}]");
+    assert_eq!(world.view().workers.iter().map(|worker| worker.finished).collect::<Vec<_>>(), [0, 4]);
+}
+
+#[test]
+fn a_primary_whose_lease_lapses_is_1_leader_and_notices_a_crash() {
+    for detect in ["{heartbeat: 1s, timeout: 4s}", "phi_accrual", "chen", "swim"] {
+        let world = run(&format!(
+            "until: 1m
+control: primary_backup
+nodes: [{{count: 3}}]
+network: {{latency: {{uniform: {{low: 20ms, high: 60ms}}}}}}
+workload: [{{arrivals: {{deterministic: {{every: 1s}}}}, service: {{fixed: 300ms}}, limit: 30}}]
+policies: {{detect: {detect}}}
+script: [{{at: 10s, crash: w1}}]"
+        ));
+        let (view, progress) = (world.view(), world.progress());
+        assert_eq!(view.tally.completed, 30, "{detect}");
+        assert!(view.control_tally.offices <= view.control_tally.term && progress.renewals > 100, "{detect}");
+        let [second, third] = [1, 2].map(|place| view.workers[place].finished);
+        assert!(second.abs_diff(third) <= 3, "{detect}: round robin goes on, {second} and {third}");
+    }
+}
+
+/// Each cut makes the worker turn to a follower, which redirects it.
+#[test]
+fn a_worker_finds_the_leader_after_any_number_of_cuts() {
+    let cuts = (1..=12)
+        .map(|turn| format!("{{at: {0}s, isolate: w1}}, {{at: {0}.{1}s, heal: all}}", 2 * turn, 45 + turn % 2 * 40));
+    let world = run(&format!(
+        "until: 30s\ncontrol: raft\nnodes: [{{count: 1}}]\npolicies: {{detect: {{heartbeat: 100ms, timeout: 300ms}}}}
+workload: [{{tasks: [{{arrival: 27s, work: 1s}}]}}]\nscript: [{}]",
+        cuts.collect::<Vec<_>>().join(", ")
+    ));
+    assert_eq!(world.tally().completed, 1);
+}
+
+/// The Erlang B formula gives 2/5 for 2 servers and a load of 2.
+#[test]
+fn without_a_waiting_room_tasks_are_lost_as_erlang_says() {
+    for binding in ["early", "late"] {
+        let tally = run(&format!(
+            "nodes: [{{count: 2}}]\npolicies: {{binding: {binding}, queue_limit: 0}}
+workload: [{{arrivals: {{poisson: {{rate: 2}}}}, service: {{exponential: {{mean: 1s}}}}, limit: 10000}}]"
+        ))
+        .tally();
+        assert!(
+            tally.rejected.abs_diff(4_000) < 200 && tally.completed + tally.rejected == 10_000,
+            "{binding}: {tally:?}"
+        );
+    }
+}
+
+#[test]
+fn copies_that_lost_are_cancelled_and_not_rejected() {
+    let page = page(
+        "until: 10s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 5s}]}]\npolicies: {retry: {hedge: {attempts: 2}}}",
+    );
+    assert!(page.contains("2 arrived, 1 completed, 1 cancelled\n"), "{page}");
+}
+
+/// Counts the decisions that have ruled a node out.
+#[derive(Default)]
+struct RuledOut(u32);
+
+impl Sink for RuledOut {
+    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+        let is_out = |candidate: &Candidate| candidate.verdict == switchyard::trace::Verdict::Down;
+        self.0 += u32::from(matches!(event.kind, EventKind::TaskAssigned { .. }) && candidates.iter().any(is_out));
+    }
+}
+
+/// The fingerprints are those of a release that went over all nodes for each task.
+#[test]
+fn a_large_cluster_decides_as_a_pass_over_all_nodes_does() {
+    let mut sinks = (Fingerprint::default(), RuledOut::default());
+    let mut prints = Vec::new();
+    for policies in ["balance: least_connections", "balance: least_connections, binding: late", "queue_limit: 1"] {
+        sinks.0 = Fingerprint::default();
+        let text = format!(
+            "until: 6s
+nodes: [{{count: 60, cpu: 2, weight: 2}}, {{count: 60}}, {{count: 20, cpu: 4, weight: 3}}]
+policies: {{{policies}, detect: {{heartbeat: 200ms, timeout: 500ms}}}}
+workload:
+  - {{arrivals: {{poisson: {{rate: 400}}}}, service: {{exponential: {{mean: 500ms}}}}}}
+  - {{class: wide, cpu: 2, arrivals: {{poisson: {{rate: 3}}}}, service: {{fixed: 1s}}}}
+script: [{{at: 2s, crash: w7}}, {{at: 3s, remove_node: w70}}, {{at: 4s, restart: w7}}]"
+        );
+        run_into(&text, &mut (&mut sinks.0, &mut sinks.1));
+        prints.push(sinks.0.to_string());
+    }
+    assert_eq!(prints, ["7398579cb6414734", "276ea67ff2a01f01", "6eeb5e61f7796b70"]);
+    assert!(sinks.1.0 > 0);
+}

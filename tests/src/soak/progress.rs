@@ -1,0 +1,311 @@
+//! Features drawn together, and faults that end: afterwards every task has to end, or be stuck for a reason that the draw has.
+
+use super::{Report, Trial, each_seed, world};
+use std::fmt::Write as _;
+use std::ops::Range;
+use switchyard::balance::Balance;
+use switchyard::clock::{Duration, Time};
+use switchyard::place::Place;
+use switchyard::policy::Family;
+use switchyard::progress::Cause;
+use switchyard::queue::Queue;
+use switchyard::rng::Rng;
+use switchyard::scenario::Scenario;
+
+/// What `soak` calls it.
+pub const NAME: &str = "progress";
+
+/// Every source has ended by then.
+const ARRIVALS: u64 = 12;
+/// Seconds after the last fault: several times the work of the largest draw on the workers that it leaves.
+const DRAIN: u64 = 600;
+/// A run that takes more steps multiplies its messages.
+const STEPS_MAX: u64 = 30_000_000;
+
+const NETWORKS: &str = "|latency: {uniform: {low: 1ms, high: 2ms}},|latency: {exponential: {mean: 10ms}},\
+    |latency: {uniform: {low: 20ms, high: 60ms}},|latency: {fixed: 5ms}, loss: 0.02,";
+const DETECTORS: &str = "{heartbeat: 200ms, timeout: 1s}|{heartbeat: 2s, timeout: 6s}|phi_accrual|chen|swim|gossip";
+const SWARMS: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
+    |{fill_disk: 0.3, slow_disk: 0.3, slow: 0.3, impair: 0.3, drift: 0.2}";
+
+/// Every feature has to be drawn for some seed, and every exemption has to be needed for one.
+const SOMETIMES: [&str; 12] = [
+    "containers",
+    "an autoscaler",
+    "a node pool",
+    "shards",
+    "gangs",
+    "clients",
+    "a graph",
+    "20,000 tasks a second",
+    "an outage of a minute",
+    "a worker lost for good",
+    GANG_DEADLOCK,
+    LOG_LOST,
+];
+const GANG_DEADLOCK: &str = "exemption: gangs that are placed one by one may deadlock";
+const LOG_LOST: &str = "exemption: Viewstamped Replication without disks loses its log with a majority";
+
+/// A scenario being drawn, as the parts of its text.
+struct Draw {
+    rng: Rng,
+    is_late: bool,
+    /// Lines of the lists and of the mapping with these names, and whole sections.
+    workload: String,
+    script: String,
+    policies: String,
+    sections: String,
+    /// When the last fault ends, in seconds.
+    calm: u64,
+    features: Vec<&'static str>,
+    exemptions: Vec<(Cause, &'static str)>,
+}
+
+macro_rules! line {
+    ($part:expr, $($text:tt)+) => {{
+        let text = format!($($text)+);
+        let _ = writeln!($part, "{text}");
+    }};
+}
+
+impl Draw {
+    fn one(&mut self, choices: &'static str) -> &'static str {
+        let choices: Vec<_> = choices.split('|').collect();
+        choices[self.rng.below(choices.len() as u64) as usize]
+    }
+
+    fn key<F: Family>(&mut self) -> &'static str {
+        F::TABLE[self.rng.below(F::TABLE.len() as u64) as usize].key
+    }
+
+    /// True for 1 seed in `odds`.
+    fn has(&mut self, feature: &'static str, odds: u64) -> bool {
+        let has = self.rng.below(odds) == 0;
+        self.features.extend(has.then_some(feature));
+        has
+    }
+
+    /// Returns how many control nodes there are.
+    fn control(&mut self) -> u64 {
+        let Some(trial) = Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize) else { return 0 };
+        let (nodes, disk) = (self.one("3|3|5"), self.one("true|false"));
+        let params = [
+            ("nodes", nodes),
+            ("disk", disk),
+            ("sync", self.one("0|0|0|1ms")),
+            ("check_quorum", self.one("true|false")),
+        ];
+        let control = trial.control(&params);
+        if control.contains("disk: false") {
+            self.exemptions.push((Cause::LogLost, LOG_LOST));
+        }
+        line!(self.sections, "control: {control}");
+        nodes.parse().expect("it is a number")
+    }
+
+    fn policies(&mut self) {
+        let binding = if self.is_late { "late" } else { "early" };
+        line!(
+            self.policies,
+            "  binding: {binding}\n  queue: {}\n  balance: {}",
+            self.key::<Queue>(),
+            self.key::<Balance>()
+        );
+        if self.is_late && self.has("a placement rule", 4) {
+            line!(self.policies, "  place: {}", self.key::<Place>());
+        }
+        if self.has("a bounded queue", 8) {
+            line!(self.policies, "  queue_limit: {}", self.one("0|2|50"));
+        }
+    }
+
+    fn workload(&mut self) {
+        let more = self.one("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
+        line!(
+            self.workload,
+            "  - {{class: plain, {more} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS}s}}"
+        );
+        let (rate, end) = match self.has("20,000 tasks a second", 40) {
+            true => (20_000, 2_300),
+            false => [(50, 6_000), (50, 6_000), (50, 6_000), (1_000, 2_500)][self.rng.below(4) as usize],
+        };
+        line!(
+            self.workload,
+            "  - {{class: burst, arrivals: {{poisson: {{rate: {rate}}}}}, service: {{fixed: 1ms}}, start: 2s, end: {end}ms, keys: {{count: 50}}}}"
+        );
+        if self.has("clients", 4) {
+            let [cancel, propagate] = ["true|false"; 2].map(|choices| self.one(choices));
+            line!(self.policies, "  client: {{timeout: 1s, deadline: 5s, cancel: {cancel}, propagate: {propagate}}}");
+            line!(self.policies, "  retry: {}", self.one("none|fixed|full_jitter|hedge"));
+            line!(self.policies, "  guard: [{}]", self.one("|grpc_budget|circuit_breaker|aimd|backpressure|bulkhead"));
+            line!(self.policies, "  admit: [{}]", self.one("|token_bucket|leaky_bucket|codel|queue_length"));
+        } else if self.has("a graph", 6) {
+            let tasks = "{name: a, work: 2s}, {name: b, work: 1s, after: [a]}, {name: c, work: 3s, after: [a]}";
+            line!(self.workload, "  - {{class: graph, tasks: [{tasks}, {{name: d, work: 1s, after: [b, c]}}]}}");
+        }
+    }
+
+    /// Containers fill whole workers for a while, and leave room for every task in the end.
+    fn containers(&mut self) {
+        // A read goes only to the holders of its shard, so the last container must not fill one.
+        let cpus = if self.features.contains(&"shards") { "1" } else { "1|2" };
+        let (cpu, start) = (self.one(cpus), self.one("0|2s"));
+        line!(
+            self.sections,
+            "services: [{{name: web, replicas: 2, requests: {{cpu: {cpu}}}, start: {start}, stop: {start}}}]"
+        );
+        if self.is_late || !self.has("an autoscaler", 2) {
+            line!(self.script, "  - {{at: 3s, scale: {{service: web, replicas: {}}}}}", self.one("3|8"));
+            line!(self.script, "  - {{at: 6s, update: {{service: web, image: \"web:2\"}}}}");
+            line!(self.script, "  - {{at: 11s, scale: {{service: web, replicas: 1}}}}");
+            return;
+        }
+        line!(
+            self.workload,
+            "  - {{class: web, arrivals: {{poisson: {{rate: 8}}}}, service: {{exponential: {{mean: 300ms}}}}, end: {ARRIVALS}s}}"
+        );
+        let metric = self.one("target: 40|metric: backlog, target: 1|metric: concurrency, target: 0.5");
+        let scaler = format!("{{service: web, class: web, max: 8, {metric}, every: 2s, down: {{window: 5s}}}}");
+        line!(self.sections, "autoscale:\n  services: [{scaler}]");
+        if self.has("a node pool", 2) {
+            line!(self.sections, "  pools: [{{name: more, node: {{cpu: 2}}, max: 2, startup: 3s}}]");
+            line!(self.sections, "  nodes: {{unneeded: 3s, delay_after_add: 3s}}");
+        }
+    }
+
+    fn shards(&mut self) {
+        let (replicas, partitioner) = (self.one("1|2"), self.one("rendezvous|jump|ring|ranges|modulo"));
+        let data = format!("shards: 16, size: 10, rate: 50, replicas: {replicas}, partitioner: {partitioner}");
+        line!(self.sections, "data: {{{data}, read_by: [burst]}}");
+        line!(self.script, "  - {{at: 2200ms, add_node: {{cpu: 2}}}}");
+    }
+
+    fn gangs(&mut self) {
+        let gangs = self.one("backfill|strict|skip|one_by_one");
+        if gangs == "one_by_one" {
+            self.exemptions.push((Cause::GangDeadlock, GANG_DEADLOCK));
+        }
+        let [reclaim, speculate] = ["true|false"; 2].map(|choices| self.one(choices));
+        line!(self.sections, "batch:\n  gangs: {gangs}\n  reclaim: {reclaim}\n  speculate: {speculate}");
+        line!(self.sections, "  late: {{min_age: 2s, every: 1s}}\n  queues: [{{name: a}}, {{name: b}}]\n  jobs:");
+        for (job, queue) in ["a", "b", "a"].into_iter().enumerate() {
+            let size = self.one("tasks: 4, gang: 4|tasks: 6, gang: 3|tasks: 2, gang: 2, cpu: 2|tasks: 7");
+            let stages = format!(
+                "{{{size}, service: {{uniform: {{low: 1s, high: 3s}}}}}}, {{tasks: 2, service: {{fixed: 1s}}}}"
+            );
+            line!(self.sections, "    - {{name: j{job}, queue: {queue}, arrival: 1s, stages: [{stages}]}}");
+        }
+    }
+
+    fn faults(&mut self, controls: u64) {
+        if self.has("a failure detector", 2) || self.features.contains(&"shards") {
+            line!(self.policies, "  detect: {}", self.one(DETECTORS));
+            if self.has("a worker lost for good", 2) {
+                line!(self.script, "  - {{at: {ARRIVALS}s, crash: w1}}");
+                line!(
+                    self.workload,
+                    "  - {{class: after, tasks: [{{arrival: 13s, work: 1s}}, {{arrival: 14s, work: 1s}}]}}"
+                );
+            }
+        }
+        if self.has("random faults", 2) {
+            line!(self.sections, "faults: {{random: {}, until: 10s}}", self.one(SWARMS));
+        } else if controls > 0 && self.has("an outage", 2) {
+            self.calm = self.calm.max(if self.has("an outage of a minute", 4) { 62 } else { 12 });
+            let (begins, ends) =
+                [("crash", "restart"), ("pause", "resume"), ("fill_disk", "free_disk"), ("isolate", "heal")]
+                    [self.rng.below(4) as usize];
+            let first = self.rng.below(controls);
+            for node in (0..=controls / 2).map(|place| format!("n{}", (first + place) % controls + 1)) {
+                let mended = if ends == "heal" { "all" } else { &node };
+                line!(self.script, "  - {{at: 2s, {begins}: {node}}}\n  - {{at: {}s, {ends}: {mended}}}", self.calm);
+            }
+        }
+    }
+
+    fn of(seed: u64) -> (Scenario, Self) {
+        let mut rng = Rng::stream(seed, NAME);
+        let [workload, script, policies, sections] = [const { String::new() }; 4];
+        let (is_late, calm, features, exemptions) = (rng.below(2) == 0, ARRIVALS + 2, Vec::new(), Vec::new());
+        let mut draw = Self { rng, is_late, workload, script, policies, sections, calm, features, exemptions };
+        let controls = draw.control();
+        draw.policies();
+        draw.workload();
+        if !is_late && draw.has("shards", 4) {
+            draw.shards();
+        }
+        if draw.has("containers", 2) {
+            draw.containers();
+        }
+        if is_late && draw.has("gangs", 2) {
+            draw.gangs();
+        }
+        draw.faults(controls);
+        let network = draw.one(NETWORKS);
+        let Self { workload, script, policies, sections, calm, .. } = &draw;
+        let script = if script.is_empty() { String::new() } else { format!("script:\n{script}") };
+        let text = format!(
+            "version: 1\nseed: {seed}\nuntil: {}s\nnodes: [{{count: 4, cpu: 2}}]\nnetwork: {{{network} bandwidth: 100}}\n\
+             workload:\n{workload}policies:\n{policies}{sections}{script}",
+            calm + DRAIN
+        );
+        match Scenario::parse(&text) {
+            Ok(scenario) => (scenario, draw),
+            // Not every placement rule goes with every queue, nor every source with clients.
+            Err(_) if seed < 1 << 40 => Self::of(seed + (1 << 32)),
+            Err(error) => panic!("{error}\n{text}"),
+        }
+    }
+}
+
+/// The scenario of a seed.
+#[must_use]
+pub fn scenario(seed: u64) -> Scenario {
+    Draw::of(seed).0
+}
+
+/// What happened in a seed, or what is wrong with it.
+fn run(seed: u64) -> Result<Vec<&'static str>, String> {
+    let (scenario, Draw { calm, features, exemptions, .. }) = Draw::of(seed);
+    let mut world = world(&scenario);
+    let mut stuck_for = 0;
+    loop {
+        let until = (world.now() + Duration::SECOND).max(Time(calm * 1_000_000));
+        if !world.run_some(until, STEPS_MAX - world.steps(), &mut ()) {
+            return Err(format!("{STEPS_MAX} steps until {}", world.now()));
+        }
+        if let Some(violation) = world.broken() {
+            return Err(format!("broken: {:?}", violation.invariant));
+        }
+        let has_jobs =
+            || world.metrics().batch.is_some_and(|batch| batch.jobs.iter().any(|job| job.turnaround.is_none()));
+        let Some(unfinished) = world.progress().unfinished else {
+            if !has_jobs() || world.tally().rejected > 0 || world.now() == world.until() {
+                return Ok(features);
+            }
+            continue;
+        };
+        let exemption = exemptions.iter().find(|(cause, _)| *cause == unfinished.cause);
+        stuck_for = if exemption.is_some() { stuck_for + 1 } else { 0 };
+        match exemption {
+            Some((_, reason)) if Duration(stuck_for * 1_000_000) > unfinished.bound => {
+                return Ok([features, vec![reason]].concat());
+            }
+            _ if unfinished.broken => return Err(format!("no progress at {}: {}", world.now(), unfinished.sentence)),
+            _ if world.now() == world.until() => return Err(unfinished.sentence),
+            _ => {}
+        }
+    }
+}
+
+/// Runs these seeds on all cores.
+pub fn run_all(seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
+    let mut report = Report { bad: Vec::new(), happened: SOMETIMES.iter().map(|what| (*what, 0)).collect() };
+    for (seed, outcome) in each_seed(seeds, run, done) {
+        match outcome.unwrap_or_else(|| Err("a panic".to_owned())) {
+            Ok(happened) => happened.into_iter().for_each(|what| *report.happened.entry(what).or_default() += 1),
+            Err(wrong) => report.bad.push(format!("seed {seed}: {wrong}")),
+        }
+    }
+    report
+}
