@@ -5,6 +5,7 @@
 //! the columns stand in any order, and unknown ones are left out.
 
 mod cells;
+mod times;
 
 use super::edn;
 use super::words::{self, Verb};
@@ -18,8 +19,8 @@ const COLUMNS: [&[&str]; 7] = [
     &["operation", "op", "f", "action"],
     &["key", "object", "register"],
     &["value", "val"],
-    &["called", "call", "start", "started", "invoked", "invoke", "begin"],
-    &["answered", "answer", "end", "ended", "returned", "return", "finish", "finished"],
+    &["called", "call", "start", "started", "invoked", "invoke", "begin", "invocation"],
+    &["answered", "answer", "end", "ended", "returned", "return", "finish", "finished", "completed"],
     &["result", "status", "outcome"],
 ];
 const EXPECTED: &str = "client, operation, key, value, called, answered";
@@ -29,8 +30,9 @@ const DECIMALS_MAX: usize = 9;
 pub(super) fn read(text: &str) -> Result<History, Error> {
     let rows = cells::rows(text)?;
     let (columns, rows) = columns(&rows)?;
-    let rows: Vec<_> = rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
-    check_thousands(&rows)?;
+    let rows = without_remarks(rows, &columns);
+    let mut rows: Vec<_> = rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
+    times::make_plain(&mut rows.iter_mut().flat_map(|row| [&mut row.called, &mut row.answered]).collect::<Vec<_>>())?;
     let fraction = |cell: &Cell| cell.text.split_once(['.', ',']).map_or(0, |(_, it)| it.trim_end_matches('0').len());
     let decimals = rows.iter().flat_map(|row| [fraction(&row.called), fraction(&row.answered)]).max().unwrap_or(0);
     let has = |verb| rows.iter().any(|row| row.verb.0 == verb);
@@ -63,7 +65,11 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
     }
     // A unit may follow the name: `called (ms)`, `start_ms`.
     let name = |cell: &Cell| cell.text.split(|letter: char| !letter.is_alphabetic()).next().map(str::to_lowercase);
-    let places = COLUMNS.map(|names| first.iter().position(|cell| name(cell).is_some_and(|it| names.contains(&&*it))));
+    let find = |names: &[&str], suffix: &str| {
+        let is = |name: String| name.strip_suffix(suffix).is_some_and(|name| names.contains(&name));
+        first.iter().position(|cell| name(cell).is_some_and(is))
+    };
+    let places = COLUMNS.map(|names| ["", "time", "id"].into_iter().find_map(|suffix| find(names, suffix)));
     let message = match [0, 1, 3, 4, 5].into_iter().find(|&column| places[column].is_none()) {
         None => return Ok((Columns(places, first.len()), rest)),
         Some(_) if places.iter().all(Option::is_none) => {
@@ -72,6 +78,25 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
         Some(column) => format!("there is no column {}: expected {EXPECTED}", COLUMNS[column][0]),
     };
     Err(first[0].place.error(message))
+}
+
+/// The rows without one of units at their top and one of totals at their foot: those name no operation.
+fn without_remarks<'r>(mut rows: &'r [Vec<Cell>], Columns(places, _): &Columns) -> &'r [Vec<Cell>] {
+    let is_empty =
+        |row: &[Cell], column: usize| places[column].and_then(|at| row.get(at)).is_none_or(|it| it.text.is_empty());
+    let has_digits = |cell: &Cell| cell.text.contains(|letter: char| letter.is_ascii_digit());
+    if let [first, rest @ ..] = rows
+        && is_empty(first, 1)
+        && is_empty(first, 0)
+        && !first.iter().any(has_digits)
+    {
+        rows = rest;
+    }
+    let is_total = |cell: &Cell| ["total", "sum", "average"].iter().any(|word| word.eq_ignore_ascii_case(&cell.text));
+    match rows {
+        [rest @ .., last] if is_empty(last, 1) && last.iter().any(is_total) => rest,
+        _ => rows,
+    }
 }
 
 /// What the whole table says about how to read a row.
@@ -104,7 +129,8 @@ impl Row {
         if client.text.is_empty() {
             return Err(client.place.error("this row has no client: expected a name or a number"));
         }
-        let verb = words::verb(&word.text).map_err(|message| word.place.error(message))?;
+        let plain: String = word.text.trim_end_matches('.').chars().map(times::narrow).collect();
+        let verb = words::verb(&plain).map_err(|message| word.place.error(message))?;
         Ok(Self { client, verb, key, value, called, answered, result })
     }
 
@@ -164,6 +190,7 @@ fn scalar(text: &str) -> Value {
 
 /// A time in units of its last decimal: exact, where a fraction in binary would lose nanoseconds.
 fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
+    const OTHERS: &str = "; 5e-05, 250ms, 10:00:00.25 and 2026-03-01T10:00:00.25Z are times too";
     let (whole, fraction) = cell.text.split_once(['.', ',']).unwrap_or((&cell.text, ""));
     let is_number =
         cell.text.contains(|it: char| it.is_ascii_digit()) && fraction.bytes().all(|it| it.is_ascii_digit());
@@ -171,28 +198,8 @@ fn time(cell: &Cell, decimals: usize) -> Result<i64, Error> {
     units.filter(|units| is_number && *units < i64::MAX).ok_or_else(|| {
         let found =
             if cell.text.is_empty() { "an empty cell".to_owned() } else { Value::from(&*cell.text).to_string() };
-        cell.place.error(format!("expected a time as a plain number of at most 18 digits, not {found}"))
+        cell.place.error(format!("expected a time as a plain number of at most 18 digits, not {found}{OTHERS}"))
     })
-}
-
-/// Times such as 950 and 1,020 side by side may be thousands or fractions, and the two readings differ in order.
-fn check_thousands(rows: &[Row]) -> Result<(), Error> {
-    let times = || rows.iter().flat_map(|row| [&row.called, &row.answered]);
-    let is_grouped = |cell: &&Cell| {
-        let parts = cell.text.split_once(['.', ',']);
-        parts.is_some_and(|(head, tail)| (1..=3).contains(&head.len()) && !head.starts_with('0') && tail.len() == 3)
-    };
-    let is_small = |cell: &Cell| cell.text.len() <= 3 && !cell.text.contains(['.', ',']);
-    let could_be_grouped = times().all(|cell| is_grouped(&cell) || is_small(cell));
-    let has_small = times().any(|cell| is_small(cell) && cell.text.parse::<u16>().is_ok_and(|time| time > 0));
-    let has_both_marks = ['.', ','].iter().all(|mark| times().any(|cell| cell.text.contains(*mark)));
-    match times().find(is_grouped).filter(|_| has_both_marks || (could_be_grouped && has_small)) {
-        Some(cell) => Err(cell.place.error(format!(
-            "{} may be thousands or a fraction: expected no separator, or a fourth decimal",
-            Value::from(&*cell.text)
-        ))),
-        None => Ok(()),
-    }
 }
 
 fn check_clients(operations: &[Operation], clients: &[Value]) -> Result<(), Error> {

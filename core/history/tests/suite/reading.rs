@@ -41,6 +41,28 @@ fn every_format_gives_the_same_operations() {
 }
 
 #[test]
+fn times_are_read_as_programs_print_them() {
+    for (called, answered, expected) in [
+        ("5e-05", "0.0021", (5, 210, 5)),
+        ("1.5E+3", "2e3", (1_500, 2_000, 0)),
+        ("1.700000000000000001e9", "1700000000.000000002", (1_700_000_000_000_000_001, 1_700_000_000_000_000_002, 9)),
+        ("250us", "1.5 ms", (25, 150, 5)),
+        ("\"1,200.5\"", "\"1,300\"", (12_005, 13_000, 1)),
+        ("９５０", "1 200", (950, 1_200, 0)),
+        ("10:00:00.25", "10:01:00", (25, 6_000, 2)),
+        ("23:59:59", "00:00:01", (0, 2, 0)),
+        ("2026-02-28T23:59:59.000000001Z", "2026-03-01 01:00:00+01:00", (1, 1_000_000_000, 9)),
+    ] {
+        let text = format!("ClientID,op,value,StartTime,EndTime\n,,,s,s\nA,write,1,{called},{answered}\nTotal,,1,,\n");
+        let history = read(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
+        let operation = &history.operations[0];
+        assert_eq!((operation.called, operation.answered.unwrap(), history.decimals), expected, "{text}");
+    }
+    let mixed = read("A,read,x,1,5,10:00:00").unwrap_err().to_string();
+    assert!(mixed.contains("expected a time in the form of those in line 1"), "{mixed}");
+}
+
+#[test]
 fn the_operations_say_the_model_and_how_it_starts() {
     for (rows, model, initial) in [
         ("A,read,x,0,0,1", Model::Register, Value::Int(0)),
