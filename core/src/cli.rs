@@ -71,6 +71,7 @@ enum Command {
     /// Turn a workload of another format into a scenario
     Import(Import),
     /// Solve textbook exercises: JSON in, JSON out
+    #[command(after_help = manual::SOLVE)]
     Solve {
         /// A file of JSON documents, `-` for standard input
         #[arg(default_value = "-")]

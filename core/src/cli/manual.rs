@@ -48,6 +48,15 @@ Examples:
 pub const MERGE: &str = "Examples:
   switchyard merge plan.3-of-40.db --into plan.db";
 
+pub const SOLVE: &str = r#"An input:
+  {"kind": "cpu_sched/cases", "cases": [
+    {"policy": "rr", "params": {"quantum": 2},
+     "jobs": [{"id": "P1", "arrival": 0, "length": 5}, {"id": "P2", "arrival": 1, "length": 3}]}]}
+
+The answer is one line: an array with an entry for each case. Ties go to the lower id, and a job that arrives as a
+slice ends is queued first unless the case says "tie_break": "preempted first". A field that is missing is named in
+the answer, and an unknown kind or policy is answered with the list of all."#;
+
 pub fn completions(shell: Shell) -> Result<ExitCode> {
     // The generator panics when it cannot write, as into a pipe that is closed.
     let mut script = Vec::new();

@@ -75,11 +75,11 @@ struct Job {
     io: Option<Io>,
 }
 
-/// `policy`, `params`, `tie_break`, `jobs` → `per_job`, `avg`, `trace`, `makespan`, and for weights
-/// `sum_weighted_completion`; of a lottery `winner_sequence`, `finish`; with `tasks` instead of jobs see [`periodic`].
+/// `policy`, `jobs`, and at will `params` and `tie_break` → `per_job`, `avg`, `trace`, `makespan`, and for
+/// weights `sum_weighted_completion`; of a lottery `winner_sequence`, `finish`; with `tasks` instead of jobs see [`periodic`].
 pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
     let policy = read_policy(case)?;
-    let params = case.field("params", "an object")?;
+    let params = case.settings("params")?;
     let servers = params.optional("servers")?.map_or(Ok(1), |servers| servers.as_whole(1, 1_000))?;
     if case.optional("jobs")?.is_none() && case.optional("tasks")?.is_some() {
         return periodic::solve(case, &policy);
@@ -132,8 +132,8 @@ fn read_policy(case: &Given) -> Result<QueuePolicy, Problem> {
         return Err(case.problem_at("policy", message));
     };
     let mut policy = QueuePolicy::new(key).expect("the table has the leaf of every policy here");
-    let params = case.field("params", "an object")?;
-    let tie_break = case.text("tie_break")?;
+    let params = case.settings("params")?;
+    let tie_break = case.optional("tie_break")?.map_or(Ok(""), |words| words.as_text())?;
     if *key == "round_robin" {
         let source = case.optional("source")?.and_then(|source| source.value().as_str()).unwrap_or_default();
         policy = policy.with("arrival_first", Value::Flag(arrival_first(tie_break, source)));
@@ -222,7 +222,7 @@ fn read_jobs(case: &Given, policy: &QueuePolicy) -> Result<Vec<Job>, Problem> {
     }
     let mut jobs = given.iter().map(|job| read_job(job, policy)).collect::<Result<Vec<_>, _>>()?;
     if policy.key() == "mlfq" {
-        timeshare::read_io(&case.field("params", "an object")?, &given, &mut jobs)?;
+        timeshare::read_io(&case.settings("params")?, &given, &mut jobs)?;
     }
     if policy.key() == "wspt" {
         read_weights(&given, &mut jobs)?;

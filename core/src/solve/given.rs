@@ -2,6 +2,7 @@
 
 use super::Problem;
 use serde_json::{Map, Value};
+use std::sync::LazyLock;
 
 #[derive(Clone, Debug)]
 pub(super) struct Given<'a> {
@@ -35,6 +36,12 @@ impl<'a> Given<'a> {
     pub(super) fn optional(&self, key: &str) -> Result<Option<Self>, Problem> {
         let found = self.object()?.get(key).filter(|value| !value.is_null());
         Ok(found.map(|value| Self { value, path: self.path_of(key) }))
+    }
+
+    /// The object `key`, or an empty one when it is left out.
+    pub(super) fn settings(&self, key: &str) -> Result<Self, Problem> {
+        static EMPTY: LazyLock<Value> = LazyLock::new(|| Value::Object(Map::new()));
+        Ok(self.optional(key)?.unwrap_or_else(|| Self { value: &EMPTY, path: self.path_of(key) }))
     }
 
     fn object(&self) -> Result<&'a Map<String, Value>, Problem> {

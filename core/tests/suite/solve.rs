@@ -220,7 +220,7 @@ fn what_makes_no_sense_is_an_error_in_its_place() {
         ("/policy", json!("wspt"), "cases[0].jobs[0].weight: missing: expected a number above 0"),
         ("/policy", json!("rm"), "cases[0].jobs[0].period: missing: expected a number of ticks from 0 up"),
         ("/policy", json!("best"), "cases[0].policy: there is no policy \"best\" here: expected one of fcfs, sjf,"),
-        ("/params", Value::Null, "cases[0].params: missing: expected an object"),
+        ("/params", Value::Null, "cases[0].params.quantum: missing: expected a number above 0"),
         ("/params", json!([]), "cases[0].params: expected an object, not a list"),
         ("/params/quantum", Value::Null, "cases[0].params.quantum: missing: expected a number above 0"),
         ("/params/quantum", json!(0), "cases[0].params.quantum: expected a number above 0, not 0"),

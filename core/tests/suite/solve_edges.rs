@@ -203,3 +203,10 @@ fn predictions_at_their_edges() {
         assert!(text("path") == path && text("message").starts_with(message), "{kind} {seen}");
     }
 }
+
+#[test]
+fn a_case_needs_no_params_and_no_rule_for_ties() {
+    let jobs = json!([{"id": 0, "arrival": 0, "length": 4}, {"id": 1, "arrival": 0, "length": 1}]);
+    let document = json!({"kind": "cpu_sched/cases", "cases": [{"policy": "sjf", "jobs": jobs}]});
+    assert_eq!(answers(&document)[0]["per_job"][0]["finish"], 5);
+}

@@ -41,7 +41,7 @@ pub(super) fn solve(case: &Given, policy: &QueuePolicy) -> Result<Answer, Proble
             case.problem_at("jobs", "missing: expected a list; periodic tasks are scheduled by edf, rm, dm or llf")
         );
     }
-    let params = case.field("params", "an object")?;
+    let params = case.settings("params")?;
     let horizon = params.field("horizon", "a number of ticks above 0")?;
     let horizon = Time(above_zero(&horizon)?.0);
     let tasks = case.list("tasks")?.iter().map(read_task).collect::<Result<Vec<_>, _>>()?;
