@@ -249,6 +249,33 @@ fn kinds_that_are_like_others_run_as_those() {
 }
 
 #[test]
+fn a_suspended_job_says_why_it_has_no_pods() {
+    let of = |kind: &str, spec: &str| {
+        format!("apiVersion: kubeflow.org/v1\nkind: {kind}\nmetadata: {{name: a}}\nspec: {{{spec}}}\n")
+    };
+    let pod = "template: {spec: {restartPolicy: Never, containers: [{image: x}]}}";
+    notes(&of("Job", &format!("suspend: true, {pod}")), "a: \n", "a is suspended");
+    notes(&of("Job", &format!("parallelism: 0, {pod}")), "a: \n", "a has a parallelism of 0");
+    notes(&of("CronJob", &format!("suspend: true, jobTemplate: {{spec: {{{pod}}}}}")), "a: \n", "a is suspended");
+    let roles = format!("runPolicy: {{suspend: true}}, tfReplicaSpecs: {{Worker: {{{pod}}}}}");
+    notes(&of("TFJob", &roles), "a-worker: \n", "a-worker is suspended");
+    // A JobSet fills in the policy that a Job has to name.
+    let unsaid = pod.replace("restartPolicy: Never, ", "");
+    let jobs = format!("replicatedJobs: [{{name: b, template: {{spec: {{{unsaid}}}}}}}]");
+    runs(&of("JobSet", &jobs), "a-b: done\n");
+    notes(&of("JobSet", &format!("suspend: true, {jobs}")), "a-b: \n", "a-b is suspended");
+    let error = open("k.yaml", of("Job", &unsaid).as_bytes()).unwrap_err();
+    assert!(error.message.starts_with("\"restartPolicy\" is missing"), "{error}");
+}
+
+#[test]
+fn a_surge_may_be_more_than_all_pods() {
+    let text = "kind: Deployment\nmetadata: {name: a}\nspec:\n  strategy: {rollingUpdate: {maxSurge: 300%}}\n  template: {spec: {containers: [{image: x}]}}\n";
+    notes(text, "a: w1\n", "a maxSurge of 300% is taken as 100%");
+    assert_eq!(read(text).scenario.services[0].update.bounds(4), (4, 1));
+}
+
+#[test]
 fn null_is_as_good_as_nothing() {
     let text = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a, labels: null, namespace: ''}\nspec:\n  replicas: null\n  strategy: {}\n  template:\n    metadata: {creationTimestamp: null}\n    spec: {nodeSelector: null, affinity: {}, tolerations: null, initContainers: null, volumes: null, containers: [{name: a, image: x, resources: {requests: null, limits: {cpu: null}}, env: null, readinessProbe: null}]}\nstatus: {}\n";
     runs(text, "a: w1\n");
@@ -281,7 +308,8 @@ fn an_autoscaler_says_how_few_pods_there_are() {
     };
     notes(&(scaler("web") + &deployment("web", 1, "")), "web: w1 w2 w3\n", "web has 3 pods whatever its load");
     runs(&(scaler("web") + &deployment("web", 0, "")), "web: \n");
-    runs(&(scaler("other") + &deployment("web", 1, "")), "web: w1\n");
+    notes(&(scaler("web") + &deployment("web", 3, "")), "web: w1 w2 w3\n", "a `workload` and `autoscale`");
+    notes(&(scaler("other") + &deployment("web", 1, "")), "web: w1\n", "h is not simulated: other, which it scales");
 }
 
 #[test]

@@ -19,7 +19,7 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, 
         ("Job", VOLCANO) => tasks(object, cx)?,
         ("Job", _) => {
             let name = object.name()?;
-            vec![need(object.node, "spec", |spec| job(name, spec, cx))?]
+            vec![need(object.node, "spec", |spec| job(name, spec, None, cx))?]
         }
         ("CronJob", _) => vec![cron(object, cx)?],
         ("JobSet", _) => set(object, cx)?,
@@ -32,8 +32,13 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, 
     Ok(Some(made))
 }
 
-fn job(name: String, spec: &Node, cx: &mut Context) -> Result<Made, Flaw> {
+/// `restart` is what a controller fills in for pods that name no policy; the API server refuses a Job without any.
+fn job(name: String, spec: &Node, restart: Option<RestartPolicy>, cx: &mut Context) -> Result<Made, Flaw> {
     let mut made = template(name, spec, cx)?;
+    if ["template", "spec", "restartPolicy"].into_iter().try_fold(spec, field).is_none() {
+        let missing = "\"restartPolicy\" is missing: the pods of a Job are restarted OnFailure or Never";
+        made.service.restart.policy = Some(restart.ok_or_else(|| Flaw::at(spec.mark, missing))?);
+    }
     if made.service.restart.policy == Some(RestartPolicy::Always) {
         return Err(Flaw::at(spec.mark, "the pods of a Job are restarted OnFailure or Never, not Always"));
     }
@@ -41,9 +46,11 @@ fn job(name: String, spec: &Node, cx: &mut Context) -> Result<Made, Flaw> {
     let completions = read(spec, "completions", count)?.or(parallelism).unwrap_or(1);
     work(&mut made, completions);
     made.service.parallelism = Some(parallelism.unwrap_or(1)).filter(|at_once| *at_once > 0);
-    if parallelism == Some(0) || read(spec, "suspend", flag)?.unwrap_or(false) {
+    if parallelism == Some(0) {
         made.service.replicas = 0;
+        cx.ignored.add(format!("{} has a parallelism of 0, so it has no pods", made.service.name));
     }
+    hold(std::slice::from_mut(&mut made), spec, cx)?;
     made.service.backoff_limit = Some(read(spec, "backoffLimit", |it| whole(it, u32::MAX))?.unwrap_or(6));
     let used = [
         "backoffLimit",
@@ -59,6 +66,16 @@ fn job(name: String, spec: &Node, cx: &mut Context) -> Result<Made, Flaw> {
     ];
     note_others(spec, &used, "a Job", &mut cx.ignored)?;
     Ok(made)
+}
+
+/// A suspended job has no pods: so Kueue holds one until there is room for it. True when `spec` says so.
+fn hold(parts: &mut [Made], spec: &Node, cx: &mut Context) -> Result<bool, Flaw> {
+    let is_suspended = read(spec, "suspend", flag)?.unwrap_or(false);
+    for Made { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
+        service.replicas = 0;
+        cx.ignored.add(format!("{} is suspended, so it has no pods: write suspend: false to see it run", service.name));
+    }
+    Ok(is_suspended)
 }
 
 /// So many pods that end after their work.
@@ -80,13 +97,12 @@ fn cron(object: &Object, cx: &mut Context) -> Result<Made, Flaw> {
     let name = object.name()?;
     need(object.node, "spec", |spec| {
         let mut made =
-            need(spec, "jobTemplate", |template| need(template, "spec", |spec| job(name.clone(), spec, cx)))?;
+            need(spec, "jobTemplate", |template| need(template, "spec", |spec| job(name.clone(), spec, None, cx)))?;
         let schedule = read(spec, "schedule", text)?.unwrap_or_default();
-        match read(spec, "suspend", flag)?.unwrap_or(false) {
-            true => made.service.replicas = 0,
-            false => cx.ignored.add(format!(
+        if !hold(std::slice::from_mut(&mut made), spec, cx)? && made.service.replicas > 0 {
+            cx.ignored.add(format!(
                 "the CronJob {name} runs once, when the run begins, and not by its schedule of {schedule:?}"
-            )),
+            ));
         }
         Ok(made)
     })
@@ -120,6 +136,7 @@ fn roles(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, Flaw> {
         let one = part(format!("{name}-{}", role.key.to_lowercase()), &role.node, cx);
         made.push(one.map_err(|flaw| flaw.within(&role.key).within(&specs.key).within("spec"))?);
     }
+    read(spec, "runPolicy", |policy| hold(&mut made, policy, cx)).map_err(|flaw| flaw.within("spec"))?;
     Ok(Some(made))
 }
 
@@ -142,8 +159,11 @@ fn set(object: &Object, cx: &mut Context) -> Result<Vec<Made>, Flaw> {
                 let own = need(one, "name", text)?;
                 let times = read(one, "replicas", count)?.unwrap_or(1);
                 let mut made = need(one, "template", |template| {
-                    need(template, "spec", |spec| job(format!("{name}-{own}"), spec, cx))
+                    need(template, "spec", |spec| {
+                        job(format!("{name}-{own}"), spec, Some(RestartPolicy::OnFailure), cx)
+                    })
                 })?;
+                note_others(one, &["groupName", "name", "replicas", "template"], "a Job", &mut cx.ignored)?;
                 let service = &mut made.service;
                 let most = CONTAINERS as u16;
                 service.replicas = service.replicas.saturating_mul(times).min(most);
@@ -152,6 +172,8 @@ fn set(object: &Object, cx: &mut Context) -> Result<Vec<Made>, Flaw> {
             };
             made.push(read_one().map_err(|flaw| flaw.within_list(place).within("replicatedJobs"))?);
         }
+        hold(&mut made, spec, cx)?;
+        note_others(spec, &["replicatedJobs", "suspend", "ttlSecondsAfterFinished"], "a JobSet", &mut cx.ignored)?;
         Ok(made)
     })
 }

@@ -6,7 +6,7 @@ use super::placement::selector;
 use super::pod::Made;
 use super::{Context, Placed, priority};
 use crate::hint::short;
-use crate::import::tree::{each, flag, misfit, need, note_others, read, text, whole};
+use crate::import::tree::{Ignored, each, flag, misfit, need, note_others, read, text, whole};
 use crate::scenario::yaml::{Node, Value};
 use crate::scenario::{Budget, CONTAINERS, Flaw, Match, Portion};
 use std::collections::BTreeMap;
@@ -133,6 +133,11 @@ fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
     for scaler in &rules.scalers {
         let (kind, name) = &scaler.target;
         let is_target = |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
+        if !services.iter().any(|placed| is_target(&placed.key)) {
+            let (own, name) = (short(&scaler.name), short(name));
+            cx.ignored
+                .add(format!("the autoscaler {own} is not simulated: {name}, which it scales, is not in the file"));
+        }
         for Placed { made, .. } in services.iter_mut().filter(|placed| is_target(&placed.key)) {
             let service = &mut made.service;
             // An autoscaler leaves alone what was scaled to nothing.
@@ -141,7 +146,8 @@ fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
                 service.placed_on.truncate(service.replicas.into());
             }
             let word = format!(
-                "the autoscaler {} does not work: {} has {} pods whatever its load",
+                "the autoscaler {} is not simulated, as a manifest brings no requests: {} has {} pods whatever its load. To \
+                 simulate it, import the file and give the scenario a `workload` and `autoscale`",
                 short(&scaler.name),
                 service.name,
                 service.replicas
@@ -221,6 +227,18 @@ fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler,
             replicas: (fewest, most.max(fewest)),
         })
     })
+}
+
+/// A [`portion`] for `maxSurge`, which may be above 100%. No update makes more new pods than there are to be.
+pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, Flaw> {
+    let Value::Text(word) = &node.value else { return portion(node) };
+    match word.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
+        Some(percent @ 101..) => {
+            ignored.add(format!("a maxSurge of {percent}% is taken as 100%: with either, all new pods start at once"));
+            Ok(Portion::Percent(100))
+        }
+        _ => portion(node),
+    }
 }
 
 /// A number of pods, or a part of them such as 25%.

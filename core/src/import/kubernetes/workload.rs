@@ -3,7 +3,7 @@
 
 use super::object::Object;
 use super::pod::{Made, pin, pod};
-use super::rules::portion;
+use super::rules::{portion, surge};
 use super::{Context, job};
 use crate::import::tree::{field, need, note_others, one_of, read, text, whole};
 use crate::scenario::yaml::Node;
@@ -59,7 +59,7 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<Made>, Flaw> {
         let mut made = template(name, spec, cx)?;
         made.service.replicas = read(spec, "replicas", count)?.unwrap_or(1);
         for key in ["strategy", "updateStrategy"] {
-            if let Some(update) = read(spec, key, strategy)? {
+            if let Some(update) = read(spec, key, |node| strategy(node, cx))? {
                 made.service.update = update;
             }
         }
@@ -79,7 +79,7 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<Made>, Flaw> {
     })
 }
 
-fn strategy(node: &Node) -> Result<UpdateStrategy, Flaw> {
+fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, Flaw> {
     let kinds = [
         ("RollingUpdate", false),
         ("Recreate", true),
@@ -94,15 +94,15 @@ fn strategy(node: &Node) -> Result<UpdateStrategy, Flaw> {
         return Ok(UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(100) });
     }
     let default = UpdateStrategy::default();
-    let update = |part: &Node| {
+    let mut update = |part: &Node| {
         Ok(UpdateStrategy {
-            surge: read(part, "maxSurge", portion)?.unwrap_or(default.surge),
+            surge: read(part, "maxSurge", |it| surge(it, &mut cx.ignored))?.unwrap_or(default.surge),
             unavailable: read(part, "maxUnavailable", portion)?.unwrap_or(default.unavailable),
         })
     };
     let mut found = None;
     for key in ["rollingUpdate", "rollingParams", "canary"] {
-        found = found.or(read(node, key, update)?);
+        found = found.or(read(node, key, &mut update)?);
     }
     let update = found.unwrap_or(default);
     match update.surge.is_zero() && update.unavailable.is_zero() {
@@ -121,7 +121,7 @@ fn in_place(spec: &Node, what: &str, cx: &mut Context) -> Result<UpdateStrategy,
         }
         read(node, "rollingUpdate", |part| {
             note_others(part, &["maxSurge", "maxUnavailable"], "a rolling update", &mut cx.ignored)?;
-            let surge = read(part, "maxSurge", portion)?.unwrap_or(default.surge);
+            let surge = read(part, "maxSurge", |it| surge(it, &mut cx.ignored))?.unwrap_or(default.surge);
             let unavailable = read(part, "maxUnavailable", portion)?.unwrap_or(default.unavailable);
             let is_stuck = surge.is_zero() && unavailable.is_zero();
             Ok(if is_stuck { default } else { UpdateStrategy { surge, unavailable } })
