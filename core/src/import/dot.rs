@@ -69,6 +69,12 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
         turn(&mut graph);
     }
     let names = label::names(&graph);
+    // Bazel draws one where a source file has the name of its target.
+    let loops: Vec<_> = (0..names.len()).filter(|place| graph.vertices[*place].before.remove(place)).collect();
+    if let Some(first) = loops.first() {
+        let (count, first) = (loops.len(), short(&names[*first]));
+        ignored.add(format!("arrows from a vertex to itself are left out: {count}, the first at {first:?}"));
+    }
     let mut sources: Vec<Source> = Vec::new();
     for (vertex, name) in graph.vertices.iter().zip(&names) {
         let (class, task) = task(vertex, name, &names, &mut ignored)?;

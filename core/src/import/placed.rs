@@ -1,5 +1,5 @@
 //! What only shows once a file of services has become a scenario, told at its place in the file: the service or the
-//! manifest that it is about, by its name.
+//! manifest that it is about, by its name. Of a table or a graph, the task is named.
 
 use super::Format;
 use crate::scenario::yaml::{self, Mark, Node, Value};
@@ -8,6 +8,9 @@ use crate::scenario::{Problem, Scenario, ScenarioError};
 /// The problem of a scenario that `text` became.
 pub(super) fn placed(format: Format, text: &str, scenario: &Scenario, problem: Problem) -> ScenarioError {
     let plain = |problem: Problem| ScenarioError { path: problem.path, ..ScenarioError::whole(problem.message) };
+    if let Some(path) = of_task(scenario, &problem.path) {
+        return plain(Problem { path, ..problem });
+    }
     let Some((name, rest)) = named(scenario, &problem.path) else { return plain(problem) };
     let Ok(documents) = yaml::documents(text) else { return plain(problem) };
     let found = match format {
@@ -23,6 +26,14 @@ pub(super) fn placed(format: Format, text: &str, scenario: &Scenario, problem: P
     };
     let Some((Mark { line, column }, path)) = found else { return plain(problem) };
     ScenarioError { line, column, path: path.trim_end_matches('.').to_owned(), message: problem.message }
+}
+
+/// A path such as `workload.0.tasks.3.after` with the name of its task in place of the numbers, which no file has.
+fn of_task(scenario: &Scenario, path: &str) -> Option<String> {
+    let (source, rest) = path.strip_prefix("workload.")?.split_once(".tasks.")?;
+    let (task, rest) = rest.split_once('.')?;
+    let task = scenario.workload.get(source.parse::<usize>().ok()?)?.tasks.get(task.parse::<usize>().ok()?)?;
+    Some(format!("{}.{rest}", crate::hint::short(task.name.as_ref()?)))
 }
 
 /// The name of the service or node that a path such as `services.0.requests.cpu` is about, and what of the path is left.

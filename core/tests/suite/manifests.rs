@@ -546,7 +546,7 @@ fn a_bad_workflow_is_refused() {
     wrong(
         "w.json",
         &with("\"parents\": [], \"children\": [\"b\", \"c\"]", "\"parents\": [\"d\"], \"children\": [\"b\", \"c\"]"),
-        "workload.0.tasks.0.after: tasks wait for each other: a after d after b after a",
+        "a.after: tasks wait for each other: a after d after b after a",
     );
     wrong(
         "w.json",
@@ -617,8 +617,7 @@ fn a_bad_graph_is_refused_at_its_place() {
         "line 1, column 19: \"500ms\" is neither a name nor a number: put it in quotes",
     );
     wrong("g.dot", "digraph { a \"b }", "line 1, column 13: this text in quotes does not end");
-    wrong("g.dot", "digraph { a -> b -> a }", "workload.0.tasks.0.after: tasks wait for each other: a after b after a");
+    wrong("g.dot", "digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
     wrong("g.dot", "digraph {}", "there are no vertices in this graph");
     wrong("g.dot", "digraph { a } digraph { b }", "line 1, column 15: something follows the graph: expected one only");
-    wrong("g.dot", "digraph { a -> a }", "workload.0.tasks.0.after: tasks wait for each other: a after a");
 }
