@@ -253,7 +253,7 @@ fn by_content(text: &str) -> Option<Format> {
         return Some(Format::Dot);
     }
     // Before scenarios: a title above a table may have a colon.
-    if table::is_table(text, false) {
+    if table::is_table(text, false) || table::resembles_table(text) {
         return Some(Format::Csv);
     }
     if first.starts_with('{') || first.contains(':') || first == "---" {

@@ -6,29 +6,64 @@
 //! every so much work), `tenant`, `region`, `key`, `after` (names with semicolons between them) and `output`. Times are
 //! seconds, or have a unit. A file of tasks says nothing of machines, so there is one node that holds the largest task (or
 //! one in each region that a task names), and it runs them in the order of arrival, that of the rows among equals.
+//! Where a table has estimates, disciplines that go by lengths go by these, as with a log in SWF.
+
+mod periodic;
 
 use super::Imported;
-use super::table::{self, Table};
-use crate::scenario::{NodeSpec, Scenario, ScenarioError, Source, TaskSpec, VERSION};
+use super::table::{self, Kind, Table};
+use crate::policy::Policy;
+use crate::scenario::{NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
 use std::collections::BTreeSet;
 
 /// The most classes: each has a colour, and a line in every list.
 const CLASSES: usize = 100;
 
 pub(super) fn read(name: &str, text: &str) -> Result<Imported, ScenarioError> {
-    let Table { tasks, notes } = table::read(text)?;
+    let (Table { tasks, mut notes }, kind) = table::read_with_kind(text)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);
+    if kind == Kind::Log {
+        let cpu = nodes[0].cpu;
+        notes.push(format!(
+            "the log does not say how large the machine is: it just holds the largest job, with nodes.0.cpu = {cpu}"
+        ));
+    }
+    let policies = policies(&tasks, &mut notes);
+    let (until, workload) = match kind {
+        Kind::Periodic => (Some(periodic::horizon(&tasks, &mut notes)), periodic::sources(tasks)?),
+        Kind::Tasks | Kind::Log => (None, sources(tasks)?),
+    };
     let scenario = Scenario {
         version: VERSION,
         title: name.to_owned(),
         summary: format!("{count} tasks of a table, on a machine that just holds the largest."),
         seed: 1,
         nodes,
-        workload: sources(tasks)?,
+        until,
+        workload,
+        policies,
         ..Scenario::default()
     };
     Ok(Imported { scenario, ignored: notes })
+}
+
+/// A scheduler knows what owners say of their tasks, not what these will take.
+fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
+    let (count, all) = (tasks.iter().filter(|task| task.estimate.is_none()).count(), tasks.len());
+    if count == all {
+        return Policies::default();
+    }
+    notes.push(
+        "disciplines that go by lengths go by the time limits or estimates: policies.predict = exact gives them the true \
+         lengths"
+            .to_owned(),
+    );
+    if count > 0 {
+        let what = "have no time limit or estimate: their true lengths are used";
+        notes.push(format!("{count} of {all} jobs {what}"));
+    }
+    Policies { predict: Policy::new("estimate").expect("the table has estimate"), ..Policies::default() }
 }
 
 /// A source for each class, in the order in which they first appear; one for all where tasks of several classes arrive

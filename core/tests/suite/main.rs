@@ -67,6 +67,7 @@ mod store_cli;
 mod store_page;
 mod sweep_cli;
 mod tables;
+mod tables_of_logs;
 mod theorems;
 mod theorems_due_and_fair;
 mod tree;

@@ -3,6 +3,7 @@
 //! What a lone comma or point before three digits means depends on who wrote the table, so it is told by its other
 //! numbers and by what separates its columns; where neither tells, the cell is refused rather than guessed.
 
+use super::calendar::{self, Date, DateOrder, HOUR};
 use crate::clock::{self, Duration};
 use std::borrow::Cow;
 
@@ -22,13 +23,14 @@ pub(super) enum Sign {
 pub(super) struct Numerals {
     pub comma: Sign,
     pub point: Sign,
+    pub dates: DateOrder,
 }
 
 impl Numerals {
     /// Before any cell was seen.
-    pub const UNCLEAR: Self = Self { comma: Sign::Unclear, point: Sign::Unclear };
+    pub const UNCLEAR: Self = Self { comma: Sign::Unclear, point: Sign::Unclear, dates: DateOrder::Unclear };
     /// In a table whose columns commas separate: its programs write points before fractions.
-    pub const ENGLISH: Self = Self { comma: Sign::Thousands, point: Sign::Fraction };
+    pub const ENGLISH: Self = Self { comma: Sign::Thousands, point: Sign::Fraction, ..Self::UNCLEAR };
 
     /// Learns from a cell that can be read in one way only, such as `2,5`.
     pub fn learn(&mut self, cell: &str) {
@@ -109,47 +111,42 @@ impl Numerals {
         Ok(self.number(cell[..end].trim_end())? * each)
     }
 
-    /// Reads a length of time whose bare numbers are so many seconds each, or the moment that a clock shows.
-    pub fn time(&self, cell: &str, seconds: f64) -> Result<Duration, Unread> {
-        let read = match clock_time(cell).or_else(|| date(cell)) {
-            Some(read) => read,
-            None => self.measured(cell, seconds, unit)?,
+    /// Reads a number of processors or nodes: `1K` of Slurm is 1024, `500m` of Kubernetes is half of one, and of a range
+    /// `2-4` the least counts.
+    pub fn count(&self, cell: &str) -> Result<f64, Unread> {
+        let unit = |word: &str| match word.trim_end_matches('s') {
+            "k" => Some(1_024.0),
+            "m" => Some(1e-3),
+            "cpu" | "core" | "node" => Some(1.0),
+            _ => None,
         };
-        Duration::from_secs_f64(read).ok_or(Unread::NoNumber)
+        let is_whole = |part: &str| part.parse::<u32>().is_ok();
+        let range = cell.split_once('-').filter(|(least, most)| is_whole(least) && is_whole(most));
+        self.measured(range.map_or(cell, |(least, _)| least), 1.0, unit)
     }
-}
 
-/// Seconds in `1:02:03` and in `4-01:02:03` of Slurm. Two numbers could be hours or minutes.
-fn clock_time(cell: &str) -> Option<f64> {
-    let (days, rest) = cell.split_once('-').unwrap_or(("0", cell));
-    let mut parts = rest.split(':');
-    let (hours, minutes, seconds) = (parts.next()?, parts.next()?, parts.next()?);
-    let whole = |part: &str| part.parse::<u32>().ok().map(f64::from);
-    let seconds = seconds.parse::<f64>().ok().filter(|seconds| (0.0..=60.0).contains(seconds))?;
-    let total = whole(days)? * 86_400.0 + whole(hours)? * 3_600.0 + whole(minutes)? * 60.0 + seconds;
-    parts.next().is_none().then_some(total)
-}
-
-/// Seconds since 1970 of `2026-03-01 10:00:00`, also with a `T` between, without seconds, or with a `Z` behind.
-pub(super) fn date(cell: &str) -> Option<f64> {
-    let (day, clock) = cell.split_once(['T', ' ']).unwrap_or((cell, "0:00:00"));
-    let mut parts = day.split('-');
-    let mut part = || parts.next()?.parse::<i64>().ok();
-    let (year, month, date) = (part()?, part()?, part()?);
-    if !(1970..=9_999).contains(&year) || !(1..=12).contains(&month) || !(1..=31).contains(&date) {
-        return None;
+    /// Reads a length of time whose bare numbers are so many `seconds` each, a clock, or a date as the time since 1970. A
+    /// clock of two numbers begins with one that counts `first` seconds.
+    pub fn time(&self, cell: &str, seconds: f64, first: f64) -> Result<Duration, Unread> {
+        let cell = &*narrow(cell);
+        let read = match (calendar::clock(cell, first), Date::read(cell)) {
+            (Some(clock), _) => clock,
+            (None, Some(date)) => date.since_1970(self.dates).ok_or(Unread::TwoDates)?,
+            (None, None) => self.measured(cell, seconds, unit)?,
+        };
+        Duration::from_secs_f64(read).ok_or(if read > 0.0 { Unread::TooLong } else { Unread::NoNumber })
     }
-    // Years that begin in March end in their leap day.
-    let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + date - 719_469;
-    let clock = clock.trim_end_matches('Z');
-    let seconds = if clock.matches(':').count() == 1 { clock_time(&format!("{clock}:00")) } else { clock_time(clock) };
-    Some(days as f64 * 86_400.0 + seconds?)
+
+    /// True for what is meant as a time, even if it is too long or an ambiguous date.
+    pub fn is_time(&self, cell: &str) -> bool {
+        !matches!(self.time(cell, 1.0, HOUR), Err(Unread::NoNumber | Unread::TwoWays))
+    }
 }
 
 /// Megabytes in one of a unit, by its name in small letters.
 pub(super) fn size(word: &str) -> Option<f64> {
-    Some(match word.trim_end_matches("ib").trim_end_matches('b') {
+    Some(match word.trim_end_matches('b').trim_end_matches('i') {
+        _ if ["b", "byte", "bytes"].contains(&word) => 1.0 / 1_048_576.0,
         "k" => 1.0 / 1_024.0,
         "m" => 1.0,
         "g" => 1_024.0,
@@ -187,20 +184,28 @@ pub(super) enum Unread {
     NoNumber,
     /// `1,234` where nothing tells what the comma is.
     TwoWays,
+    /// `03/01/2026` where nothing tells which is the day.
+    TwoDates,
+    /// A time beyond the longest of a run.
+    TooLong,
 }
 
 /// Seconds in one of a unit, by its name in small letters: those of every time, and what courses write.
 pub(super) fn unit(word: &str) -> Option<f64> {
     match word.trim_end_matches('.') {
         "unit" | "units" | "time units" | "tick" | "ticks" | "秒" => Some(1.0),
-        "毫秒" => Some(1e-3),
+        "ns" | "nsec" | "nanos" | "nanosecond" | "nanoseconds" => Some(1e-9),
+        "micros" | "微秒" => Some(1e-6),
+        "millis" | "msecs" | "毫秒" => Some(1e-3),
+        "mm:ss" | "m:ss" | "分钟" | "分" => Some(60.0),
+        "hh:mm" | "h:mm" | "小时" => Some(HOUR),
         word => clock::unit(word),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Numerals, Unread};
+    use super::{HOUR, Numerals, Unread};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -212,10 +217,10 @@ mod tests {
 
     #[test]
     fn clocks_and_dates_are_times() {
-        let seconds = |cell: &str| Numerals::ENGLISH.time(cell, 1.0).map(|time| time.as_secs_f64());
+        let seconds = |cell: &str| Numerals::ENGLISH.time(cell, 1.0, HOUR).map(|time| time.as_secs_f64());
         assert_eq!(seconds("01:02:03"), Ok(3_723.0));
         assert_eq!(seconds("2-00:00:01.5"), Ok(172_801.5));
-        assert_eq!(seconds("0:30"), Err(Unread::NoNumber));
+        assert_eq!(seconds("0:30"), Ok(1_800.0));
         for text in ["2024-03-01 00:00:00", "2024-03-01T00:00", "2024-03-01"] {
             assert_eq!(seconds(text), Ok(1_709_251_200.0), "{text}");
         }

@@ -1,16 +1,17 @@
 //! Where in a text the table is: what separates its columns, and which row names them.
 //!
 //! The header is the first row that names an arrival and a length with some separator; titles and comments may stand above
-//! it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes) or a page (gaps).
+//! it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page (gaps) or `sacct`.
 
 use super::columns::{Columns, nearly};
 use super::number::Numerals;
+use super::slurm;
 use crate::scenario::ScenarioError;
 use csv::{Reader, ReaderBuilder, StringRecord, Trim};
 use std::borrow::Cow;
 
 /// How many lines may hold the header.
-const HEAD: usize = 60;
+pub(super) const HEAD: usize = 60;
 
 /// What stands between the cells of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -19,20 +20,22 @@ pub(super) enum Separator {
     Semicolon,
     Tab,
     Pipe,
+    /// Nothing: the columns have the fixed widths of a rule below the header.
+    Ruled,
     /// Two blanks or more.
     Gap,
     Blank,
 }
 
 impl Separator {
-    const ALL: [Self; 6] = [Self::Comma, Self::Semicolon, Self::Tab, Self::Pipe, Self::Gap, Self::Blank];
+    const ALL: [Self; 7] = [Self::Comma, Self::Semicolon, Self::Tab, Self::Pipe, Self::Ruled, Self::Gap, Self::Blank];
 
     fn byte(self) -> u8 {
         match self {
             Self::Comma => b',',
             Self::Semicolon => b';',
             Self::Pipe => b'|',
-            Self::Tab | Self::Gap | Self::Blank => b'\t',
+            Self::Tab | Self::Ruled | Self::Gap | Self::Blank => b'\t',
         }
     }
 
@@ -43,6 +46,11 @@ impl Separator {
             // As Chinese keyboards write it.
             Self::Comma if text.contains('，') && !text.contains(',') => Cow::Owned(text.replace('，', ",")),
             Self::Comma | Self::Semicolon | Self::Tab => Cow::Borrowed(text),
+            Self::Ruled => Cow::Owned(slurm::unruled(text).unwrap_or_default()),
+            // Without a frame, a row that begins with a bar begins with an empty cell.
+            Self::Pipe if !text.lines().find(|line| line.contains('|')).is_some_and(is_framed) => {
+                each(|line| line.trim_end().strip_suffix('|').unwrap_or(line).to_owned())
+            }
             Self::Pipe => each(|line| {
                 let line = line.trim();
                 let line = line.strip_prefix('|').unwrap_or(line);
@@ -54,8 +62,13 @@ impl Separator {
             }),
             Self::Blank => each(|line| {
                 let mut joined = String::with_capacity(line.len());
-                for word in line.split_whitespace() {
-                    let goes_on = ["time", "id"].contains(&word.to_lowercase().as_str()) || word.starts_with('(');
+                let mut words = line.split_whitespace().peekable();
+                while let Some(word) = words.next() {
+                    let goes_on = ["time", "id", "of"].contains(&word.to_lowercase().as_str())
+                        && words.peek() != Some(&"of")
+                        || word.starts_with('(')
+                        || ["AM", "PM"].contains(&word) && joined.contains(':')
+                        || [" of", "Absolute", "Relative"].iter().any(|start| joined.ends_with(start));
                     if !joined.is_empty() {
                         joined.push(if goes_on { ' ' } else { '\t' });
                     }
@@ -73,6 +86,10 @@ impl Separator {
     }
 }
 
+fn is_framed(line: &str) -> bool {
+    line.trim_start().starts_with('|')
+}
+
 /// A table in a text.
 pub(super) struct Sheet<'t> {
     text: Cow<'t, str>,
@@ -88,7 +105,7 @@ impl<'t> Sheet<'t> {
     /// Which column is missing; or that there is no header, and what it would be.
     pub fn find(text: &'t str) -> Result<Self, ScenarioError> {
         let head = head(text);
-        let sure = |columns: &Columns, _: bool| columns.has("arrival") && columns.has("length");
+        let sure = |columns: &Columns, _: bool| columns.has("arrival") && columns.has_length();
         let found = search(head, |columns, commented| !commented && sure(columns, commented))
             .or_else(|| search(head, sure))
             // All arrive together.
@@ -116,9 +133,31 @@ impl<'t> Sheet<'t> {
 }
 
 /// True for a text with a header that names an arrival and a length. Cells that only blanks separate could be prose.
-pub(super) fn is_table(text: &str, with_blanks: bool) -> bool {
-    let found = search(head(text), |columns, commented| !commented && columns.has("arrival") && columns.has("length"));
+pub(in crate::import) fn is_table(text: &str, with_blanks: bool) -> bool {
+    let found = search(head(text), |columns, commented| !commented && columns.has("arrival") && columns.has_length());
     found.is_some_and(|(separator, ..)| with_blanks || !matches!(separator, Separator::Gap | Separator::Blank))
+}
+
+/// True for rows of equal width with numbers in them, under no header or one that names some column: what is wrong with
+/// such a text is best told of a table.
+pub(in crate::import) fn resembles_table(text: &str) -> bool {
+    let head = head(text);
+    let is_yaml = |line: &str| line.contains(": ") || line.ends_with(':') || line.starts_with(['{', '[']);
+    let lines = head.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let figures = lines.clone().filter(|line| line.contains(|letter: char| letter.is_ascii_digit())).count();
+    if lines.clone().any(is_yaml) || 3 * figures < lines.count() {
+        return false;
+    }
+    let numbers = |row: &StringRecord| row.iter().filter(|cell| is_number(cell)).count();
+    if search(head, |columns, commented| !commented && columns.has_length() && columns.width > 1).is_some() {
+        return true;
+    }
+    let Some((_, rows)) = cells(head) else { return false };
+    let (first, rest) = (&rows[0], &rows[1..]);
+    let is_header = || (0..first.len()).any(|place| Columns::of(first.iter()).reads(place));
+    // The end of the head may cut its last row.
+    rest.iter().take(HEAD / 2).all(|row| numbers(row) > 0 && row.len() == first.len())
+        && if rest.is_empty() { numbers(first) > 1 } else { numbers(first) > 0 || is_header() }
 }
 
 fn head(text: &str) -> &str {
@@ -143,6 +182,11 @@ fn search(head: &str, is_header: impl Fn(&Columns, bool) -> bool) -> Option<Foun
     })
 }
 
+/// True for empty rows and for lines drawn between rows.
+pub(super) fn is_rule(row: &StringRecord) -> bool {
+    row.iter().all(|cell| cell.bytes().all(|byte| b"-=:+ ".contains(&byte)))
+}
+
 /// True when a row begins with a comment's sign that is not the name of a column.
 pub(super) fn is_comment(row: &StringRecord) -> bool {
     let first = row.get(0).unwrap_or_default();
@@ -154,7 +198,7 @@ fn turned(text: &str) -> Option<String> {
     Separator::ALL.into_iter().filter(|_| text.len() < HEAD * 1_000).find_map(|separator| {
         let prepared = separator.prepared(text);
         let rows: Vec<_> = separator.reader(&prepared).into_records().filter_map(Result::ok).collect();
-        let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !super::is_rule(row)).collect();
+        let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
         let columns = Columns::of(rows.iter().filter_map(|row| row.get(0)));
         let width = rows.iter().map(|row| row.len()).max().filter(|_| columns.has("length") && rows.len() > 1)?;
         let column = |place: usize| rows.iter().map(|row| row.get(place).unwrap_or("")).collect::<Vec<_>>().join("\t");
@@ -162,31 +206,39 @@ fn turned(text: &str) -> Option<String> {
     })
 }
 
-/// What is wrong with a text in which no row names a length.
-fn without_header(head: &str) -> ScenarioError {
-    use Separator::{Blank, Comma, Gap, Pipe, Semicolon, Tab};
+/// The rows of several cells, by the first separator that gives some.
+fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
+    use Separator::{Blank, Comma, Gap, Pipe, Ruled, Semicolon, Tab};
     let rows = |separator: Separator| {
         let prepared = separator.prepared(head);
         let rows = separator.reader(&prepared).into_records().filter_map(Result::ok);
-        rows.filter(|row| !is_comment(row) && row.iter().filter(|cell| !cell.is_empty()).count() > 1)
-            .collect::<Vec<_>>()
+        let is_filled = |row: &StringRecord| row.iter().filter(|cell| !cell.is_empty()).count() > 1;
+        rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect::<Vec<_>>()
     };
-    let mut tried = [Semicolon, Tab, Pipe, Comma, Gap, Blank].into_iter().map(|separator| (separator, rows(separator)));
-    let Some((separator, rows)) = tried.find(|(_, rows)| !rows.is_empty()) else {
+    let tried = [Ruled, Semicolon, Tab, Pipe, Comma, Gap, Blank];
+    tried.into_iter().map(|separator| (separator, rows(separator))).find(|(_, rows)| !rows.is_empty())
+}
+
+/// What is wrong with a text in which no row names a length.
+fn without_header(head: &str) -> ScenarioError {
+    use Separator::{Blank, Comma, Gap, Pipe, Ruled, Semicolon, Tab};
+    let Some((separator, rows)) = cells(head) else {
         return ScenarioError::whole(
             "there is no table here: expected a row that names its columns, such as name,arrival,length",
         );
     };
     let first = &rows[0];
     if !first.iter().any(is_number) {
-        return missing("length", first, &nearly("length", first).unwrap_or_default());
+        const SACCT: &str = "; sacct prints it with --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit";
+        let of_sacct = || first.iter().any(|cell| cell == "AllocCPUS").then(|| SACCT.to_owned());
+        return missing("length", first, &nearly("length", first).or_else(of_sacct).unwrap_or_default());
     }
     let between = match separator {
         Comma => ",",
         Semicolon => ";",
         Pipe => " | ",
         Tab => "\t",
-        Gap | Blank => "  ",
+        Ruled | Gap | Blank => "  ",
     };
     let line = first.position().map_or(1, |position| position.line() as u32);
     let names = names_for(&rows).join(between);
@@ -196,7 +248,7 @@ fn without_header(head: &str) -> ScenarioError {
 }
 
 fn is_number(cell: &str) -> bool {
-    Numerals::UNCLEAR.settled().time(cell, 1.0).is_ok()
+    Numerals::UNCLEAR.settled().is_time(cell)
 }
 
 /// What the columns of rows without a header most likely are.

@@ -1,0 +1,140 @@
+//! Clocks and dates as logs and spreadsheets write them: `8:00`, `4-01:02:03`, `2026-03-01T10:00:00+01:00`, `31.01.2026 9:30`,
+//! `1/31/2026 9:30 PM`, `31 Jan 2026`.
+//!
+//! A date without a zone is taken for UTC: a change to summer time is not seen.
+
+/// Seconds in a day.
+pub(super) const DAY: f64 = 86_400.0;
+/// Seconds in an hour.
+pub(super) const HOUR: f64 = 3_600.0;
+
+const MONTHS: [&str; 12] = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+
+/// What a table means by `03/01/2026`.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum DateOrder {
+    DayFirst,
+    MonthFirst,
+    /// The table does not tell.
+    Unclear,
+}
+
+/// Seconds in `1:02:03`, in `4-01:02:03` of Slurm and in `8:00 PM`. Of two numbers the first counts `first` seconds, an hour
+/// or a minute, unless days before them or a fraction behind them tell.
+pub(super) fn clock(cell: &str, first: f64) -> Option<f64> {
+    if !cell.contains(':') {
+        return None;
+    }
+    let digits = cell.trim_end_matches(|letter: char| letter.is_ascii_alphabetic() || letter.is_whitespace());
+    let half = cell[digits.len()..].trim().to_ascii_lowercase();
+    let (days, rest) = digits.split_once('-').unwrap_or(("", digits));
+    let whole = |part: &str| part.parse::<u32>().ok().map(f64::from);
+    let sixtieths = |part: &str| part.replace(',', ".").parse().ok().filter(|it: &f64| (0.0..=60.0).contains(it));
+    let (head, last) = rest.rsplit_once(':')?;
+    let seconds = match head.split_once(':') {
+        Some((hours, minutes)) => whole(hours)? * HOUR + whole(minutes)? * 60.0 + sixtieths(last)?,
+        None if last.len() < 2 => return None,
+        None if !days.is_empty() || !half.is_empty() => whole(head)? * HOUR + sixtieths(last)? * 60.0,
+        None if last.len() > 2 => whole(head)? * 60.0 + sixtieths(last)?,
+        None => whole(head)? * first + sixtieths(last)? * (first / 60.0),
+    };
+    let since_12 = if seconds >= 12.0 * HOUR { seconds - 12.0 * HOUR } else { seconds };
+    match half.as_str() {
+        "" if digits.contains('-') => Some(whole(days)? * DAY + seconds),
+        "" => Some(seconds),
+        "am" => Some(since_12),
+        "pm" => Some(since_12 + 12.0 * HOUR),
+        _ => None,
+    }
+}
+
+/// True for a clock of two whole numbers, which could be hours and minutes or minutes and seconds.
+pub(super) fn is_pair(cell: &str) -> bool {
+    clock(cell, HOUR) != clock(cell, 60.0)
+}
+
+/// A date with its time of day.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Date {
+    year: i64,
+    /// Month and day; where `is_ambiguous`, in the order in which they are written.
+    numbers: [i64; 2],
+    is_ambiguous: bool,
+    /// Since midnight in UTC.
+    seconds: f64,
+}
+
+impl Date {
+    pub fn read(cell: &str) -> Option<Self> {
+        if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count() < 2 {
+            return None;
+        }
+        let (day, seconds) = match cell.find(':') {
+            Some(colon) => {
+                let (day, _) = cell[..colon].rsplit_once(['T', ' '])?;
+                (day, time_of_day(&cell[day.len() + 1..])?)
+            }
+            None => (cell, 0.0),
+        };
+        let mut words = day.split(['-', '/', '.', ',', ' ']).filter(|word| !word.is_empty());
+        let parts = [words.next()?, words.next()?, words.next()?];
+        let number = |place: usize| parts[place].parse::<u16>().ok().map(i64::from);
+        let month = |place: usize| {
+            let name = parts[place].get(..3)?;
+            Some(MONTHS.iter().position(|month| month.eq_ignore_ascii_case(name))? as i64 + 1)
+        };
+        let (year, numbers, is_ambiguous) = match (month(0), month(1)) {
+            (None, named) if parts[0].len() == 4 => (number(0)?, [named.or(number(1))?, number(2)?], false),
+            (Some(month), _) => (number(2)?, [month, number(1)?], false),
+            (_, Some(month)) => (number(2)?, [month, number(0)?], false),
+            // Thousands may have a blank before them.
+            _ if day.trim_end_matches([',', ' ']).contains(' ') => return None,
+            _ if day.contains('.') => (number(2)?, [number(1)?, number(0)?], false),
+            _ => (number(2)?, [number(0)?, number(1)?], true),
+        };
+        let year = if parts[0].len() < 4 && parts[2].len() == 2 { 2_000 + year } else { year };
+        let date = Self { year, numbers, is_ambiguous, seconds };
+        let exists = date.since_1970(DateOrder::MonthFirst).or(date.since_1970(DateOrder::DayFirst)).is_some();
+        (exists && words.next().is_none()).then_some(date)
+    }
+
+    /// The order that this date proves, as `31/01/2026` does.
+    pub fn order(&self) -> DateOrder {
+        match self.numbers {
+            [13..=31, _] if self.is_ambiguous => DateOrder::DayFirst,
+            [_, 13..=31] if self.is_ambiguous => DateOrder::MonthFirst,
+            _ => DateOrder::Unclear,
+        }
+    }
+
+    /// The two numbers of which either may be the day.
+    pub fn ambiguous(&self) -> Option<[i64; 2]> {
+        self.is_ambiguous.then_some(self.numbers)
+    }
+
+    /// Seconds since 1970; `None` when there is no such day in that order, or the order would have to be known.
+    pub fn since_1970(&self, order: DateOrder) -> Option<f64> {
+        let [month, day] = match (self.is_ambiguous, order) {
+            (true, DateOrder::Unclear) => return None,
+            (true, DateOrder::DayFirst) => [self.numbers[1], self.numbers[0]],
+            _ => self.numbers,
+        };
+        if !(1970..=9_999).contains(&self.year) || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
+            return None;
+        }
+        // Years that begin in March end in their leap day.
+        let (year, month) = if month > 2 { (self.year, month - 3) } else { (self.year - 1, month + 9) };
+        let days = year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
+        Some(days as f64 * DAY + self.seconds)
+    }
+}
+
+/// Seconds since midnight in UTC of `10:00:00`, with `Z`, `UTC`, `+01:00`, `+0100` or `+01` behind it.
+fn time_of_day(text: &str) -> Option<f64> {
+    let text = text.trim_end_matches('Z').trim_end_matches("UTC").trim_end_matches("GMT").trim_end();
+    let Some(sign) = text.find(['+', '-']) else { return clock(text, HOUR) };
+    let zone = text[sign + 1..].replace(':', "");
+    let number = u32::from(zone.parse::<u16>().ok()?);
+    let ahead = 60.0 * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
+    Some(clock(text[..sign].trim_end(), HOUR)? - if text[sign..].starts_with('+') { ahead } else { -ahead })
+}

@@ -1,0 +1,176 @@
+//! What is said of a table: the rows that are passed over, and what is assumed of the others.
+
+use super::calendar;
+use super::columns::{Head, unused};
+use super::row::Row;
+use super::sheet::{Sheet, is_rule};
+use super::survey::{Epoch, Survey};
+use crate::hint::short;
+use crate::scenario::TaskSpec;
+use csv::StringRecord;
+
+/// What may be so of a job in a log.
+#[derive(Clone, Copy)]
+pub(super) enum Remark {
+    Unstarted,
+    Unmeasured,
+    Unfinished,
+    Component,
+    LoneStep,
+    Truncated,
+}
+
+/// What is said of the jobs with each [`Remark`].
+const REMARKS: [&str; 6] = [
+    "are left out: they never started",
+    "are left out: their submit time or run time is unknown",
+    "were still running: their length is the time so far",
+    "are components of heterogeneous jobs: each starts by itself",
+    "are steps whose job has no row: each counts as a job",
+    "have an id that is cut off, and may be steps: call sacct with -X or -P",
+];
+
+/// The notes of a table, with each row that is passed over up to a number.
+#[derive(Default)]
+pub(super) struct Notes {
+    all: Vec<String>,
+    skipped: usize,
+    /// Rows that are steps of jobs.
+    pub steps: usize,
+    remarks: [usize; REMARKS.len()],
+    /// The first clock of two numbers that is taken for hours and minutes.
+    pair: Option<String>,
+    has_unnamed: bool,
+    has_bare_lengths: bool,
+}
+
+impl Notes {
+    const SHOWN: usize = 10;
+
+    pub fn add(&mut self, note: impl Into<String>) {
+        self.all.push(note.into());
+    }
+
+    pub fn remark(&mut self, remark: Remark) {
+        self.remarks[remark as usize] += 1;
+    }
+
+    /// How many jobs are left out.
+    pub fn left_out(&self) -> usize {
+        self.remarks[Remark::Unstarted as usize] + self.remarks[Remark::Unmeasured as usize]
+    }
+
+    pub fn skipped(&mut self, row: &StringRecord) {
+        let cells: Vec<_> = row.iter().filter(|cell| !cell.is_empty()).collect();
+        let line = row.position().map_or(0, |position| position.line());
+        if !cells.is_empty() && !is_rule(row) {
+            self.skipped += 1;
+            if self.skipped <= Self::SHOWN {
+                self.add(format!("line {line} is no task: {:?}", short(&cells.join(" "))));
+            }
+        }
+    }
+
+    /// Tells which columns are not read, and which stand for others.
+    pub fn of_header(&mut self, sheet: &Sheet, survey: &Survey) {
+        let Sheet { header, columns, .. } = sheet;
+        for (place, head) in header.iter().enumerate().filter(|(_, head)| !head.is_empty()) {
+            if !columns.reads(place) && !survey.slurm.as_ref().is_some_and(|slurm| slurm.reads(place)) {
+                self.add(unused(head));
+            }
+        }
+        let head = |column: &str| columns.get(column).map(|(place, _)| short(&header[place]));
+        if let (None, Some(start), Some(end)) = (head("length"), head("start"), head("end")) {
+            self.add(format!("no column says how long tasks run: a length is the time from {start:?} to {end:?}"));
+        }
+        if let (None, Some(nodes)) = (head("cpu"), head("nodes")) {
+            self.add(format!("no column says how many processors a task holds: it holds as many as {nodes:?} says"));
+        }
+        if let Some(slurm) = &survey.slurm {
+            if slurm.has_cpu_time {
+                self.add("a length is the CPUTime of a job divided by its processors");
+            }
+            if columns.has("priority") {
+                self.add(
+                    "in Slurm the largest priority goes first: priorities are their ranks here, 0 for the largest",
+                );
+            }
+            if columns.has("start") && columns.get("start") == columns.get("arrival") {
+                self.add("no column says when jobs were submitted: each arrives when it started");
+            }
+        }
+    }
+
+    /// Takes in a row that is a task.
+    pub fn of_row(&mut self, row: &Row, header: &StringRecord) {
+        let is_unnamed = |(place, head): (usize, &str)| {
+            head.is_empty() && !row.columns.reads(place) && !row.record.get(place).unwrap_or("").is_empty()
+        };
+        self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
+        if self.pair.is_none() && row.survey.slurm.is_none() {
+            let bare = |column| row.text(column).filter(|_| row.columns.get(column).is_some_and(|(_, it)| it == 1.0));
+            let mut cells = ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(bare);
+            self.pair = cells.find(|cell| calendar::is_pair(cell)).map(short);
+        }
+        if row.survey.epoch != Epoch::Run && row.survey.slurm.is_none() {
+            let is_bare = row.text("length").is_some_and(|cell| row.survey.numerals.number(cell).is_ok());
+            self.has_bare_lengths |= is_bare;
+        }
+    }
+
+    /// Tells what is assumed of all tasks, and gives every note.
+    pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
+        if self.steps > 0 {
+            self.add(format!("{} rows are steps of jobs and are left out: a job includes its steps", self.steps));
+        }
+        let all = tasks.len() + self.left_out();
+        for (count, what) in self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0) {
+            self.add(format!("{count} of {all} jobs {what}"));
+        }
+        self.of_times(sheet, epoch);
+        // Books mean either; deadlines that no task could meet as instants are lengths of time.
+        let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|it| it.0 >= task.arrival.0 + task.work.0);
+        let is_plain = |(place, _): (usize, f64)| !sheet.header[place].to_lowercase().contains("rel");
+        if sheet.columns.get("deadline").is_some_and(is_plain)
+            && epoch == Epoch::Run
+            && tasks.iter().all(is_after_end)
+            && tasks.iter().any(|task| task.arrival.0 > 0)
+        {
+            self.add("a deadline counts from the arrival of its task: call the column \"absolute deadline\" if it counts from 0");
+        }
+        if self.has_unnamed {
+            self.add("a column without a name is not used");
+        }
+        if self.skipped > Self::SHOWN {
+            self.add(format!("{} more lines are no tasks", self.skipped - Self::SHOWN));
+        }
+        self.all
+    }
+
+    fn of_times(&mut self, sheet: &Sheet, epoch: Epoch) {
+        if let Some(pair) = self.pair.take() {
+            self.add(format!(
+                "{pair:?} is read as hours and minutes: write (mm:ss) behind the column's name for minutes and seconds"
+            ));
+        }
+        match epoch {
+            Epoch::Run => {}
+            Epoch::Calendar | Epoch::Serial => self.add("arrivals are dates: they count from the first one"),
+            Epoch::Unix(unit) => {
+                self.add(format!("arrivals are times since 1970 in {unit}: they count from the first one"))
+            }
+            Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
+            Epoch::Overnight => self.add("arrivals are times of day and pass midnight: they count from the first one"),
+        }
+        // Beside clocks a bare length is often minutes, and beside milliseconds it is often those.
+        let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Serial | Epoch::Unix("s"));
+        if let Some((place, 1.0)) = sheet.columns.get("length").filter(|_| self.has_bare_lengths && is_in_doubt)
+            && !Head::of(&sheet.header[place]).has_unit()
+        {
+            let head = short(&sheet.header[place]);
+            self.add(format!(
+                "the numbers of {head:?} are seconds: write another unit behind that name, such as (min) or (ms)"
+            ));
+        }
+    }
+}
