@@ -1,6 +1,6 @@
 //! What the command line takes, and how it ends: 0 when all went well, 1 for a bad file or an unmet claim, 2 for a
 //! call that makes no sense, 3 for the answer no about a cluster, a history or a promise, 4 for one that cannot be decided. A
-//! reader that goes away (`| head`) is no error.
+//! reader that goes away (`| head`) changes none of these.
 
 mod check;
 mod cluster;
@@ -157,10 +157,8 @@ pub fn main() -> ExitCode {
     };
     match done {
         Ok(code) => code,
-        Err(error) if output::reader_is_gone(&error) => ExitCode::SUCCESS,
         Err(error) => {
-            // When standard error is gone too, there is nobody left to tell.
-            let _ = writeln!(io::stderr(), "error: {error:#}");
+            output::say(format_args!("error: {error:#}"));
             ExitCode::FAILURE
         }
     }
@@ -178,17 +176,12 @@ impl Import {
             Foreign::Dependencies => Format::Dependencies,
         };
         let imported = input::import(format, &self.file)?;
-        for sentence in &imported.ignored {
-            writeln!(io::stderr(), "note: {sentence}")?;
-        }
+        imported.ignored.iter().for_each(output::note);
         let mut out = output::open(self.output.as_deref())?;
         let yaml = imported.scenario.to_yaml();
         if yaml.len() > TEXT_LIMIT {
             let (has, takes) = (yaml.len().div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
-            writeln!(
-                io::stderr(),
-                "note: the scenario has {has} MB, and is read up to {takes} MB: run the log itself"
-            )?;
+            output::note(format_args!("the scenario has {has} MB, and the playground reads up to {takes} MB"));
         }
         out.write_all(yaml.as_bytes())?;
         out.flush()?;

@@ -4,7 +4,6 @@ use super::{NO, UNKNOWN, input, output};
 use anyhow::{Context as _, Result};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
-use std::io::Write;
 use std::process::ExitCode;
 use switchyard::hint::hint;
 use switchyard::import;
@@ -90,12 +89,7 @@ pub fn check(options: &Options) -> Result<ExitCode> {
             output::json(&Report { consistency, verdict: &verdict, sentences: &sentences, history: &history })?
         }
     };
-    let mut out = output::open(None)?;
-    // The exit code is the answer, also for a reader that takes only the first line.
-    match writeln!(out, "{text}").and_then(|()| out.flush()).map_err(anyhow::Error::from) {
-        Err(error) if !output::reader_is_gone(&error) => return Err(error),
-        Ok(()) | Err(_) => {}
-    }
+    output::write(None, &(text + "\n"))?;
     Ok(match verdict.holds {
         Holds::Yes => ExitCode::SUCCESS,
         Holds::No => ExitCode::from(NO),

@@ -7,7 +7,7 @@ use anyhow::{Context as _, Result, ensure};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use std::fs;
-use std::io::{self, Read, Write};
+use std::io::{self, Read};
 use std::path::Path;
 use std::process::ExitCode;
 use switchyard::cluster::{self, Change, DUMP_LIMIT, File, LINK_PREFIX, Names, Snapshot};
@@ -91,7 +91,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     let mut files = Vec::new();
     options.files.iter().try_for_each(|source| gather(source, 0, &mut files))?;
     let snapshot = Snapshot::read(&files)?;
-    snapshot.notes().iter().try_for_each(|note| writeln!(io::stderr(), "note: {note}"))?;
+    snapshot.notes().iter().for_each(output::note);
     let format = options.format;
     let what_if =
         |change| snapshot.what_if(&change).map(|it| (format.write(&it, tables::what_if), it.setbacks.is_empty()));
@@ -122,11 +122,8 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         Some(Question::Repack) => (format.write(&snapshot.repack(), tables::repack), true),
         Some(Question::Anonymize) => (cluster::shared(&files, Names::Anonymous)?, true),
     };
-    let mut out = output::open(None)?;
-    match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
-        _ => Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(NO) }),
-    }
+    output::write(None, &text)?;
+    Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(NO) })
 }
 
 impl Format {

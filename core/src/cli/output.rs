@@ -1,10 +1,16 @@
-//! Where results go: a file or standard output.
+//! Where results go: a file or standard output. Notes go to standard error.
+//!
+//! A closed pipe (`| head`) is no error of a write: the rest is dropped, so that a command still comes to its exit code.
 
-use anyhow::{Context as _, Error, Result};
+use anyhow::{Context as _, Result};
 use serde::Serialize;
+use std::fmt::Display;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+
+static IS_PIPE_CLOSED: AtomicBool = AtomicBool::new(false);
 
 /// Opens a file to be written anew, or standard output. A regular file keeps its old content until `flush` is called, which
 /// therefore comes after the last write.
@@ -13,10 +19,48 @@ pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
         Some(file) if let Some(replacement) = Replacement::of(file) => Box::new(BufWriter::new(replacement)),
         Some(file) => {
             let created = File::create(file).with_context(|| format!("{} cannot be written", file.display()))?;
-            Box::new(BufWriter::new(created))
+            Box::new(BufWriter::new(Pipe(created)))
         }
-        None => Box::new(BufWriter::new(io::stdout().lock())),
+        None => Box::new(BufWriter::new(Pipe(io::stdout().lock()))),
     })
+}
+
+/// True once a result was dropped because its reader is gone.
+pub fn is_pipe_closed() -> bool {
+    IS_PIPE_CLOSED.load(Relaxed)
+}
+
+/// Writes a line to standard error. A failure is ignored, since it could only be told there.
+pub fn say(line: impl Display) {
+    let _ = writeln!(io::stderr(), "{line}");
+}
+
+/// Writes a note about an input to standard error.
+pub fn note(sentence: impl Display) {
+    say(format_args!("note: {sentence}"));
+}
+
+/// A stream that may be a pipe.
+struct Pipe<W>(W);
+
+impl<W: Write> Write for Pipe<W> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        unless_closed(self.0.write(bytes), bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        unless_closed(self.0.flush(), ())
+    }
+}
+
+fn unless_closed<T>(result: io::Result<T>, dropped: T) -> io::Result<T> {
+    match result {
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => {
+            IS_PIPE_CLOSED.store(true, Relaxed);
+            Ok(dropped)
+        }
+        result => result,
+    }
 }
 
 /// A file that is written beside its place and renamed by `flush`.
@@ -111,12 +155,6 @@ pub fn table<const N: usize>(head: [&str; N], rows: impl Iterator<Item = [String
         format!("{}\n", cells.join("  ").trim_end())
     };
     rows.iter().map(line).collect()
-}
-
-/// True when the error is that nobody reads any more.
-pub fn reader_is_gone(error: &Error) -> bool {
-    let io = error.chain().find_map(|cause| cause.downcast_ref::<io::Error>());
-    io.is_some_and(|error| error.kind() == io::ErrorKind::BrokenPipe)
 }
 
 /// JSON allows the control characters from U+007F on as they are, and a terminal obeys them.

@@ -65,9 +65,7 @@ const PARTS: u64 = 1_000;
 
 pub fn race(options: &Options) -> Result<ExitCode> {
     let found = input::scenario(&options.scenario, &options.overrides.pairs())?;
-    for note in &found.notes {
-        writeln!(io::stderr(), "note: {note}")?;
-    }
+    found.notes.iter().for_each(output::note);
     let scenario = found.scenario;
     let name = || input::name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;

@@ -11,7 +11,7 @@ use super::{lab, output, progress};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use drive::Run;
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::clock::Time;
@@ -84,8 +84,7 @@ enum Format {
 
 /// What the laboratory runs.
 fn experiment(options: &Options) -> Result<ExitCode> {
-    let is_alone = options.store.is_none() && options.watching.metrics.is_none() && options.stop_when.is_none();
-    ensure!(is_alone, "--store, --metrics and --stop-when are for scenarios of the scheduler");
+    ensure!(options.has_only_output(), "--store, --metrics and --stop-when are for scenarios of the scheduler");
     let subject = lab::open(&options.scenario, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
@@ -106,9 +105,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return experiment(options);
     }
     let mut found = input::scenario(&options.scenario, &options.overrides.pairs())?;
-    for note in &found.notes {
-        writeln!(io::stderr(), "note: {note}")?;
-    }
+    found.notes.iter().for_each(output::note);
     let world = World::new(&found.scenario).with_context(|| input::name(&options.scenario))?;
     let progress = match world.until() {
         Time::NEVER => progress::spinner(),
@@ -121,7 +118,9 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
     let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&found.scenario));
     let fingerprint = Fingerprint::default();
-    let mut run = Run { world, fingerprint, progress, shared: found.shared, stop, stopped: false, keeper, watch };
+    let is_only_output = found.scenario.expect.is_empty() && options.has_only_output();
+    let shared = found.shared;
+    let mut run = Run { world, fingerprint, progress, shared, stop, stopped: false, is_only_output, keeper, watch };
     match options.format {
         Format::Text | Format::Json | Format::Metrics | Format::EtcdTrace => run.finish(&mut (), |_, ()| Ok(()))?,
         Format::AlertRules => {
@@ -177,9 +176,12 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             // ShiViz passes over a line that no clock follows.
             writeln!(out, "{made_by}")?;
             if clocks.left_out() > 0 {
-                writeln!(io::stderr(), "note: the last {} events are left out: too many clocks", clocks.left_out())?;
+                output::note(format_args!("the last {} events are left out: too many clocks", clocks.left_out()));
             }
         }
+    }
+    if run.is_abandoned() {
+        return Ok(ExitCode::SUCCESS);
     }
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
@@ -188,7 +190,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
         let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = keeper.finish(&run.world, run.fingerprint, &end)?;
-        writeln!(io::stderr(), "kept as run {number} of {}", file.display())?;
+        output::say(format_args!("kept as run {number} of {}", file.display()));
     }
     match options.format {
         Format::Text => out.write_all(text().as_bytes())?,
@@ -209,17 +211,21 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     if let Some(sentence) = &run.stop {
         let (now, next) = (run.world.now(), run.world.next_seq().0);
         if !run.stopped {
-            writeln!(io::stderr(), "never: {}, until {now}", sentence.text())?;
+            output::say(format_args!("never: {}, until {now}", sentence.text()));
             return Ok(ExitCode::FAILURE);
         }
-        writeln!(io::stderr(), "stopped at {now}, after event #{}: {}", next.saturating_sub(1), sentence.text())?;
+        output::say(format_args!("stopped at {now}, after event #{}: {}", next.saturating_sub(1), sentence.text()));
         // Claims are about the end of a run.
         return Ok(ExitCode::SUCCESS);
     }
-    Ok(verdict(options, &report)?)
+    Ok(verdict(options, &report))
 }
 
 impl Options {
+    fn has_only_output(&self) -> bool {
+        self.store.is_none() && self.watching.metrics.is_none() && self.stop_when.is_none()
+    }
+
     fn keeper(&self, scenario: &Scenario) -> Result<Option<Keeper>> {
         let Some(file) = &self.store else { return Ok(None) };
         ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could keep");
@@ -241,11 +247,11 @@ fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
 }
 
 /// Whether every claim was met; those that were not are told where the text does not tell them.
-fn verdict(options: &Options, report: &Report) -> io::Result<ExitCode> {
+fn verdict(options: &Options, report: &Report) -> ExitCode {
     if options.format != Format::Text || options.output.is_some() {
         for claim in report.claims.iter().filter(|claim| !claim.is_met()) {
-            writeln!(io::stderr(), "unmet: {claim}")?;
+            output::say(format_args!("unmet: {claim}"));
         }
     }
-    Ok(if report.is_met() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+    if report.is_met() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }

@@ -18,7 +18,7 @@ use super::{output, store};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, ValueEnum};
 use plan::Sweep;
-use std::io::{self, Write};
+use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -131,7 +131,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let mut trials = Trials::load(&db, &sweep.design, &sweep.scenario).with_context(named)?;
     let threads = options.threads.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
     let ran = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(named)?;
-    writeln!(io::stderr(), "ran {ran} trials, kept in {}", file.display())?;
+    output::say(format_args!("ran {ran} trials, kept in {}", file.display()));
     if options.part.is_some() {
         // Claims are judged with the whole: to a cluster, a part that fails is one to be done again.
         return Ok(ExitCode::SUCCESS);
@@ -158,7 +158,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     match conclusion.first_unmet.filter(|_| !options.no_claims) {
         Some(first) => {
             let (count, first) = (conclusion.unmet, output::harmless(&first));
-            writeln!(io::stderr(), "unmet in {count} trials, first in {first}\nwith --no-claims that is no failure")?;
+            output::say(format_args!("unmet in {count} trials, first in {first}\nwith --no-claims that is no failure"));
             Ok(ExitCode::FAILURE)
         }
         None => Ok(ExitCode::SUCCESS),

@@ -1,12 +1,12 @@
 //! Drives a world to its end, with pauses for all that follows it: the progress bar, the database, the metrics.
 
 use crate::cli::input::Shared;
-use crate::cli::progress;
 use crate::cli::store::Keeper;
 use crate::cli::watch::Watch;
+use crate::cli::{output, progress};
 use anyhow::Result;
 use indicatif::ProgressBar;
-use std::io::{self, Write as _};
+use std::io;
 use switchyard::clock::Time;
 use switchyard::predicate::{Happened, Predicate};
 use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
@@ -23,6 +23,8 @@ pub struct Run {
     /// What ends the run early, and whether it did.
     pub stop: Option<Predicate>,
     pub stopped: bool,
+    /// True when only its output depends on the rest of the run: then it stops with the reader of that.
+    pub is_only_output: bool,
     pub keeper: Option<Keeper>,
     pub watch: Watch,
 }
@@ -39,15 +41,19 @@ impl Run {
             if !self.stopped && self.fingerprint.value() != hash {
                 let departure = link.open().ok().and_then(|(_, departure)| departure);
                 let since = departure.map(|departure| format!(": {departure}")).unwrap_or_default();
-                self.progress.suspend(|| {
-                    writeln!(io::stderr(), "note: this version runs the shared scenario differently{since}")
-                })?;
+                self.progress
+                    .suspend(|| output::note(format_args!("this version runs the shared scenario differently{since}")));
             }
         }
         self.go_watched(Time::NEVER, sink, &mut pause)?;
         self.watch.finish(&self.world);
         self.progress.finish_and_clear();
         Ok(())
+    }
+
+    /// True when nothing that the run could still do would be seen.
+    pub fn is_abandoned(&self) -> bool {
+        self.is_only_output && output::is_pipe_closed()
     }
 
     fn show_progress(&self) {
@@ -93,8 +99,13 @@ impl Run {
             }
         }
         while !self.stopped {
-            let arrived = self.advance(to, STEPS, sink)?;
+            // Formatting an event costs many times as much as simulating it.
+            let arrived = match output::is_pipe_closed() {
+                true => self.advance(to, STEPS, &mut ())?,
+                false => self.advance(to, STEPS, sink)?,
+            };
             pause(&self.world, sink)?;
+            self.stopped = self.is_abandoned();
             self.show_progress();
             if arrived {
                 return Ok(());

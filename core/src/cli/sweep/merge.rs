@@ -6,7 +6,6 @@ use crate::cli::{output, store};
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
 use rusqlite::Connection;
-use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -39,7 +38,7 @@ pub(super) fn join(db: &mut Connection, file: &Path) -> Result<()> {
     let part = store::open(file)?;
     let mut joined = || -> Result<()> {
         if part.query_row("SELECT count(*) > 0 FROM runs", [], |row| row.get(0))? {
-            writeln!(io::stderr(), "note: the single runs of {} stay there: only sweeps are merged", file.display())?;
+            output::note(format_args!("the single runs of {} stay there: only sweeps are merged", file.display()));
         }
         for (number, mut design, scenario) in trials::sweeps(&part)? {
             let (theirs, key) = (Trials::read(&part, number, &design)?, design.key(&scenario));

@@ -6,11 +6,11 @@ use super::conclusion::Looks;
 use super::plan::Sweep;
 use super::trials::Trials;
 use super::{Options, merge};
+use crate::cli::output;
 use anyhow::{Context as _, Result, ensure};
 use rusqlite::Connection;
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::{self, Write as _};
 use std::path::Path;
 use std::process::Command;
 
@@ -23,7 +23,7 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
         let queued =
             call(Command::new("squeue").args(["--noheader", "--array", "--format=%i", "--me", "--name", &name]))?;
         if !queued.is_empty() {
-            writeln!(io::stderr(), "{} parts of {name} wait or run: call this again later", queued.lines().count())?;
+            output::say(format_args!("{} parts of {name} wait or run: call this again later", queued.lines().count()));
             return Ok(false);
         }
         for entry in fs::read_dir(&folder)? {
@@ -45,10 +45,10 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
     let file = folder.join("array.sh");
     fs::write(&file, script(&name, &array, options.parts, &folder)?)?;
     if options.dry_run {
-        writeln!(io::stderr(), "wrote {}", file.display())?;
+        output::say(format_args!("wrote {}", file.display()));
     } else {
         let job = call(Command::new("sbatch").arg("--parsable").arg(&file).current_dir(&folder))?;
-        writeln!(io::stderr(), "submitted parts {array} as job {job}: call this again when it has ended")?;
+        output::say(format_args!("submitted parts {array} as job {job}: call this again when it has ended"));
     }
     Ok(false)
 }

@@ -3,6 +3,7 @@
 //! It answers one request on each connection, with one text, to anyone who can reach the address.
 
 use super::Options;
+use crate::cli::output;
 use crate::cli::wall::Stopwatch;
 use anyhow::{Context as _, Result};
 use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
@@ -40,7 +41,7 @@ impl Live {
                 }
             })?;
         }
-        writeln!(io::stderr(), "serving http://{}/metrics", listener.local_addr()?)?;
+        output::say(format_args!("serving http://{}/metrics", listener.local_addr()?));
         let linger = Duration::from_micros(options.linger.0);
         Ok(Self { latest, clock: Stopwatch::start(), speed: options.speed, linger, looks: 0 })
     }
