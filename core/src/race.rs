@@ -27,7 +27,8 @@ pub use figure::{Better, FIGURES, Figure, Unit, best};
 pub use frontier::frontier;
 pub use load::{at_load, load};
 pub use setting::{
-    Axis, LANES, Lane, Refused, SEEDS, Setting, axis, lanes, of_link, of_policies, of_protocols, product, setting,
+    Axis, LANES, Lane, Refused, SEEDS, Setting, axis, full_path, lanes, of_link, of_policies, of_protocols, product,
+    setting,
 };
 pub use sweep::{Cell, Crossing, Curves, MEASURES, Measure, POINTS, Point, Sweep, loads, loads_between};
 pub use table::{FirstDifference, Paired, Row, Table};

@@ -75,14 +75,14 @@ pub struct Overrides {
     /// When the run ends, such as 90s or 2h
     #[arg(long)]
     until: Option<String>,
-    /// Override a value: policies.queue=sjf, nodes.0.count=4, ...
+    /// Override a value: queue=sjf (short for policies.queue=sjf), nodes.0.count=4, ...
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = assignment)]
     sets: Vec<(String, String)>,
 }
 
 fn assignment(text: &str) -> Result<(String, String), String> {
     match text.split_once('=') {
-        Some((path, value)) => Ok((path.trim().to_owned(), value.to_owned())),
+        Some((path, value)) => Ok((race::full_path(path.trim()), value.to_owned())),
         None => Err("expected path=value, such as policies.queue=sjf".to_owned()),
     }
 }

@@ -352,14 +352,18 @@ fn named(sets: Vec<(String, String)>) -> Setting {
         }
     };
     let names: Vec<_> = sets.iter().map(name).collect();
-    let whole =
-        |(path, value): (String, String)| match POLICIES.contains(&path.split(['.', '[']).next().unwrap_or(&path)) {
-            true => (format!("policies.{path}"), value),
-            false => (path, value),
-        };
     Setting {
         name: if names.is_empty() { AS_IS.to_owned() } else { names.join(" ") },
-        sets: sets.into_iter().map(whole).collect(),
+        sets: sets.into_iter().map(|(path, value)| (full_path(&path), value)).collect(),
+    }
+}
+
+/// The path as a scenario has it: `policies.queue` for `queue`. One that begins with no policy stays as it is.
+#[must_use]
+pub fn full_path(path: &str) -> String {
+    match POLICIES.contains(&path.split(['.', '[']).next().unwrap_or(path)) {
+        true => format!("policies.{path}"),
+        false => path.to_owned(),
     }
 }
 
