@@ -132,7 +132,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         Format::Openmetrics => {
             run.watch.keep_history(&options.watching);
             run.finish(&mut (), |_, ()| Ok(()))?;
-            run.watch.write_history(options.watching.epoch(run.world.now()), &mut out)?;
+            run.watch.write_history(options.watching.backfill_epoch(run.world.now()), &mut out)?;
         }
         Format::Otlp => {
             let mut traces = Traces::default();

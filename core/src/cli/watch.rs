@@ -19,6 +19,9 @@ use switchyard::world::World;
 
 /// Timestamps in nanoseconds have to fit 63 bits: the year 2200.
 const START_MAX: u64 = 7_258_118_400;
+/// How long ago backfilled samples end. Prometheus drops the samples of its head block, up to 3 hours, that are older than the
+/// end of its newest block on disk. The fourth hour is for a server that was stopped meanwhile.
+const BACKFILL_AGE_SECONDS: u64 = 4 * 3_600;
 
 #[derive(Args)]
 #[group(id = "watching")]
@@ -36,7 +39,8 @@ pub struct Options {
     /// For openmetrics: simulated time between samples. It doubles whenever a run has too many
     #[arg(long, value_name = "TIME", default_value = "1s", value_parser = interval)]
     every: Duration,
-    /// For openmetrics and otlp: when the run begins, in seconds since 1970. Without it, the run ends now
+    /// For openmetrics and otlp: when the run begins, in seconds since 1970. Without it, traces end now, and
+    /// metrics 4 hours ago: newer ones would make Prometheus drop its own recent samples
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(..=START_MAX))]
     start: Option<u64>,
 }
@@ -53,9 +57,18 @@ fn interval(text: &str) -> Result<Duration, String> {
 }
 
 impl Options {
-    /// Microseconds since 1970 at the start of a run that ends at `end`.
+    /// Microseconds since 1970 at the start of the traces of a run that ends at `end`.
     pub fn epoch(&self, end: Time) -> u64 {
-        1_000_000 * self.start.unwrap_or_else(|| wall::seconds_since_1970().saturating_sub(end.0.div_ceil(1_000_000)))
+        self.epoch_before(wall::seconds_since_1970(), end)
+    }
+
+    /// The same for its metrics.
+    pub fn backfill_epoch(&self, end: Time) -> u64 {
+        self.epoch_before(wall::seconds_since_1970().saturating_sub(BACKFILL_AGE_SECONDS), end)
+    }
+
+    fn epoch_before(&self, seconds_since_1970: u64, end: Time) -> u64 {
+        1_000_000 * self.start.unwrap_or(seconds_since_1970.saturating_sub(end.0.div_ceil(1_000_000)))
     }
 }
 

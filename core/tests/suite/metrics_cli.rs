@@ -70,6 +70,8 @@ fn promtool(folder: &Folder, words: &str, input: &str) {
 
 struct Prometheus {
     address: String,
+    /// The moment that queries are about, in seconds since 1970; empty for the present.
+    time: String,
     _process: Running,
 }
 
@@ -81,13 +83,13 @@ impl Prometheus {
         command.args(["--config.file=prometheus.yml", "--storage.tsdb.path=data", "--web.listen-address", &address]);
         let process = Running(command.current_dir(&folder.0).stderr(Stdio::null()).spawn().unwrap());
         eventually("Prometheus", || get(&address, "/-/ready").is_some_and(|(head, _)| head.contains(" 200 ")));
-        Self { address, _process: process }
+        Self { address, time: String::new(), _process: process }
     }
 
     /// The values of a query, but for NaN.
     fn ask(&self, query: &str) -> Vec<f64> {
         let query: String = query.bytes().map(|byte| format!("%{byte:02x}")).collect();
-        let (_, body) = get(&self.address, &format!("/api/v1/query?query={query}")).unwrap();
+        let (_, body) = get(&self.address, &format!("/api/v1/query?query={query}&time={}", self.time)).unwrap();
         let answer: Value = serde_json::from_str(&body).unwrap();
         let series = answer["data"]["result"].as_array().unwrap_or_else(|| panic!("{body}"));
         series
@@ -126,7 +128,20 @@ fn prometheus_takes_a_backfilled_run_and_its_rules() {
     promtool(&folder, "check rules rules.yml", "rules.yml");
     folder.ok("run watched.yaml --format openmetrics -o run.om");
     promtool(&folder, "tsdb create-blocks-from openmetrics run.om data", "run.om");
-    Prometheus::start(&folder, "{}").agrees_with(&folder);
+    let time = last_timestamp(&folder.read("run.om")).to_string();
+    Prometheus { time, ..Prometheus::start(&folder, "{}") }.agrees_with(&folder);
+}
+
+fn last_timestamp(openmetrics: &str) -> f64 {
+    let samples = openmetrics.lines().filter(|line| !line.starts_with('#'));
+    samples.map(|line| line.rsplit(' ').next().unwrap().parse().unwrap()).fold(0.0, f64::max)
+}
+
+#[test]
+fn backfilled_samples_end_before_the_head_block_of_prometheus() {
+    let last = last_timestamp(&watched("age").ok("run watched.yaml --format openmetrics"));
+    let hours = (std::time::UNIX_EPOCH.elapsed().unwrap().as_secs_f64() - last) / 3_600.0;
+    assert!((4.0..4.1).contains(&hours), "{hours}");
 }
 
 #[test]
