@@ -14,6 +14,7 @@ mod incoming;
 pub(crate) mod kubernetes;
 mod placed;
 pub(crate) mod quantity;
+mod several;
 mod swf;
 pub mod table;
 pub(crate) mod tree;
@@ -23,6 +24,7 @@ use crate::scenario::{Scenario, ScenarioError, TEXT_LIMIT, mended, unfenced, yam
 use std::borrow::Cow;
 
 pub use incoming::Incoming;
+pub use several::open_several;
 
 /// What was read from a file.
 #[derive(Clone, Debug, PartialEq)]

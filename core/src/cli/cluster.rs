@@ -12,9 +12,6 @@ use std::path::Path;
 use std::process::ExitCode;
 use switchyard::cluster::{self, Change, DUMP_LIMIT, File, LINK_PREFIX, Names, Snapshot};
 
-/// How deep folders are searched: links may lead in circles.
-const DEPTH_MAX: usize = 6;
-
 const HELP: &str = "\
 Examples:
   kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc -A -o yaml > dump.yaml
@@ -89,7 +86,9 @@ struct Nodes {
 
 pub fn cluster(options: &Options) -> Result<ExitCode> {
     let mut files = Vec::new();
-    options.files.iter().try_for_each(|source| gather(source, 0, &mut files))?;
+    for source in &options.files {
+        input::files(source)?.iter().try_for_each(|source| add(source, &mut files))?;
+    }
     let snapshot = Snapshot::read(&files)?;
     snapshot.notes().iter().for_each(output::note);
     let format = options.format;
@@ -136,25 +135,9 @@ impl Format {
     }
 }
 
-fn gather(source: &str, depth: usize, files: &mut Vec<File>) -> Result<()> {
-    let path = Path::new(source);
-    if path.is_dir() {
-        let entries = fs::read_dir(path)
-            .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>());
-        let mut entries = entries.with_context(|| format!("{source} cannot be read"))?;
-        entries.sort();
-        for entry in entries {
-            let name = entry.file_name().unwrap_or_default().to_string_lossy();
-            if !name.starts_with('.')
-                && if entry.is_dir() { depth < DEPTH_MAX } else { cluster::is_manifest_name(&name) }
-            {
-                gather(&entry.to_string_lossy(), depth + 1, files)?;
-            }
-        }
-        return Ok(());
-    }
+fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
     files.push(match source {
-        _ if path.exists() => file(source)?,
+        _ if Path::new(source).exists() => file(source)?,
         "example" => File { name: source.to_owned(), bytes: cluster::EXAMPLE.into() },
         _ if source.rsplit('#').next().is_some_and(|it| it.starts_with(LINK_PREFIX)) => cluster::from_link(source)?,
         _ => file(source)?,

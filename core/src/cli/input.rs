@@ -1,5 +1,9 @@
 //! Reading files and standard input, and finding the scenario that a person named.
 
+mod several;
+
+pub use several::files;
+
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
 use std::fs::{self, File};
@@ -126,7 +130,16 @@ impl Found {
     }
 }
 
-/// The scenario of a link, of standard input (`-`), of a file with a link or of any known format, or of those built in.
+/// The scenario of one source, or of several files and folders together.
+pub fn scenario_of_all(sources: &[String], sets: &[(&str, &str)]) -> Result<Found> {
+    match sources {
+        [source] => scenario(source, sets),
+        _ => Found::imported(several::import(sources)?, sets),
+    }
+}
+
+/// The scenario of a link, of standard input (`-`), of a file with a link or of any known format, of a folder, or of those
+/// built in.
 pub fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     if link::is_link(source) || source.starts_with('#') {
         return shared(source, sets);
@@ -140,6 +153,9 @@ pub fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
         let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
         let hint = switchyard::hint::hint(source, &keys);
         bail!("there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario");
+    }
+    if several::is_folder(source) {
+        return folder(source, sets);
     }
     let incoming = open(source)?;
     if let Some(format) = incoming.log(None, source) {
@@ -160,6 +176,15 @@ pub fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     let imported =
         import::open_beside(None, source, &bytes, &|path| beside(source, path)).with_context(|| name(source))?;
     Found::imported(imported, sets)
+}
+
+fn folder(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+    let Some(file) = several::main_file(source)? else {
+        return Found::imported(several::import(&[source.to_owned()])?, sets);
+    };
+    let mut found = scenario(&file, sets)?;
+    found.notes.insert(0, format!("of the folder, {file} is run"));
+    Ok(found)
 }
 
 /// The run of a link, its inputs written into the script.

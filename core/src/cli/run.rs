@@ -31,8 +31,10 @@ use switchyard::world::World;
 #[derive(Args)]
 pub struct Options {
     /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input, the key of a built-in
-    /// scenario or experiment, or a shared link
-    scenario: String,
+    /// scenario or experiment, or a shared link. Or a folder or several files: Kubernetes manifests, or Compose files of which
+    /// the later override the earlier
+    #[arg(required = true, value_name = "SCENARIO")]
+    sources: Vec<String>,
     #[command(flatten)]
     overrides: Overrides,
     /// Stop as soon as this holds, such as 'two leaders', 'queue of w3 > 10' or 'on leader change'
@@ -83,13 +85,13 @@ enum Format {
 }
 
 /// What the laboratory runs.
-fn experiment(options: &Options) -> Result<ExitCode> {
+fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
     ensure!(options.has_only_output(), "--store, --metrics and --stop-when are for scenarios of the scheduler");
-    let subject = lab::open(&options.scenario, &options.overrides.pairs())?;
+    let subject = lab::open(source, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
         Format::Text | Format::Json => {
-            let made_by = MadeBy::new(&options.scenario, &options.overrides, None);
+            let made_by = MadeBy::new(source, &options.overrides, None);
             lab::tell(&subject, &made_by, options.format == Format::Json, file)
         }
         Format::EtcdTrace => {
@@ -101,22 +103,23 @@ fn experiment(options: &Options) -> Result<ExitCode> {
 }
 
 pub fn run(options: &Options) -> Result<ExitCode> {
-    if options.format == Format::EtcdTrace || lab::is_experiment(&options.scenario) {
-        return experiment(options);
+    let source = &options.sources.join(" ");
+    if options.format == Format::EtcdTrace || (options.sources.len() == 1 && lab::is_experiment(source)) {
+        return experiment(options, source);
     }
-    let mut found = input::scenario(&options.scenario, &options.overrides.pairs())?;
+    let mut found = input::scenario_of_all(&options.sources, &options.overrides.pairs())?;
     found.notes.iter().for_each(output::note);
-    let world = World::new(&found.scenario).with_context(|| input::name(&options.scenario))?;
+    let world = World::new(&found.scenario).with_context(|| input::name(source))?;
     let progress = match world.until() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
     };
     let stop = options.stop_when.as_deref().map(|text| sentence(text, &found.scenario)).transpose()?;
     let mut out = output::open(options.output.as_deref())?;
-    let watch = Watch::new(&options.watching, &found.scenario, &options.scenario, &world)?;
-    let keeper = options.keeper(&found.scenario)?;
+    let watch = Watch::new(&options.watching, &found.scenario, source, &world)?;
+    let keeper = options.keeper(source, &found.scenario)?;
     found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
-    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&found.scenario));
+    let made_by = MadeBy::new(source, &options.overrides, Some(&found.scenario));
     let fingerprint = Fingerprint::default();
     let is_only_output = found.scenario.expect.is_empty() && options.has_only_output();
     let shared = found.shared;
@@ -226,14 +229,13 @@ impl Options {
         self.store.is_none() && self.watching.metrics.is_none() && self.stop_when.is_none()
     }
 
-    fn keeper(&self, scenario: &Scenario) -> Result<Option<Keeper>> {
+    fn keeper(&self, source: &str, scenario: &Scenario) -> Result<Option<Keeper>> {
         let Some(file) = &self.store else { return Ok(None) };
         ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could keep");
         let is_same = |other: &PathBuf| output::is_same(other, file);
         ensure!(!self.output.as_ref().is_some_and(is_same), "--output would replace the database of --store");
         let overrides = &self.overrides.pairs();
-        Keeper::begin(file, &Origin { source: &self.scenario, overrides, scenario, all_events: self.all_events })
-            .map(Some)
+        Keeper::begin(file, &Origin { source, overrides, scenario, all_events: self.all_events }).map(Some)
     }
 }
 

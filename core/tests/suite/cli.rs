@@ -308,7 +308,7 @@ fn bad_input_is_refused_with_its_place() {
 #[test]
 fn what_is_not_there_is_named() {
     assert!(bad(&["run", "playgroud"], b"", 1).contains("(did you mean \"playground\"?)"));
-    assert!(bad(&["run", env!("CARGO_TARGET_TMPDIR")], b"", 1).contains(" is a directory: expected a file"));
+    assert!(bad(&["check", env!("CARGO_TARGET_TMPDIR")], b"", 1).contains(" is a directory: expected a file"));
     assert!(bad(&["import", "swf", "/no/such/file"], b"", 1).starts_with("error: /no/such/file cannot be opened: "));
     bad(&["frobnicate"], b"", 2);
 }
