@@ -9,6 +9,7 @@ mod lab;
 mod list;
 mod made_by;
 mod manual;
+mod memory;
 mod output;
 mod progress;
 mod race;
@@ -37,6 +38,9 @@ const UNKNOWN: u8 = 4;
 struct Cli {
     #[command(subcommand)]
     command: Command,
+    /// The most memory that a run may take beyond what its input needs. The limits on logs and scenarios grow with it
+    #[arg(long, global = true, value_name = "SIZE", default_value_t = memory::DEFAULT, help_heading = "Limits")]
+    max_memory: memory::Size,
 }
 
 #[derive(Subcommand)]
@@ -133,7 +137,11 @@ enum Foreign {
 
 pub fn main() -> ExitCode {
     // Clap ends the program by itself for --help, --version and calls that make no sense.
-    let Cli { command } = Cli::parse();
+    let Cli { command, max_memory } = Cli::parse();
+    memory::limit_to(max_memory);
+    if command.has_own_bounds() {
+        memory::allow(u64::MAX);
+    }
     let done = match command {
         Command::Run(options) => run::run(&options),
         Command::Race(options) => race::race(&options),
@@ -161,6 +169,13 @@ pub fn main() -> ExitCode {
             output::say(format_args!("error: {error:#}"));
             ExitCode::FAILURE
         }
+    }
+}
+
+impl Command {
+    /// True where `--states`, `--effort` or the size of a database say how much memory is wanted.
+    fn has_own_bounds(&self) -> bool {
+        matches!(self, Self::Explore(_) | Self::Check(_) | Self::Show(_) | Self::Merge(_))
     }
 }
 

@@ -23,7 +23,7 @@ mod wfcommons;
 use crate::scenario::{Scenario, ScenarioError, TEXT_LIMIT, mended, unfenced, yaml};
 use std::borrow::Cow;
 
-pub use incoming::Incoming;
+pub use incoming::{Incoming, open_long_scenario};
 pub use several::open_several;
 
 /// What was read from a file.

@@ -2,7 +2,7 @@
 
 mod tables;
 
-use super::{NO, input, output};
+use super::{NO, input, memory, output};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
@@ -85,6 +85,8 @@ struct Nodes {
 }
 
 pub fn cluster(options: &Options) -> Result<ExitCode> {
+    // A dump as it was read, its text, and its trees.
+    memory::allow(4 * DUMP_LIMIT as u64);
     let mut files = Vec::new();
     for source in &options.files {
         input::files(source)?.iter().try_for_each(|source| add(source, &mut files))?;

@@ -1,9 +1,11 @@
 //! Reading files and standard input, and finding the scenario that a person named.
 
+mod bounds;
 mod several;
 
 pub use several::files;
 
+use super::memory;
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
 use std::fs::{self, File};
@@ -53,10 +55,17 @@ pub fn bytes(file: &str) -> Result<Vec<u8>> {
 pub fn import(format: Format, file: &str) -> Result<Imported> {
     let incoming = open(file)?;
     let imported = match incoming.log(Some(format), file) {
-        Some(format) => import::open_log(format, file, incoming),
+        Some(format) => return log(format, file, incoming),
         None => import::open_beside(Some(format), file, &whole(file, incoming)?, &|path| beside(file, path)),
     };
     imported.with_context(|| name(file))
+}
+
+fn log(format: Format, file: &str, incoming: Incoming) -> Result<Imported> {
+    let incoming = bounds::log(incoming).with_context(|| name(file))?;
+    let imported = import::open_log(format, file, incoming).with_context(|| name(file))?;
+    memory::allow_tasks(&imported.scenario);
+    Ok(imported)
 }
 
 /// A file that `file` names, by its path from there; nothing for standard input.
@@ -125,6 +134,11 @@ impl Found {
         Self { scenario, notes: Vec::new(), shared: None, lanes: Vec::new() }
     }
 
+    fn parsed(scenario: Scenario) -> Self {
+        memory::allow_tasks(&scenario);
+        Self::of(scenario)
+    }
+
     fn imported(Imported { scenario, ignored }: Imported, sets: &[(&str, &str)]) -> Result<Self> {
         Ok(Self { notes: ignored, ..Self::of(with_sets(scenario, sets)?) })
     }
@@ -157,21 +171,31 @@ pub fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     if several::is_folder(source) {
         return folder(source, sets);
     }
+    file(source, sets)
+}
+
+fn file(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     let incoming = open(source)?;
-    if let Some(format) = incoming.log(None, source) {
-        let imported = import::open_log(format, source, incoming).with_context(|| name(source))?;
-        return Found::imported(imported, sets);
+    // The notes of a stored scenario may quote the header of a table, so its content must not decide on its format.
+    let is_written = incoming.is_written_scenario();
+    let called = if is_written && source == "-" { ".yaml" } else { source };
+    let bytes = match incoming.log(None, called) {
+        Some(format) => return Found::imported(log(format, source, incoming)?, sets),
+        None if is_written => bounds::scenario(incoming).with_context(|| name(source))?,
+        None => whole(source, incoming)?,
+    };
+    if bytes.len() > TEXT_LIMIT {
+        return Ok(Found::parsed(import::open_long_scenario(&bytes, sets).with_context(|| name(source))?));
     }
-    let bytes = whole(source, incoming)?;
     let text = import::text(&bytes).with_context(|| name(source))?;
     if link::is_link(text.trim()) {
         // A run that was saved as a file.
         return shared(text.trim(), sets).with_context(|| name(source));
     }
-    if import::format_of(source, &text) == Some(Format::Scenario) {
+    if import::format_of(called, &text) == Some(Format::Scenario) {
         // Read with the overrides, so that errors in it keep their lines.
         let scenario = Scenario::parse_with(&text, sets).with_context(|| name(source))?;
-        return Ok(Found::of(scenario));
+        return Ok(Found::parsed(scenario));
     }
     let imported =
         import::open_beside(None, source, &bytes, &|path| beside(source, path)).with_context(|| name(source))?;

@@ -11,7 +11,7 @@ pub use futures::Futures;
 pub use hunt::Hunt;
 
 use super::input::{self, Overrides};
-use super::output;
+use super::{memory, output};
 use anyhow::{Context as _, Error, Result, bail};
 use clap::Args;
 use serde::Serialize;
@@ -67,7 +67,9 @@ pub fn is_experiment(source: &str) -> bool {
 }
 
 fn threads(asked: Option<NonZero<usize>>) -> usize {
-    asked.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZero::get).min(64)
+    let threads = asked.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZero::get).min(64);
+    memory::allow_threads(threads);
+    threads
 }
 
 /// `data` as JSON, or `lines` without the control characters that a terminal would obey.

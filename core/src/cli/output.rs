@@ -8,9 +8,12 @@ use std::fmt::Display;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
 static IS_PIPE_CLOSED: AtomicBool = AtomicBool::new(false);
+/// Where the latest [`Replacement`] was begun.
+static UNFINISHED: Mutex<Option<PathBuf>> = Mutex::new(None);
 
 /// Opens a file to be written anew, or standard output. A regular file keeps its old content until `flush` is called, which
 /// therefore comes after the last write.
@@ -84,6 +87,9 @@ impl Replacement {
         let mut beside = place.as_os_str().to_owned();
         beside.push(format!(".{}.tmp", std::process::id()));
         let file = File::create_new(&beside).ok()?;
+        if let Ok(mut unfinished) = UNFINISHED.lock() {
+            *unfinished = Some(beside.clone().into());
+        }
         let replacement = Self { file, beside: Some(beside.into()), place: place.to_owned(), is_damaged: false };
         old.map_or(Ok(()), |old| replacement.file.set_permissions(old.permissions())).ok()?;
         Some(replacement)
@@ -117,6 +123,13 @@ impl Drop for Replacement {
             // The error that led here is the one to tell.
             let _ = fs::remove_file(beside);
         }
+    }
+}
+
+/// Removes the temporary file of an output, for an end of the program at which no destructor runs.
+pub fn remove_unfinished() {
+    if let Ok(Some(file)) = UNFINISHED.try_lock().as_deref() {
+        let _ = fs::remove_file(file);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::input::{self, Overrides};
 use super::made_by::MadeBy;
-use super::{output, progress};
+use super::{memory, output, progress};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, ValueEnum};
@@ -64,6 +64,8 @@ fn loads(text: &str) -> Result<Loads, String> {
 const PARTS: u64 = 1_000;
 
 pub fn race(options: &Options) -> Result<ExitCode> {
+    let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
+    memory::allow_threads(std::thread::available_parallelism().map_or(1, usize::from).min(runs));
     let found = input::scenario(&options.scenario, &options.overrides.pairs())?;
     found.notes.iter().for_each(output::note);
     let scenario = found.scenario;

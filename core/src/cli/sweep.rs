@@ -14,7 +14,7 @@ mod trials;
 mod work;
 
 use super::made_by::MadeBy;
-use super::{output, store};
+use super::{memory, output, store};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, ValueEnum};
 use plan::Sweep;
@@ -114,6 +114,8 @@ fn part(text: &str) -> Result<Part, String> {
 }
 
 pub fn sweep(options: &Options) -> Result<ExitCode> {
+    let threads = options.threads.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
+    memory::allow_threads(threads);
     let sweep = Sweep::read(&options.plan)?;
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {
         output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
@@ -129,7 +131,6 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let mut trials = Trials::load(&db, &sweep.design, &sweep.scenario).with_context(named)?;
-    let threads = options.threads.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
     let ran = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(named)?;
     output::say(format_args!("ran {ran} trials, kept in {}", file.display()));
     if options.part.is_some() {

@@ -6,7 +6,10 @@ use miniz_oxide::inflate::stream::{InflateState, inflate};
 use miniz_oxide::{DataFormat, MZError, MZFlush, MZStatus};
 use std::io::{self, BufRead, Read};
 
-static CRC32: Crc<u32, Table<1>> = Crc::<u32, Table<1>>::new(&CRC_32_ISO_HDLC);
+/// Slicing by 16 is several times as fast, and its tables would add 15 kB to the page.
+type Tables = Table<{ if cfg!(target_arch = "wasm32") { 1 } else { 16 } }>;
+
+static CRC32: Crc<u32, Tables> = Crc::<u32, Tables>::new(&CRC_32_ISO_HDLC);
 
 /// What every file of this kind begins with.
 pub(super) const MAGIC: [u8; 2] = [0x1f, 0x8b];
@@ -26,7 +29,7 @@ pub(super) struct Unpacked<R> {
 
 struct Member {
     state: Box<InflateState>,
-    checksum: Digest<'static, u32, Table<1>>,
+    checksum: Digest<'static, u32, Tables>,
     length: u32,
 }
 

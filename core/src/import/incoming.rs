@@ -4,7 +4,7 @@
 //! [`Lines`] holds one block of text, in UTF-8 whatever the file is written in.
 
 use super::{Format, decoded, encoding, format_of, gzip};
-use crate::scenario::{ScenarioError, TEXT_LIMIT};
+use crate::scenario::{Scenario, ScenarioError, TEXT_LIMIT, VERSION};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 /// How much of a file is read at once, and looked at to find out its format.
@@ -40,6 +40,23 @@ impl<'a> Incoming<'a> {
         format.filter(|format| matches!(format, Format::Swf | Format::Csv))
     }
 
+    /// True when it begins as [`Scenario::to_yaml`] does.
+    #[must_use]
+    pub fn is_written_scenario(&self) -> bool {
+        let is_version = |line: &str| line.strip_prefix("version:").is_some_and(|it| it.trim().parse() == Ok(VERSION));
+        encoding::decode(&self.head).is_some_and(|text| text.lines().next().is_some_and(is_version))
+    }
+
+    /// The same file, of which `check` sees every block, unpacked, before it is read. Its error ends the reading.
+    ///
+    /// # Errors
+    /// That of `check` for what has been read already.
+    pub fn checked(self, mut check: impl FnMut(&[u8]) -> io::Result<()> + 'a) -> io::Result<Self> {
+        check(&self.head)?;
+        let rest = BufReader::with_capacity(BLOCK, Checked { input: self.rest, check });
+        Ok(Self { head: self.head, rest: Box::new(rest) })
+    }
+
     /// All of it, or the first `most` bytes.
     ///
     /// # Errors
@@ -53,6 +70,28 @@ impl<'a> Incoming<'a> {
     /// Its text, line by line.
     pub(super) fn lines(self) -> Lines<'a> {
         Lines { input: Box::new(Cursor::new(self.head).chain(self.rest)), block: String::new(), read: 0, before: 0 }
+    }
+}
+
+/// Reads a scenario of any length, with some values replaced as by [`Scenario::parse_with`]. That takes memory of about 8 times
+/// the length, which is the caller's to bound.
+///
+/// # Errors
+/// Whatever is wrong with it, at its place.
+pub fn open_long_scenario(bytes: &[u8], sets: &[(&str, &str)]) -> Result<Scenario, ScenarioError> {
+    Scenario::parse_long(&decoded(bytes)?, sets)
+}
+
+struct Checked<R, F> {
+    input: R,
+    check: F,
+}
+
+impl<R: Read, F: FnMut(&[u8]) -> io::Result<()>> Read for Checked<R, F> {
+    fn read(&mut self, out: &mut [u8]) -> io::Result<usize> {
+        let most = out.len().min(BLOCK);
+        let count = self.input.read(&mut out[..most])?;
+        (self.check)(&out[..count]).map(|()| count)
     }
 }
 

@@ -151,6 +151,11 @@ impl Scenario {
         finish(tree(&mended(text))?, sets)
     }
 
+    /// The same for a text that may be longer than [`TEXT_LIMIT`].
+    pub(crate) fn parse_long(text: &str, sets: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        finish(yaml::parse_long(&mended(text))?, sets)
+    }
+
     /// This scenario with some values replaced, as in [`Scenario::parse_with`].
     ///
     /// # Errors

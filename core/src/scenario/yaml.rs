@@ -100,6 +100,11 @@ pub(crate) fn parse(text: &str) -> Result<Node<'_>, Flaw> {
     Builder::new(text, VALUES, Manner::Own).document()
 }
 
+/// The same with a bound that grows with the text: a value takes 2 bytes or more, unless an alias repeats it.
+pub(crate) fn parse_long(text: &str) -> Result<Node<'_>, Flaw> {
+    Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES), Manner::Own).document()
+}
+
 /// Reads what this program wrote itself, however much it is.
 pub(crate) fn parse_own(json: &str) -> Node<'_> {
     Builder::new(json, u32::MAX, Manner::Own).document().expect("JSON is YAML")

@@ -1,6 +1,7 @@
 //! A sweep as an indexed Job of Kubernetes. A ConfigMap carries the plan, and each part has its database on a shared volume.
 
 use super::plan::Sweep;
+use crate::cli::memory;
 use anyhow::{Result, ensure};
 use serde_json::json;
 
@@ -20,13 +21,13 @@ pub fn manifest(sweep: &Sweep, parts: u32, image: &str, volume: &str) -> Result<
     let name = format!("switchyard-{key}");
     let metadata = json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard"}});
     let index = "metadata.annotations['batch.kubernetes.io/job-completion-index']";
+    let (part, store) = (format!("$(PART)/{parts}"), format!("/results/{key}-$(PART).db"));
+    let args = ["sweep", "/plan/plan.yaml", "--part", &part, "--store", &store, "--threads", "1"];
+    let args: Vec<_> = args.map(str::to_owned).into_iter().chain(memory::flag()).collect();
     let container = json!({
         "name": "sweep",
         "image": image,
-        "args": [
-            "sweep", "/plan/plan.yaml", "--part", format!("$(PART)/{parts}"),
-            "--store", format!("/results/{key}-$(PART).db"), "--threads", "1",
-        ],
+        "args": args,
         "env": [{"name": "PART", "valueFrom": {"fieldRef": {"fieldPath": index}}}],
         "resources": {"requests": {"cpu": "1", "memory": "256Mi"}},
         "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true, "capabilities": {"drop": ["ALL"]}},

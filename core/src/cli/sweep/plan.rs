@@ -1,6 +1,6 @@
 //! A plan as it is written, and the scenarios that it stands for.
 
-use crate::cli::input;
+use crate::cli::{input, memory};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -11,6 +11,9 @@ use std::path::Path;
 use switchyard::export::database::{Design, SETTINGS_MAX, Stop};
 use switchyard::race::{self, FIGURES, Figure, Setting};
 use switchyard::scenario::{self, Scenario};
+
+/// The allowance for the result of a trial, and for a listed task in the scenario of a setting, in bytes.
+const KEPT: u64 = 1_000;
 
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -75,6 +78,8 @@ impl Sweep {
             stop: plan.stop,
         };
         design.check().map_err(anyhow::Error::msg)?;
+        let tasks: usize = base.workload.iter().map(|source| source.tasks.len()).sum();
+        memory::allow((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * KEPT);
         let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
         let under = |setting: &Setting| under(&base, setting).with_context(|| format!("vary: {}", setting.name));
         let scenarios = design.settings.iter().map(under).collect::<Result<_>>()?;

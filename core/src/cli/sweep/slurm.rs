@@ -6,7 +6,7 @@ use super::conclusion::Looks;
 use super::plan::Sweep;
 use super::trials::Trials;
 use super::{Options, merge};
-use crate::cli::output;
+use crate::cli::{memory, output};
 use anyhow::{Context as _, Result, ensure};
 use rusqlite::Connection;
 use std::collections::BTreeSet;
@@ -55,6 +55,7 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
 
 fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
     let (program, folder) = (quoted(&std::env::current_exe()?)?, quoted(folder)?);
+    let limit = memory::flag().map(|flag| format!(" {flag}")).unwrap_or_default();
     Ok(format!(
         r#"#!/bin/sh
 #SBATCH --job-name={name}
@@ -63,7 +64,7 @@ fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> 
 #SBATCH --output=part-%a.log
 #SBATCH --open-mode=append
 cd {folder} || exit
-exec {program} sweep plan.yaml --part "$SLURM_ARRAY_TASK_ID/{parts}" --threads "${{SLURM_CPUS_PER_TASK:-1}}"
+exec {program} sweep plan.yaml --part "$SLURM_ARRAY_TASK_ID/{parts}" --threads "${{SLURM_CPUS_PER_TASK:-1}}"{limit}
 "#
     ))
 }

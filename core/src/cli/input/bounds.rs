@@ -1,0 +1,69 @@
+//! How long a log, a table or a scenario may be. The bounds are shares of the memory limit, and hold for what is unpacked.
+//!
+//! They refuse a file in the time that it takes to read so much, where the allocator would wait until it was parsed. They also end
+//! a stream of which nothing is kept, such as endless comments.
+
+use crate::cli::memory::{self, Size};
+use std::io;
+use switchyard::import::Incoming;
+
+/// Bytes of the limit for each line of a log, and for each task of a scenario.
+const TASK: u64 = 500;
+/// What reading a text takes, in times its length: a tree of YAML is the most.
+const PARSED: u64 = 8;
+
+/// A log or a table, which fails when it turns out too long.
+pub fn log(incoming: Incoming) -> io::Result<Incoming> {
+    let limit = memory::limit().0;
+    let (mut size, mut line) = (Length { read: 0, most: limit / 4 }, 0);
+    let (mut line_feeds, mut returns) = (0, 0);
+    incoming.checked(move |block| {
+        size.add(block)?;
+        let count = |end: u8| block.iter().filter(|byte| **byte == end).count() as u64;
+        (line_feeds, returns) = (line_feeds + count(b'\n'), returns + count(b'\r'));
+        if line_feeds.max(returns) > limit / TASK {
+            return Err(too_much(format_args!("more than {} lines", limit / TASK)));
+        }
+        let last = block.iter().rev().position(|byte| matches!(byte, b'\n' | b'\r'));
+        line = last.unwrap_or(line + block.len());
+        match line as u64 > limit / 200 {
+            true => Err(too_much(format_args!("a line of more than {}", Size(limit / 200)))),
+            false => Ok(()),
+        }
+    })
+}
+
+/// All bytes of a scenario. It may be twice as long as a log, since it says the same in more words.
+pub fn scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
+    let limit = memory::limit().0;
+    let (mut size, mut tasks) = (Length { read: 0, most: limit / 2 }, 0);
+    let checked = incoming.checked(move |block| {
+        // Every task has this key.
+        tasks += String::from_utf8_lossy(block).matches("work:").count() as u64;
+        match tasks > limit / TASK {
+            true => Err(too_much(format_args!("more than {} tasks", limit / TASK))),
+            false => size.add(block),
+        }
+    });
+    checked?.bytes(usize::MAX)
+}
+
+struct Length {
+    read: u64,
+    most: u64,
+}
+
+impl Length {
+    fn add(&mut self, block: &[u8]) -> io::Result<()> {
+        self.read += block.len() as u64;
+        memory::allow(block.len() as u64 * PARSED);
+        match self.read > self.most {
+            true => Err(too_much(format_args!("more than {}", Size(self.most)))),
+            false => Ok(()),
+        }
+    }
+}
+
+fn too_much(what: std::fmt::Arguments) -> io::Error {
+    io::Error::other(format!("it has {what}: {}", memory::remedy()))
+}

@@ -1,0 +1,163 @@
+//! What the command line takes as a scenario: several files, short paths, and no more than its limits.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::Folder;
+use std::fs::{self, File};
+
+fn deployment(name: &str, replicas: &str) -> String {
+    format!(
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {name}}}\nspec:\n  replicas: {replicas}\n  \
+         template: {{spec: {{containers: [{{image: x}}]}}}}"
+    )
+}
+
+fn application(name: &str) -> Folder {
+    let folder = Folder::new(name);
+    fs::create_dir_all(folder.0.join("app/jobs")).unwrap();
+    folder.write("app/api.yaml", &format!("---\n{}\n---\n{}\n", deployment("api", "2"), deployment("cache", "1")));
+    let pod = r#"{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "cron"}, "spec": {"containers": [{"image": "x"}]}}"#;
+    folder.write("app/jobs/cron.json", pod);
+    folder.write("app/mail.yml", &deployment("mail", "4").replace('\n', "\r\n"));
+    folder.write("app/empty.yaml", "# later\n");
+    folder.write("app/lint.yaml", "rules: {line-length: 120}\n");
+    folder.write("app/.hidden.yaml", "{");
+    folder.write("compose.yaml", "services:\n  web: {image: x, scale: 2}\n  db: {image: y}\n");
+    folder
+}
+
+#[test]
+fn manifests_are_run_together() {
+    let folder = application("manifests");
+    folder.write("more.yaml", &format!("%YAML 1.2\n---\n{}", deployment("api", "5")));
+    for (words, ready, noted) in [
+        ("app", 8, "app/lint.yaml is no manifest: it is left out"),
+        ("app/api.yaml app/mail.yml", 7, ""),
+        ("app app/mail.yml", 8, ""),
+        ("app/jobs", 1, "cron.json is run"),
+        ("app more.yaml", 11, "Deployment api stands in app/api.yaml and in more.yaml: the later counts"),
+    ] {
+        let (code, page, notes) = folder.call(&format!("run {words}"));
+        let is_ready = page.contains(&format!("{ready} of {ready} containers ready"));
+        assert!(code == 0 && is_ready && notes.contains(noted), "{words}: {page}{notes}");
+    }
+}
+
+#[test]
+fn compose_files_are_merged_in_their_order() {
+    let folder = application("merged");
+    folder.write("large.yaml", "services: {web: {scale: 5}}");
+    folder.write("volumes.yaml", "volumes: {data: {}}");
+    folder.write("compose.override.yaml", "services: {db: {scale: 7}}");
+    for (words, ready) in [("compose.yaml large.yaml volumes.yaml", 6), ("large.yaml compose.yaml", 3), (".", 9)] {
+        let page = folder.ok(&format!("run {words}"));
+        assert!(page.contains(&format!("{ready} of {ready} containers ready")), "{words}: {page}");
+    }
+}
+
+#[test]
+fn an_error_among_several_files_has_the_place_that_it_has_alone() {
+    let folder = application("places");
+    for text in [
+        deployment("bad", "many"),
+        format!("{}\n---\n{}", deployment("good", "1"), deployment("bad", "many")),
+        deployment("bad", "[1"),
+        deployment("bad", "1\n  replicas: 2"),
+        deployment("bad", "{{ .Values.count }}"),
+    ] {
+        folder.write("app/later.yaml", &text);
+        let alone = folder.call("run app/later.yaml");
+        assert!(alone.2.starts_with("error: app/later.yaml: line "), "{alone:?}");
+        assert_eq!(folder.call("run app"), alone);
+    }
+    folder.write("bad.yaml", "services:\n  web:\n    scale: many\n");
+    folder.fails("run compose.yaml bad.yaml", "error: bad.yaml: line 3, column 12, services.web.scale: ");
+}
+
+#[test]
+fn other_mixtures_are_refused() {
+    let folder = application("mixtures");
+    folder.write("own.yaml", "{version: 1, nodes: [{}]}");
+    folder.write("jobs.csv", "arrival,length\n0,1\n");
+    fs::create_dir(folder.0.join("nothing")).unwrap();
+    folder.fails("run app compose.yaml", "compose.yaml is a Compose file, and app/api.yaml is a Kubernetes manifest");
+    folder.fails("run app own.yaml", "own.yaml is a scenario: only Kubernetes manifests, or Compose files, are run");
+    folder.fails("run jobs.csv app", "jobs.csv is a table: only");
+    folder.fails("run app/api.yaml app/lint.yaml", "app/lint.yaml is no manifest: only");
+    folder.fails("run app gone.yaml", "gone.yaml cannot be opened");
+    folder.fails("run nothing", "there are no Kubernetes manifests or Compose files in nothing");
+}
+
+#[test]
+fn policies_have_short_paths() {
+    let folder = Folder::new("short");
+    folder.write("jobs.csv", "arrival,length\n0,9\n0,1\n");
+    for set in ["queue=sjf", "queue.round_robin.quantum=2s", "queue_limit=1", "balance=random"] {
+        let [short, long] = ["", "policies."].map(|start| folder.ok(&format!("run jobs.csv --set {start}{set}")));
+        assert_eq!(short, long);
+    }
+}
+
+#[test]
+fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
+    let folder = Folder::new("long");
+    let job = "1 0 -1 10 1 -1 -1 1 10 -1 1 1 1 -1 1 -1 -1 -1\n";
+    folder.write("jobs.swf", &job.repeat(20_001));
+    folder.write("rows.csv", &format!("arrival,length\r{}", "0,1\r".repeat(20_001)));
+    folder.write("comments.swf", &(format!("; {}\n", "x".repeat(997)).repeat(2_501) + job));
+    folder.write("line.csv", &format!("arrival,length\n0,1{}", " ".repeat(50_001)));
+    folder.write(
+        "tasks.yaml",
+        &format!("version: 1\nnodes: [{{}}]\nworkload:\n- tasks:\n{}", "  - work: 1\n".repeat(20_010)),
+    );
+    for (file, has) in [
+        ("jobs.swf", "more than 20000 lines"),
+        ("rows.csv", "more than 20000 lines"),
+        ("comments.swf", "more than 2.5MB"),
+        ("line.csv", "a line of more than 0.05MB"),
+        ("tasks.yaml", "more than 20000 tasks"),
+    ] {
+        let said =
+            format!("error: {file}: it has {has}: raise the limit with --max-memory, such as --max-memory 20MB\n");
+        folder.fails(&format!("run {file} --max-memory 10MB"), &said);
+        folder.ok(&format!("run {file} --max-memory 0.1G"));
+    }
+    folder.fails("import swf jobs.swf --max-memory 10MB", "more than 20000 lines");
+    assert_eq!(folder.call("run jobs.swf --max-memory 8").0, 2);
+}
+
+#[test]
+fn tasks_that_pile_up_end_at_the_memory_limit() {
+    let folder = Folder::new("pile");
+    let load = "workload: [{arrivals: {poisson: {rate: 1e5}}, service: {fixed: 1s}}]";
+    folder.write("pile.yaml", &format!("{{version: 1, nodes: [{{}}], until: 1h, {load}}}"));
+    folder.write("plan.yaml", "{version: 1, scenario: pile.yaml, seeds: 2}");
+    for words in
+        ["run pile.yaml -o out.txt", "race pile.yaml --policy queue=fcfs,sjf", "sweep plan.yaml", "hunt pile.yaml"]
+    {
+        folder.fails(&format!("{words} --max-memory 5MB"), "more memory than the limit of 5MB");
+    }
+    assert!(
+        fs::read_dir(&folder.0).unwrap().all(|file| !file.unwrap().file_name().to_string_lossy().starts_with("out"))
+    );
+    folder.ok("run pile.yaml --until 1s --max-memory 100MB");
+}
+
+#[test]
+fn a_stored_scenario_of_any_length_runs_again() {
+    let folder = Folder::new("again");
+    let name = "n".repeat(3_500);
+    let rows: String = (0..3_000).map(|task| format!("{name}{task},{task},2\n")).collect();
+    folder.write("long.csv", &format!("name,arrival,length\n{rows}"));
+    folder.write("quoted.yaml", "{version: 1, nodes: [{}], notes: ['id, arrival, length, class']}");
+    for (run, file) in [(1, "long.csv"), (2, "quoted.yaml")] {
+        folder.ok(&format!("run {file} --store runs.db"));
+        let scenario = folder.ok(&format!("show runs.db {run} --format scenario"));
+        assert_eq!(scenario.len() > switchyard::scenario::TEXT_LIMIT, run == 1);
+        folder.write("shown", &scenario);
+        let again = folder.command("run -").stdin(File::open(folder.0.join("shown")).unwrap()).output().unwrap();
+        let fingerprint = folder.rows("runs.db", &format!("SELECT fingerprint FROM runs WHERE run = {run}"));
+        assert!(String::from_utf8_lossy(&again.stdout).contains(&fingerprint), "{again:?}");
+    }
+}

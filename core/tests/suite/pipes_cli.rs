@@ -1,0 +1,58 @@
+//! Commands whose reader is gone, as after `| head`.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::{Folder, Running, eventually};
+
+const LOAD: &str =
+    "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 1ms}}]\n";
+
+/// The exit code of a call whose standard output and error are closed from the start.
+fn unread(folder: &Folder, words: &str) -> Option<i32> {
+    let closed = || std::io::pipe().unwrap().1;
+    let mut running = Running(folder.command(words).stdout(closed()).stderr(closed()).spawn().unwrap());
+    eventually(words, || running.0.try_wait().unwrap().is_some());
+    running.0.wait().unwrap().code()
+}
+
+#[test]
+fn a_closed_pipe_changes_no_exit_code() {
+    let folder = Folder::new("closed");
+    folder.write("met.yaml", &format!("{LOAD}until: 999500ms\nexpect: {{tally.completed: {{min: 999}}}}"));
+    folder.write("unmet.yaml", &format!("{LOAD}until: 999500ms\nexpect: {{tally.completed: {{max: 998}}}}"));
+    folder.write("plan.yaml", "{version: 1, scenario: unmet.yaml, seeds: 2}");
+    folder.write("stale.csv", "A,write,x,1,0,10\nB,read,x,2,20,30\n");
+    folder.write("noted.csv", "arrival,length,colour\n0,1,red\n");
+    for format in ["text", "json", "ndjson", "csv", "gantt-csv", "shiviz", "metrics", "openmetrics", "otlp"] {
+        let codes = ["met", "unmet"].map(|file| unread(&folder, &format!("run {file}.yaml --format {format}")));
+        assert_eq!(codes, [Some(0), Some(1)], "{format}");
+    }
+    for (words, code) in [
+        ("run lock-without-fencing", 3),
+        ("hunt zab-no-trunc", 3),
+        ("explore two-phase-commit-hasty", 3),
+        ("explore two-phase-commit --depth 3", 4),
+        ("sweep plan.yaml", 1),
+        ("check stale.csv", 3),
+        ("cluster example fits checkout --at-least 100000", 3),
+        ("solve stale.csv", 1),
+        ("run missing.yaml", 1),
+        ("race noted.csv --policy queue=fcfs,sjf -o race.txt", 0),
+        ("schema", 0),
+    ] {
+        assert_eq!(unread(&folder, words), Some(code), "{words}");
+    }
+    assert!(folder.read("race.txt").contains("sjf"));
+}
+
+#[test]
+fn a_run_outlives_its_reader_only_for_the_store() {
+    let folder = Folder::new("unread");
+    folder.write("load.yaml", LOAD);
+    assert_eq!(unread(&folder, "run load.yaml --until 1000000h --format ndjson"), Some(0));
+    assert_eq!(unread(&folder, "run load.yaml --until 999500ms --format ndjson --store runs.db"), Some(0));
+    folder.ok("run load.yaml --until 999500ms --store runs.db");
+    let runs = folder.rows("runs.db", "SELECT DISTINCT state, reached_us, fingerprint FROM runs");
+    assert!(runs.starts_with("finished,999500000,") && !runs.contains('\n'), "{runs}");
+}
