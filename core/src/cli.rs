@@ -139,7 +139,7 @@ pub fn main() -> ExitCode {
     // Clap ends the program by itself for --help, --version and calls that make no sense.
     let Cli { command, max_memory } = Cli::parse();
     memory::limit_to(max_memory);
-    if command.has_own_bounds() {
+    if command.has_own_bounds() && max_memory == memory::DEFAULT {
         memory::allow(u64::MAX);
     }
     let done = match command {

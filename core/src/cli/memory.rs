@@ -150,7 +150,7 @@ fn publish() {
     let bytes = UNCOUNTED.take();
     let allocated = ALLOCATED.fetch_add(bytes, Relaxed).saturating_add(bytes).max(0) as u64;
     if bytes > 0 && allocated > limit().0.saturating_add(ALLOWANCE.load(Relaxed)) {
-        end(format_args!("this needs more memory than the limit of {}{CAUSE}, or {}", limit(), remedy()));
+        end(format_args!("this needs more memory than the limit of {}{CAUSE}: {}", limit(), remedy()));
     }
 }
 
@@ -166,13 +166,13 @@ fn granted(block: *mut u8) -> *mut u8 {
 fn refused() {
     let megabytes = ALLOCATED.load(Relaxed) / MB as i64;
     end(format_args!(
-        "this needs {megabytes}MB of memory or more, which the system refuses whatever --max-memory allows{CAUSE}"
+        "this needs {megabytes}MB of memory or more{CAUSE}: the system has no more, whatever --max-memory allows"
     ));
     // Another thread is ending the program, and a null pointer would abort it before the message is out.
     std::thread::sleep(Duration::from_secs(5));
 }
 
-const CAUSE: &str = ". If tasks arrive faster than they end, they pile up: make the load or the run smaller";
+const CAUSE: &str = " (as when tasks arrive faster than they end)";
 
 /// Returns only when the program is ending already.
 fn end(message: fmt::Arguments) {

@@ -1,6 +1,6 @@
 //! Files as they come: unpacked, and read in blocks of whole lines.
 //!
-//! Logs of workloads are long, and what is kept of a line is little. So they are never in memory as a whole: a
+//! Logs of workloads are long, and what is kept of a line is little. So they need not be in memory as a whole: a
 //! [`Lines`] holds one block of text, in UTF-8 whatever the file is written in.
 
 use super::{Format, decoded, encoding, format_of, gzip};
@@ -47,14 +47,18 @@ impl<'a> Incoming<'a> {
         encoding::decode(&self.head).is_some_and(|text| text.lines().next().is_some_and(is_version))
     }
 
-    /// The same file, of which `check` sees every block, unpacked, before it is read. Its error ends the reading.
+    /// The same file, read to its end and unpacked, but not parsed. `check` sees each block as it comes.
     ///
     /// # Errors
-    /// That of `check` for what has been read already.
-    pub fn checked(self, mut check: impl FnMut(&[u8]) -> io::Result<()> + 'a) -> io::Result<Self> {
-        check(&self.head)?;
-        let rest = BufReader::with_capacity(BLOCK, Checked { input: self.rest, check });
-        Ok(Self { head: self.head, rest: Box::new(rest) })
+    /// The first of `check`, what the file says, or what is wrong with its packing.
+    pub fn loaded(mut self, mut check: impl FnMut(&[u8]) -> io::Result<()>) -> io::Result<Self> {
+        let mut checked = 0;
+        while checked < self.head.len() {
+            check(&self.head[checked..])?;
+            checked = self.head.len();
+            self.rest.by_ref().take(BLOCK as u64).read_to_end(&mut self.head)?;
+        }
+        Ok(Self { head: self.head, rest: Box::new(io::empty()) })
     }
 
     /// All of it, or the first `most` bytes.
@@ -80,19 +84,6 @@ impl<'a> Incoming<'a> {
 /// Whatever is wrong with it, at its place.
 pub fn open_long_scenario(bytes: &[u8], sets: &[(&str, &str)]) -> Result<Scenario, ScenarioError> {
     Scenario::parse_long(&decoded(bytes)?, sets)
-}
-
-struct Checked<R, F> {
-    input: R,
-    check: F,
-}
-
-impl<R: Read, F: FnMut(&[u8]) -> io::Result<()>> Read for Checked<R, F> {
-    fn read(&mut self, out: &mut [u8]) -> io::Result<usize> {
-        let most = out.len().min(BLOCK);
-        let count = self.input.read(&mut out[..most])?;
-        (self.check)(&out[..count]).map(|()| count)
-    }
 }
 
 /// A text in UTF-8, a block of whole lines at a time.

@@ -1,7 +1,7 @@
 //! How long a log, a table or a scenario may be. The bounds are shares of the memory limit, and hold for what is unpacked.
 //!
-//! They refuse a file in the time that it takes to read so much, where the allocator would wait until it was parsed. They also end
-//! a stream of which nothing is kept, such as endless comments.
+//! A file is loaded before it is parsed, which takes many times as long: so one that is too long is refused quickly. That also
+//! ends a stream of which nothing would be kept, such as endless comments.
 
 use crate::cli::memory::{self, Size};
 use std::io;
@@ -12,12 +12,12 @@ const TASK: u64 = 500;
 /// What reading a text takes, in times its length: a tree of YAML is the most.
 const PARSED: u64 = 8;
 
-/// A log or a table, which fails when it turns out too long.
+/// A log or a table, loaded.
 pub fn log(incoming: Incoming) -> io::Result<Incoming> {
     let limit = memory::limit().0;
     let (mut size, mut line) = (Length { read: 0, most: limit / 4 }, 0);
     let (mut line_feeds, mut returns) = (0, 0);
-    incoming.checked(move |block| {
+    incoming.loaded(|block| {
         size.add(block)?;
         let count = |end: u8| block.iter().filter(|byte| **byte == end).count() as u64;
         (line_feeds, returns) = (line_feeds + count(b'\n'), returns + count(b'\r'));
@@ -37,7 +37,7 @@ pub fn log(incoming: Incoming) -> io::Result<Incoming> {
 pub fn scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
     let limit = memory::limit().0;
     let (mut size, mut tasks) = (Length { read: 0, most: limit / 2 }, 0);
-    let checked = incoming.checked(move |block| {
+    let loaded = incoming.loaded(|block| {
         // Every task has this key.
         tasks += String::from_utf8_lossy(block).matches("work:").count() as u64;
         match tasks > limit / TASK {
@@ -45,7 +45,7 @@ pub fn scenario(incoming: Incoming) -> io::Result<Vec<u8>> {
             false => size.add(block),
         }
     });
-    checked?.bytes(usize::MAX)
+    loaded?.bytes(usize::MAX)
 }
 
 struct Length {
