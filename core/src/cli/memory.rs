@@ -7,6 +7,7 @@
 #![allow(unsafe_code)] // `GlobalAlloc` is an unsafe trait
 
 use super::output;
+use anyhow::ensure;
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 use std::fmt;
@@ -15,6 +16,7 @@ use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
 use switchyard::scenario::Scenario;
+use switchyard::world::World;
 
 const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
@@ -22,6 +24,8 @@ pub const DEFAULT: Size = Size(2 * GB);
 
 /// The allowance for a task that an input lists, in bytes: enough for its copies in a race of 6 lanes.
 const LISTED_TASK: u64 = 8_000;
+/// Bytes of the limit for a task that waits. It takes about half as many.
+const WAITING_TASK: u64 = 1_000;
 /// A thread adds to the shared count only so many bytes at a time, so that threads do not contend for it.
 const BATCH: i64 = 1 << 16;
 
@@ -29,6 +33,8 @@ static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT.0);
 static ALLOWANCE: AtomicU64 = AtomicU64::new(0);
 /// How many runs may go on at once.
 static THREADS: AtomicU64 = AtomicU64::new(1);
+/// How many tasks the input lists.
+static LISTED: AtomicU64 = AtomicU64::new(0);
 static ALLOCATED: AtomicI64 = AtomicI64::new(0);
 static IS_ENDING: AtomicBool = AtomicBool::new(false);
 
@@ -101,7 +107,21 @@ pub fn allow_threads(threads: usize) {
 /// Allows for the tasks that a scenario lists, on every thread.
 pub fn allow_tasks(scenario: &Scenario) {
     let tasks: usize = scenario.workload.iter().map(|source| source.tasks.len()).sum();
+    LISTED.store(tasks as u64, Relaxed);
     allow((tasks as u64 * LISTED_TASK).saturating_mul(THREADS.load(Relaxed)));
+}
+
+/// Refuses a run whose tasks pile up: in half the time that the allocator would need, at the same moment on every host, and with the
+/// cause.
+pub fn check_backlog(world: &World) -> anyhow::Result<()> {
+    let (tally, most) = (world.tally(), limit().0 / WAITING_TASK + LISTED.load(Relaxed));
+    ensure!(
+        tally.submitting + tally.waiting <= most,
+        "at {} more than {most} tasks wait, since they arrive faster than they end: lower the rate, end the run earlier, or {}",
+        world.now(),
+        remedy()
+    );
+    Ok(())
 }
 
 struct Bounded;

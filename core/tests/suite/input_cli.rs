@@ -133,15 +133,21 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     let load = "workload: [{arrivals: {poisson: {rate: 1e5}}, service: {fixed: 1s}}]";
     folder.write("pile.yaml", &format!("{{version: 1, nodes: [{{}}], until: 1h, {load}}}"));
     folder.write("plan.yaml", "{version: 1, scenario: pile.yaml, seeds: 2}");
-    for words in
-        ["run pile.yaml -o out.txt", "race pile.yaml --policy queue=fcfs,sjf", "sweep plan.yaml", "hunt pile.yaml"]
-    {
-        folder.fails(&format!("{words} --max-memory 5MB"), "more memory than the limit of 5MB");
+    folder.write("calm.yaml", &folder.read("pile.yaml").replace("fixed: 1s", "fixed: 1us"));
+    let (wait, memory) = ("more than 10000 tasks wait", "more memory than the limit of 10MB");
+    for (words, said) in [
+        ("run pile.yaml", wait),
+        ("sweep plan.yaml --threads 1", wait),
+        ("run calm.yaml --format csv -o out.csv", memory),
+        ("race pile.yaml --policy queue=fcfs,sjf", memory),
+        ("hunt pile.yaml --threads 1", memory),
+    ] {
+        folder.fails(&format!("{words} --max-memory 10MB"), said);
     }
     assert!(
         fs::read_dir(&folder.0).unwrap().all(|file| !file.unwrap().file_name().to_string_lossy().starts_with("out"))
     );
-    folder.ok("run pile.yaml --until 1s --max-memory 100MB");
+    folder.ok("run pile.yaml --until 150ms --max-memory 20MB");
 }
 
 #[test]

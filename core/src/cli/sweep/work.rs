@@ -4,7 +4,7 @@ use super::Part;
 use super::conclusion::Looks;
 use super::plan::Sweep;
 use super::trials::{Trial, Trials};
-use crate::cli::progress;
+use crate::cli::{memory, progress};
 use anyhow::{Context as _, Result};
 use rusqlite::Connection;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
@@ -79,13 +79,14 @@ pub fn run(
 /// `None` when the sweep is over before the trial is.
 fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Result<Option<Trial>> {
     let scenario = Scenario { seed, ..sweep.scenarios[setting].clone() };
-    let mut world =
-        World::new(&scenario).with_context(|| format!("{}, seed {seed}", sweep.design.settings[setting].name))?;
+    let named = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
+    let mut world = World::new(&scenario).with_context(named)?;
     let mut fingerprint = Fingerprint::default();
     while !world.run_some(Time::NEVER, STEPS, &mut fingerprint) {
         if is_over.load(Relaxed) {
             return Ok(None);
         }
+        memory::check_backlog(&world).with_context(named)?;
     }
     let view = world.view();
     let claims = expect::claims(&scenario, &view, &world);
