@@ -1,6 +1,6 @@
 //! What the command line takes, and how it ends: 0 when all went well, 1 for a bad file or an unmet claim, 2 for a
 //! call that makes no sense, 3 for the answer no about a cluster, a history or a promise, 4 for one that cannot be decided. A
-//! reader that goes away (`| head`) is no error.
+//! reader that goes away (`| head`) changes none of these.
 
 mod check;
 mod cluster;
@@ -9,6 +9,7 @@ mod lab;
 mod list;
 mod made_by;
 mod manual;
+mod memory;
 mod output;
 mod progress;
 mod race;
@@ -37,6 +38,9 @@ const UNKNOWN: u8 = 4;
 struct Cli {
     #[command(subcommand)]
     command: Command,
+    /// The most memory that a run may take beyond what its input needs. The limits on logs and scenarios grow with it
+    #[arg(long, global = true, value_name = "SIZE", default_value_t = memory::DEFAULT, help_heading = "Limits")]
+    max_memory: memory::Size,
 }
 
 #[derive(Subcommand)]
@@ -134,7 +138,11 @@ enum Foreign {
 
 pub fn main() -> ExitCode {
     // Clap ends the program by itself for --help, --version and calls that make no sense.
-    let Cli { command } = Cli::parse();
+    let Cli { command, max_memory } = Cli::parse();
+    memory::limit_to(max_memory);
+    if command.has_own_bounds() && max_memory == memory::DEFAULT {
+        memory::allow(u64::MAX);
+    }
     let done = match command {
         Command::Run(options) => run::run(&options),
         Command::Race(options) => race::race(&options),
@@ -158,12 +166,17 @@ pub fn main() -> ExitCode {
     };
     match done {
         Ok(code) => code,
-        Err(error) if output::reader_is_gone(&error) => ExitCode::SUCCESS,
         Err(error) => {
-            // When standard error is gone too, there is nobody left to tell.
-            let _ = writeln!(io::stderr(), "error: {error:#}");
+            output::say(format_args!("error: {error:#}"));
             ExitCode::FAILURE
         }
+    }
+}
+
+impl Command {
+    /// True where `--states`, `--effort` or the size of a database say how much memory is wanted.
+    fn has_own_bounds(&self) -> bool {
+        matches!(self, Self::Explore(_) | Self::Check(_) | Self::Show(_) | Self::Merge(_))
     }
 }
 
@@ -179,17 +192,12 @@ impl Import {
             Foreign::Dependencies => Format::Dependencies,
         };
         let imported = input::import(format, &self.file)?;
-        for sentence in &imported.ignored {
-            writeln!(io::stderr(), "note: {sentence}")?;
-        }
+        imported.ignored.iter().for_each(output::note);
         let mut out = output::open(self.output.as_deref())?;
         let yaml = imported.scenario.to_yaml();
         if yaml.len() > TEXT_LIMIT {
             let (has, takes) = (yaml.len().div_ceil(1_000_000), TEXT_LIMIT / 1_000_000);
-            writeln!(
-                io::stderr(),
-                "note: the scenario has {has} MB, and is read up to {takes} MB: run the log itself"
-            )?;
+            output::note(format_args!("the scenario has {has} MB, and the playground reads up to {takes} MB"));
         }
         out.write_all(yaml.as_bytes())?;
         out.flush()?;

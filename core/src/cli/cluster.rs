@@ -2,18 +2,15 @@
 
 mod tables;
 
-use super::{NO, input, output};
+use super::{NO, input, memory, output};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 use std::fs;
-use std::io::{self, Read, Write};
+use std::io::{self, Read};
 use std::path::Path;
 use std::process::ExitCode;
 use switchyard::cluster::{self, Change, DUMP_LIMIT, File, LINK_PREFIX, Names, Snapshot};
-
-/// How deep folders are searched: links may lead in circles.
-const DEPTH_MAX: usize = 6;
 
 const HELP: &str = "\
 Examples:
@@ -88,10 +85,14 @@ struct Nodes {
 }
 
 pub fn cluster(options: &Options) -> Result<ExitCode> {
+    // A dump as it was read, its text, and its trees.
+    memory::allow(4 * DUMP_LIMIT as u64);
     let mut files = Vec::new();
-    options.files.iter().try_for_each(|source| gather(source, 0, &mut files))?;
+    for source in &options.files {
+        input::files(source)?.iter().try_for_each(|source| add(source, &mut files))?;
+    }
     let snapshot = Snapshot::read(&files)?;
-    snapshot.notes().iter().try_for_each(|note| writeln!(io::stderr(), "note: {note}"))?;
+    snapshot.notes().iter().for_each(output::note);
     let format = options.format;
     let what_if =
         |change| snapshot.what_if(&change).map(|it| (format.write(&it, tables::what_if), it.setbacks.is_empty()));
@@ -122,11 +123,8 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         Some(Question::Repack) => (format.write(&snapshot.repack(), tables::repack), true),
         Some(Question::Anonymize) => (cluster::shared(&files, Names::Anonymous)?, true),
     };
-    let mut out = output::open(None)?;
-    match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(error.into()),
-        _ => Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(NO) }),
-    }
+    output::write(None, &text)?;
+    Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(NO) })
 }
 
 impl Format {
@@ -139,25 +137,9 @@ impl Format {
     }
 }
 
-fn gather(source: &str, depth: usize, files: &mut Vec<File>) -> Result<()> {
-    let path = Path::new(source);
-    if path.is_dir() {
-        let entries = fs::read_dir(path)
-            .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>());
-        let mut entries = entries.with_context(|| format!("{source} cannot be read"))?;
-        entries.sort();
-        for entry in entries {
-            let name = entry.file_name().unwrap_or_default().to_string_lossy();
-            if !name.starts_with('.')
-                && if entry.is_dir() { depth < DEPTH_MAX } else { cluster::is_manifest_name(&name) }
-            {
-                gather(&entry.to_string_lossy(), depth + 1, files)?;
-            }
-        }
-        return Ok(());
-    }
+fn add(source: &str, files: &mut Vec<File>) -> Result<()> {
     files.push(match source {
-        _ if path.exists() => file(source)?,
+        _ if Path::new(source).exists() => file(source)?,
         "example" => File { name: source.to_owned(), bytes: cluster::EXAMPLE.into() },
         _ if source.rsplit('#').next().is_some_and(|it| it.starts_with(LINK_PREFIX)) => cluster::from_link(source)?,
         _ => file(source)?,

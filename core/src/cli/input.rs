@@ -1,5 +1,11 @@
 //! Reading files and standard input, and finding the scenario that a person named.
 
+mod bounds;
+mod several;
+
+pub use several::files;
+
+use super::memory;
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
 use std::fs::{self, File};
@@ -49,10 +55,17 @@ pub fn bytes(file: &str) -> Result<Vec<u8>> {
 pub fn import(format: Format, file: &str) -> Result<Imported> {
     let incoming = open(file)?;
     let imported = match incoming.log(Some(format), file) {
-        Some(format) => import::open_log(format, file, incoming),
+        Some(format) => return log(format, file, incoming),
         None => import::open_beside(Some(format), file, &whole(file, incoming)?, &|path| beside(file, path)),
     };
     imported.with_context(|| name(file))
+}
+
+fn log(format: Format, file: &str, incoming: Incoming) -> Result<Imported> {
+    let incoming = bounds::log(incoming).with_context(|| name(file))?;
+    let imported = import::open_log(format, file, incoming).with_context(|| name(file))?;
+    memory::allow_tasks(&imported.scenario);
+    Ok(imported)
 }
 
 /// A file that `file` names, by its path from there; nothing for standard input.
@@ -75,14 +88,14 @@ pub struct Overrides {
     /// When the run ends, such as 90s or 2h
     #[arg(long)]
     until: Option<String>,
-    /// Override a value: policies.queue=sjf, nodes.0.count=4, ...
+    /// Override a value: queue=sjf (short for policies.queue=sjf), nodes.0.count=4, ...
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = assignment)]
     sets: Vec<(String, String)>,
 }
 
 fn assignment(text: &str) -> Result<(String, String), String> {
     match text.split_once('=') {
-        Some((path, value)) => Ok((path.trim().to_owned(), value.to_owned())),
+        Some((path, value)) => Ok((race::full_path(path.trim()), value.to_owned())),
         None => Err("expected path=value, such as policies.queue=sjf".to_owned()),
     }
 }
@@ -121,12 +134,26 @@ impl Found {
         Self { scenario, notes: Vec::new(), shared: None, lanes: Vec::new() }
     }
 
+    fn parsed(scenario: Scenario) -> Self {
+        memory::allow_tasks(&scenario);
+        Self::of(scenario)
+    }
+
     fn imported(Imported { scenario, ignored }: Imported, sets: &[(&str, &str)]) -> Result<Self> {
         Ok(Self { notes: ignored, ..Self::of(with_sets(scenario, sets)?) })
     }
 }
 
-/// The scenario of a link, of standard input (`-`), of a file with a link or of any known format, or of those built in.
+/// The scenario of one source, or of several files and folders together.
+pub fn scenario_of_all(sources: &[String], sets: &[(&str, &str)]) -> Result<Found> {
+    match sources {
+        [source] => scenario(source, sets),
+        _ => Found::imported(several::import(sources)?, sets),
+    }
+}
+
+/// The scenario of a link, of standard input (`-`), of a file with a link or of any known format, of a folder, or of those
+/// built in.
 pub fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     if link::is_link(source) || source.starts_with('#') {
         return shared(source, sets);
@@ -141,25 +168,47 @@ pub fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
         let hint = switchyard::hint::hint(source, &keys);
         bail!("there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario");
     }
-    let incoming = open(source)?;
-    if let Some(format) = incoming.log(None, source) {
-        let imported = import::open_log(format, source, incoming).with_context(|| name(source))?;
-        return Found::imported(imported, sets);
+    if several::is_folder(source) {
+        return folder(source, sets);
     }
-    let bytes = whole(source, incoming)?;
+    file(source, sets)
+}
+
+fn file(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+    let incoming = open(source)?;
+    // The notes of a stored scenario may quote the header of a table, so its content must not decide on its format.
+    let is_written = incoming.is_written_scenario();
+    let called = if is_written && source == "-" { ".yaml" } else { source };
+    let bytes = match incoming.log(None, called) {
+        Some(format) => return Found::imported(log(format, source, incoming)?, sets),
+        None if is_written => bounds::scenario(incoming).with_context(|| name(source))?,
+        None => whole(source, incoming)?,
+    };
+    if bytes.len() > TEXT_LIMIT {
+        return Ok(Found::parsed(import::open_long_scenario(&bytes, sets).with_context(|| name(source))?));
+    }
     let text = import::text(&bytes).with_context(|| name(source))?;
     if link::is_link(text.trim()) {
         // A run that was saved as a file.
         return shared(text.trim(), sets).with_context(|| name(source));
     }
-    if import::format_of(source, &text) == Some(Format::Scenario) {
+    if import::format_of(called, &text) == Some(Format::Scenario) {
         // Read with the overrides, so that errors in it keep their lines.
         let scenario = Scenario::parse_with(&text, sets).with_context(|| name(source))?;
-        return Ok(Found::of(scenario));
+        return Ok(Found::parsed(scenario));
     }
     let imported =
         import::open_beside(None, source, &bytes, &|path| beside(source, path)).with_context(|| name(source))?;
     Found::imported(imported, sets)
+}
+
+fn folder(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+    let Some(file) = several::main_file(source)? else {
+        return Found::imported(several::import(&[source.to_owned()])?, sets);
+    };
+    let mut found = scenario(&file, sets)?;
+    found.notes.insert(0, format!("of the folder, {file} is run"));
+    Ok(found)
 }
 
 /// The run of a link, its inputs written into the script.

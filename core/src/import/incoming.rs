@@ -1,10 +1,10 @@
 //! Files as they come: unpacked, and read in blocks of whole lines.
 //!
-//! Logs of workloads are long, and what is kept of a line is little. So they are never in memory as a whole: a
+//! Logs of workloads are long, and what is kept of a line is little. So they need not be in memory as a whole: a
 //! [`Lines`] holds one block of text, in UTF-8 whatever the file is written in.
 
 use super::{Format, decoded, encoding, format_of, gzip};
-use crate::scenario::{ScenarioError, TEXT_LIMIT};
+use crate::scenario::{Scenario, ScenarioError, TEXT_LIMIT, VERSION};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 /// How much of a file is read at once, and looked at to find out its format.
@@ -40,6 +40,27 @@ impl<'a> Incoming<'a> {
         format.filter(|format| matches!(format, Format::Swf | Format::Csv))
     }
 
+    /// True when it begins as [`Scenario::to_yaml`] does.
+    #[must_use]
+    pub fn is_written_scenario(&self) -> bool {
+        let is_version = |line: &str| line.strip_prefix("version:").is_some_and(|it| it.trim().parse() == Ok(VERSION));
+        encoding::decode(&self.head).is_some_and(|text| text.lines().next().is_some_and(is_version))
+    }
+
+    /// The same file, read to its end and unpacked, but not parsed. `check` sees each block as it comes.
+    ///
+    /// # Errors
+    /// The first of `check`, what the file says, or what is wrong with its packing.
+    pub fn loaded(mut self, mut check: impl FnMut(&[u8]) -> io::Result<()>) -> io::Result<Self> {
+        let mut checked = 0;
+        while checked < self.head.len() {
+            check(&self.head[checked..])?;
+            checked = self.head.len();
+            self.rest.by_ref().take(BLOCK as u64).read_to_end(&mut self.head)?;
+        }
+        Ok(Self { head: self.head, rest: Box::new(io::empty()) })
+    }
+
     /// All of it, or the first `most` bytes.
     ///
     /// # Errors
@@ -54,6 +75,15 @@ impl<'a> Incoming<'a> {
     pub(super) fn lines(self) -> Lines<'a> {
         Lines { input: Box::new(Cursor::new(self.head).chain(self.rest)), block: String::new(), read: 0, before: 0 }
     }
+}
+
+/// Reads a scenario of any length, with some values replaced as by [`Scenario::parse_with`]. That takes memory of about 8 times
+/// the length, which is the caller's to bound.
+///
+/// # Errors
+/// Whatever is wrong with it, at its place.
+pub fn open_long_scenario(bytes: &[u8], sets: &[(&str, &str)]) -> Result<Scenario, ScenarioError> {
+    Scenario::parse_long(&decoded(bytes)?, sets)
 }
 
 /// A text in UTF-8, a block of whole lines at a time.
