@@ -262,14 +262,21 @@ pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Optio
     Link { tree: Tree::lone(inputs.to_vec()), at, fingerprint, ..Link::to(scenario.clone()) }.encode()
 }
 
-/// True when a text looks like a link, or like an address that ends in one.
+/// True when a text is meant as a link, even a damaged one: with or without `#`, or as an address that ends in one, which may
+/// have a few words before it. A document is none, although it begins with a comment or cites a link.
 #[must_use]
 pub fn is_link(text: &str) -> bool {
-    let fragment = text.rsplit('#').next().unwrap_or(text);
+    let text = text.trim();
+    if text.starts_with('#') {
+        return !text.contains(char::is_whitespace);
+    }
+    let (before, fragment) = text.rsplit_once('#').unwrap_or(("", text));
     let counted = |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
+    // A shortcut of Windows has one line before its address.
+    let is_document = text.starts_with('{') || before.contains('#') || before.matches('\n').count() > 1;
     text.starts_with("http://")
         || text.starts_with("https://")
-        || format_of(fragment).is_some_and(|(_, rest)| counted(rest))
+        || !is_document && format_of(fragment).is_some_and(|(_, rest)| counted(rest))
 }
 
 /// Reads a link: its text with or without `#`, or a whole address.

@@ -20,7 +20,7 @@ pub struct Found {
 /// Finds a run by what a person calls it.
 pub fn find(source: &str) -> Result<Found> {
     let found = |scenario| Found { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
-    if link::is_link(source) || source.starts_with('#') {
+    if link::is_link(source) {
         let link = link::decode(source)?;
         return Ok(Found { inputs: link.inputs().to_vec(), at: Some(link.at), ..found(link.scenario) });
     }

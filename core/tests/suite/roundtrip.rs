@@ -491,3 +491,29 @@ fn a_link_that_leads_too_far_is_refused() {
     let problem = link.open().err().unwrap();
     assert!(problem.to_string().contains("takes more than 5 million steps to reach"), "{problem}");
 }
+
+#[test]
+fn a_document_with_a_comment_is_no_link() {
+    for text in [
+        "v2.3.abc",
+        " #v2.3.abc\n",
+        "#v9.cut",
+        "https://a.org/",
+        "a.org/#v1.3.abc",
+        "[InternetShortcut]\nURL=https://a.org/#v2.3.abc",
+    ] {
+        assert!(link::is_link(text), "{text}");
+    }
+    for text in [
+        "# A shop\nversion: 1",
+        "#shop\nversion: 1",
+        "#v2.1.0\nversion: 1",
+        "# https://a.org/#v2.3.abc\nversion: 1",
+        "version: 1\n# from https://a.org/#v2.3.abc",
+        "version: 1\nnodes: [{}]\nsummary: as https://a.org/#v2.3.abc",
+        "{\"version\": 1, \"summary\": \"https://a.org/#v2.3.abc\"}",
+        "convoy-fcfs",
+    ] {
+        assert!(!link::is_link(text), "{text}");
+    }
+}

@@ -138,7 +138,7 @@ pub fn scenario(given: &JsValue, options: &Options) -> Result<Scenario, Thrown> 
     sets.extend(options.until.map(|until| ("until".to_owned(), until.to_string())));
     sets.extend(options.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
     let sets: Vec<_> = sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-    let scenario = if written && is_shared(&text) {
+    let scenario = if written && link::is_link(&text) {
         let link = link::decode(&text)?;
         let mut scenario = link.scenario.clone();
         scenario.script.extend_from_slice(link.inputs());
@@ -167,7 +167,7 @@ fn note_seed(seed: u64) -> Result<(), Thrown> {
 /// As for [`scenario`].
 pub fn session(given: &JsValue, options: &Options) -> Result<(Session, Option<String>), Thrown> {
     let bare = options.set.is_empty() && options.until.is_none() && options.seed.is_none();
-    match given.as_string().filter(|text| bare && is_shared(text)) {
+    match given.as_string().filter(|text| bare && link::is_link(text)) {
         Some(text) => {
             let link = link::decode(&text)?;
             note_seed(link.scenario.seed)?;
@@ -176,10 +176,6 @@ pub fn session(given: &JsValue, options: &Options) -> Result<(Session, Option<St
         }
         None => Ok((Session::new(scenario(given, options)?)?, None)),
     }
-}
-
-fn is_shared(text: &str) -> bool {
-    text.starts_with('#') || link::is_link(text)
 }
 
 /// The text of the built-in scenario of this name; nothing for what is no name.

@@ -39,8 +39,8 @@ pub fn first_run(ui: &mut Ui) -> Player {
             return player;
         }
     }
-    if !link::is_link(&fragment)
-        && let Some(key) = address::exercise()
+    if let Some(key) = address::exercise()
+        && !link::is_link(&fragment)
         && let Some(player) = exercise(ui, &key)
     {
         return player;
