@@ -15,6 +15,7 @@ mod faults;
 mod figure;
 mod mend;
 mod input;
+mod label;
 mod names;
 mod policies;
 mod read;
@@ -43,6 +44,7 @@ pub use input::{
     ALL, All, CLIENT, CONTROL, ChangeWay, FOLLOWER, GATEWAY, Impair, Input, LEADER, OTHERS, ReadWay, Rollout, Slow,
     Step, Way,
 };
+pub(crate) use label::Label;
 pub(crate) use mend::{mended, unfenced};
 pub use policies::Policies;
 pub(crate) use read::Flaw;

@@ -50,13 +50,18 @@ pub struct Step {
 }
 
 /// What a person or a script can do to a run, and the only way to change one. Nodes and tasks go by name.
+///
+/// Where a worker's name is expected, a label such as `zone=a` means every worker in service that has it: in `crash`,
+/// `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`, `drain`, `uncordon`, `isolate`, `corrupt_results`,
+/// the groups of `partition`, and one end of `cut` and `impair`. `zone` and `region` also mean the labels of Kubernetes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Input {
-    /// A worker or control node stops at once and loses what it was doing; a control node keeps what is on its disk.
+    /// A worker or control node stops at once and loses what it was doing; a control node keeps what is on its disk. A
+    /// label such as `zone=a` means every worker that has it, here and in the other steps that take a worker.
     Crash(String),
-    /// A crashed node comes back: a worker empty, a control node with what is on its disk.
+    /// A crashed node comes back: a worker empty, a control node with what is on its disk. It takes a label too.
     Restart(String),
     /// A node freezes, keeping what it has.
     Pause(String),

@@ -31,6 +31,7 @@ mod kube;
 mod kubernetes;
 mod lab;
 mod lab_cli;
+mod labelled;
 mod logs;
 mod lying;
 mod manifests;

@@ -8,10 +8,11 @@ use crate::consensus::{CONTROL_NODES, ControlPolicy};
 use crate::hint::hint;
 use crate::order::sort_by_key;
 use crate::scenario::{
-    ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, NodeSpec, OTHERS, ReadWay, Scenario, Slow, Step,
-    Submit,
+    ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, Label, NodeSpec, OTHERS, Pool, ReadWay, Scenario,
+    Slow, Step, Submit,
 };
 use std::collections::{BTreeMap, BTreeSet};
+use std::iter::repeat_n;
 
 /// The most writes that a disk that lies may owe.
 const LIES_MAX: f64 = 1e6;
@@ -35,7 +36,9 @@ pub(super) fn check(
 ) -> Checked {
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
     let stems = open_stems(scenario);
-    let mut cast = Cast { names, controls, classes, lives: BTreeMap::new(), stems: stems.clone() };
+    let specs = scenario.nodes.iter().flat_map(|spec| repeat_n(spec, spec.count.into())).collect();
+    let mut cast =
+        Cast { names, controls, classes, lives: BTreeMap::new(), stems: stems.clone(), specs, pools: scenario.pools() };
     for name in &cast.names {
         cast.lives.insert(name.clone(), Life { joined: Time::ZERO, removed: None });
     }
@@ -68,7 +71,8 @@ pub(super) fn check(
             Input::Timeout(name) => cast.check_control("timeout", name),
             Input::Transfer(name) => cast.check_control("transfer", name),
             Input::Cut(way) => cast
-                .check_site("from", &way.from, step.at)
+                .check_ends(&way.from, &way.to)
+                .and_then(|()| cast.check_site("from", &way.from, step.at))
                 .and_then(|()| cast.check_site("to", &way.to, step.at))
                 .map_err(|problem| problem.within("cut")),
             Input::Partition(groups) => cast.check_groups(groups, step.at),
@@ -132,6 +136,10 @@ pub(super) fn check(
             Input::Cancel(class) if !cast.classes.contains(class) => {
                 Err(Problem::new("cancel", format!("there is no class {class:?}")))
             }
+            input @ (Input::Stall(spell) | Input::Warn(spell)) if cast.label(&spell.node).is_some() => cast
+                .check("node", &spell.node, step.at)
+                .and_then(|()| scenario.setting(workers.len(), &|_| true).takes(input))
+                .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
             input => setting.takes(input).map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
         }
         .map_err(|problem| problem.within(place))?;
@@ -154,7 +162,7 @@ fn has_stem(name: &str, stems: &[String]) -> bool {
     stems.iter().any(|stem| name.strip_prefix(stem.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
 }
 
-struct Cast {
+struct Cast<'a> {
     /// Every node there ever was, in the order in which they joined.
     names: Vec<String>,
     /// The control nodes.
@@ -163,9 +171,44 @@ struct Cast {
     lives: BTreeMap<String, Life>,
     /// A step about a node with one of these stems is taken; the run skips it if the node is not there.
     stems: Vec<String>,
+    /// What each of `names` was made from.
+    specs: Vec<&'a NodeSpec>,
+    pools: &'a [Pool],
 }
 
-impl Cast {
+impl<'a> Cast<'a> {
+    /// The label that a text is, unless a node has it as its name.
+    fn label<'b>(&self, text: &'b str) -> Option<Label<'b>> {
+        Label::parse(text).filter(|_| !self.lives.contains_key(text))
+    }
+
+    /// The nodes in service at that time that have a label.
+    fn labelled(&self, label: Label, at: Time) -> impl Iterator<Item = &String> {
+        let is_there = move |name: &&String| self.lives[*name].joined <= at && self.lives[*name].removed.is_none();
+        let nodes = self.names.iter().zip(&self.specs).filter(move |(name, spec)| label.is_on(name, spec));
+        nodes.map(|(name, _)| name).filter(is_there)
+    }
+
+    /// Whether a node has the label at that time, or a pool may have such a node.
+    #[inline(never)]
+    fn check_label(&self, path: &str, text: &str, label: Label, at: Time) -> Checked {
+        if self.labelled(label, at).next().is_some() || self.pools.iter().any(|pool| label.is_on("", &pool.node)) {
+            return Ok(());
+        }
+        let all = self.specs.iter().flat_map(|spec| &spec.labels).map(|(key, value)| format!("{key}={value}"));
+        let all: Vec<_> = all.filter(|other| other != text).collect();
+        let near = hint(text, &all.iter().map(String::as_str).collect::<Vec<_>>());
+        Err(Problem::new(path, format!("at {at} no node has the label {text:?}{near}")))
+    }
+
+    /// Labels at both ends would make a step for each pair of workers.
+    fn check_ends(&self, from: &str, to: &str) -> Checked {
+        match from.contains('=') && self.label(to).is_some() {
+            true => Err(Problem::new("to", "expected a label at one end only: a partition takes more")),
+            false => Ok(()),
+        }
+    }
+
     /// Whether `name` stands for this role among the control nodes.
     fn is_role(&self, name: &str, role: &str) -> bool {
         name == role && !self.controls.is_empty() && !self.lives.contains_key(name)
@@ -173,6 +216,9 @@ impl Cast {
 
     /// Whether `name` is a node at that time.
     fn check(&self, path: &str, name: &str, at: Time) -> Checked {
+        if let Some(label) = self.label(name) {
+            return self.check_label(path, name, label, at);
+        }
         let message = match self.lives.get(name) {
             _ if has_stem(name, &self.stems) => return Ok(()),
             Some(Life { removed: Some(removed), .. }) => format!("{name} was taken out of service at {removed}"),
@@ -275,15 +321,19 @@ impl Cast {
 
     /// Whether every name of a partition is a site, and stands in one group only.
     fn check_groups(&self, groups: &[Vec<String>], at: Time) -> Checked {
-        let mut seen = BTreeSet::new();
+        let mut seen = BTreeMap::new();
         for (place, group) in groups.iter().enumerate() {
             for (member, name) in group.iter().enumerate() {
                 let fault = |problem: Problem| problem.within(member).within(place).within("partition");
                 if !self.is_role(name, OTHERS) {
                     self.check_site("", name, at).map_err(fault)?;
                 }
-                if !seen.insert(name) {
-                    return Err(fault(Problem::new("", format!("{name} stands in two groups"))));
+                // Labels may overlap within a group.
+                let labelled = self.label(name).into_iter().flat_map(|label| self.labelled(label, at));
+                for name in labelled.chain([name]) {
+                    if seen.insert(name, place).is_some_and(|other| other != place) {
+                        return Err(fault(Problem::new("", format!("{name} stands in two groups"))));
+                    }
                 }
             }
         }
@@ -293,13 +343,14 @@ impl Cast {
         }
     }
 
-    fn add(&mut self, spec: &NodeSpec, at: Time) -> Checked {
+    fn add(&mut self, spec: &'a NodeSpec, at: Time) -> Checked {
         spec.check()?;
         if self.names.len() + usize::from(spec.count) > NODES {
             return Err(Problem::new("count", format!("more than {NODES} nodes in all")));
         }
         let first = self.names.len();
         spec.name_into(&mut self.names);
+        self.specs.resize(self.names.len(), spec);
         for name in &self.names[first..] {
             if self.lives.insert(name.clone(), Life { joined: at, removed: None }).is_some() {
                 return Err(Problem::new("name", format!("there is already a node called {name:?}")));
@@ -310,8 +361,11 @@ impl Cast {
 
     fn remove(&mut self, name: &str, at: Time) -> Checked {
         self.check("remove_node", name, at)?;
-        if let Some(life) = self.lives.get_mut(name) {
-            life.removed = Some(at);
+        let labelled = self.label(name).map(|label| self.labelled(label, at).cloned().collect());
+        for name in labelled.unwrap_or_else(|| vec![name.to_owned()]) {
+            if let Some(life) = self.lives.get_mut(&name) {
+                life.removed = Some(at);
+            }
         }
         Ok(())
     }
@@ -327,6 +381,7 @@ fn check_lease(scenario: &Scenario, way: ReadWay) -> Checked {
 }
 
 fn check_impair(cast: &Cast, impair: &Impair, at: Time) -> Checked {
+    cast.check_ends(&impair.from, &impair.to)?;
     match (impair.from == ALL, impair.to == ALL) {
         (true, true) => return Err(Problem::new("to", "expected one site at least: not all at both ends")),
         (from, to) => {

@@ -22,6 +22,12 @@ pub const SUBMIT_MAX: u32 = 10_000;
 impl World {
     /// `cause` is the event of the alarm or the rule that set it off.
     pub(in crate::world) fn on_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        if self.has_label(input) {
+            for one in self.by_name(input).unwrap_or_default() {
+                self.on_input(&one, cause, sink);
+            }
+            return;
+        }
         if self.check_input(input).is_err() {
             return; // what was allowed when it was scripted may no longer make sense
         }
@@ -71,6 +77,9 @@ impl World {
     }
 
     pub(in crate::world) fn check_input(&self, input: &Input) -> Result<(), String> {
+        if self.has_label(input) {
+            return self.check_labelled(input);
+        }
         if let Some(plane) = &self.plane {
             input.is_supported(plane.params.abilities())?;
         }

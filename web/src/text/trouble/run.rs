@@ -200,6 +200,8 @@ lines! {
     "{name} was taken out of service at {removed}", "{0} 已在 {1} 被移除";
     "{name} joins only at {joined}", "{0} 到 {1} 才加入";
     "{}, ... ({count} in all)", "{0} 等，共 {1} 个";
+    "at {at} no node has the label {text:?}{near}", "{0} 时没有节点带有标签“{1}”";
+    "expected a label at one end only: a partition takes more", "只能在一端使用标签；两端都要用标签时请用 partition";
     "at {at} there is no node {name:?}: the nodes are {listed}{}", "{0} 时没有节点“{1}”：已有的节点是 {2}";
     "{name} is listed twice", "{0} 列出了两次";
     "expected at least one control node", "至少要有一个控制节点";
