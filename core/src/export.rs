@@ -5,6 +5,7 @@
 
 pub mod alert_rules;
 mod batch;
+mod cell;
 mod control;
 pub mod database;
 pub mod document;
@@ -22,6 +23,8 @@ pub mod shiviz;
 pub mod summary;
 pub mod sweep;
 pub mod tasks;
+
+pub use cell::text_cell;
 
 use crate::clock::Time;
 use crate::expect::{Claim, claims};

@@ -7,10 +7,13 @@
 //!
 //! With several seeds every figure is a mean over independent runs, with the interval that holds the true mean in 95 of 100
 //! races. There is no warm-up to be cut off: a lane's figures are those that [`World`] gives for the whole run.
+//!
+//! A lane that leaves work undone does not win by it: see [`shortfalls`].
 
 mod setting;
 mod figure;
 mod estimate;
+mod work;
 mod divergence;
 mod pairs;
 mod heat;
@@ -23,14 +26,16 @@ mod parallel;
 
 pub use divergence::{Difference, Divergence, Doing, Move};
 pub use estimate::Estimate;
+pub(crate) use figure::WORK;
 pub use figure::{Better, FIGURES, Figure, Unit, best};
-pub use frontier::frontier;
+pub use frontier::{frontier, frontier_without};
 pub use load::{at_load, load};
 pub use setting::{
     Axis, LANES, Lane, Refused, SEEDS, Setting, axis, lanes, of_link, of_policies, of_protocols, product, setting,
 };
 pub use sweep::{Cell, Crossing, Curves, MEASURES, Measure, POINTS, Point, Sweep, loads, loads_between};
 pub use table::{FirstDifference, Paired, Row, Table};
+pub use work::{Work, shortfalls};
 
 use crate::scenario::Scenario;
 #[cfg(doc)]
@@ -89,7 +94,7 @@ impl Race {
         if !heat.advance(&self.lanes, steps)? {
             return Ok(false);
         }
-        self.outcomes.push(heat.outcome());
+        self.outcomes.push(heat.outcome(&self.lanes));
         let done = self.outcomes.len() as u32;
         self.heat = match done < self.seeds {
             true => Some(Heat::new(&self.lanes, self.lanes[0].scenario.seed.wrapping_add(done.into()))?),
@@ -111,7 +116,7 @@ impl Race {
             while !heat.advance(lanes, STEPS)? {
                 tell(heat.progress(lanes));
             }
-            Ok(heat.outcome())
+            Ok(heat.outcome(lanes))
         };
         Ok(Table::new(lanes, &parallel::all(self.seeds as usize, heat, tell)?))
     }

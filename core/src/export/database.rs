@@ -17,3 +17,5 @@ pub use recorder::{End, Origin, Reached, Recorder};
 pub const APPLICATION: i32 = 0x5377_5964;
 /// What leads from each version of the format to the next. The version, SQLite's `user_version`, is the number of steps taken.
 pub const MIGRATIONS: [&str; 1] = [include_str!("database/1.sql")];
+/// The tables of the work that sweeps leave undone. They are no step of the format, so older programs still read the file.
+pub const WORK_TABLES: &str = include_str!("database/work.sql");

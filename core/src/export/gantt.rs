@@ -1,6 +1,6 @@
 //! One row for each stretch of time that a task ran on a node: the bars of a Gantt chart. Times in seconds.
 
-use super::{io_error, seconds};
+use super::{io_error, seconds, text_cell};
 use crate::clock::Time;
 use crate::ids::{ClassId, NodeId, TaskId};
 use crate::trace::{Candidate, Event, EventKind, Sink};
@@ -49,13 +49,13 @@ impl Bars {
             let class = self.classes.get(bar.task.index()).copied().unwrap_or_default();
             let name = self.names.get(bar.task.index()).cloned();
             csv.write_record([
-                world.node_name(bar.node),
-                name.unwrap_or_else(|| bar.task.to_string()),
-                world.class_name(class),
-                bar.attempt.to_string(),
-                seconds(Some(bar.start)),
-                seconds(bar.end),
-                bar.outcome.to_owned(),
+                &*text_cell(&world.node_name(bar.node)),
+                &text_cell(&name.unwrap_or_else(|| bar.task.to_string())),
+                &text_cell(&world.class_name(class)),
+                &bar.attempt.to_string(),
+                &seconds(Some(bar.start)),
+                &seconds(bar.end),
+                bar.outcome,
             ])
             .map_err(io_error)?;
         }

@@ -1,9 +1,9 @@
 //! The table of a race: as a page of text, as CSV with a row for each lane, as JSON.
 
-use super::io_error;
 use super::summary::seconds;
+use super::{io_error, text_cell};
 use crate::order::Gather as _;
-use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit, frontier};
+use crate::race::{Estimate, FIGURES, Figure, FirstDifference, Paired, Row, Table, Unit, WORK, Work};
 use crate::scenario::Scenario;
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
@@ -14,7 +14,11 @@ const NAMES: usize = 18;
 /// The narrowest column of a lane, and one that has room for intervals.
 const COLUMN: [usize; 2] = [13, 19];
 
-/// The table for a terminal: a column for each lane, `*` beside the best.
+/// What the utilisation is called where containers reserve processors, and what is said of it.
+const RESERVED: [&str; 2] =
+    ["cpu reserved", "the utilisation counts what containers request, whether they use it or not"];
+
+/// The table for a terminal: a column for each lane, `*` beside the best, `!` beside what a lane that falls short cannot win.
 #[must_use]
 pub fn text(scenario: &Scenario, table: &Table) -> String {
     let mut out = String::new();
@@ -44,16 +48,25 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     for head in &heads {
         write!(out, "{head:>width$}  ")?;
     }
+    let (shortfalls, reserves) = (table.shortfalls(), has_tasks && scenario.reserves_cpu());
     for (place, figure) in figures(&table.lanes) {
         if is_worth_a_line(table, place) && (has_tasks || figure.is_optional()) {
-            write!(out, "\n{:<NAMES$}", figure.name)?;
-            for lane in &table.lanes {
-                let mark = if lane.best[place] { '*' } else { ' ' };
+            write!(
+                out,
+                "\n{:<NAMES$}",
+                if reserves && figure.key == "utilisation" { RESERVED[0] } else { figure.name }
+            )?;
+            for (lane, shortfall) in table.lanes.iter().zip(&shortfalls) {
+                let mark = mark(lane.best[place], figure.bars(*shortfall) && lane.figures[place].is_some());
                 write!(out, "{:>width$}{mark} ", cell(figure.unit, lane.figures[place]))?;
             }
         }
     }
     writeln!(out, "\n\n* best{}", if table.seeds > 1 { "; ± half of the 95 % interval of the mean" } else { "" })?;
+    undone(out, table, &heads)?;
+    if reserves {
+        writeln!(out, "{}", RESERVED.join(": "))?;
+    }
     if scenario.autoscale.is_some() {
         cost_against_p99(out, table, &heads)?;
     }
@@ -78,18 +91,45 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     Ok(())
 }
 
+/// What stands beside a figure.
+pub(super) fn mark(is_best: bool, is_barred: bool) -> char {
+    match (is_best, is_barred) {
+        (true, _) => '*',
+        (_, true) => '!',
+        _ => ' ',
+    }
+}
+
+/// A line for each lane that falls short.
+fn undone(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result {
+    let count = |mean: f64| cell(Unit::Count, Some(Estimate { mean, interval: None }));
+    for ((lane, head), shortfall) in table.lanes.iter().zip(heads).zip(table.shortfalls()) {
+        let Some(work) = shortfall else { continue };
+        let (undone, offered) = (count(work.undone), count(work.offered));
+        let unit = if lane.mean("clients_failed").is_some() { "requests" } else { "tasks" };
+        let stuck = if work.is_stuck() { format!(" ({} stuck)", count(work.stuck)) } else { String::new() };
+        writeln!(out, "! {head} leaves {undone} of {offered} {unit} undone{stuck}, so it cannot win these figures")?;
+    }
+    Ok(())
+}
+
 /// The lanes from cheap to dear, and which of them no other beats in both figures.
 fn cost_against_p99(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result {
     let points = table.cost_and_p99();
-    let marked = points.iter().zip(heads).zip(frontier(&points));
-    let mut rows: Vec<_> = marked.filter_map(|((point, head), is_on)| Some(((*point)?, head, is_on))).collect();
+    let standing = |(is_on, shortfall): (bool, Option<Work>)| match (is_on, shortfall) {
+        (true, _) => "frontier",
+        (false, None) => "beaten",
+        (false, Some(_)) => "leaves work undone",
+    };
+    let marked = points.iter().zip(heads).zip(table.frontier().into_iter().zip(table.shortfalls()).map(standing));
+    let mut rows: Vec<_> = marked.filter_map(|((point, head), standing)| Some(((*point)?, head, standing))).collect();
     // The bits of numbers that are not negative are in their order.
     crate::order::sort_by_key(&mut rows, |([cost, _], ..)| (cost.abs().to_bits(), 0));
     if !rows.is_empty() {
         writeln!(out, "\n{:<NAMES$}{:>13}{:>13}", "cost against p99", "cost", "p99")?;
     }
-    for ([cost, p99], head, is_on) in rows {
-        writeln!(out, "{head:<NAMES$}{cost:>13.2}{:>13}  {}", seconds(p99), if is_on { "frontier" } else { "beaten" })?;
+    for ([cost, p99], head, standing) in rows {
+        writeln!(out, "{head:<NAMES$}{cost:>13.2}{:>13}  {standing}", seconds(p99))?;
     }
     Ok(())
 }
@@ -116,7 +156,7 @@ pub(super) fn heads(out: &mut String, names: &[&str], width: usize) -> Result<Ve
 
 /// The figures with their places: optional ones only where a lane has them.
 fn figures(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
-    FIGURES
+    FIGURES[..WORK]
         .iter()
         .enumerate()
         .filter(|(place, figure)| !figure.is_optional() || lanes.iter().any(|lane| lane.figures[*place].is_some()))
@@ -193,18 +233,21 @@ fn columns(table: &Table) -> Vec<String> {
     head.into_iter().chain(names.chain(["difference"]).flat_map(spread)).chain(rest).collect()
 }
 
-/// Writes the table as CSV: a row for each lane; columns that end in `_low` and `_high` hold the interval's ends.
+/// Writes the table as CSV: a row for each lane; columns that end in `_low` and `_high` hold the interval's ends. If a
+/// lane falls short, a last column `undone` has how much of its work, 0 to 1.
 ///
 /// # Errors
 /// What `out` says.
 pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
     let mut csv = csv::Writer::from_writer(out);
-    csv.write_record(columns(table)).map_err(io_error)?;
-    for lane in &table.lanes {
+    let shortfalls = table.shortfalls();
+    let has_undone = shortfalls.iter().any(Option::is_some);
+    csv.write_record(columns(table).into_iter().chain(has_undone.then(|| "undone".to_owned()))).map_err(io_error)?;
+    for (lane, shortfall) in table.lanes.iter().zip(shortfalls) {
         let estimates = figures(&table.lanes)
             .map(|(place, _)| lane.figures[place])
             .chain([lane.paired.map(|paired| paired.difference)]);
-        let mut row = vec![lane.setting.name.clone(), table.seeds.to_string()];
+        let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
         row.extend(estimates.flat_map(spread));
         let counts = lane.paired.map(|paired| [paired.faster, paired.alike, paired.slower]);
         row.extend(
@@ -212,9 +255,15 @@ pub fn csv(table: &Table, out: impl Write) -> io::Result<()> {
         );
         row.push(lane.parted.as_ref().map_or_else(String::new, |it| it.difference.at.as_secs_f64().to_string()));
         row.push(format!("{:016x}", lane.fingerprint));
+        row.extend(has_undone.then(|| share_undone(shortfall)));
         csv.write_record(row).map_err(io_error)?;
     }
     csv.flush()
+}
+
+/// The cell of the column `undone`: empty for a lane that does not fall short.
+pub(super) fn share_undone(shortfall: Option<Work>) -> String {
+    shortfall.map_or_else(String::new, |work| work.share_undone().to_string())
 }
 
 /// A mean and the ends of its interval as cells, empty where there is none.
@@ -224,23 +273,27 @@ pub(super) fn spread(estimate: Option<Estimate>) -> [String; 3] {
     [cell(estimate.map(|it| it.mean)), cell(ends.map(|it| it[0])), cell(ends.map(|it| it[1]))]
 }
 
-/// The table as JSON. With autoscalers, `frontier` names the lanes that no other beats in both cost and p99.
+/// The table as JSON. With autoscalers, `frontier` names the lanes that no other beats in both cost and p99. A lane that
+/// falls short has its work as `shortfall`. `utilisation_is_reserved` is there when containers reserve processors.
 #[must_use]
 pub fn json(scenario: &Scenario, table: &Table) -> Value {
     let mut all = json!({
         "title": scenario.title,
         "seed": scenario.seed,
         "seeds": table.seeds,
-        "lanes": table.lanes.iter().map(lane).collect::<Vec<_>>(),
+        "lanes": table.lanes.iter().zip(table.shortfalls()).map(lane).collect::<Vec<_>>(),
     });
+    if scenario.reserves_cpu() {
+        all["utilisation_is_reserved"] = true.into();
+    }
     if scenario.autoscale.is_some() {
-        let marked = table.lanes.iter().zip(frontier(&table.cost_and_p99()));
+        let marked = table.lanes.iter().zip(table.frontier());
         all["frontier"] = marked.filter(|it| it.1).map(|(lane, _)| lane.setting.name.as_str()).collect();
     }
     all
 }
 
-fn lane(lane: &Row) -> Value {
+fn lane((lane, shortfall): (&Row, Option<Work>)) -> Value {
     let figure = |(place, figure): (usize, &Figure)| {
         let mut value = estimate(lane.figures[place]);
         if let Value::Object(fields) = &mut value {
@@ -261,6 +314,7 @@ fn lane(lane: &Row) -> Value {
         "name": lane.setting.name,
         "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).gather::<Map<_, _>>(),
         "figures": figures(std::slice::from_ref(lane)).map(figure).gather::<Map<_, _>>(),
+        "shortfall": shortfall,
         "against_first": paired,
         "first_difference": parted,
         "fingerprint": format!("{:016x}", lane.fingerprint),

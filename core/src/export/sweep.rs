@@ -1,8 +1,8 @@
 //! The curves of a sweep: as a page of text, as CSV with a row for each load and lane, as JSON.
 
-use super::io_error;
-use super::race::{cell, estimate, heads, seeds, spread, trimmed};
-use crate::race::{Cell, Crossing, Curves, MEASURES, Measure, Point, Unit};
+use super::race::{cell, estimate, heads, mark, seeds, share_undone, spread, trimmed};
+use super::{io_error, text_cell};
+use crate::race::{Cell, Crossing, Curves, MEASURES, Measure, Point, Unit, Work};
 use crate::scenario::Scenario;
 use serde_json::{Value, json};
 use std::fmt::Write as _;
@@ -40,8 +40,8 @@ fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Res
         }
         for (point, winner) in curves.points.iter().zip(curves.clear_winners(measure)) {
             write!(out, "\n{:>LOADS$}  ", point.rho)?;
-            for (place, lane) in point.lanes.iter().enumerate() {
-                let mark = if winner == Some(place) { '*' } else { ' ' };
+            for (place, (lane, shortfall)) in point.lanes.iter().zip(point.shortfalls()).enumerate() {
+                let mark = mark(winner == Some(place), shortfall.is_some());
                 write!(out, "{:>width$}{mark} ", cell(Unit::Seconds, lane.estimate(measure)))?;
             }
         }
@@ -52,7 +52,15 @@ fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Res
         writeln!(out)?;
     }
     let means = if curves.seeds > 1 { " beyond chance; ± half of the 95 % interval of the mean" } else { "" };
-    writeln!(out, "* best{means}")
+    writeln!(out, "* best{means}")?;
+    for (lane, head) in heads.iter().enumerate() {
+        let told = |(rho, work): (f64, Work)| format!("{:.1} % at rho {rho}", work.share_undone() * 100.0);
+        let loads: Vec<_> = curves.shortfalls(lane).into_iter().map(told).collect();
+        if !loads.is_empty() {
+            writeln!(out, "! {head} leaves work undone, so it cannot win: {}", loads.join(", "))?;
+        }
+    }
+    Ok(())
 }
 
 fn crossings(curves: &Curves, measure: Measure, heads: &[String]) -> Vec<String> {
@@ -64,8 +72,10 @@ fn crossings(curves: &Curves, measure: Measure, heads: &[String]) -> Vec<String>
     match (winners.first(), curves.are_clear(measure)) {
         (None, true) => Vec::new(),
         (None, false) => vec!["no lane is best beyond chance at any load".to_owned()],
-        (Some(winner), true) => vec![format!("{} is best at every load", heads[*winner])],
-        (Some(winner), false) => {
+        (Some(winner), _) if winners.len() == curves.points.len() => {
+            vec![format!("{} is best at every load", heads[*winner])]
+        }
+        (Some(winner), _) => {
             let (won, loads) = (winners.len(), curves.points.len());
             vec![format!(
                 "{} is best at {won} of {loads} loads; at the others no lane is, beyond chance",
@@ -90,6 +100,7 @@ fn change(crossing: &Crossing, seeds: u32, heads: &[String]) -> String {
 }
 
 /// Writes the curves as CSV: a row for each load and lane; columns that end in `_low` and `_high` hold the ends of intervals.
+/// If a lane falls short, a last column `undone` has how much of its work, 0 to 1.
 ///
 /// # Errors
 /// What `out` says.
@@ -100,16 +111,24 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
         let key = measure.key();
         head.extend([key.to_owned(), format!("{key}_low"), format!("{key}_high"), format!("best_{key}")]);
     }
+    let has_undone = curves.points.iter().flat_map(Point::shortfalls).any(|shortfall| shortfall.is_some());
+    head.extend(has_undone.then(|| "undone".to_owned()));
     csv.write_record(head).map_err(io_error)?;
     let winners = MEASURES.map(|measure| curves.clear_winners(measure));
     for (at, point) in curves.points.iter().enumerate() {
+        let shortfalls = point.shortfalls();
         for (place, (lane, name)) in point.lanes.iter().zip(&curves.lanes).enumerate() {
-            let mut row =
-                vec![point.rho.to_string(), name.clone(), curves.seeds.to_string(), lane.completed.to_string()];
+            let mut row = vec![
+                point.rho.to_string(),
+                text_cell(name).into_owned(),
+                curves.seeds.to_string(),
+                lane.completed.to_string(),
+            ];
             for measure in MEASURES {
                 row.extend(spread(lane.estimate(measure)));
                 row.push((winners[measure as usize][at] == Some(place)).to_string());
             }
+            row.extend(has_undone.then(|| share_undone(shortfalls[place])));
             csv.write_record(row).map_err(io_error)?;
         }
     }
@@ -117,13 +136,17 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
 }
 
 /// The curves as JSON. `winners` has the least mean at each load, and `clear_winners` `null` where that is within chance.
+/// A lane that falls short at a load has its work there as `shortfall`, and is no winner.
 #[must_use]
 pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
-    let lane = |lane: &Cell| {
+    let lane = |(lane, shortfall): (&Cell, Option<Work>)| {
         let of = |measure| estimate(lane.estimate(measure));
-        json!({"completed": lane.completed, "mean": of(Measure::Mean), "p99": of(Measure::P99)})
+        json!({"completed": lane.completed, "mean": of(Measure::Mean), "p99": of(Measure::P99), "shortfall": shortfall})
     };
-    let point = |point: &Point| json!({"rho": point.rho, "lanes": point.lanes.iter().map(lane).collect::<Vec<_>>()});
+    let point = |point: &Point| {
+        let lanes: Vec<_> = point.lanes.iter().zip(point.shortfalls()).map(lane).collect();
+        json!({"rho": point.rho, "lanes": lanes})
+    };
     let measured = |measure: Measure| {
         json!({
             "winners": curves.winners(measure),

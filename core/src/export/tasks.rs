@@ -1,6 +1,6 @@
 //! One row for each task, in the order of arrival. Times in seconds.
 
-use super::{Seconds, io_error};
+use super::{Seconds, io_error, text_cell};
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, NodeId, TaskId};
 use crate::trace::{Candidate, Event, EventKind, Sink};
@@ -216,7 +216,7 @@ struct Cells {
 
 impl Cells {
     fn word(&mut self, word: &str) {
-        self.record.push_field(word.as_bytes());
+        self.record.push_field(text_cell(word).as_bytes());
     }
 
     fn write(&mut self, value: impl fmt::Display) {

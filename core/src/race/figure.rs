@@ -1,6 +1,7 @@
 //! The figures that lanes are compared by. One table: the command line, the page and the tests read it.
 
 use super::estimate::Estimate;
+use super::work::Work;
 use crate::view::{Metrics, Tally};
 use serde::Serialize;
 
@@ -55,6 +56,32 @@ impl Figure {
             .any(|prefix| self.key.starts_with(prefix))
     }
 
+    /// True for those that a run can improve by leaving work undone. Times and ratios are over finished work only. What is
+    /// not done costs and wastes nothing, a request that hangs has not failed, and a task counts as completed although
+    /// its client has given up.
+    #[must_use]
+    pub fn favours_undone_work(&self) -> bool {
+        let families = ["makespan", "turnaround_", "wait_", "response_", "slowdown_", "fairness", "cost"];
+        let clients = ["clients_outage", "clients_failed", "clients_wasted", "clients_p99"];
+        let others = ["completed", "rejected", "elastic_moved", "batch_turnaround", "batch_wasted", "batch_locality"];
+        families.iter().chain(&clients).chain(&others).any(|prefix| self.key.starts_with(prefix))
+    }
+
+    /// Whether a lane cannot win it. `shortfall` is the lane's, of [`super::shortfalls`].
+    #[must_use]
+    pub fn bars(&self, shortfall: Option<Work>) -> bool {
+        shortfall.is_some() && self.favours_undone_work()
+    }
+
+    /// Marks the best of the lanes: none when all are equally good. Where two intervals overlap, neither mean beats the other.
+    /// A lane that the figure [bars](Figure::bars) is never best, and beats no other.
+    #[must_use]
+    pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
+        let lanes = estimates.iter().zip(shortfalls);
+        let rivals: Vec<_> = lanes.map(|(estimate, short)| estimate.filter(|_| !self.bars(*short))).collect();
+        best_clearly(self.better, estimates, &rivals)
+    }
+
     /// Its value in a run with these figures; `None` when the run has none, as when no task was done.
     #[must_use]
     pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
@@ -82,9 +109,8 @@ pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
     values.iter().map(|value| !all_alike && value.is_some_and(|value| !beaten(value))).collect()
 }
 
-/// The same of means over several runs: where two intervals overlap, neither mean beats the other.
-#[must_use]
-pub fn best_clearly(better: Better, estimates: &[Option<Estimate>]) -> Vec<bool> {
+/// The same of means over several runs. `rivals` are those of `all` that may win.
+fn best_clearly(better: Better, all: &[Option<Estimate>], rivals: &[Option<Estimate>]) -> Vec<bool> {
     let beats = |a: &Estimate, b: &Estimate| {
         let apart = match (a.interval, b.interval) {
             (Some([low, high]), Some([other_low, other_high])) => high < other_low || low > other_high,
@@ -92,9 +118,9 @@ pub fn best_clearly(better: Better, estimates: &[Option<Estimate>]) -> Vec<bool>
         };
         apart && better.than(a.mean, b.mean)
     };
-    let beaten = |it: &Estimate| estimates.iter().flatten().any(|other| beats(other, it));
-    let all_alike = !estimates.iter().flatten().any(beaten);
-    estimates.iter().map(|it| !all_alike && it.as_ref().is_some_and(|it| !beaten(it))).collect()
+    let beaten = |it: &Estimate, by: &[Option<Estimate>]| by.iter().flatten().any(|other| beats(other, it));
+    let all_alike = !all.iter().flatten().any(|it| beaten(it, all));
+    rivals.iter().map(|it| !all_alike && it.as_ref().is_some_and(|it| !beaten(it, rivals))).collect()
 }
 
 /// Something over the completed tasks, if there are any.
@@ -190,7 +216,14 @@ pub const FIGURES: &[Figure] = &[
     figure("disks_wrong_results", "wrong results", Unit::Count, Better::Less, |m, _| {
         Some(m.disks?.wrong_results as f64)
     }),
+    figure("work_offered", "work offered", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).offered)),
+    figure("work_undone", "work undone", Unit::Count, Better::Less, |m, t| Some(Work::so_far(m, t).undone)),
+    figure("work_in_flight", "work in flight", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).in_flight)),
+    figure("work_stuck", "work stuck", Unit::Count, Better::Neither, |m, t| Some(Work::so_far(m, t).stuck)),
 ];
+
+/// Where the counts of [`Work`] begin in [`FIGURES`], which they end. Reports tell them as a shortfall, not as figures.
+pub(crate) const WORK: usize = FIGURES.len() - 4;
 
 #[cfg(test)]
 mod tests {
@@ -211,7 +244,7 @@ mod tests {
     #[test]
     fn a_mean_within_the_interval_of_another_is_not_beaten() {
         let mean = |mean: f64, half: f64| Some(Estimate { mean, interval: Some([mean - half, mean + half]) });
-        let marks = |estimates: &[Option<Estimate>]| best_clearly(Better::Less, estimates);
+        let marks = |estimates: &[Option<Estimate>]| best_clearly(Better::Less, estimates, estimates);
         assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3), mean(4.0, 0.3)]), [true, true, false]);
         assert_eq!(marks(&[mean(1.0, 0.2), mean(1.5, 0.2), None]), [true, false, false]);
         assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3)]), [false, false]);

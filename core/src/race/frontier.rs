@@ -1,6 +1,6 @@
 //! The frontier of price against p99: the lanes that no other lane beats in both.
 
-use super::{FIGURES, Table};
+use super::{Table, Work};
 
 /// For each pair of a price and a p99, whether it is on the frontier: no other is as good in both and better in one.
 #[must_use]
@@ -10,15 +10,26 @@ pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
     points.iter().map(|point| point.as_ref().is_some_and(|own| !is_beaten(own))).collect()
 }
 
+/// The same among the lanes that do their work: one that falls short is cheap and quick for that reason.
+#[must_use]
+pub fn frontier_without(shortfalls: &[Option<Work>], points: &[Option<[f64; 2]>]) -> Vec<bool> {
+    let rivals = points.iter().zip(shortfalls).map(|(point, shortfall)| point.filter(|_| shortfall.is_none()));
+    frontier(&rivals.collect::<Vec<_>>())
+}
+
 impl Table {
+    /// For each lane, whether it is on the frontier.
+    #[must_use]
+    pub fn frontier(&self) -> Vec<bool> {
+        frontier_without(&self.shortfalls(), &self.cost_and_p99())
+    }
+
     /// The mean cost and p99 of each lane: that of the clients' answers where clients wait, else of the turnaround. `None`
     /// for a lane that has completed nothing.
     #[must_use]
     pub fn cost_and_p99(&self) -> Vec<Option<[f64; 2]>> {
-        let point = |lane: &super::Row| {
-            let mean = |key| Some(lane.figures[FIGURES.iter().position(|figure| figure.key == key)?]?.mean);
-            Some([mean("cost")?, mean("clients_p99").or(mean("turnaround_p99"))?])
-        };
+        let point =
+            |lane: &super::Row| Some([lane.mean("cost")?, lane.mean("clients_p99").or(lane.mean("turnaround_p99"))?]);
         self.lanes.iter().map(point).collect()
     }
 }

@@ -4,9 +4,10 @@
 //! lies between the lanes and not whole runs.
 
 use super::divergence::{Difference, Divergence};
-use super::figure::FIGURES;
+use super::figure::{FIGURES, WORK};
 use super::pairs::{Pairs, Sum};
 use super::setting::{Lane, Refused};
+use super::work::Work;
 use crate::clock::Time;
 use crate::scenario::Scenario;
 use crate::trace::{Candidate, Event, Fingerprint, Sink};
@@ -130,13 +131,15 @@ impl Heat {
         shares.sum::<f64>() / lanes.len() as f64
     }
 
-    pub fn outcome(&self) -> Outcome {
-        let figures = |runner: &Runner| {
+    pub fn outcome(&self, lanes: &[Lane]) -> Outcome {
+        let figures = |(runner, lane): (&Runner, &Lane)| {
             let (metrics, tally) = (runner.world.metrics(), runner.world.tally());
-            FIGURES.iter().map(|figure| figure.of(&metrics, &tally)).collect()
+            let Work { offered, undone, in_flight, stuck, .. } = Work::at_end(&metrics, &tally, lane.scenario.until);
+            let work = [offered, undone, in_flight, stuck].map(Some);
+            FIGURES[..WORK].iter().map(|figure| figure.of(&metrics, &tally)).chain(work).collect()
         };
         Outcome {
-            figures: self.runners.iter().map(figures).collect(),
+            figures: self.runners.iter().zip(lanes).map(figures).collect(),
             fingerprints: self.runners.iter().map(|runner| runner.fingerprint).collect(),
             sums: self.pairs.sums(),
             parted: self.parted.clone(),

@@ -8,6 +8,7 @@ use super::estimate::Estimate;
 use super::heat::share;
 use super::load::{load, scaled};
 use super::setting::{self, Lane, Refused, Setting};
+use super::work::{Work, shortfalls};
 use crate::clock::Time;
 use crate::scenario::{Problem, Scenario};
 use crate::world::World;
@@ -72,6 +73,9 @@ pub struct Cell {
     pub completed: f64,
     /// By measure and by seed, seconds; no seed in which no task was done.
     runs: [Vec<Option<f64>>; 2],
+    /// By seed.
+    #[serde(default)]
+    work: Vec<Work>,
 }
 
 /// Where the winner changes.
@@ -101,8 +105,8 @@ pub struct Sweep {
     world: Option<World>,
 }
 
-/// What came of a run: tasks done, and every measure.
-type Outcome = (u64, [Option<f64>; 2]);
+/// What came of a run: tasks done, every measure, and its work.
+type Outcome = (u64, [Option<f64>; 2], Work);
 
 /// Reads `0.1..0.95`, `0.1..0.95/10` for so many loads with both ends, or `0.5,0.8,0.9`.
 ///
@@ -174,7 +178,7 @@ impl Sweep {
     pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
         let Some(current) = &mut self.world else { return Ok(true) };
         if current.run_some(Time::NEVER, steps.max(1), &mut ()) {
-            let outcome = outcome(current);
+            let outcome = outcome(current, &self.lanes[self.run % self.lanes.len()]);
             self.note(outcome);
             let Self { lanes, own, rhos, curves, run, .. } = self;
             let more = *run < rhos.len() * curves.seeds as usize * lanes.len();
@@ -196,7 +200,7 @@ impl Sweep {
             while !world.run_some(Time::NEVER, super::STEPS, &mut ()) {
                 tell(share(&world, &lanes[run % lanes.len()].scenario));
             }
-            Ok(outcome(&world))
+            Ok(outcome(&world, &lanes[run % lanes.len()]))
         };
         let outcomes = super::parallel::all(rhos.len() * seeds as usize * lanes.len(), one, tell)?;
         self.run = 0;
@@ -221,13 +225,14 @@ impl Sweep {
     }
 
     /// Notes what came of a run, and goes on to the next.
-    fn note(&mut self, (completed, values): Outcome) {
+    fn note(&mut self, (completed, values, work): Outcome) {
         let (lane, load) = (self.run % self.lanes.len(), self.run / (self.curves.seeds as usize * self.lanes.len()));
         if self.curves.points.len() == load {
             self.curves.points.push(Point { rho: self.rhos[load], lanes: vec![Cell::default(); self.lanes.len()] });
         }
         let cell = &mut self.curves.points[load].lanes[lane];
         cell.completed += completed as f64 / f64::from(self.curves.seeds);
+        cell.work.push(work);
         for (runs, value) in cell.runs.iter_mut().zip(values) {
             runs.push(value);
         }
@@ -247,11 +252,25 @@ fn world(lanes: &[Lane], own: f64, rhos: &[f64], seeds: u32, run: usize) -> Resu
     World::new(&scenario).map_err(at_rho)
 }
 
-fn outcome(world: &World) -> Outcome {
-    let metrics = world.metrics();
+fn outcome(world: &World, lane: &Lane) -> Outcome {
+    let (metrics, tally) = (world.metrics(), world.tally());
     let done = |value: f64| (metrics.all.tasks > 0).then_some(value);
     let turnaround = metrics.all.turnaround;
-    (world.tally().completed, [done(turnaround.mean), done(turnaround.p99)])
+    let work = Work::at_end(&metrics, &tally, lane.scenario.until);
+    (tally.completed, [done(turnaround.mean), done(turnaround.p99)], work)
+}
+
+impl Point {
+    /// For each lane, its work if it falls short at this load: see [`shortfalls`].
+    #[must_use]
+    pub fn shortfalls(&self) -> Vec<Option<Work>> {
+        shortfalls(&self.lanes.iter().map(|cell| Work::mean(&cell.work)).collect::<Vec<_>>())
+    }
+
+    /// The lanes that may win; `None` for those that fall short.
+    fn rivals(&self) -> Vec<Option<&Cell>> {
+        self.lanes.iter().zip(self.shortfalls()).map(|(cell, short)| short.is_none().then_some(cell)).collect()
+    }
 }
 
 impl Cell {
@@ -271,11 +290,11 @@ impl Cell {
 
 impl Curves {
     /// The lane that is best at each load. Among equally good ones it is the one that stays best longest, so that the winner
-    /// changes as seldom as it can. `None` where no lane has done a task.
+    /// changes as seldom as it can. A lane that falls short is not best. `None` where no other has done a task.
     #[must_use]
     pub fn winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let least = |point: &Point| {
-            let values: Vec<_> = point.lanes.iter().map(|cell| cell.estimate(measure).map(|it| it.mean)).collect();
+            let values: Vec<_> = point.rivals().into_iter().map(|cell| Some(cell?.estimate(measure)?.mean)).collect();
             let least = values.iter().flatten().copied().fold(f64::INFINITY, f64::min);
             (0..values.len()).filter(|lane| values[*lane] == Some(least)).collect::<Vec<_>>()
         };
@@ -297,12 +316,18 @@ impl Curves {
     #[must_use]
     pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
         let is_clear = |point: &Point, winner: usize| {
-            let others = point.lanes.iter().enumerate().filter(|(lane, _)| *lane != winner);
-            let mut less = others.filter_map(|(_, lane)| lane.less(&point.lanes[winner], measure));
+            let others = point.rivals().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
+            let mut less = others.filter_map(|(_, lane)| lane?.less(&point.lanes[winner], measure));
             self.seeds == 1 || less.all(|less| less.is_clear())
         };
         let winners = self.points.iter().zip(self.winners(measure));
         winners.map(|(point, winner)| winner.filter(|winner| is_clear(point, *winner))).collect()
+    }
+
+    /// The loads at which a lane falls short, each with its work there.
+    #[must_use]
+    pub fn shortfalls(&self, lane: usize) -> Vec<(f64, Work)> {
+        self.points.iter().filter_map(|point| Some((point.rho, (*point.shortfalls().get(lane)?)?))).collect()
     }
 
     /// Whether the winner at every load is clear.
@@ -311,7 +336,8 @@ impl Curves {
         self.clear_winners(measure) == self.winners(measure)
     }
 
-    /// Where the winner changes, each on the straight lines between two loads.
+    /// Where the winner changes, each on the straight lines between two loads. Where it changes because one of the two lanes
+    /// falls short, the lines say nothing, and the change is at the higher load.
     #[must_use]
     pub fn crossings(&self, measure: Measure) -> Vec<Crossing> {
         let winners = self.winners(measure);
@@ -319,6 +345,9 @@ impl Curves {
         let crossing = |(points, winners): (&[Point], &[Option<usize>])| {
             let [before, after] = [&points[0], &points[1]];
             let (from, to) = (winners[0]?, winners[1]?);
+            if from != to && (after.shortfalls()[from].is_some() || before.shortfalls()[to].is_some()) {
+                return Some(Crossing { rho: after.rho, between: [before.rho, after.rho], from, to, clear: true });
+            }
             // How far the later winner lies above the earlier one: falling from 0 or more to below 0.
             let ahead = |point: &Point| point.lanes[to].less(&point.lanes[from], measure);
             let (high, low) = (ahead(before)?, ahead(after)?);
@@ -350,7 +379,7 @@ mod tests {
             rho: (place + 1) as f64 / 10.0,
             lanes: lanes
                 .iter()
-                .map(|lane| Cell { completed: 1.0, runs: [vec![Some(lane[place])], vec![None]] })
+                .map(|lane| Cell { completed: 1.0, runs: [vec![Some(lane[place])], vec![None]], work: Vec::new() })
                 .collect(),
         };
         Curves { lanes: vec![String::new(); lanes.len()], seeds: 1, points: (0..lanes[0].len()).map(point).collect() }
@@ -379,7 +408,8 @@ mod tests {
 
     #[test]
     fn no_lane_wins_within_chance() {
-        let cell = |runs: [f64; 3]| Cell { completed: 1.0, runs: [runs.map(Some).to_vec(), Vec::new()] };
+        let cell =
+            |runs: [f64; 3]| Cell { completed: 1.0, runs: [runs.map(Some).to_vec(), Vec::new()], work: Vec::new() };
         let point = |rho, other| Point { rho, lanes: vec![cell([1.0, 5.0, 9.0]), cell(other)] };
         // The second lane is later by 0.1 under each seed, and then by 0.1 in the mean only.
         let points = vec![point(0.1, [1.1, 5.1, 9.1]), point(0.2, [2.1, 4.1, 9.1])];

@@ -2,9 +2,10 @@
 
 use super::divergence::{Difference, Doing};
 use super::estimate::Estimate;
-use super::figure::{self, FIGURES};
+use super::figure::FIGURES;
 use super::heat::{Outcome, Parted};
 use super::setting::{Lane, Setting};
+use super::work::{Work, shortfalls};
 
 /// The table of a race.
 #[derive(Clone, Debug, PartialEq)]
@@ -22,7 +23,7 @@ pub struct Row {
     pub setting: Setting,
     /// In the order of [`FIGURES`]; `None` where no run has the figure.
     pub figures: Vec<Option<Estimate>>,
-    /// For each figure, whether no lane has a clearly better one; none is best when all are alike.
+    /// For each figure, whether no lane has a clearly better one; none is best when all are alike. See [`super::Figure::best`].
     pub best: Vec<bool>,
     /// The fingerprint of the run with the first seed, as `switchyard run` tells it.
     pub fingerprint: u64,
@@ -56,30 +57,40 @@ pub struct FirstDifference {
     pub first: String,
 }
 
+impl Row {
+    /// The mean of the figure with this key, if the lane has it.
+    pub(crate) fn mean(&self, key: &str) -> Option<f64> {
+        Some(self.figures.get(FIGURES.iter().position(|figure| figure.key == key)?)?.as_ref()?.mean)
+    }
+}
+
 impl Table {
     pub(super) fn new(lanes: &[Lane], outcomes: &[Outcome]) -> Self {
-        let seeds = outcomes.len() as u32;
-        // By lane, then by figure.
-        let figures: Vec<Vec<Option<Estimate>>> = (0..lanes.len())
-            .map(|lane| FIGURES.iter().enumerate().map(|(place, _)| over(outcomes, lane, place)).collect())
-            .collect();
-        let mut best = vec![Vec::new(); lanes.len()];
-        for (place, known) in FIGURES.iter().enumerate() {
-            let estimates: Vec<_> = figures.iter().map(|row| row[place]).collect();
-            for (lane, mark) in figure::best_clearly(known.better, &estimates).into_iter().enumerate() {
-                best[lane].push(mark);
-            }
-        }
-        let rows = lanes.iter().zip(figures).zip(best).enumerate();
-        let row = |(place, ((lane, figures), best)): (usize, ((&Lane, _), _))| Row {
+        let row = |(place, lane): (usize, &Lane)| Row {
             setting: lane.setting.clone(),
-            figures,
-            best,
+            figures: (0..FIGURES.len()).map(|figure| over(outcomes, place, figure)).collect(),
+            best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[place].value()),
             paired: (place > 0).then(|| paired(outcomes, place)).flatten(),
             parted: outcomes.first().and_then(|first| first.parted[place].as_ref()).map(in_words),
         };
-        Self { seeds, lanes: rows.map(row).collect() }
+        let mut table = Self { seeds: outcomes.len() as u32, lanes: lanes.iter().enumerate().map(row).collect() };
+        let shortfalls = table.shortfalls();
+        for (place, known) in FIGURES.iter().enumerate() {
+            let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[place]).collect();
+            for (row, mark) in table.lanes.iter_mut().zip(known.best(&estimates, &shortfalls)) {
+                row.best.push(mark);
+            }
+        }
+        table
+    }
+
+    /// For each lane, its work if it falls short: see [`shortfalls`].
+    #[must_use]
+    pub fn shortfalls(&self) -> Vec<Option<Work>> {
+        let keys = ["work_offered", "work_undone", "work_in_flight", "work_stuck", "utilisation"];
+        let work = |row: &Row| Work::new(keys.map(|key| row.mean(key).unwrap_or(0.0)));
+        shortfalls(&self.lanes.iter().map(work).collect::<Vec<_>>())
     }
 }
 

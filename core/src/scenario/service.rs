@@ -162,6 +162,15 @@ impl Default for ServiceSpec {
     }
 }
 
+impl super::Scenario {
+    /// True when containers reserve processors. These count as busy whether they are used or not, so the utilisation of
+    /// such a run tells what is reserved.
+    #[must_use]
+    pub fn reserves_cpu(&self) -> bool {
+        self.services.iter().any(|service| service.requests.cpu.or(service.limits.cpu).is_some_and(|cpu| cpu > 0.0))
+    }
+}
+
 impl ServiceSpec {
     /// What each container holds of whatever else nodes have a number of.
     #[must_use]

@@ -23,6 +23,7 @@ mod depend;
 mod disciplines;
 mod elastic;
 mod exercise;
+mod formulas;
 mod funnel;
 mod graphs;
 mod importing;
@@ -71,6 +72,7 @@ mod tables;
 mod theorems;
 mod theorems_due_and_fair;
 mod tree;
+mod undone;
 mod world;
 
 #[cfg(target_arch = "wasm32")]

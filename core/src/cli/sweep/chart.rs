@@ -11,6 +11,8 @@ const LETTER: usize = 8;
 const PLOT: usize = 400;
 const MARGIN: usize = 16;
 const NUMBERS: usize = 190;
+/// The colour of a setting that falls short.
+const SHORT: &str = "#b3261e";
 
 pub fn svg(conclusion: &Conclusion) -> String {
     let longest = conclusion.design.settings.iter().map(|setting| setting.name.chars().count()).max();
@@ -24,8 +26,13 @@ pub fn svg(conclusion: &Conclusion) -> String {
         body += &format!("<g transform='translate(0 {top})'>\n{}</g>\n", panel(comparison, left));
         top += ROW * (comparison.rows.len() + 1);
     }
-    let headlines =
-        conclusion.comparisons.iter().map(report::headline).chain([extent, conclusion.design.title.clone()]);
+    let undone = report::undone(conclusion);
+    for line in &undone {
+        top += ROW;
+        body += &format!("<text x='{MARGIN}' y='{top}' fill='{SHORT}'>{}</text>\n", escaped(line));
+    }
+    let headlines = conclusion.comparisons.iter().map(report::headline).chain(undone);
+    let headlines = headlines.chain([extent, conclusion.design.title.clone()]);
     let width =
         headlines.map(|line| 2 * MARGIN + LETTER * line.chars().count()).fold(left + PLOT + NUMBERS, usize::max);
     let height = top + ROW;
@@ -48,7 +55,11 @@ fn panel(comparison: &Comparison, left: usize) -> String {
     }
     for (place, row) in comparison.rows.iter().enumerate() {
         let (y, right) = (ROW * (place + 1), left + PLOT + MARGIN);
-        let colour = if comparison.winner == Some(row.setting) { "#0b7a4b" } else { "#33475b" };
+        let colour = match comparison.winner {
+            Some(winner) if winner == row.setting => "#0b7a4b",
+            _ if row.is_barred => SHORT,
+            _ => "#33475b",
+        };
         svg += &format!("<text x='{MARGIN}' y='{y}' dy='4'>{}</text>", escaped(row.setting));
         let [mean, low, high] = numbers(row.estimate).map(|value| value.map(x));
         if let Some((low, high)) = low.zip(high) {

@@ -8,9 +8,9 @@ use super::trials::Trials;
 use anyhow::Result;
 use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
-use switchyard::export::database::Design;
 use switchyard::export::database::interval::numbers;
-use switchyard::race::{Better, Estimate, Unit};
+use switchyard::export::database::{Design, WORK_TABLES};
+use switchyard::race::{Better, Estimate, Unit, Work, shortfalls};
 
 /// Fewer seeds say too little about their spread to stop on.
 const FIRST_LOOK: usize = 20;
@@ -24,6 +24,8 @@ pub struct Conclusion<'a> {
     /// Trials with a claim that does not hold, and the first of them.
     pub unmet: usize,
     pub first_unmet: Option<String>,
+    /// By setting, its work if it falls short.
+    pub shortfalls: Vec<Option<Work>>,
 }
 
 /// The settings by one figure.
@@ -32,7 +34,10 @@ pub struct Comparison<'a> {
     pub figure: &'a str,
     pub unit: Unit,
     pub better: Better,
-    /// The setting with the best mean; the first where neither more nor less is better.
+    /// True for a utilisation that counts what containers reserve.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_reserved: bool,
+    /// The setting with the best mean of those that may win; the first where neither more nor less is better.
     pub against: &'a str,
     /// The same, if it is clearly better than each of the others.
     pub winner: Option<&'a str>,
@@ -47,6 +52,9 @@ pub struct Row<'a> {
     pub estimate: Option<Estimate>,
     /// This setting less the one that all are held against.
     pub difference: Option<Estimate>,
+    /// True when it cannot win the figure, since it falls short.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_barred: bool,
 }
 
 /// The rule to stop. It looks at fixed numbers of seeds, each a tenth more than the last, so that the number at which it stops
@@ -90,24 +98,37 @@ pub fn of<'a>(design: &'a Design, trials: &Trials) -> Option<Conclusion<'a>> {
     let seeds = Looks::new(design).enough(trials)?;
     let counted = trials.all[..seeds * design.settings.len()].iter().enumerate();
     let mut unmet = counted.filter_map(|(place, trial)| Some((trials.at(place), trial.as_ref()?.unmet.as_ref()?)));
+    let work: Vec<_> = (0..design.settings.len()).map(|setting| trials.work(setting, seeds)).collect();
+    let shortfalls = shortfalls(&work);
     Some(Conclusion {
         design,
         seeds,
-        comparisons: (0..design.figures.len()).map(|figure| compare(design, trials, figure, seeds)).collect(),
+        comparisons: (0..design.figures.len())
+            .map(|figure| compare(design, trials, (figure, seeds), &shortfalls))
+            .collect(),
         unmet: unmet.clone().count(),
         first_unmet: unmet.next().map(|((replication, setting), claims)| {
             format!("{} with seed {}: {claims}", design.settings[setting].name, design.seed(replication))
         }),
+        shortfalls,
     })
 }
 
-fn compare<'a>(design: &'a Design, trials: &Trials, figure: usize, seeds: usize) -> Comparison<'a> {
+fn compare<'a>(
+    design: &'a Design,
+    trials: &Trials,
+    (figure, seeds): (usize, usize),
+    shortfalls: &[Option<Work>],
+) -> Comparison<'a> {
     let key = &design.figures[figure];
     // A database may come from a version that has more figures.
-    let (unit, better) = plan::figure(key).map_or((Unit::Ratio, Better::Neither), |it| (it.unit, it.better));
+    let known = plan::figure(key).ok();
+    let (unit, better) = known.map_or((Unit::Ratio, Better::Neither), |it| (it.unit, it.better));
+    let is_barred = |setting: usize| known.is_some_and(|it| it.bars(shortfalls[setting]));
     let values = |setting| trials.values(setting, figure, seeds);
     let estimates: Vec<_> = (0..design.settings.len()).map(|setting| estimate(values(setting))).collect();
     let means = estimates.iter().enumerate().filter_map(|(setting, it)| Some((setting, it.as_ref()?.mean)));
+    let means = means.filter(|(setting, _)| !is_barred(*setting));
     let best = means.reduce(|best, next| if better.than(next.1, best.1) { next } else { best }).map_or(0, |it| it.0);
     let row = |(setting, own): (usize, _)| Row {
         setting: &design.settings[setting].name,
@@ -115,12 +136,16 @@ fn compare<'a>(design: &'a Design, trials: &Trials, figure: usize, seeds: usize)
         estimate: own,
         difference: estimate(values(setting).zip(values(best)).map(|(own, other)| Some(own? - other?)))
             .filter(|_| setting != best),
+        is_barred: is_barred(setting),
     };
     let rows: Vec<_> = estimates.into_iter().enumerate().map(row).collect();
-    let is_beaten = |row: &&Row| row.difference.is_some_and(|it| it.is_clear() && better.than(0.0, it.mean));
-    let wins = rows.len() > 1 && rows.iter().filter(is_beaten).count() == rows.len() - 1;
+    let is_beaten =
+        |row: &&Row| row.is_barred || row.difference.is_some_and(|it| it.is_clear() && better.than(0.0, it.mean));
+    let may_win = rows.len() > 1 && better != Better::Neither && !rows[best].is_barred && rows[best].estimate.is_some();
+    let wins = may_win && rows.iter().filter(is_beaten).count() == rows.len() - 1;
     let against = rows[best].setting;
-    Comparison { figure: key, unit, better, against, winner: wins.then_some(against), rows }
+    let is_reserved = trials.is_reserved && key == "utilisation";
+    Comparison { figure: key, unit, better, is_reserved, against, winner: wins.then_some(against), rows }
 }
 
 fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
@@ -128,9 +153,20 @@ fn estimate(values: impl Iterator<Item = Option<f64>>) -> Option<Estimate> {
 }
 
 impl Conclusion<'_> {
-    /// Replaces the sweep's rows of `estimates`.
+    /// The settings that fall short, by name, with the share of their work that they leave undone.
+    pub fn undone(&self) -> impl Iterator<Item = (&str, f64)> {
+        let settings = self.design.settings.iter().zip(&self.shortfalls);
+        settings.filter_map(|(setting, work)| Some((setting.name.as_str(), work.as_ref()?.share_undone())))
+    }
+
+    /// Replaces the sweep's rows of `estimates` and `shortfalls`.
     pub fn keep(&self, db: &mut Connection, sweep: i64) -> Result<()> {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        change.execute_batch(WORK_TABLES)?;
+        change.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
+        for (setting, share) in self.undone() {
+            change.execute("INSERT INTO shortfalls VALUES (?, ?, ?)", params![sweep, setting, share])?;
+        }
         change.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;
         for Comparison { figure, against, winner, rows, .. } in &self.comparisons {
             for row in rows {

@@ -52,7 +52,7 @@ pub(super) fn join(db: &mut Connection, file: &Path) -> Result<()> {
             {
                 match &ours.all[place] {
                     None => new.push((place, trial)),
-                    Some(same) if *same == trial => {}
+                    Some(same) if same.agrees_with(&trial) => {}
                     Some(_) => {
                         let seed = design.seed(ours.at(place).0);
                         bail!("a trial with seed {seed} has another result here: expected parts of the same build");

@@ -5,22 +5,39 @@ use super::trials::Trials;
 use crate::cli::output;
 use anyhow::Result;
 use switchyard::export::database::interval::{numbers, spread};
-use switchyard::race::{Better, Unit};
+use switchyard::export::text_cell;
+use switchyard::race::{Better, Unit, Work};
 
 pub fn text(conclusion: &Conclusion) -> String {
     let mut text = format!("{}\n{}\n", conclusion.design.title, extent(conclusion));
     for comparison in &conclusion.comparisons {
         let line = |row: &Row| {
-            let noise = if row.difference.is_some_and(|it| !it.is_clear()) { "within the noise" } else { "" };
-            [row.setting.to_owned(), row.seeds.to_string(), spread(row.estimate), spread(row.difference), noise.into()]
+            let note = match row.difference {
+                _ if row.is_barred => "leaves work undone",
+                Some(difference) if !difference.is_clear() => "within the noise",
+                _ => "",
+            };
+            [row.setting.to_owned(), row.seeds.to_string(), spread(row.estimate), spread(row.difference), note.into()]
         };
         let head = ["setting", "seeds", "mean", &format!("against {}", comparison.against), ""];
         text += &format!("\n{}\n{}", headline(comparison), output::table(head, comparison.rows.iter().map(line)));
+    }
+    let undone = undone(conclusion);
+    if !undone.is_empty() {
+        text += &format!("\n{}\n", undone.join("\n"));
     }
     if conclusion.unmet > 0 {
         text += &format!("\nThe scenario's claims do not hold in {} trials.\n", conclusion.unmet);
     }
     text
+}
+
+/// A sentence for each setting that falls short.
+pub fn undone(conclusion: &Conclusion) -> Vec<String> {
+    let told = |(setting, share): (&str, f64)| {
+        format!("{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.", share * 100.0)
+    };
+    conclusion.undone().map(told).collect()
 }
 
 /// What made the result.
@@ -33,7 +50,11 @@ pub fn extent(Conclusion { design, seeds, .. }: &Conclusion) -> String {
 }
 
 pub fn headline(comparison: &Comparison) -> String {
-    let unit = if comparison.unit == Unit::Seconds { " in seconds" } else { "" };
+    let unit = match comparison.unit {
+        Unit::Seconds => " in seconds",
+        _ if comparison.is_reserved => " (what containers reserve, used or not)",
+        _ => "",
+    };
     let verdict = match comparison.winner {
         Some(winner) => format!(": {winner} is best"),
         None if comparison.rows.iter().all(|row| row.estimate.is_none()) => ": no trial has this figure".to_owned(),
@@ -43,14 +64,18 @@ pub fn headline(comparison: &Comparison) -> String {
     format!("{}{unit}{verdict}", comparison.figure)
 }
 
+/// If a setting falls short, a last column `undone` has how much of its work, 0 to 1.
 pub fn csv(conclusion: &Conclusion) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
     let head = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
-    csv.write_record(head.split(','))?;
+    let has_undone = conclusion.undone().next().is_some();
+    csv.write_record(head.split(',').chain(has_undone.then_some("undone")))?;
     for Comparison { figure, against, winner, rows, .. } in &conclusion.comparisons {
-        for Row { setting, seeds, estimate, difference } in rows {
+        for (Row { setting, seeds, estimate, difference, .. }, shortfall) in rows.iter().zip(&conclusion.shortfalls) {
             let wins = *winner == Some(setting);
-            csv.serialize((figure, setting, seeds, numbers(*estimate), against, numbers(*difference), wins))?;
+            let [figure, setting, against] = [figure, setting, against].map(|text| text_cell(text));
+            let undone: Vec<_> = has_undone.then(|| shortfall.map(Work::share_undone)).into_iter().collect();
+            csv.serialize((figure, setting, seeds, numbers(*estimate), against, numbers(*difference), wins, undone))?;
         }
     }
     Ok(String::from_utf8(csv.into_inner()?)?)
@@ -63,7 +88,8 @@ pub fn trials_csv(Conclusion { design, seeds, .. }: &Conclusion, trials: &Trials
     for (place, trial) in trials.all[..seeds * design.settings.len()].iter().flatten().enumerate() {
         let (replication, setting) = trials.at(place);
         let (name, fingerprint) = (&design.settings[setting].name, format!("{:016x}", trial.fingerprint));
-        csv.serialize((name, design.seed(replication), fingerprint, &trial.unmet, &trial.values))?;
+        let unmet = trial.unmet.as_deref().map(text_cell);
+        csv.serialize((text_cell(name), design.seed(replication), fingerprint, unmet, &trial.values))?;
     }
     Ok(String::from_utf8(csv.into_inner()?)?)
 }

@@ -2,21 +2,33 @@
 
 use anyhow::{Context as _, Result, ensure};
 use rusqlite::{Connection, TransactionBehavior, params};
-use switchyard::export::database::Design;
+use switchyard::export::database::{Design, WORK_TABLES};
+use switchyard::race::Work;
 
 /// What came of one setting under one seed.
-#[derive(Clone, PartialEq)]
+#[derive(Clone)]
 pub struct Trial {
     pub fingerprint: u64,
     /// The claims that do not hold.
     pub unmet: Option<String>,
     /// By figure.
     pub values: Vec<Option<f64>>,
+    /// `None` for a trial that a program without `trial_work` has kept.
+    pub work: Option<Work>,
+}
+
+impl Trial {
+    /// True when both can be the same run. Its work follows from the run, and only one of them may have it.
+    pub fn agrees_with(&self, other: &Self) -> bool {
+        (self.fingerprint, &self.unmet, &self.values) == (other.fingerprint, &other.unmet, &other.values)
+    }
 }
 
 pub struct Trials {
     /// The sweep's number in the database.
     pub sweep: i64,
+    /// True when the utilisation is a figure, and counts what containers reserve.
+    pub is_reserved: bool,
     settings: usize,
     /// By seed, then by setting.
     pub all: Vec<Option<Trial>>,
@@ -57,10 +69,31 @@ impl Trials {
             let (setting, figure) = (usize::from(setting), usize::from(figure));
             ensure!(setting < settings && figure < figures, "sweep {sweep} has a trial that its design has not");
             let fingerprint = u64::from_str_radix(&fingerprint, 16).context("a trial's fingerprint")?;
-            let empty = || Trial { fingerprint, unmet, values: vec![None; figures] };
+            let empty = || Trial { fingerprint, unmet, values: vec![None; figures], work: None };
             all[replication as usize * settings + setting].get_or_insert_with(empty).values[figure] = value;
         }
-        Ok(Self { sweep, settings, all })
+        let scenario: String =
+            db.query_row("SELECT scenario FROM sweeps WHERE sweep = ?", [sweep], |row| row.get(0))?;
+        let is_reserved = design.has_reserved_utilisation(&scenario);
+        let mut trials = Self { sweep, is_reserved, settings, all };
+        if db.table_exists(None, "trial_work")? {
+            trials.read_work(db)?;
+        }
+        Ok(trials)
+    }
+
+    fn read_work(&mut self, db: &Connection) -> Result<()> {
+        let mut query = db.prepare(
+            "SELECT replication, setting, offered, undone, in_flight, stuck, utilisation
+             FROM trial_work WHERE sweep = ? AND setting < ?",
+        )?;
+        for row in query.query_map([self.sweep, self.settings as i64], |row| row.try_into())? {
+            let (replication, setting, offered, undone, in_flight, stuck, busy): (u32, u16, _, _, _, _, _) = row?;
+            if let Some(Some(trial)) = self.all.get_mut(replication as usize * self.settings + usize::from(setting)) {
+                trial.work = Some(Work::new([offered, undone, in_flight, stuck, busy]));
+            }
+        }
+        Ok(())
     }
 
     pub fn count(&self) -> usize {
@@ -77,9 +110,16 @@ impl Trials {
         self.all[setting..].iter().step_by(self.settings).take(seeds).map(move |trial| trial.as_ref()?.values[figure])
     }
 
+    /// The mean work of a setting under those of the first seeds that have it.
+    pub fn work(&self, setting: usize, seeds: usize) -> Work {
+        let trials = self.all[setting..].iter().step_by(self.settings).take(seeds);
+        Work::mean(&trials.filter_map(|trial| trial.as_ref()?.work).collect::<Vec<_>>())
+    }
+
     /// Keeps trials by their places, in one transaction. One that another process has kept meanwhile stays as it is.
     pub fn add(&mut self, db: &mut Connection, design: &Design, new: Vec<(usize, Trial)>) -> Result<()> {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        change.execute_batch(WORK_TABLES)?;
         for (place, trial) in new {
             let (replication, setting) = self.at(place);
             let (seed, fingerprint) = (design.seed(replication).to_string(), format!("{:016x}", trial.fingerprint));
@@ -89,6 +129,11 @@ impl Trials {
             let mut insert = change.prepare_cached("INSERT OR IGNORE INTO trial_values VALUES (?, ?, ?, ?, ?)")?;
             for (figure, value) in (0_u32..).zip(&trial.values) {
                 insert.execute(params![self.sweep, replication, setting, figure, value])?;
+            }
+            if let Some([offered, undone, in_flight, stuck, busy]) = trial.work.map(Work::numbers) {
+                let mut insert =
+                    change.prepare_cached("INSERT OR IGNORE INTO trial_work VALUES (?, ?, ?, ?, ?, ?, ?, ?)")?;
+                insert.execute(params![self.sweep, replication, setting, offered, undone, in_flight, stuck, busy])?;
             }
             self.all[place] = Some(trial);
         }

@@ -13,6 +13,7 @@ use std::thread;
 use std::time::Duration;
 use switchyard::clock::Time;
 use switchyard::expect;
+use switchyard::race::Work;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
@@ -96,5 +97,6 @@ fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Resu
         fingerprint: fingerprint.value(),
         unmet: (!unmet.is_empty()).then(|| unmet.join("; ")),
         values: sweep.figures.iter().map(|figure| figure.of(&view.metrics, &view.tally).and_then(storable)).collect(),
+        work: Some(Work::of(&view)),
     }))
 }

@@ -1,6 +1,7 @@
 //! What a database keeps of a sweep's plan.
 
 use crate::race::Setting;
+use crate::scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -70,6 +71,13 @@ impl Design {
     #[must_use]
     pub fn seed(&self, replication: usize) -> u64 {
         self.first_seed.parse::<u64>().unwrap_or(0).wrapping_add(replication as u64)
+    }
+
+    /// True when the utilisation is one of its figures, and counts what the containers of this scenario reserve.
+    #[must_use]
+    pub fn has_reserved_utilisation(&self, scenario: &str) -> bool {
+        self.figures.iter().any(|key| key == "utilisation")
+            && Scenario::parse(scenario).is_ok_and(|it| it.reserves_cpu())
     }
 
     /// A hash of all that decides what a trial yields. The number of seeds is not in it: a plan can be given more.

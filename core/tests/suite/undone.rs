@@ -1,0 +1,157 @@
+//! A lane that leaves work undone is marked, and wins no figure by it.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+use switchyard::builtin;
+use switchyard::export;
+use switchyard::race::{FIGURES, Measure, Race, Setting, Sweep, Table, Work, frontier_without, setting, shortfalls};
+use switchyard::scenario::Scenario;
+
+/// Two long tasks and a short one. A worker that is lost takes its task with it.
+const THREE: &str = "{version: 1, nodes: [{count: 3}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 9s}]}]}";
+const QUEUE: &str = "{version: 1, nodes: [{}], policies: {binding: late},
+  workload: [{arrivals: {poisson: {rate: 0.9}}, service: {exponential: {mean: 1s}}, limit: 300}]}";
+
+fn settings(lanes: &[&str]) -> Vec<Setting> {
+    lanes.iter().map(|lane| setting(lane).unwrap()).collect()
+}
+
+fn race(scenario: &Scenario, lanes: &[&str]) -> Table {
+    Race::new(scenario, &settings(lanes), 1).unwrap().finish(&|_| ()).unwrap()
+}
+
+fn best(table: &Table, key: &str) -> Vec<bool> {
+    let place = FIGURES.iter().position(|figure| figure.key == key).unwrap();
+    table.lanes.iter().map(|lane| lane.best[place]).collect()
+}
+
+fn undone(table: &Table) -> Vec<Option<f64>> {
+    table.shortfalls().into_iter().map(|work| Some(work?.undone)).collect()
+}
+
+#[test]
+fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
+    // Of 1,000: undone, in flight and stuck, in the run and in the other.
+    for (own, other, falls_short) in [
+        ([40.0, 40.0, 0.0], [2.0, 2.0, 0.0], false),
+        ([200.0, 200.0, 0.0], [2.0, 2.0, 0.0], true),
+        ([8.0, 0.0, 0.0], [0.0, 0.0, 0.0], false),
+        ([40.0, 0.0, 0.0], [0.0, 0.0, 0.0], true),
+        ([330.0, 0.0, 0.0], [300.0, 0.0, 0.0], false),
+        ([990.0, 0.0, 0.0], [800.0, 0.0, 0.0], true),
+        ([1.0, 0.0, 1.0], [1.0, 0.0, 1.0], true),
+    ] {
+        let runs = [own, other].map(|[undone, in_flight, stuck]| Work::new([1_000.0, undone, in_flight, stuck, 0.5]));
+        assert_eq!(shortfalls(&runs)[0].is_some(), falls_short, "{own:?} against {other:?}");
+    }
+}
+
+#[test]
+fn a_deadlock_wins_nothing_and_every_format_says_what_it_left() {
+    let scenario = builtin::scenario("gang-deadlock").unwrap();
+    let table = race(&scenario, &["as-is", "batch.gangs=backfill"]);
+    assert!(!table.lanes[0].best.contains(&true));
+    assert_eq!([best(&table, "makespan"), best(&table, "batch_turnaround")], [[false, true]; 2]);
+    let text = export::race::text(&scenario, &table);
+    assert!(text.contains("18.025 s!") && text.contains("leaves 12 of 20 tasks undone (12 stuck)"), "{text}");
+    let lanes = &export::race::json(&scenario, &table)["lanes"];
+    assert!(lanes[0]["shortfall"]["undone"] == 12.0 && lanes[1]["shortfall"].is_null(), "{lanes}");
+    let mut csv = Vec::new();
+    export::race::csv(&table, &mut csv).unwrap();
+    let last: Vec<_> = str::from_utf8(&csv).unwrap().lines().map(|line| line.rsplit(',').next().unwrap()).collect();
+    assert_eq!(last, ["undone", "0.6", ""]);
+}
+
+#[test]
+fn one_task_that_never_ends_is_enough_with_or_without_an_end_of_the_run() {
+    for fault in ["crash", "pause"] {
+        for until in [None, Some("60s")] {
+            let scenario = Scenario::parse_with(THREE, until.map(|until| ("until", until)).as_slice()).unwrap();
+            let table = race(&scenario, &["as-is", &format!("script=[{{at: 2s, {fault}: w3}}]")]);
+            assert_eq!(undone(&table), [None, Some(1.0)], "{fault} until {until:?}");
+            assert_eq!(best(&table, "turnaround_mean"), [true, false], "{fault} until {until:?}");
+        }
+    }
+}
+
+#[test]
+fn tasks_in_flight_at_the_end_take_no_winner_away() {
+    for until in ["20s", "60s", "200s"] {
+        for seed in ["1", "2", "3", "4", "5"] {
+            let scenario = Scenario::parse_with(QUEUE, &[("until", until), ("seed", seed)]).unwrap();
+            let table = race(&scenario, &["queue=fcfs", "queue=sjf", "queue=lifo"]);
+            assert_eq!(undone(&table), [None; 3], "until {until}, seed {seed}");
+        }
+    }
+}
+
+#[test]
+fn a_longer_queue_counts_only_against_a_run_that_did_more_work() {
+    let run = |waiting: f64, utilisation: f64| Work::new([1_000.0, waiting, waiting, 0.0, utilisation]);
+    assert_eq!(shortfalls(&[run(200.0, 0.9), run(30.0, 0.9)]), [None, None]);
+    assert_eq!(shortfalls(&[run(200.0, 0.7), run(30.0, 0.9)]), [Some(run(200.0, 0.7)), None]);
+}
+
+#[test]
+fn a_server_that_answers_nobody_wins_nothing() {
+    let scenario = builtin::scenario("short-queue");
+    let table = race(&scenario.unwrap(), &["admit=none", "as-is"]);
+    assert_eq!(undone(&table), [Some(234.0), None]);
+    assert!(!table.lanes[0].best.contains(&true));
+}
+
+#[test]
+fn copies_that_are_cancelled_are_no_work_left_undone() {
+    let scenario = builtin::scenario("mapreduce").unwrap();
+    let lanes: Vec<_> = scenario.lanes.iter().map(String::as_str).collect();
+    assert!(undone(&race(&scenario, &lanes)).iter().all(Option::is_none));
+}
+
+#[test]
+fn a_lane_that_falls_short_is_off_the_frontier_and_beats_no_other() {
+    let short = Some(Work::new([10.0, 5.0, 0.0, 5.0, 0.5]));
+    assert_eq!(frontier_without(&[short, None], &[Some([1.0, 1.0]), Some([2.0, 2.0])]), [false, true]);
+}
+
+#[test]
+fn a_lane_wins_no_load_at_which_it_rejects_its_tasks() {
+    let scenario = Scenario::parse(QUEUE).unwrap();
+    let sweep = Sweep::new(&scenario, &settings(&["as-is", "policies.queue_limit=2"]), vec![0.7, 0.9], 3).unwrap();
+    let curves = sweep.finish(&|_| ()).unwrap();
+    assert_eq!(curves.clear_winners(Measure::P99), [Some(0), Some(0)]);
+    assert_eq!([curves.shortfalls(0).len(), curves.shortfalls(1).len()], [0, 2]);
+    assert!(export::sweep::text(&scenario, &curves).contains("! queue_limit=2 leaves work undone"));
+}
+
+#[test]
+fn what_containers_reserve_is_not_called_utilisation() {
+    let says = |sets: &[(&str, &str)]| {
+        let scenario = Scenario::parse_with(THREE, sets).unwrap();
+        let text = export::race::text(&scenario, &race(&scenario, &["queue=fcfs", "queue=sjf"]));
+        ["\nutilisation ", "\ncpu reserved "].map(|name| text.contains(name))
+    };
+    assert_eq!(says(&[]), [true, false]);
+    assert_eq!(
+        says(&[("nodes.0.cpu", "2"), ("until", "20s"), ("services", "[{name: a, limits: {cpu: 1}}]")]),
+        [false, true]
+    );
+}
+
+#[cfg(feature = "cli")]
+#[test]
+fn a_setting_that_rejects_its_tasks_does_not_win_a_sweep_and_the_database_knows() {
+    let folder = super::store_cli::Folder::new("undone");
+    folder.write("queue.yaml", QUEUE);
+    folder.write("plan.yaml", "{version: 1, scenario: queue.yaml, vary: {policies.queue_limit: [1, 1000]}, seeds: 4}");
+    let text = folder.ok("sweep plan.yaml");
+    assert!(text.contains("queue_limit=1000 is best") && text.contains("queue_limit=1 leaves "), "{text}");
+    assert_eq!(folder.ok("show plan.db --sweep 1"), text);
+    assert_eq!(folder.rows("plan.db", "SELECT setting FROM shortfalls"), "queue_limit=1");
+    let csv = folder.ok("sweep plan.yaml --format csv");
+    assert!(csv.contains(",winner,undone,") && csv.contains(",false,0.") && csv.contains(",true,,"), "{csv}");
+    folder.ok("merge plan.db --into all.db");
+    assert_eq!(folder.ok("show all.db --sweep 1"), text);
+    // Trials that were kept without their work are the same trials.
+    folder.db("plan.db").execute_batch("DROP TABLE trial_work; DROP TABLE shortfalls").unwrap();
+    folder.ok("merge plan.db --into all.db");
+}
