@@ -24,6 +24,7 @@ use crate::ticks;
 use crate::ui::{Race, RaceTab, Scene};
 use std::rc::Rc;
 use switchyard::clock::Time;
+use switchyard::race::{Work, shortfalls};
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 /// The race.
@@ -96,15 +97,16 @@ impl Course {
 fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneMoment]> = scene.frame.lanes.clone().unwrap_or_else(|| Rc::new([]));
     let course = Course::of(&scene.frame, &lanes);
-    let table = figures::table(scene, &lanes);
+    let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::of(&lane.view)).collect::<Vec<_>>());
+    let table = figures::table(scene, &lanes, &shortfalls);
     let may_go = race.choices.len() > LEAST;
     html! {
         <>
             { resilience::styles() }
-            if let Some(chart) = frontier::chart(scene, &lanes) {
+            if let Some(chart) = frontier::chart(scene, &lanes, &shortfalls) {
                 { chart }
             } else {
-                <p class="verdict" data-testid="race-verdict">{ figures::verdict(scene, &table) }</p>
+                <p class="verdict" data-testid="race-verdict">{ figures::verdict(scene, &table, &shortfalls) }</p>
             }
             <ol class="racers">
                 { for (0..race.choices.len()).map(|place| html! {
@@ -119,6 +121,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                                 { figures::figures(scene, place, &table) }
                                 { lane::parted(scene, place, &lanes) }
                             }
+                            if let Some(work) = shortfalls[place] { { lane::undone(scene, place, moment, work) } }
                         }
                     </li>
                 }) }

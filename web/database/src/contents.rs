@@ -89,6 +89,10 @@ pub struct Sweep {
     pub unmet: usize,
     /// In the order of the design; empty until the sweep was concluded.
     pub comparisons: Vec<Comparison>,
+    /// By name, the settings that fall short, with the share of their work that they leave undone.
+    pub shortfalls: BTreeMap<String, f64>,
+    /// True when the utilisation is a figure, and counts what containers reserve.
+    pub is_reserved: bool,
 }
 
 /// The settings by one figure.
@@ -177,11 +181,15 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
     #[derive(Default)]
     struct Stored {
         design: String,
+        scenario: String,
         trials: usize,
         unmet: usize,
         estimates: BTreeMap<String, BTreeMap<String, Row>>,
+        shortfalls: BTreeMap<String, f64>,
     }
-    let design = |row: &[Value]| Ok(Stored { design: text(row, 2)?.to_owned(), ..Stored::default() });
+    let design = |row: &[Value]| {
+        Ok(Stored { design: text(row, 2)?.to_owned(), scenario: text(row, 3)?.to_owned(), ..Stored::default() })
+    };
     let mut sweeps = latest(reader, "sweeps", unlisted, design)?;
     belonging(reader, "trial_rows", &mut sweeps, |sweep, row| {
         sweep.trials += 1;
@@ -195,7 +203,13 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
         sweep.estimates.entry(text(row, 1)?.to_owned()).or_default().insert(read.setting.clone(), read);
         Ok(())
     })?;
-    let sweep = |(number, Stored { design, trials, unmet, mut estimates })| {
+    if reader.root("shortfalls")?.is_some() {
+        belonging(reader, "shortfalls", &mut sweeps, |sweep, row| {
+            sweep.shortfalls.insert(text(row, 1)?.to_owned(), number(row, 2)?.ok_or(Damaged)?);
+            Ok(())
+        })?;
+    }
+    let sweep = |(number, Stored { design, scenario, trials, unmet, mut estimates, shortfalls })| {
         let design: Design = from_text(&design).map_err(|_| Damaged)?;
         design.check().map_err(|_| Damaged)?;
         let comparison = |figure: &String| {
@@ -204,7 +218,8 @@ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>,
             Some(Comparison { figure: figure.clone(), rows })
         };
         let comparisons = design.figures.iter().filter_map(comparison).collect();
-        Ok((number, Sweep { design, trials, unmet, comparisons }))
+        let is_reserved = design.has_reserved_utilisation(&scenario);
+        Ok((number, Sweep { design, trials, unmet, comparisons, shortfalls, is_reserved }))
     };
     sweeps.into_iter().map(sweep).collect()
 }
@@ -249,14 +264,18 @@ fn count(row: &[Value], column: usize) -> Result<u64, Damaged> {
     if let Some(Integer(count @ 0..)) = row.get(column) { Ok(count.cast_unsigned()) } else { Err(Damaged) }
 }
 
-/// A mean and the ends of its interval, from this column on.
-fn estimate(row: &[Value], column: usize) -> Result<Option<Estimate>, Damaged> {
-    let number = |place: usize| match row.get(column + place) {
+fn number(row: &[Value], column: usize) -> Result<Option<f64>, Damaged> {
+    match row.get(column) {
         Some(Null) => Ok(None),
         Some(Integer(number)) => Ok(Some(*number as f64)),
         Some(Real(number)) => Ok(Some(*number).filter(|number| number.is_finite())),
         _ => Err(Damaged),
-    };
+    }
+}
+
+/// A mean and the ends of its interval, from this column on.
+fn estimate(row: &[Value], column: usize) -> Result<Option<Estimate>, Damaged> {
+    let number = |place: usize| number(row, column + place);
     let interval = number(1)?.zip(number(2)?).map(Into::into);
     Ok(number(0)?.map(|mean| Estimate { mean, interval }))
 }

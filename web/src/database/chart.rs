@@ -4,16 +4,16 @@
 //! drawing follows the sheet's width, and its letters keep their size.
 
 use super::clipped;
-use crate::figures::decimal;
+use crate::figures::{decimal, short};
 use crate::race::figure_label;
 use crate::text::Text;
 use crate::ui::Scene;
 use switchyard::export::database::interval::{Axis, numbers, spread};
 use switchyard::race::{Better, FIGURES, Unit};
-use switchyard_database::{Comparison, Row};
+use switchyard_database::{Comparison, Row, Sweep};
 use yew::{Html, classes, html};
 
-pub fn chart(scene: &Scene, Comparison { figure, rows }: &Comparison) -> Html {
+pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { figure, rows }: &Comparison) -> Html {
     // A database may come from a version that has more figures.
     let known = FIGURES.iter().find(|known| known.key == figure);
     let (unit, better) = known.map_or((Unit::Ratio, Better::Neither), |known| (known.unit, known.better));
@@ -30,7 +30,10 @@ pub fn chart(scene: &Scene, Comparison { figure, rows }: &Comparison) -> Html {
         Better::Neither => None,
     };
     let label = figure_label(figure).filter(|label| !figure.contains(scene.say(*label)));
-    let facts = [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), way];
+    let reserved = (sweep.is_reserved && figure == "utilisation").then_some(Text::DatabaseReserved);
+    let facts = [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, way];
+    let bars = known.is_some_and(|known| known.favours_undone_work());
+    let undone = |row: &Row| sweep.shortfalls.get(&row.setting).copied().filter(|_| bars);
     html! {
         <figure class="db-chart" data-testid={format!("chart-{}", clipped(figure))}>
             <figcaption>
@@ -38,12 +41,13 @@ pub fn chart(scene: &Scene, Comparison { figure, rows }: &Comparison) -> Html {
                 <span class="db-facts">{ for facts.into_iter().flatten().map(|text| html! { <span>{ scene.say(text) }</span> }) }</span>
                 if let Some(verdict) = verdict { <strong>{ verdict }</strong> }
             </figcaption>
-            if let Some(axis) = &axis { { table(scene, rows, axis) } }
+            if let Some(axis) = &axis { { table(scene, rows, axis, &undone) } }
         </figure>
     }
 }
 
-fn table(scene: &Scene, rows: &[Row], axis: &Axis) -> Html {
+/// `undone` has the share of its work that a row leaves undone, if it cannot win for that.
+fn table(scene: &Scene, rows: &[Row], axis: &Axis, undone: &dyn Fn(&Row) -> Option<f64>) -> Html {
     let against = rows.first().map(|row| clipped(&row.against)).unwrap_or_default();
     let label = |(tick, label): &(f64, String)| html! { <text x={percent(axis, *tick)} y="13">{ label.replace('-', "−") }</text> };
     html! {
@@ -57,7 +61,7 @@ fn table(scene: &Scene, rows: &[Row], axis: &Axis) -> Html {
                     <th scope="col">{ scene.say(Text::SweepSeeds) }</th>
                 </tr>
             </thead>
-            <tbody>{ for rows.iter().map(|row| line(scene, row, axis)) }</tbody>
+            <tbody>{ for rows.iter().map(|row| line(scene, row, axis, undone(row))) }</tbody>
             <tfoot aria-hidden="true">
                 <tr><td></td><td class="db-plot"><svg>{ for axis.ticks().iter().map(label) }</svg></td><td colspan="3"></td></tr>
             </tfoot>
@@ -65,7 +69,7 @@ fn table(scene: &Scene, rows: &[Row], axis: &Axis) -> Html {
     }
 }
 
-fn line(scene: &Scene, row: &Row, axis: &Axis) -> Html {
+fn line(scene: &Scene, row: &Row, axis: &Axis, undone: Option<f64>) -> Html {
     let [mean, low, high] = numbers(row.estimate).map(|value| value.map(|value| percent(axis, value)));
     let grid = |(tick, _): &(f64, String)| {
         let x = percent(axis, *tick);
@@ -85,7 +89,11 @@ fn line(scene: &Scene, row: &Row, axis: &Axis) -> Html {
             <td>{ shown(row.estimate) }</td>
             <td class="soft">
                 { shown(row.difference) }
-                if row.difference.is_some_and(|difference| !difference.is_clear()) { <small>{ scene.say(Text::DatabaseNoise) }</small> }
+                if let Some(share) = undone {
+                    <small class="bad">{ scene.fill(Text::DatabaseUndone, &[&short(share * 100.0, 1)]) }</small>
+                } else if row.difference.is_some_and(|difference| !difference.is_clear()) {
+                    <small>{ scene.say(Text::DatabaseNoise) }</small>
+                }
             </td>
             <td class="soft">{ row.seeds }</td>
         </tr>

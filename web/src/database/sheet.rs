@@ -114,8 +114,8 @@ impl Listing {
         }
     }
 
-    fn result(&self, cx: &Context<Self>, Sweep { comparisons, .. }: &Sweep) -> Html {
-        let scene = cx.props();
+    fn result(&self, cx: &Context<Self>, sweep: &Sweep) -> Html {
+        let (scene, comparisons) = (cx.props(), &sweep.comparisons);
         let Some(chosen) = comparisons.get(self.figure) else {
             return html! { <p class="soft">{ scene.say(Text::DatabaseNoResult) }</p> };
         };
@@ -125,9 +125,9 @@ impl Listing {
             <>
                 if is_long {
                     { chooser(scene, Text::DatabaseFigure, "database-figure", &figures, &chosen.figure, cx.link().callback(Msg::Figure)) }
-                    { chart::chart(scene, chosen) }
+                    { chart::chart(scene, sweep, chosen) }
                 } else {
-                    { for comparisons.iter().map(|comparison| chart::chart(scene, comparison)) }
+                    { for comparisons.iter().map(|comparison| chart::chart(scene, sweep, comparison)) }
                 }
                 <p class="soft db-key">{ scene.say(Text::DatabaseKey) }</p>
             </>

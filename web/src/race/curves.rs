@@ -2,13 +2,13 @@
 //! mark where the winner changes. The same numbers stand in a table below.
 
 use super::lane::letter_class;
-use crate::figures::{decimal, seconds, short};
+use crate::figures::{decimal, percent, seconds, short};
 use crate::lanes::letter;
 use crate::text::Text;
 use crate::ticks;
 use crate::ui::Scene;
 use switchyard::race::{Crossing, Curves, MEASURES, Measure, Point};
-use yew::{Html, html};
+use yew::{Html, classes, html};
 
 /// How many numbers an axis has, about.
 const TICKS: usize = 6;
@@ -20,9 +20,19 @@ pub(super) fn curves(scene: &Scene, curves: &Curves, high: f64) -> Html {
     html! {
         <>
             <div class="curves">{ for MEASURES.map(|measure| chart(scene, curves, measure, high)) }</div>
+            { for (0..curves.lanes.len()).filter_map(|lane| undone(scene, curves, lane)) }
             <details class="numbers-table"><summary>{ scene.say(Text::SweepNumbers) }</summary>{ table(scene, curves) }</details>
         </>
     }
+}
+
+/// What a lane leaves undone, if it falls short at any load.
+fn undone(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
+    let loads = curves.shortfalls(lane);
+    let (first, _) = loads.first()?;
+    let most = loads.iter().map(|(_, work)| work.share_undone()).fold(0.0, f64::max);
+    let told = scene.fill(Text::SweepUndone, &[&letter(lane).to_string(), &percent(most), &short(*first, 4)]);
+    Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ told }</p> })
 }
 
 fn title(measure: Measure) -> Text {
@@ -156,9 +166,11 @@ fn table(scene: &Scene, curves: &Curves) -> Html {
     let cell = |at: usize, point: &Point, lane: usize, measure: Measure| {
         let estimate = point.lanes.get(lane).and_then(|cell| cell.estimate(measure));
         let best = winners[measure as usize][at] == Some(lane);
+        let barred = point.shortfalls().get(lane).is_some_and(Option::is_some);
         html! {
-            <td class={best.then_some("best")}>{ estimate.map_or("–".to_owned(), |estimate| seconds(estimate.mean)) }
-                if best { <span class="unseen">{ scene.say(Text::BestOfLanes) }</span> }</td>
+            <td class={classes!(best.then_some("best"), barred.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| seconds(estimate.mean)) }
+                if best { <span class="unseen">{ scene.say(Text::BestOfLanes) }</span> }
+                if barred { <span class="unseen">{ scene.say(Text::Barred) }</span> }</td>
         }
     };
     html! {

@@ -6,7 +6,7 @@ use crate::lanes::{LaneMoment, letter};
 use crate::term::term;
 use crate::text::Text;
 use crate::ui::Scene;
-use switchyard::race::{self, Better, FIGURES, Unit};
+use switchyard::race::{self, Better, Estimate, FIGURES, Unit, Work};
 use yew::{Html, classes, html};
 
 /// The figures that are shown, by their keys in the core's table, and what they are called.
@@ -99,13 +99,16 @@ pub(super) struct Line {
     key: &'static str,
     label: Text,
     unit: Unit,
+    better: Better,
     values: Vec<Option<f64>>,
     best: Vec<bool>,
+    /// By lane: it falls short, and cannot win this figure.
+    barred: Vec<bool>,
 }
 
 /// All figures of all lanes.
-pub(super) fn table(scene: &Scene, lanes: &[LaneMoment]) -> Vec<Line> {
-    let due = has_deadlines(scene);
+pub(super) fn table(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Work>]) -> Vec<Line> {
+    let (due, reserves) = (has_deadlines(scene), scene.frame.session().scenario().reserves_cpu());
     let line = |(key, label): (&'static str, Text)| {
         let known = FIGURES.iter().find(|figure| figure.key == key);
         let value = |lane: &LaneMoment| match known {
@@ -114,7 +117,11 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneMoment]) -> Vec<Line> {
         };
         let values: Vec<_> = lanes.iter().map(value).collect();
         let (unit, better) = known.map_or((Unit::Count, Better::Less), |known| (known.unit, known.better));
-        Line { key, label, unit, best: race::best(better, &values), values }
+        let estimates: Vec<_> = values.iter().map(|value| Estimate::of(value.as_slice())).collect();
+        let best = known.map_or_else(|| race::best(better, &values), |known| known.best(&estimates, shortfalls));
+        let barred = shortfalls.iter().map(|shortfall| known.is_some_and(|known| known.bars(*shortfall))).collect();
+        let label = if reserves && key == "utilisation" { Text::ReservedShort } else { label };
+        Line { key, label, unit, better, values, best, barred }
     };
     // Where nothing is due, nothing is missed; how busy the nodes are says more.
     let swapped = |shown: (&'static str, Text)| match shown.0 == "missed" && !due {
@@ -154,13 +161,15 @@ pub(super) fn figures(scene: &Scene, place: usize, table: &[Line]) -> Html {
         <dl class={classes!("racer-figures", is_wordy.then_some("wordy"))}>
             { for table.iter().map(|line| {
                 let best = line.best.get(place).copied().unwrap_or(false);
+                let barred = line.barred.get(place).copied().unwrap_or(false);
                 let alike = line.values.iter().all(|value| *value == line.values[0]);
                 html! {
-                    <div key={line.key} class={classes!(best.then_some("best"), alike.then_some("alike"))} data-testid={format!("lane-{place}-{}", line.key)}>
+                    <div key={line.key} class={classes!(best.then_some("best"), barred.then_some("barred"), alike.then_some("alike"))} data-testid={format!("lane-{place}-{}", line.key)}>
                         <dt>{ term(scene, line.label) }</dt>
                         <dd>
                             { line.values.get(place).copied().flatten().map_or("–".to_owned(), |value| shown(line.unit, value)) }
                             if best { <span class="unseen">{ scene.say(Text::BestOfLanes) }</span> }
+                            if barred { <span class="unseen">{ scene.say(Text::Barred) }</span> }
                             if let Some(change) = change(line, place) { <small>{ change }</small> }
                         </dd>
                     </div>
@@ -170,15 +179,54 @@ pub(super) fn figures(scene: &Scene, place: usize, table: &[Line]) -> Html {
     }
 }
 
-fn first_verdict(scene: &Scene, table: &[Line]) -> Option<Html> {
-    let decided = |(key, text)| Some((table.iter().find(|line| line.key == key && line.best.contains(&true))?, text));
+impl Line {
+    /// The values of the lanes that may win, with their places.
+    fn rivals(&self) -> impl Iterator<Item = (usize, f64)> {
+        self.values
+            .iter()
+            .enumerate()
+            .filter_map(|(place, value)| Some((place, value.filter(|_| !self.barred[place])?)))
+    }
+
+    /// The best value and those that are worse. A lane that cannot win may have a better one.
+    fn ranked(&self) -> impl Iterator<Item = f64> {
+        let best = self.rivals().find(|(place, _)| self.best[*place]).map(|(_, value)| value);
+        self.values.iter().flatten().copied().filter(move |it| best.is_some_and(|best| !self.better.than(*it, best)))
+    }
+
+    /// True when the best value is better than another.
+    fn is_decided(&self) -> bool {
+        self.ranked().reduce(f64::min) != self.ranked().reduce(f64::max)
+    }
+}
+
+fn letters(places: impl Iterator<Item = usize>) -> Html {
+    places.map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }).collect()
+}
+
+/// The verdict where nothing else tells the lanes apart: those that do their work are ahead. `None` when all do.
+fn undone_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html> {
+    let shares = shortfalls.iter().enumerate().filter_map(|(place, work)| Some((place, work.as_ref()?.share_undone())));
+    let (last, share) = shares.max_by(|a, b| a.1.total_cmp(&b.1))?;
+    let winners = || (0..shortfalls.len()).filter(|place| shortfalls[*place].is_none());
+    let text = match winners().count() {
+        0 => Text::VerdictAllUndone,
+        1 => Text::VerdictUndone,
+        _ => Text::VerdictUndoneTie,
+    };
+    Some(html! { <>{ letters(winners()) }{ scene.fill(text, &[&letter(last).to_string(), &percent(share)]) }</> })
+}
+
+fn first_verdict(scene: &Scene, table: &[Line], shortfalls: &[Option<Work>]) -> Option<Html> {
+    let is_ahead = |line: &Line, place: usize| line.best[place] && shortfalls[place].is_none();
+    // A lane that falls short may have the best count of something else, and is not ahead for that.
+    let has_sound_winner = |line: &Line| (0..line.best.len()).any(|place| is_ahead(line, place));
+    let decides = |line: &Line| line.is_decided() && has_sound_winner(line);
+    let decided = |(key, text)| Some((table.iter().find(|line| line.key == key && decides(line))?, text));
     let (line, text) = VERDICTS.into_iter().find_map(decided)?;
-    let [least, most] = [f64::min, f64::max]
-        .map(|pick| shown(line.unit, line.values.iter().flatten().copied().reduce(pick).unwrap_or(0.0)));
-    let winners = (0..line.best.len()).filter(|place| line.best[*place]);
-    Some(
-        html! { <>{ for winners.map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }) }{ scene.fill(text, &[&least, &most]) }</> },
-    )
+    let [least, most] = [f64::min, f64::max].map(|pick| shown(line.unit, line.ranked().reduce(pick).unwrap_or(0.0)));
+    let winners = (0..line.best.len()).filter(|place| is_ahead(line, *place));
+    Some(html! { <>{ letters(winners) }{ scene.fill(text, &[&least, &most]) }</> })
 }
 
 fn shown(unit: Unit, value: f64) -> String {
@@ -206,27 +254,23 @@ fn change(line: &Line, place: usize) -> Option<String> {
 }
 
 /// Who is ahead, in one sentence.
-pub(super) fn verdict(scene: &Scene, table: &[Line]) -> Html {
-    let mean = table.iter().find(|line| line.key == MEAN);
-    if mean.is_none() {
-        return first_verdict(scene, table).unwrap_or_else(|| html! { scene.say(Text::VerdictOpen) });
-    }
-    let Some(Line { values, best, .. }) = mean.filter(|mean| mean.values.iter().flatten().next().is_some()) else {
-        return html! { scene.say(Text::VerdictNone) };
+pub(super) fn verdict(scene: &Scene, table: &[Line], shortfalls: &[Option<Work>]) -> Html {
+    let (verdict, otherwise) = match table.iter().find(|line| line.key == MEAN) {
+        None => (first_verdict(scene, table, shortfalls), Text::VerdictOpen),
+        Some(mean) if mean.values.iter().all(Option::is_none) => (None, Text::VerdictNone),
+        Some(mean) => (mean_verdict(scene, mean), Text::VerdictEven),
     };
-    let winners: Vec<_> = (0..best.len()).filter(|place| best[*place]).collect();
-    let Some(&winner) = winners.first() else {
-        return html! { scene.say(Text::VerdictEven) };
-    };
-    let others = values.iter().enumerate().filter(|(place, _)| !best[*place]);
-    let worst = others.filter_map(|(place, value)| Some((place, (*value)?))).max_by(|a, b| a.1.total_cmp(&b.1));
-    let (Some(own), Some((last, most))) = (values[winner], worst) else {
-        return html! { scene.say(Text::VerdictEven) };
-    };
+    verdict.or_else(|| undone_verdict(scene, shortfalls)).unwrap_or_else(|| html! { scene.say(otherwise) })
+}
+
+fn mean_verdict(scene: &Scene, mean: &Line) -> Option<Html> {
+    let winners = || mean.rivals().filter(|(place, _)| mean.best[*place]);
+    let (_, own) = winners().next()?;
+    let (last, most) = mean.rivals().filter(|(place, _)| !mean.best[*place]).max_by(|a, b| a.1.total_cmp(&b.1))?;
     let less = percent(1.0 - own / most);
-    let text = if winners.len() == 1 { Text::Verdict } else { Text::VerdictTie };
-    html! {
-        <>{ for winners.iter().map(|place| html! { <span class={letter_class(*place)}>{ letter(*place) }</span> }) }
+    let text = if winners().count() == 1 { Text::Verdict } else { Text::VerdictTie };
+    Some(html! {
+        <>{ letters(winners().map(|(place, _)| place)) }
             { scene.fill(text, &[&seconds(own), &less, &letter(last).to_string(), &seconds(most)]) }</>
-    }
+    })
 }

@@ -6,7 +6,7 @@ use crate::lanes::{LaneMoment, letter};
 use crate::rules::Rules;
 use crate::text::Text;
 use crate::ui::Scene;
-use switchyard::race::frontier;
+use switchyard::race::{Work, frontier_without};
 use yew::{Html, classes, html};
 
 const SHEET: &str = include_str!("../../../static/elastic.css");
@@ -21,10 +21,10 @@ fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
 
 /// The verdict and its chart; `None` in a race without node pools.
 #[inline(never)]
-pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment]) -> Option<Html> {
+pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Work>]) -> Option<Html> {
     lanes.iter().find_map(|lane| lane.view.metrics.elastic.as_ref()?.pools)?;
     let points: Vec<_> = lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();
-    let is_on = frontier(&points);
+    let is_on = frontier_without(shortfalls, &points);
     let [bills, tails] = [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
     let share = |value: f64, [low, high]: [f64; 2]| (value - low) / (high - low) * 100.0;
     let at = |[bill, tail]: [f64; 2]| [decimal(share(bill, bills), 2), decimal(100.0 - share(tail, tails), 2)];
@@ -45,12 +45,17 @@ pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment]) -> Option<Html> {
         let class = classes!(letter_class(place), (!is_on[place]).then_some("beaten"));
         Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ letter(place) }</span> })
     };
+    let verdict = match steps.is_empty() {
+        false => Text::VerdictFrontier,
+        true if shortfalls.iter().all(Option::is_some) => Text::VerdictAllUndone,
+        true => Text::VerdictNone,
+    };
     Some(html! {
         <>
             <Rules text={SHEET} />
             <p class="verdict" data-testid="race-verdict">
                 { for winners().map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }) }
-                { scene.say(if steps.is_empty() { Text::VerdictNone } else { Text::VerdictFrontier }) }
+                { scene.say(verdict) }
             </p>
             // The figures of the lanes say the same.
             <div class="frontier" data-testid="frontier" aria-hidden="true">

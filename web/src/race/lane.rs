@@ -11,7 +11,7 @@ use crate::resilience::policies::{Form, name_of};
 use crate::text::Text;
 use crate::ui::{Scene, when};
 use switchyard::clock::Time;
-use switchyard::race::{Doing, Move};
+use switchyard::race::{Doing, Move, Work};
 use switchyard::scenario::{Binding, Input};
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
@@ -105,6 +105,13 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &Cou
             <span class="racer-now" ~style={at(course.now)} aria-hidden="true"></span>
         </div>
     }
+}
+
+/// How much a lane that falls short leaves undone.
+pub(super) fn undone(scene: &Scene, place: usize, lane: &LaneMoment, work: Work) -> Html {
+    let text = if lane.view.metrics.clients().is_some() { Text::LaneUndoneRequests } else { Text::LaneUndoneTasks };
+    let [undone, offered] = [work.undone, work.offered].map(|count| decimal(count, 0));
+    html! { <p class="racer-undone bad" data-testid={format!("undone-{place}")}>{ scene.fill(text, &[&undone, &offered]) }</p> }
 }
 
 /// The first difference from lane A, in words; a click leads there.

@@ -75,6 +75,11 @@ impl<'a> Reader<'a> {
     /// # Errors
     /// There is no such table, its pages are damaged, or `visit` says so.
     pub fn rows(&self, table: &str, visit: &mut Visit) -> Result<(), Damaged> {
+        self.walk(self.root(table)?.ok_or(Damaged)?, visit)
+    }
+
+    /// The first page of a table; `None` when there is no such table.
+    pub(crate) fn root(&self, table: &str) -> Result<Option<u32>, Damaged> {
         let mut root = None;
         self.walk(1, &mut |_, row| {
             if let [Value::Text("table"), Value::Text(name), _, Value::Integer(page), ..] = *row
@@ -84,7 +89,7 @@ impl<'a> Reader<'a> {
             }
             Ok(())
         })?;
-        self.walk(root.ok_or(Damaged)?, visit)
+        Ok(root)
     }
 
     fn walk(&self, root: u32, visit: &mut Visit) -> Result<(), Damaged> {

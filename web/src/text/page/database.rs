@@ -34,6 +34,8 @@ sections! { $ database:
     DatabaseSettingHead: "setting", "设置";
     DatabaseMean: "mean", "均值";
     DatabaseAgainst: "against {0}", "与 {0} 之差";
+    DatabaseUndone: "cannot win: {0} % of its work is undone", "有 {0}% 的工作未完成，不参与评比";
+    DatabaseReserved: "what containers reserve counts as used", "容器预留的部分也计为已用";
     DatabaseNoise: "within the noise", "在随机波动之内";
 
     // A run that is opened.
