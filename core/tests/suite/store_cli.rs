@@ -257,7 +257,9 @@ fn a_database_of_version_1_is_read_migrated_and_added_to() {
     folder.write("again.yaml", &folder.ok("show old.db 1 --format scenario"));
     folder.ok("run again.yaml --store old.db");
     assert!(folder.ok("merge old.db --into new.db").contains("finished  4 of 4"));
-    let schema = |file| folder.rows(file, "SELECT sql FROM sqlite_schema ORDER BY name");
+    // A sweep adds two optional tables to the file that it writes to.
+    let required = "SELECT sql FROM sqlite_schema WHERE name NOT IN ('trial_work', 'shortfalls') ORDER BY name";
+    let schema = |file| folder.rows(file, required);
     assert_eq!(schema("old.db"), schema("new.db"));
 }
 
