@@ -23,6 +23,7 @@ mod depend;
 mod disciplines;
 mod elastic;
 mod exercise;
+mod formulas;
 mod funnel;
 mod graphs;
 mod importing;
@@ -32,6 +33,7 @@ mod kube;
 mod kubernetes;
 mod lab;
 mod lab_cli;
+mod labelled;
 mod logs;
 mod lying;
 mod manifests;
@@ -74,6 +76,7 @@ mod tables_of_logs;
 mod theorems;
 mod theorems_due_and_fair;
 mod tree;
+mod undone;
 mod world;
 
 #[cfg(target_arch = "wasm32")]
