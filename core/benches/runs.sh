@@ -22,6 +22,11 @@ network: {latency: {uniform: {low: 1ms, high: 2ms}}}
 workload: [{arrivals: {poisson: {rate: 1000}}, service: {exponential: {mean: 10ms}}, limit: 1000000}]
 END
 sed -e 's/count: 16/count: 2/' -e 's/limit: 1000000/limit: 100000/' "$folder/raft.yaml" >"$folder/raft-backlog.yaml"
+# COUNT workers at COUNT tasks a second, for 60 s.
+for count in 1000 10000; do
+  sed -e "s/count: 16/count: $count/" -e "s/rate: 1000}/rate: $count}/" -e 's/limit: 1000000/end: 60s/' -e 's/1010s/70s/' \
+    -e 's/mean: 10ms/mean: 500ms/' "$folder/raft.yaml" >"$folder/workers-$count.yaml"
+done
 
 # JOBS jobs of 1 to 128 processors on 256, GAP seconds apart, which ask for 1 to FACTOR times the time that they take.
 swf() {
@@ -57,6 +62,10 @@ measure mm1.yaml
 measure mm1.yaml --format csv
 measure raft.yaml
 measure raft-backlog.yaml
+for count in 1000 10000; do
+  measure "workers-$count.yaml"
+  measure "workers-$count.yaml" --set policies.balance=least_connections
+done
 measure backlog.swf --set policies.queue=easy
 measure exact.swf --set policies.queue=conservative
 measure overestimated.swf --set policies.queue=conservative

@@ -90,6 +90,7 @@ pub fn open_beside(
 ) -> Result<Imported, ScenarioError> {
     let incoming = Incoming::new(bytes).map_err(incoming::fault)?;
     if let Some(format) = incoming.log(format, name) {
+        incoming::check_unpacked(bytes)?;
         return open_log(format, name, incoming);
     }
     let bytes = incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(incoming::fault)?;

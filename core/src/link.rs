@@ -267,11 +267,12 @@ pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Optio
 #[must_use]
 pub fn is_link(text: &str) -> bool {
     let text = text.trim();
-    if text.starts_with('#') {
-        return !text.contains(char::is_whitespace);
+    let counted = |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
+    if let Some(fragment) = text.strip_prefix('#') {
+        // Mail breaks a long link into lines.
+        return !text.contains(char::is_whitespace) || format_of(fragment).is_some_and(|(_, rest)| counted(rest));
     }
     let (before, fragment) = text.rsplit_once('#').unwrap_or(("", text));
-    let counted = |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
     // A shortcut of Windows has one line before its address.
     let is_document = text.starts_with('{') || before.contains('#') || before.matches('\n').count() > 1;
     text.starts_with("http://")

@@ -44,7 +44,7 @@ pub fn with_progress(scenario: &Scenario, view: &View, report: &Report, progress
         }
         let _ = tasks(&mut out, view, progress);
     }
-    let _ = workers(&mut out, &view.workers);
+    let _ = workers(&mut out, scenario, &view.workers);
     if !alone {
         let _ = queue(&mut out, &view.metrics.series);
     }
@@ -184,8 +184,9 @@ pub(super) fn seconds(seconds: f64) -> String {
     }
 }
 
-fn workers(out: &mut String, workers: &[WorkerView]) -> std::fmt::Result {
-    writeln!(out, "\n{:<20}{:<width$}  {:>6}{:>9}", "utilisation", "", "", "tasks", width = WIDTH)?;
+fn workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std::fmt::Result {
+    let note = if scenario.reserves_cpu() { "with what containers reserve, used or not" } else { "" };
+    writeln!(out, "\n{:<20}{note:<WIDTH$}  {:>6}{:>9}", "utilisation", "", "tasks")?;
     for worker in workers.iter().take(WORKERS) {
         let share = worker.utilisation.clamp(0.0, 1.0);
         let full = (share * WIDTH as f64 + 0.5) as usize;

@@ -77,6 +77,22 @@ impl<'a> Incoming<'a> {
     }
 }
 
+/// The most that a packed file in memory unpacks to: as much as the page takes of a plain one.
+const UNPACKED_MAX: u64 = 256_000_000;
+
+/// Refuses a decompression bomb before any of it is kept.
+pub(super) fn check_unpacked(bytes: &[u8]) -> Result<(), ScenarioError> {
+    if !bytes.starts_with(&gzip::MAGIC) {
+        return Ok(());
+    }
+    let Incoming { head, rest } = Incoming::new(bytes).map_err(fault)?;
+    let length = head.len() as u64 + io::copy(&mut rest.take(UNPACKED_MAX), &mut io::sink()).map_err(fault)?;
+    match length > UNPACKED_MAX {
+        true => Err(ScenarioError::whole(format!("the file unpacks to more than {} MB", UNPACKED_MAX / 1_000_000))),
+        false => Ok(()),
+    }
+}
+
 /// Reads a scenario of any length, with some values replaced as by [`Scenario::parse_with`]. That takes memory of about 8 times
 /// the length, which is the caller's to bound.
 ///

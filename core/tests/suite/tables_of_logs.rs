@@ -155,6 +155,7 @@ fn a_unit_may_be_said_in_several_ways() {
     reads("job,arrival,burst\na,8:00,1:30\n", "a 0s 5400s", &["\"8:00\" is read as hours and minutes"]);
     reads("job,arrival,burst\na,8:00,90\n", "a 0s 90s", &["the numbers of \"burst\" are seconds"]);
     reads("作业,提交时间,运行时间（分钟）\na,8:00,90\n", "a 0s 5400s", &[]);
+    reads("job,arrival,burst\na,0,1:30\n", "a 0s 90s", &[]);
     reads("job,burst (mm:ss)\na,1:30\n", "a 0s 90s", &[]);
     reads("job,arrival,burst\n,s,ms\na,1,250\n", "a 1s 250ms", &[]);
     reads("job,burst (ns)\na,3000000000000\n", "a 0s 3000s", &[]);

@@ -60,6 +60,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let metrics = &view.metrics;
     let reach = ticks::reach(until).min(scene.frame.reach);
     let big = |name: Text, value: String| html! { <div><dt>{ term(scene, name) }</dt><dd>{ value }</dd></div> };
+    let reserves = scene.frame.session().scenario().reserves_cpu();
     html! {
         <div class="metrics" tabindex="0">
             { super::batch::section(scene) }
@@ -69,7 +70,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
                 { big(Text::Turnaround, seconds(metrics.all.turnaround.mean)) }
                 { big(Text::Wait, seconds(metrics.all.wait.mean)) }
                 { big(Text::Slowdown, format!("{}×", decimal(metrics.all.slowdown.mean, 2))) }
-                { big(Text::Utilisation, format!("{} %", percent(metrics.utilisation))) }
+                { big(if reserves { Text::ReservedShort } else { Text::Utilisation }, format!("{} %", percent(metrics.utilisation))) }
                 { big(Text::MeanInSystem, decimal(metrics.mean_in_system, 2)) }
                 { big(Text::Fairness, decimal(metrics.all.fairness, 2)) }
                 { big(Text::BalanceFigure, decimal(metrics.balance, 2)) }

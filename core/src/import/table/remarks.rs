@@ -107,7 +107,7 @@ impl Notes {
             head.is_empty() && !row.columns.reads(place) && !row.record.get(place).unwrap_or("").is_empty()
         };
         self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
-        if self.pair.is_none() && row.survey.slurm.is_none() {
+        if self.pair.is_none() && row.counts_hours() {
             let bare = |column| row.text(column).filter(|_| row.columns.get(column).is_some_and(|(_, it)| it == 1.0));
             let mut cells = ["arrival", "length", "deadline", "estimate", "period"].into_iter().filter_map(bare);
             self.pair = cells.find(|cell| calendar::is_pair(cell)).map(short);

@@ -130,9 +130,14 @@ impl<'r> Row<'r> {
         self.survey.numerals.time(cell, unit, first).map(Some).map_err(|why| self.unread(column, cell, why, WHAT))
     }
 
-    /// A length of time. Slurm leaves out the hours of a short one.
+    /// True when a length such as `1:30` is hours and minutes, as the clock of its arrival is. Elsewhere it is a stopwatch's
+    /// minutes and seconds, and Slurm leaves out the hours of a short one.
+    pub fn counts_hours(&self) -> bool {
+        self.survey.slurm.is_none() && self.text("arrival").is_some_and(|cell| cell.contains(':'))
+    }
+
     fn time(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
-        self.measured(column, if self.survey.slurm.is_some() { 60.0 } else { HOUR })
+        self.measured(column, if self.counts_hours() { HOUR } else { 60.0 })
     }
 
     /// A length of time of which 0 means that there is none.

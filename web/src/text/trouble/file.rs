@@ -316,6 +316,7 @@ lines! {
     "{} waits for {}, which is not there", "{0} 等待 {1}，而它不存在";
     "a column without a name is not used", "未使用：没有名称的列";
     "{object} stands in {} and in {name}: the later counts", "{0} 同时出现在 {1} 和 {2} 中：以后者为准";
+    "the file unpacks to more than {} MB", "文件解压后超过 {0} MB";
     "a line of more than {} MB: this is no log", "有一行超过 {0} MB：这不是日志";
     "are later parts of jobs that are told in parts alone: each job is their sum", "是分段列出的作业的后续部分：每个作业取各段之和";
     "are left out: their submit time or run time is unknown", "被略去：提交时间或运行时间未知";
