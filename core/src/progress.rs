@@ -99,7 +99,7 @@ causes! {
     NoRoom: "no worker that is up is large enough, or its containers hold the room",
     GangDeadlock: "gangs each hold a part of the cluster and wait for the rest (deadlock)",
     GangTooLarge: "a job needs more at once than the workers that are up have, or than its queue may use",
-    Restarted: "workers crash or are suspected before the work ends, and it starts again",
+    Restarted: "work is lost before it ends and starts again, as when workers crash or are falsely suspected",
     Abandoned: "the workers are busy with attempts that their clients have given up",
     Overload: "more work has arrived than the workers could do",
     InProgress: "the run ended while work was in progress",

@@ -94,8 +94,7 @@ struct Counts {
     available: Stopwatch,
     /// When the last input happened, or the last change of workers or containers.
     disturbed: Time,
-    /// When a task was last taken from a lost worker, and when a worker last sent one back.
-    requeued_at: Time,
+    /// When a worker last sent a task back.
     returned_at: Time,
 }
 

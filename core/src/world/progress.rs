@@ -12,6 +12,7 @@ mod control;
 mod waits;
 
 use super::World;
+use super::clients::source::Task;
 use crate::clock::{Duration, Time};
 use crate::consensus::Settings as _;
 use crate::ids::TaskId;
@@ -22,7 +23,7 @@ use waits::{Survey, Wait};
 /// The part of every bound that covers the fixed timers: those of the gateway, of reports, and of 16 losses in a row.
 const SLACK: Duration = Duration(10_000_000);
 
-/// A task is taken to be in a livelock from this attempt on, if workers are being lost and no task ends.
+/// A task is taken to be in a livelock from this attempt on, if none of its work is kept and no task ends.
 const RESTARTS: u32 = 4;
 
 /// The tasks that wait for the same reason.
@@ -114,11 +115,14 @@ impl World {
 
     /// Why tasks are unfinished of which none is stuck.
     fn busy_cause(&self, bound: Duration) -> Cause {
-        let (tally, counts) = (self.tally(), &self.counts);
+        let tally = self.tally();
         let Some((_, oldest)) = self.tasks.open().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.now.since(since) > bound;
         let has_backlog = tally.waiting > 10 * tally.running.max(1);
-        if oldest.attempt >= RESTARTS && is_long(self.last_completion) && counts.requeued_at > self.last_completion {
+        let begins_anew = |(id, task): (TaskId, &Task)| {
+            task.attempt >= RESTARTS && self.ledger().get(id).is_some_and(|record| record.remaining == record.work)
+        };
+        if is_long(self.last_completion) && self.tasks.open().any(begins_anew) {
             Cause::Restarted
         } else if has_backlog && 2 * self.abandoned() > tally.waiting + tally.running {
             Cause::Abandoned

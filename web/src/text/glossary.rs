@@ -67,6 +67,11 @@ const LINES: &[Line] = &[
         "正在送往账本的任务。客户端会一直重发，直到任务被记录。",
     ),
     (
+        &[Text::Cancelled],
+        "Tasks that were withdrawn: a copy that another had beaten, or an attempt that its client gave up.",
+        "被撤回的任务：输给了另一份副本，或者客户端已经放弃。",
+    ),
+    (
         &[Text::Rejected, Text::StatusRejected, Text::FigRejected],
         "Tasks that were not accepted, because a queue was full or no node is large enough.",
         "没有被接收的任务，原因是队列已满，或者没有节点放得下。",

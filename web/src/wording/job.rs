@@ -6,7 +6,6 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text, class_name};
 use crate::timeline::Mark;
 use switchyard::trace::JobEvent;
-use switchyard::view::BatchStatus;
 
 /// `here` is the name of the event's site.
 #[inline(never)]

@@ -292,8 +292,9 @@ impl World {
 
     /// Why no job can start, in a cluster where nothing runs; `None` when one could.
     pub(in crate::world) fn gang_obstacle(&self) -> Option<Cause> {
-        let books = self.serving_books().filter(|books| !books.jobs.is_empty())?;
-        let scheduler = self.scheduler(self.serving_control()?);
+        let (control, dispatcher) = self.acting()?;
+        let books = self.batch().books.get(control.index()).filter(|books| !books.jobs.is_empty())?;
+        let scheduler = Scheduler::new(self.batch(), books, dispatcher, self.now);
         let is_asked = (0..books.jobs.len()).any(|job| scheduler.ask(job).is_some());
         let is_short = |ask: &Ask| {
             scheduler.room.count(&ask.need) < ask.count.saturating_sub(books.jobs[ask.job].holds.len()) as u64

@@ -50,10 +50,29 @@ impl World {
 
     /// For how many tasks one waits that are not done, as a control node knows.
     pub(in crate::world) fn waits_for(&self, control: ReplicaId, task: TaskId) -> u32 {
+        self.waits_in(&self.controls[control.index()].ledger, task)
+    }
+
+    pub(in crate::world) fn waits_in(&self, ledger: &Ledger, task: TaskId) -> u32 {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return 0 };
-        let ledger = &self.controls[control.index()].ledger;
         let open = |other: &&u32| !self.depend[**other as usize].is_done(ledger);
         graph.before(vertex).iter().filter(open).count() as u32
+    }
+
+    /// Rejects a task that waits for one that was rejected; true when it is such a task.
+    pub(in crate::world) fn rejects_dependent(
+        &mut self,
+        control: ReplicaId,
+        task: TaskId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> bool {
+        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return false };
+        let is_doomed = graph.before(vertex).iter().any(|other| self.depend[*other as usize].rejected);
+        if is_doomed {
+            self.reject(control, task, RejectReason::DependencyRejected, cause, sink);
+        }
+        is_doomed
     }
 
     /// A task was recorded: true when it may not run yet, or never.
@@ -64,9 +83,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return false };
-        if graph.before(vertex).iter().any(|other| self.depend[*other as usize].rejected) {
-            self.reject(control, task, RejectReason::DependencyRejected, cause, sink);
+        if self.rejects_dependent(control, task, cause, sink) {
             return true;
         }
         let unfinished = self.waits_for(control, task);

@@ -313,7 +313,7 @@ impl World {
                     self.send(Site::Gateway, Site::Client(class), Body::Reply { task }, cause, sink);
                 }
             }
-            Body::Announce { term } if term >= gateway.term => {
+            Body::Announce { term, .. } if term >= gateway.term => {
                 (gateway.term, gateway.leader) = (term, from);
                 let all: Vec<_> = gateway.asks.iter().map(|(number, _)| number).collect();
                 for number in all {

@@ -145,6 +145,12 @@ impl World {
             Deed::Place { container, .. } | Deed::Stop { container, .. } => {
                 self.order_container(control, container, cause, sink);
             }
+            Deed::Displace { container, node, attempt, reason: Displaced::NodeRestarted }
+                if self.is_ordered(node, container, attempt) =>
+            {
+                let body = Body::Halt { term: self.office_term(control), container, attempt };
+                self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
+            }
             Deed::MoveShard { .. } => self.controls[control.index()].dispatcher.may_have_room(),
             Deed::Cordon { node, .. } => {
                 let node_control = &mut self.controls[control.index()];
@@ -156,6 +162,17 @@ impl World {
             }
             _ => {}
         }
+    }
+
+    /// Whether a worker has an attempt at a container, or its order is on the way. One that came back empty may have been given
+    /// it again before its restart was recorded; the order to end any other would change nothing, and is left out.
+    fn is_ordered(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
+        let worker = &self.workers[node.index()];
+        let mut coming = self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
+        worker.agent.hosted.iter().any(|hosted| (hosted.id, hosted.attempt) == (container, attempt))
+            || coming.any(|envelope| {
+                matches!(envelope.body, Body::Host { container: id, attempt: n, .. } if (id, n) == (container, attempt))
+            })
     }
 
     /// Says to a node what is recorded of one of its containers: that it is to run, or to end.

@@ -37,11 +37,14 @@ impl Replica {
 }
 
 impl World {
-    /// The primary of the latest view that is in a lapse, and not paused.
-    pub(in crate::world) fn lapsed_primary(&self) -> Option<ReplicaId> {
-        let term = |node: &ControlNode| Some(node.replica.as_ref().filter(|it| it.is_well())?.lapse.as_ref()?.term);
-        let primaries = self.controls.iter().zip(0..).filter_map(|(node, id)| Some((term(node)?, id)));
-        primaries.max().map(|(_, id)| ReplicaId(id))
+    /// The control node that serves, or else the primary of the latest view that is in a lapse; with its dispatcher.
+    pub(in crate::world) fn acting(&self) -> Option<(ReplicaId, &Dispatcher)> {
+        if let Some(control) = self.serving_control() {
+            return Some((control, &self.controls[control.index()].dispatcher));
+        }
+        let replicas = self.controls.iter().zip(0..).filter_map(|(node, id)| Some((id, node.replica.as_deref()?)));
+        let lapses = replicas.filter(|(_, it)| it.is_well()).filter_map(|(id, it)| Some((id, it.lapse.as_deref()?)));
+        lapses.max_by_key(|(_, lapse)| lapse.term).map(|(id, lapse)| (ReplicaId(id), &lapse.dispatcher))
     }
 }
 

@@ -108,7 +108,8 @@ impl World {
         }
         replica.office = term;
         node.serving = true;
-        match self.counts.office.replace((control, term)) == Some((control, term)) {
+        let is_renewal = self.counts.office.replace((control, term)) == Some((control, term));
+        match is_renewal {
             true => self.counts.renewals += 1,
             false => self.counts.offices += 1,
         }
@@ -119,10 +120,11 @@ impl World {
         let kind = EventKind::TookOffice { term: term.0, open };
         let cause = self.emit(sink, Site::Control(control), cause, kind);
         self.rebuild(control, cause, sink);
-        self.announce(control, Site::Gateway, cause, sink);
+        let announcement = Body::Announce { term: self.office_term(control), is_renewal };
+        self.send(Site::Control(control), Site::Gateway, announcement, cause, sink);
         for node in (0..self.workers.len() as u16).map(NodeId) {
             if !self.controls[control.index()].ledger.node(node).removed {
-                self.announce(control, Site::Worker(node), cause, sink);
+                self.send(Site::Control(control), Site::Worker(node), announcement, cause, sink);
             }
         }
         self.repeat_orders(control, cause, sink);
@@ -191,17 +193,6 @@ impl World {
                 self.displace_all(control, node, reason, cause, sink);
             }
         }
-    }
-
-    pub(in crate::world) fn announce(
-        &mut self,
-        control: ReplicaId,
-        to: Site,
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) {
-        let term = self.office_term(control);
-        self.send(Site::Control(control), to, Body::Announce { term }, cause, sink);
     }
 
     /// The term under which a node gives orders.
@@ -278,7 +269,8 @@ impl World {
             (Site::Gateway, Body::Ask { command, stamp }) => self.on_ask(control, command, stamp, cause, sink),
             (Site::Worker(node), Body::Heartbeat { sent }) => {
                 self.on_sign_of_life(control, node, Some(sent), cause, sink);
-                self.announce(control, from, cause, sink);
+                let answer = Body::Announce { term: self.office_term(control), is_renewal: false };
+                self.send(Site::Control(control), from, answer, cause, sink);
             }
             (Site::Worker(node), Body::Hello { boot }) => {
                 self.on_sign_of_life(control, node, None, cause, sink);

@@ -125,7 +125,7 @@ impl World {
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::Requeue { task, reason, .. } => {
-                (self.counts.requeued, self.counts.requeued_at) = (self.counts.requeued + 1, self.now);
+                self.counts.requeued += 1;
                 self.emit(sink, site, cause, EventKind::TaskRequeued { task, attempt, reason })
             }
             Command::NodeDown { node, silence } => {

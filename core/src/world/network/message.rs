@@ -96,6 +96,8 @@ pub(in crate::world) enum Body {
     /// The sender leads.
     Announce {
         term: u32,
+        /// It serves again after a lapse, in which it missed what it was told.
+        is_renewal: bool,
     },
     /// The sender does not lead; who does, as far as it knows, and what it was asked.
     Redirect {

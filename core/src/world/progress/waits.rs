@@ -2,7 +2,7 @@
 
 use super::SLACK;
 use crate::clock::Time;
-use crate::ids::{ClassId, NodeId, ReplicaId, Resources, TaskId};
+use crate::ids::{ClassId, NodeId, Resources, TaskId};
 use crate::progress::Cause;
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -103,9 +103,8 @@ impl<'a> Survey<'a> {
 
     fn at_dispatcher(&mut self, id: TaskId, task: &Task) -> Wait {
         let world = self.world;
-        let control = world.serving_control().unwrap_or(ReplicaId(0));
         let since = task.given_at.max(task.io_until);
-        let wait = if world.serving_control().is_some() && world.waits_for(control, id) > 0 {
+        let wait = if world.waits_in(world.ledger(), id) > 0 {
             Wait::Dependency
         } else if let Some(cause) = self.obstacle(id, task) {
             Wait::Blocked(cause, since.min(world.now))
@@ -185,7 +184,7 @@ impl World {
 
     /// With early binding the dispatcher wants a task's whole demand beside the containers, also where processors are shared.
     fn is_given_room(&self, node: NodeId, demand: &Resources) -> bool {
-        let state = self.dispatcher().nodes.get(node.index());
+        let state = self.acting().and_then(|(_, dispatcher)| dispatcher.nodes.get(node.index()));
         self.regime.is_late() || state.is_none_or(|state| state.free.fits(demand))
     }
 }

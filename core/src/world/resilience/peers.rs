@@ -60,9 +60,9 @@ impl World {
     /// Where a member is, and whether it works.
     fn member_site(&self, member: usize) -> (Site, bool) {
         match member {
-            OBSERVER => match self.lapsed_primary().filter(|_| self.serving_control().is_none()) {
-                Some(primary) => (Site::Control(primary), true),
-                None => (Site::Control(self.leader().unwrap_or(ReplicaId(0))), self.serving_control().is_some()),
+            OBSERVER => match self.acting() {
+                Some((control, _)) => (Site::Control(control), true),
+                None => (Site::Control(self.leader().unwrap_or(ReplicaId(0))), false),
             },
             _ => (Site::Worker(NodeId(member as u16 - 1)), self.workers[member - 1].is_well()),
         }

@@ -280,8 +280,11 @@ impl World {
         if self.resilience.is_some() && self.rejects_dropped(control, task, sink) {
             return;
         }
-        if !self.depend.is_empty() && self.waits_for(control, task) > 0 {
-            return; // a new leader finds it as the one before had it
+        // A new leader finds it as the one before had it, but for a rejection that was not recorded yet.
+        if !self.depend.is_empty()
+            && (self.rejects_dependent(control, task, cause, sink) || self.waits_for(control, task) > 0)
+        {
+            return;
         }
         if !self.regime.is_late() {
             return self.bind(control, task, cause, sink);

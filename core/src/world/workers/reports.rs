@@ -275,8 +275,8 @@ impl World {
                 post.settle(|body| matches!(body, Body::Hello { boot: said } if *said <= boot));
                 false
             }
-            Body::Announce { term } => {
-                let news = term > post.term || (term == post.term && post.leader != from);
+            Body::Announce { term, is_renewal } => {
+                let news = term > post.term || (term == post.term && (post.leader != from || is_renewal));
                 if news {
                     (post.term, post.leader, post.hops) = (term, from, 0);
                     self.repeat_reports(node, cause, sink);

@@ -1,6 +1,8 @@
 //! Runs that have to finish: a backlog at the gateway, tasks beside containers, a lease that lapses.
 
 use super::{page, run, run_into};
+use switchyard::place::Place;
+use switchyard::policy::Family as _;
 use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
@@ -109,6 +111,46 @@ workload: [{{tasks: [{{arrival: 27s, work: 1s}}]}}]\nscript: [{}]",
         cuts.collect::<Vec<_>>().join(", ")
     ));
     assert_eq!(world.tally().completed, 1);
+}
+
+/// The leader crashes at each moment around the rejection of `b`, on which `c` depends.
+#[test]
+fn a_new_leader_rejects_what_waits_for_a_rejected_task() {
+    for millis in 1_000..1_016 {
+        let world = run(&format!(
+            "until: 6s\ncontrol: raft\nnodes: [{{count: 1}}]\npolicies: {{queue_limit: 0}}
+workload: [{{tasks: [{{name: a, work: 3s}}, {{name: b, arrival: 1s, work: 1s}}, {{name: c, work: 1s, after: [b]}}]}}]
+script: [{{at: {millis}ms, crash: leader}}]"
+        ));
+        assert_eq!((world.tally().completed, world.tally().rejected), (1, 2), "{millis} ms");
+    }
+}
+
+/// The new leader repeats its order for the container before it learns of the restart.
+#[test]
+fn a_container_that_was_taken_from_a_restarted_worker_does_not_stay_there() {
+    for seed in 0..8 {
+        let view = run(&format!(
+            "seed: {seed}\nuntil: 6s\ncontrol: raft\nnodes: [{{count: 2, cpu: 2}}]
+services: [{{name: web, replicas: 3, requests: {{cpu: 1}}}}]
+script: [{{at: 2s, crash: leader}}, {{at: 2s, crash: w1}}, {{at: 2s, crash: w2}}, {{at: 2010ms, restart: w1}},
+  {{at: 2010ms, restart: w2}}, {{at: 2300ms, scale: {{service: web, replicas: 0}}}}]"
+        ))
+        .view();
+        assert!(view.workers.iter().all(|worker| worker.used[0] == 0.0), "seed {seed}");
+    }
+}
+
+#[test]
+fn no_placement_rule_waits_for_a_node_that_containers_fill() {
+    for entry in Place::TABLE {
+        let world = run(&format!(
+            "until: 1m\nnodes: [{{cpu: 2, speed: 4}}, {{cpu: 1}}]\nservices: [{{name: web, replicas: 1, requests: {{cpu: 2}}}}]
+policies: {{binding: late, place: {}}}\nworkload: [{{tasks: [{{name: a, work: 1s}}, {{name: b, work: 2s, after: [a]}}]}}]",
+            entry.key
+        ));
+        assert_eq!(world.tally().completed, 2, "{}", entry.key);
+    }
 }
 
 /// The Erlang B formula gives 2/5 for 2 servers and a load of 2.
