@@ -101,7 +101,7 @@ causes! {
     GangTooLarge: "a job needs more at once than the workers that are up have, or than its queue may use",
     Restarted: "work is lost before it ends and starts again, as when workers crash or are falsely suspected",
     Abandoned: "the workers are busy with attempts that their clients have given up",
-    Overload: "more work has arrived than the workers could do",
+    Overload: "work has arrived faster than its workers finish it",
     InProgress: "the run ended while work was in progress",
 }
 

@@ -46,7 +46,7 @@ fn a_run_that_is_cut_off_is_not_stuck() {
         )
     };
     let restarts = "until: 2m\nnodes: [{count: 1}]\nworkload: [{tasks: [{work: 20s}]}]\nnetwork: {loss: 0.4}
-policies: {detect: {heartbeat: 100ms, timeout: 450ms}}";
+policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
     let cases = [
         (Cause::InProgress, TASK.replace("1m", "6s")),
         (Cause::InProgress, TASK.replace("work: 2s", "work: 1h") + "control: raft"),
