@@ -894,6 +894,9 @@ export interface Candidate {
   who: Who;
 }
 
+/** Why tasks are unfinished. Of several, the first is told. */
+export type Cause = "no_commit" | "unnoticed" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "gang_deadlock" | "gang_too_large" | "restarted" | "abandoned" | "overload" | "in_progress";
+
 /** Why something happened. */
 export interface Chain {
   /** The event itself, and after each what it follows from. Invariant: descending numbers. */
@@ -3567,6 +3570,8 @@ export interface Outcome {
   now: Seconds;
   /** False when a limit was met before the run came to its end. */
   over: boolean;
+  /** What is left undone, and why. */
+  progress: Progress;
   /** The scenario's seed. */
   seed: number;
   /** The services. */
@@ -3955,7 +3960,10 @@ export interface Policies {
   predict?: PredictPolicy;
   /** The order of waiting tasks. */
   queue?: QueuePolicy;
-  /** The most tasks a queue holds; a task that finds it full is rejected. */
+  /**
+   * The most tasks a queue holds; a task that finds it full is rejected. With 0 a task runs at once or
+   * is rejected.
+   */
   queue_limit?: number | null;
   /** When clients try again. */
   retry?: RetryPolicy | null;
@@ -4164,6 +4172,24 @@ export interface ProbeFigures {
   total_outage: number;
   /** True while an outage is going on. */
   unavailable: boolean;
+}
+
+/** What a `View` does not say of how a run gets on. */
+export interface Progress {
+  /**
+   * Of the tasks that are counted as rejected, those that were withdrawn: copies that lost, attempts
+   * that were given up.
+   */
+  cancelled: number;
+  /** Times a primary served again in the same view, after its lease had lapsed or it had restarted. */
+  renewals: number;
+  /**
+   * Microseconds in which nothing could be committed: no leader was in office, or it could not reach a
+   * quorum that writes.
+   */
+  unavailable_us: number;
+  /** `null` when every task that arrived has ended. */
+  unfinished: Unfinished | null;
 }
 
 /** A container that keeps a node from being drained. */
@@ -6093,6 +6119,26 @@ export interface Trend {
   lines: number[][];
   /** The width of a bucket. */
   width: Seconds;
+}
+
+/** The tasks that have arrived and not ended. */
+export interface Unfinished {
+  /** The longest that the scenario's timeouts and delays can keep a task waiting for no reason. */
+  bound: Seconds;
+  /** True when the promise of progress is broken. */
+  broken: boolean;
+  /** The main reason. */
+  cause: Cause;
+  /** All of this in English. */
+  sentence: string;
+  /** Since when the first is stuck; when none is, the arrival of the oldest. */
+  since: Seconds;
+  /** How many of them are stuck; 0 when all are being worked on or wait their turn. */
+  stuck: number;
+  /** The name of the worker or the service that the cause is about, or empty. */
+  subject: string;
+  /** How many there are. */
+  tasks: number;
 }
 
 /** What happens to a container that is taken for broken. */

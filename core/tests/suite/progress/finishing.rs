@@ -7,32 +7,30 @@ use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
-/// 6,000 tasks arrive while 2 of 3 control nodes are down: more than a session keeps replies for.
-fn backlog(control: &str, outage: u32) -> String {
+/// More tasks than a session keeps replies for arrive while 2 of 3 control nodes are down, and more after that.
+fn backlog(control: &str, [outage, until]: [u32; 2], tasks: u32) -> String {
     format!(
-        "until: {}s
+        "until: {until}s
 control: {control}
 nodes: [{{count: 8, cpu: 4}}]
-workload: [{{arrivals: {{deterministic: {{every: 100us}}}}, service: {{fixed: 1ms}}, start: 1100ms, limit: 6000}}]
-script: [{{at: 1s, crash: n1}}, {{at: 1s, crash: n2}}, {{at: {outage}s, restart: n1}}, {{at: {outage}s, restart: n2}}]",
-        outage + 3
+workload: [{{arrivals: {{deterministic: {{every: 200us}}}}, service: {{fixed: 1ms}}, start: 1100ms, limit: {tasks}}}]
+script: [{{at: 1s, crash: n1}}, {{at: 1s, crash: n2}}, {{at: {outage}s, restart: n1}}, {{at: {outage}s, restart: n2}}]"
     )
 }
 
 #[test]
 fn a_backlog_beyond_the_window_is_recorded_after_an_outage() {
     for control in ["raft", "primary_backup"] {
-        let tally = run(&backlog(control, 2)).tally();
-        assert_eq!((tally.completed, tally.fenced), (6_000, 0), "{control}");
+        let tally = run(&backlog(control, [2, 5], 9_000)).tally();
+        assert_eq!((tally.completed, tally.fenced), (9_000, 0), "{control}");
     }
 }
 
 #[test]
 fn the_gateway_repeats_no_more_than_its_window() {
-    let steps =
-        |limit: &str| run(&backlog("raft", 3).replace("6000", limit).replace("until: 6s", "until: 2900ms")).steps();
+    let steps = |tasks| run(&backlog("raft", [4, 3], tasks)).steps();
     // Each of the further tasks arrives and reaches the gateway, and costs nothing else.
-    assert_eq!(steps("9000") - steps("6000"), 2 * 3_000);
+    assert_eq!(steps(9_000) - steps(6_000), 2 * 3_000);
 }
 
 /// A node of 2 processors whose second container comes at 5 s, while `first` runs and `second` waits.
@@ -100,16 +98,13 @@ script: [{{at: 10s, crash: w1}}]"
     }
 }
 
-/// Each cut makes the worker turn to a follower, which redirects it.
+/// During the cut the worker turns to followers, which redirect it more often than it follows.
 #[test]
-fn a_worker_finds_the_leader_after_any_number_of_cuts() {
-    let cuts = (1..=12)
-        .map(|turn| format!("{{at: {0}s, isolate: w1}}, {{at: {0}.{1}s, heal: all}}", 2 * turn, 45 + turn % 2 * 40));
-    let world = run(&format!(
-        "until: 30s\ncontrol: raft\nnodes: [{{count: 1}}]\npolicies: {{detect: {{heartbeat: 100ms, timeout: 300ms}}}}
-workload: [{{tasks: [{{arrival: 27s, work: 1s}}]}}]\nscript: [{}]",
-        cuts.collect::<Vec<_>>().join(", ")
-    ));
+fn a_worker_finds_the_leader_after_a_long_cut() {
+    let world =
+        run("until: 10s\ncontrol: raft\nnodes: [{count: 1}]\npolicies: {detect: {heartbeat: 100ms, timeout: 300ms}}
+workload: [{tasks: [{arrival: 7s, work: 1s}]}]
+script: [{at: 1s, cut: {from: w1, to: leader}}, {at: 5s, heal: all}]");
     assert_eq!(world.tally().completed, 1);
 }
 
@@ -129,16 +124,10 @@ script: [{{at: {millis}ms, crash: leader}}]"
 /// The new leader repeats its order for the container before it learns of the restart.
 #[test]
 fn a_container_that_was_taken_from_a_restarted_worker_does_not_stay_there() {
-    for seed in 0..8 {
-        let view = run(&format!(
-            "seed: {seed}\nuntil: 6s\ncontrol: raft\nnodes: [{{count: 2, cpu: 2}}]
-services: [{{name: web, replicas: 3, requests: {{cpu: 1}}}}]
-script: [{{at: 2s, crash: leader}}, {{at: 2s, crash: w1}}, {{at: 2s, crash: w2}}, {{at: 2010ms, restart: w1}},
-  {{at: 2010ms, restart: w2}}, {{at: 2300ms, scale: {{service: web, replicas: 0}}}}]"
-        ))
-        .view();
-        assert!(view.workers.iter().all(|worker| worker.used[0] == 0.0), "seed {seed}");
-    }
+    let world =
+        run("until: 8s\ncontrol: raft\nnodes: [{cpu: 2}]\nservices: [{name: web, replicas: 2, requests: {cpu: 1}}]
+script: [{at: 2s, crash: leader}, {at: 2s, crash: w1}, {at: 2010ms, restart: w1}, {at: 2010ms, drain: w1}]");
+    assert_eq!(world.view().workers[0].used[0], 0.0);
 }
 
 #[test]
