@@ -100,6 +100,7 @@ causes! {
     GangDeadlock: "gangs each hold a part of the cluster and wait for the rest (deadlock)",
     GangTooLarge: "a job needs more at once than the workers that are up have, or than its queue may use",
     Restarted: "work is lost before it ends and starts again, as when workers crash or are falsely suspected",
+    Congested: "the control plane is given more to record than it can commit",
     Abandoned: "the workers are busy with attempts that their clients have given up",
     Overload: "work has arrived faster than its workers finish it",
     InProgress: "the run ended while work was in progress",

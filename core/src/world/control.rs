@@ -10,6 +10,7 @@
 //! | `host` | performs what the protocol wants done |
 //! | `propose` | proposals, and what follows from them |
 //! | `apply` | committed entries become commands of the ledger |
+//! | `congestion` | group commit and the suppression of repeated commands, under overload |
 //! | `leadership` | who serves, and what a new leader recovers |
 //! | `lapse` | what a primary remembers until its lease is renewed |
 //! | `membership` | control nodes that join and leave |
@@ -22,6 +23,7 @@ pub(super) mod inbox;
 pub(super) mod host;
 pub(super) mod propose;
 pub(super) mod apply;
+mod congestion;
 pub(super) mod leadership;
 pub(super) mod lapse;
 pub(super) mod membership;

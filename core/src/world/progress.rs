@@ -124,6 +124,8 @@ impl World {
         };
         if is_long(self.last_completion) && self.tasks.open().any(begins_anew) {
             Cause::Restarted
+        } else if self.acting().is_some_and(|(leader, _)| self.is_congested(leader)) && is_long(oldest.arrival) {
+            Cause::Congested
         } else if has_backlog && 2 * self.abandoned() > tally.waiting + tally.running {
             Cause::Abandoned
         } else if has_backlog && tally.running > 0 && is_long(oldest.arrival) {

@@ -40,6 +40,7 @@ fn chinese(cause: Cause) -> Option<&'static str> {
         Cause::GangDeadlock => "几个成组作业各占一部分集群，都在等其余部分（死锁）",
         Cause::GangTooLarge => "作业一次需要的资源超过了现有的工作节点或队列的上限",
         Cause::Restarted => "任务还没做完，工作节点就宕机或被怀疑，只好从头再来",
+        Cause::Congested => "要记录的命令太多，控制平面来不及提交",
         Cause::Abandoned => "工作节点忙于客户端早已放弃的请求",
         Cause::Overload => "到达的工作超出了工作节点的处理能力",
         Cause::InProgress => "运行结束时它们还在处理中",

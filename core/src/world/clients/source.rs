@@ -28,6 +28,8 @@ pub(in crate::world) struct Task {
     pub listed: Option<(u16, u32)>,
     /// The attempt that was recorded last.
     pub attempt: u32,
+    /// The term in which its submission (attempt 0) or a report of it was last proposed, and the attempt.
+    pub proposed: Option<(u32, u32)>,
     pub first_run: Option<Time>,
     /// On how many workers it runs: more than one while a node that was given up goes on with it.
     pub runs: u16,
@@ -254,6 +256,7 @@ impl World {
             traits,
             listed,
             attempt: 0,
+            proposed: None,
             first_run: None,
             runs: 0,
             ran: Duration::ZERO,

@@ -306,7 +306,9 @@ impl World {
                 self.acknowledge(control, &command, cause, sink);
             }
             Admission::Fresh => {
-                self.propose(control, command, Grounds { stamp, ..Grounds::of(cause) }, sink);
+                if !self.is_repetition(control, &command) {
+                    self.propose(control, command, Grounds { stamp, ..Grounds::of(cause) }, sink);
+                }
             }
             Admission::Duplicate(_) => {
                 let cause = self.note_repeated(control, &command, stamp, cause, sink);
@@ -339,6 +341,8 @@ impl World {
             let cause = self.note_fenced(control, &command, current, grounds.cause, sink);
             return self.acknowledge(control, &command, cause, sink);
         }
-        self.propose(control, command, grounds, sink);
+        if !self.is_repetition(control, &command) {
+            self.propose(control, command, grounds, sink);
+        }
     }
 }

@@ -33,6 +33,24 @@ fn the_gateway_repeats_no_more_than_its_window() {
     assert_eq!(steps(9_000) - steps(6_000), 2 * 3_000);
 }
 
+#[test]
+fn a_disk_that_falls_behind_commits_in_groups_and_its_leader_stays() {
+    let view = run("until: 3s\ncontrol: {raft: {sync: 2ms}}\nnodes: [{count: 4}]
+workload: [{arrivals: {poisson: {rate: 1000}}, service: {fixed: 1ms}, start: 1s, limit: 1000}]")
+    .view();
+    assert_eq!((view.tally.completed, view.control_tally.offices), (1_000, 1));
+}
+
+/// A leader without followers is asked for each task again every 400 ms.
+#[test]
+fn a_congested_leader_gives_a_repeated_command_no_second_entry() {
+    let view = run("until: 5s\ncontrol: {raft: {check_quorum: false}}\nnodes: [{count: 1}]
+workload: [{arrivals: {deterministic: {every: 100us}}, service: {fixed: 1ms}, start: 1100ms, limit: 2000}]
+script: [{at: 1s, crash: follower}, {at: 1s, crash: follower}]")
+    .view();
+    assert_eq!(view.control.iter().map(|node| node.replica.last_index.0).max(), Some(2_001));
+}
+
 /// A node of 2 processors whose second container comes at 5 s, while `first` runs and `second` waits.
 fn crowded(nodes: &str, queue: &str, more: &str) -> String {
     format!(

@@ -1,0 +1,44 @@
+//! What keeps an overloaded control plane from collapsing: group commit, and no second entry for a command that is in the log.
+//!
+//! Without them more load means less done. A disk that falls behind delays heartbeats until leaders are deposed, and commands
+//! that wait longer than their senders' timeouts fill the log with their repetitions. Below these thresholds neither matters, and
+//! the plainer rules hold: one write after the other, an entry for each request.
+
+use crate::clock::{Duration, Time};
+use crate::consensus::Settings as _;
+use crate::ids::ReplicaId;
+use crate::ledger::Command;
+use crate::world::World;
+
+/// A leader is congested from so many entries on that it has not applied.
+const UNCOMMITTED: u64 = 1_024;
+
+/// A disk is behind from so many waiting writes on, if they also take a third of the shortest election timeout.
+const WRITES: u64 = 4;
+
+impl World {
+    /// When a write is durable that a disk is given now, behind writes that are by `last`. A disk that is behind syncs it with those.
+    pub(super) fn durable_at(&self, last: Time, sync: Duration) -> Time {
+        let timeout = self.plane.as_ref().map_or(0, |plane| plane.params.patience()[0].0);
+        let is_behind = last.since(self.now).0 > (timeout / 3).max(sync.0.saturating_mul(WRITES - 1));
+        if is_behind { last } else { last.max(self.now) + sync }
+    }
+
+    /// True when a leader has many entries that are not committed.
+    pub(in crate::world) fn is_congested(&self, control: ReplicaId) -> bool {
+        let replica = self.controls[control.index()].replica.as_ref();
+        replica.is_some_and(|replica| replica.last().0.saturating_sub(replica.applied.0) >= UNCOMMITTED)
+    }
+
+    /// Notes that a leader is asked for a command; true when it is congested and has proposed that in this term already.
+    pub(super) fn is_repetition(&mut self, control: ReplicaId, command: &Command) -> bool {
+        let (task, attempt) = match *command {
+            Command::Submit { task, .. } => (task, 0),
+            Command::Finish { task, attempt, .. } | Command::Return { task, attempt, .. } => (task, attempt),
+            _ => return false,
+        };
+        let mark = Some((self.office_term(control), attempt));
+        let is_known = self.tasks.get_mut(task).is_some_and(|task| std::mem::replace(&mut task.proposed, mark) == mark);
+        is_known && self.is_congested(control)
+    }
+}
