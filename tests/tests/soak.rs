@@ -32,6 +32,15 @@ fn whatever_features_are_drawn_together_every_task_ends_after_the_last_fault() {
     assert!(report.never().is_empty(), "no seed had {:?}", report.never());
 }
 
+/// An order that a container overtakes; a detector under a lease that lapses most of the time; a placement rule that gives a
+/// preempted task its room back.
+#[test]
+fn rare_draws_finish() {
+    for seed in [7_238, 692, 15_904] {
+        assert_eq!(progress::run_all(seed..seed + 1, || {}).bad, [""; 0]);
+    }
+}
+
 /// In this seed a worker shares its processors between two attempts of one task.
 #[test]
 fn each_of_two_attempts_on_one_worker_ends() {

@@ -17,8 +17,8 @@ pub const NAME: &str = "progress";
 
 /// Every source has ended by then.
 const ARRIVALS: u64 = 12;
-/// Seconds after the last fault: several times the work of the largest draw on the workers that it leaves.
-const DRAIN: u64 = 600;
+/// Seconds after the last fault. The slowest draw has 6,000 tasks, of which late binding ends 8 a second on a slow network.
+const DRAIN: u64 = 1_500;
 /// A run that takes more steps multiplies its messages.
 const STEPS_MAX: u64 = 30_000_000;
 

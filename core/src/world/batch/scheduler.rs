@@ -300,8 +300,10 @@ impl World {
             scheduler.room.count(&ask.need) < ask.count.saturating_sub(books.jobs[ask.job].holds.len()) as u64
         };
         let holders = books.jobs.iter().filter(|job| !job.holds.is_empty()).count();
-        let is_stuck =
-            is_asked && books.jobs.iter().all(|job| job.given.is_empty()) && scheduler.asks().iter().all(is_short);
+        let is_stuck = is_asked
+            && dispatcher.central.is_empty()
+            && dispatcher.nodes.iter().all(|node| node.active == 0)
+            && scheduler.asks().iter().all(is_short);
         is_stuck.then_some(if holders > 1 { Cause::GangDeadlock } else { Cause::GangTooLarge })
     }
 

@@ -3,7 +3,7 @@
 //! It is the same process afterwards, and no other has led. On a slow network lapses come several times a second, so a failure
 //! detector that began anew after each would never time out, and round robin would never get past the first worker.
 
-use crate::clock::Time;
+use crate::clock::{Duration, Time};
 use crate::consensus::{Protocol as _, Term};
 use crate::ids::{NodeId, ReplicaId};
 use crate::ledger::Ledger;
@@ -11,6 +11,9 @@ use crate::trace::PolicyFamily;
 use crate::world::World;
 use crate::world::control::node::{ControlNode, Replica};
 use crate::world::scheduler::dispatch::Dispatcher;
+
+/// In a longer lapse the primary may have been cut off itself, so the silence of workers during it is no evidence.
+const LONG: Duration = Duration::SECOND;
 
 #[derive(Clone)]
 pub(in crate::world) struct Lapse {
@@ -63,9 +66,9 @@ impl ControlNode {
         let Some(lapse) = replica.lapse.take() else { return };
         let Lapse { dispatcher: before, choices, term, since } = *lapse;
         let dispatcher = &mut self.dispatcher;
-        // Workers that get no answer turn to other control nodes, so silence during the lapse is no evidence.
+        let deaf = Some(now.since(since)).filter(|length| *length > LONG).unwrap_or_default();
         for (member, before) in dispatcher.members.iter_mut().zip(&before.members) {
-            member.last_heard = (before.last_heard + now.since(since)).min(now);
+            member.last_heard = (before.last_heard + deaf).min(now);
         }
         if term == replica.office && choices == Lapse::choices(&self.ledger) {
             let Dispatcher { balancer, predictor, rng, .. } = before;

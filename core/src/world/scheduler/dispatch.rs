@@ -47,6 +47,8 @@ pub(in crate::world) struct Dispatcher {
     pub given: Vec<Held>,
     /// Those of them that are recalled.
     pub recalled: Vec<TaskId>,
+    /// True from a recall for the head of the central queue until the next task is given out.
+    pub made_room: bool,
     /// True when a recall waits until its task's order is recorded.
     pub awaits_record: bool,
     /// True when there may be something to decide.
@@ -89,6 +91,7 @@ impl Clone for Dispatcher {
             parked: self.parked.clone(),
             given: self.given.clone(),
             recalled: self.recalled.clone(),
+            made_room: self.made_room,
             awaits_record: self.awaits_record,
             undecided: self.undecided,
             blocked: self.blocked.clone(),
@@ -115,6 +118,7 @@ impl Dispatcher {
             parked: VecDeque::new(),
             given: Vec::new(),
             recalled: Vec::new(),
+            made_room: false,
             awaits_record: false,
             undecided: false,
             blocked: Vec::new(),

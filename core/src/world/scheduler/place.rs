@@ -76,6 +76,7 @@ impl World {
             let Some(item) = item else { return };
             debug_assert_eq!(item.task, chosen, "the queue gives what it showed");
             dispatcher.mark_eligible(&item.demand);
+            dispatcher.made_room = false;
             let rule = Rule::Place(self.regime.policies.place.index() as u8);
             self.settle(control, &item, placement.node, rule, None, sink);
         }
@@ -111,6 +112,11 @@ impl World {
             waiting.retain(|item| item.task != head.task);
             waiting.insert(0, head);
             waiting.truncate(window);
+            // A task that the head would preempt again must not get the room that was made for the head.
+            if dispatcher.made_room {
+                let key = |item: &Item| dispatcher.central.key(now, item);
+                waiting.retain(|item| key(item) <= key(&head));
+            }
         }
         waiting
     }

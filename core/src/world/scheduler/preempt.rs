@@ -21,6 +21,7 @@ impl World {
         let Some(head) = dispatcher.central.peek(self.now).copied() else { return };
         let victims = dispatcher.victims(&head, self.now);
         let victims: Vec<_> = victims.iter().map(|place| dispatcher.given[*place]).collect();
+        dispatcher.made_room |= !victims.is_empty();
         self.recall_all(control, &victims, sink);
     }
 

@@ -14,11 +14,16 @@ impl World {
     /// Puts a task into the queue of a worker.
     #[inline]
     pub(in crate::world) fn enqueue_local(&mut self, node: NodeId, item: Item, entrance: Entrance) {
-        let worker = &self.workers[node.index()];
-        let is_misfit = !worker.agent.hosted.is_empty() && !self.fits_beside_containers(worker, &item.demand);
+        let is_misfit = self.is_misfit(&self.workers[node.index()], &item);
         let worker = &mut self.workers[node.index()];
         worker.must_sift |= is_misfit || item.demand == Resources::default();
         worker.queue.enqueue(self.now, item, entrance);
+    }
+
+    /// True when containers leave a task no room: its order was on the way while one of them was placed.
+    #[inline]
+    pub(in crate::world) fn is_misfit(&self, worker: &Worker, item: &Item) -> bool {
+        !worker.agent.hosted.is_empty() && !self.fits_beside_containers(worker, &item.demand)
     }
 
     /// Whether a task can run on a worker once its other tasks have ended, and the containers that were told to.

@@ -343,8 +343,8 @@ impl World {
     #[inline]
     fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let late = self.regime.is_late();
-        let worker = &mut self.workers[node.index()];
-        if late && worker.queue.is_empty() && worker.has_room(&item.demand) {
+        let worker = &self.workers[node.index()];
+        if late && worker.queue.is_empty() && worker.has_room(&item.demand) && !self.is_misfit(worker, item) {
             self.start(node, item, Why { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
