@@ -15,7 +15,8 @@ use std::io::{self, IsTerminal as _};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
-use switchyard::scenario::Scenario;
+use switchyard::race;
+use switchyard::scenario::{Input, Scenario};
 use switchyard::world::World;
 
 const MB: u64 = 1_000_000;
@@ -26,6 +27,8 @@ pub const DEFAULT: Size = Size(2 * GB);
 const LISTED_TASK: u64 = 8_000;
 /// Bytes of the limit for a task that waits. It takes about half as many.
 const WAITING_TASK: u64 = 1_000;
+/// An offered load at which nearly every task waits, whatever the policies are.
+const OVERLOAD: f64 = 100.0;
 /// A thread adds to the shared count only so many bytes at a time, so that threads do not contend for it.
 const BATCH: i64 = 1 << 16;
 
@@ -111,10 +114,43 @@ pub fn allow_tasks(scenario: &Scenario) {
     allow((tasks as u64 * LISTED_TASK).saturating_mul(THREADS.load(Relaxed)));
 }
 
+/// Refuses, before it begins, a run that [`check_backlog`] would end: a source overloads the nodes with several times as many tasks as
+/// may wait, and nothing sheds load or adds nodes.
+pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
+    let may_grow =
+        scenario.autoscale.is_some() || scenario.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
+    if may_grow || scenario.has_clients() || scenario.policies.queue_limit.is_some() {
+        return Ok(());
+    }
+    for (place, source) in scenario.workload.iter().enumerate() {
+        let Some(arrivals) = &source.arrivals else { continue };
+        let end = [source.end, scenario.until].into_iter().flatten().min();
+        let seconds = end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start.0) as f64 / 1e6);
+        let tasks = (arrivals.mean_rate() * seconds).min(source.limit.unwrap_or(u64::MAX) as f64);
+        if tasks < 4.0 * most_waiting() as f64 {
+            continue;
+        }
+        let alone = Scenario { nodes: scenario.nodes.clone(), workload: vec![source.clone()], ..Scenario::default() };
+        let load = race::load(&alone).unwrap_or(0.0);
+        ensure!(
+            load < OVERLOAD,
+            "workload.{place}: about {tasks:.0} tasks arrive, {load:.0} times as fast as they can end, and at most {} may wait: \
+             lower the rate, end the run earlier, or {}",
+            most_waiting(),
+            remedy()
+        );
+    }
+    Ok(())
+}
+
+fn most_waiting() -> u64 {
+    limit().0 / WAITING_TASK + LISTED.load(Relaxed)
+}
+
 /// Refuses a run whose tasks pile up: in half the time that the allocator would need, at the same moment on every host, and with the
 /// cause.
 pub fn check_backlog(world: &World) -> anyhow::Result<()> {
-    let (tally, most) = (world.tally(), limit().0 / WAITING_TASK + LISTED.load(Relaxed));
+    let (tally, most) = (world.tally(), most_waiting());
     ensure!(
         tally.submitting + tally.waiting <= most,
         "at {} more than {most} tasks wait, since they arrive faster than they end: lower the rate, end the run earlier, or {}",

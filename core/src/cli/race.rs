@@ -92,6 +92,11 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     match &options.sweep {
         None => {
             let race = Race::new(&scenario, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
+            if memory::check_offered(&scenario).is_err() {
+                // The lanes may shed the load that the scenario does not.
+                let lanes = race::lanes(&scenario, &settings).with_context(name)?;
+                lanes.iter().try_for_each(|lane| memory::check_offered(&lane.scenario)).with_context(name)?;
+            }
             let table = watched(|tell| race.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {

@@ -110,6 +110,9 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let mut found = input::scenario_of_all(&options.sources, &options.overrides.pairs())?;
     found.notes.iter().for_each(output::note);
     let world = World::new(&found.scenario).with_context(|| input::name(source))?;
+    if options.stop_when.is_none() {
+        super::memory::check_offered(&found.scenario).with_context(|| input::name(source))?;
+    }
     let progress = match world.until() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),

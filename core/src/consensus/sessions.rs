@@ -47,7 +47,9 @@ struct Session<R> {
 
 impl<R> Session<R> {
     fn is_full(&self, unanswered: u32) -> bool {
-        self.replies.len() >= REPLIES && self.replies.iter_from(unanswered).count() >= REPLIES
+        // The answered replies are counted, since they are few: the next record forgets them.
+        let answered = || self.replies.iter().take_while(|(serial, _)| *serial < unanswered).count();
+        self.replies.len() >= REPLIES && self.replies.len() - answered() >= REPLIES
     }
 }
 

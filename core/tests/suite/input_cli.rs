@@ -131,11 +131,17 @@ fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
 fn tasks_that_pile_up_end_at_the_memory_limit() {
     let folder = Folder::new("pile");
     let load = "workload: [{arrivals: {poisson: {rate: 1e5}}, service: {fixed: 1s}}]";
-    folder.write("pile.yaml", &format!("{{version: 1, nodes: [{{}}], until: 1h, {load}}}"));
+    folder.write("flood.yaml", &format!("{{version: 1, nodes: [{{}}], until: 1h, {load}}}"));
+    folder.write("pile.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 500us"));
+    folder.write("floods.yaml", "{version: 1, scenario: flood.yaml, seeds: 2}");
     folder.write("plan.yaml", "{version: 1, scenario: pile.yaml, seeds: 2}");
-    folder.write("calm.yaml", &folder.read("pile.yaml").replace("fixed: 1s", "fixed: 1us"));
+    folder.write("calm.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 1us"));
     let (wait, memory) = ("more than 10000 tasks wait", "more memory than the limit of 10MB");
+    let at_once = "workload.0: about 360000000 tasks arrive, 100000 times as fast as they can end";
     for (words, said) in [
+        ("run flood.yaml", at_once),
+        ("race flood.yaml --policy queue=fcfs,sjf", at_once),
+        ("sweep floods.yaml --threads 1", at_once),
         ("run pile.yaml", wait),
         ("sweep plan.yaml --threads 1", wait),
         ("run calm.yaml --format csv -o out.csv", memory),
@@ -147,7 +153,8 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     assert!(
         fs::read_dir(&folder.0).unwrap().all(|file| !file.unwrap().file_name().to_string_lossy().starts_with("out"))
     );
-    folder.ok("run pile.yaml --until 150ms --max-memory 20MB");
+    folder.ok("run flood.yaml --until 150ms --max-memory 20MB");
+    folder.ok("race flood.yaml --until 500ms --policy queue_limit=1,2 --max-memory 10MB");
 }
 
 #[test]

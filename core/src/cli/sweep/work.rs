@@ -82,6 +82,7 @@ fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Resu
     let scenario = Scenario { seed, ..sweep.scenarios[setting].clone() };
     let named = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
     let mut world = World::new(&scenario).with_context(named)?;
+    memory::check_offered(&scenario).with_context(named)?;
     let mut fingerprint = Fingerprint::default();
     while !world.run_some(Time::NEVER, STEPS, &mut fingerprint) {
         if is_over.load(Relaxed) {
