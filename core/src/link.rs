@@ -269,8 +269,9 @@ pub fn is_link(text: &str) -> bool {
     let text = text.trim();
     let counted = |rest: &str| rest.split_once('.').is_some_and(|(count, _)| count.parse::<usize>().is_ok());
     if let Some(fragment) = text.strip_prefix('#') {
-        // Mail breaks a long link into lines.
-        return !text.contains(char::is_whitespace) || format_of(fragment).is_some_and(|(_, rest)| counted(rest));
+        // Mail breaks a long link into lines. A document has a colon after its first key.
+        let is_wrapped = !text.contains(':') && format_of(fragment).is_some_and(|(_, rest)| counted(rest));
+        return is_wrapped || !text.contains(char::is_whitespace);
     }
     let (before, fragment) = text.rsplit_once('#').unwrap_or(("", text));
     // A shortcut of Windows has one line before its address.

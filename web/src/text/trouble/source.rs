@@ -130,8 +130,9 @@ fn every_message_of_the_core_speaks_chinese() {
     let (mut missing, mut seen) = (BTreeSet::new(), 0);
     for path in all {
         let name = path.strip_prefix(&core).unwrap_or(&path).to_string_lossy().replace('\\', "/");
-        // The profiles of protocols have a table and a test of their own.
+        // The profiles of protocols and the causes of undone work have tables and tests of their own.
         if name.ends_with("tests.rs")
+            || name == "progress.rs"
             || (name.starts_with("consensus/") && name.ends_with("/profile.rs"))
             || ELSEWHERE.iter().any(|other| name.starts_with(other))
         {
