@@ -132,7 +132,8 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
     let folder = Folder::new("pile");
     let load = "workload: [{arrivals: {poisson: {rate: 1e5}}, service: {fixed: 1s}}]";
     folder.write("flood.yaml", &format!("{{version: 1, nodes: [{{}}], until: 1h, {load}}}"));
-    folder.write("pile.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 500us"));
+    let growing = "until: 1h, script: [{at: 3000s, add_node: {}}]";
+    folder.write("pile.yaml", &folder.read("flood.yaml").replace("until: 1h", growing));
     folder.write("floods.yaml", "{version: 1, scenario: flood.yaml, seeds: 2}");
     folder.write("plan.yaml", "{version: 1, scenario: pile.yaml, seeds: 2}");
     folder.write("calm.yaml", &folder.read("flood.yaml").replace("fixed: 1s", "fixed: 1us"));

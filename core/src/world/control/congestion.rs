@@ -13,15 +13,23 @@ use crate::world::World;
 /// A leader is congested from so many entries on that it has not applied.
 const UNCOMMITTED: u64 = 1_024;
 
-/// A disk is behind from so many waiting writes on, if they also take a third of the shortest election timeout.
-const WRITES: u64 = 4;
+/// A disk is overloaded from so many waiting writes on, if they also take a third of the shortest election timeout.
+const WRITES: u64 = 16;
+
+/// How far a disk falls behind that a fault has slowed down.
+const SLOWED: Duration = Duration(10_000_000);
 
 impl World {
-    /// When a write is durable that a disk is given now, behind writes that are by `last`. A disk that is behind syncs it with those.
-    pub(super) fn durable_at(&self, last: Time, sync: Duration) -> Time {
-        let timeout = self.plane.as_ref().map_or(0, |plane| plane.params.patience()[0].0);
-        let is_behind = last.since(self.now).0 > (timeout / 3).max(sync.0.saturating_mul(WRITES - 1));
-        if is_behind { last } else { last.max(self.now) + sync }
+    /// When a write is durable that a disk is given now, behind `held` batches of effects of which the last is due at `last`. A disk
+    /// that is behind syncs it with that one.
+    pub(super) fn durable_at(&self, last: Time, held: usize, sync: Duration) -> Time {
+        let behind = last.since(self.now);
+        let is_overloaded = self.plane.as_ref().is_some_and(|plane| {
+            let writes = |count: u64| plane.sync.0.saturating_mul(count);
+            behind.0 > writes(WRITES - 1).max(plane.params.patience()[0].0 / 3) && behind.0 <= writes(held as u64)
+        });
+        let is_slowed = behind > SLOWED && behind.0 > sync.0.saturating_mul(WRITES - 1);
+        if is_overloaded || is_slowed { last } else { last.max(self.now) + sync }
     }
 
     /// True when a leader has many entries that are not committed.

@@ -250,7 +250,8 @@ impl World {
         }
         // One write after the other; what comes after a write waits for it.
         let last = replica.held.back().map_or(self.now, |held| held.due);
-        let due = if writes { self.durable_at(last, sync) } else { last };
+        let held = replica.held.len();
+        let due = if writes { self.durable_at(last, held, sync) } else { last };
         self.change(control, |replica| replica.held.push_back(Held { due, effects, cause }));
         self.pending.push(due.max(self.now), Rank::Timer, Timer::Synced(control));
     }

@@ -41,6 +41,21 @@ workload: [{arrivals: {poisson: {rate: 1000}}, service: {fixed: 1ms}, start: 1s,
     assert_eq!((view.tally.completed, view.control_tally.offices), (1_000, 1));
 }
 
+#[test]
+fn a_disk_that_a_fault_slows_down_for_a_moment_still_syncs_one_write_after_the_other() {
+    let completed = |until| {
+        let view = run(&format!(
+            "until: {until}\ncontrol: {{raft: {{nodes: 1, sync: 1ms}}}}\nnodes: [{{count: 10}}]
+workload: [{{arrivals: {{deterministic: {{every: 10ms}}}}, service: {{fixed: 1ms}}, start: 1100ms, limit: 10}}]
+script: [{{at: 1s, slow_disk: {{node: n1, sync: 100ms}}}}]"
+        ));
+        view.view().tally.completed
+    };
+    // Each of 10 tasks takes 3 writes of 100 ms.
+    assert!(completed("3s") < 10);
+    assert_eq!(completed("10s"), 10);
+}
+
 /// A leader without followers is asked for each task again every 400 ms.
 #[test]
 fn a_congested_leader_gives_a_repeated_command_no_second_entry() {
