@@ -80,7 +80,11 @@ pub(super) fn hunt(
 /// The faults of a seed. They lie in the first half of the run, so that what still goes wrong later is the system's doing.
 fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "hunt");
-    let names = scenario.names();
+    let mut names = scenario.names();
+    // A fault of a worker that has yet to join, or has left, is an error.
+    let leaves =
+        |name: &String| scenario.script.iter().any(|step| matches!(&step.input, Input::RemoveNode(it) if it == name));
+    names.workers = scenario.node_names().into_iter().filter(|name| !leaves(name)).collect();
     let end = scenario.until.map_or(STORMS_END, |until| Time(until.0 / 2));
     let start = Time(rng.below(end.0 / 1_000 + 1) * 1_000 * rng.below(2));
     let hop = scenario.network.latency.as_ref().map_or(Duration::ZERO, |latency| latency.mean().min(Duration::SECOND));

@@ -147,7 +147,7 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
         ("sweep plan.yaml --threads 1", wait),
         ("run calm.yaml --format csv -o out.csv", memory),
         ("race pile.yaml --policy queue=fcfs,sjf", memory),
-        ("hunt flood.yaml --threads 1", memory),
+        ("hunt pile.yaml --threads 1", memory),
     ] {
         folder.fails(&format!("{words} --max-memory 10MB"), said);
     }
