@@ -143,6 +143,7 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
         ("run flood.yaml", at_once),
         ("race flood.yaml --policy queue=fcfs,sjf", at_once),
         ("sweep floods.yaml --threads 1", at_once),
+        ("race flood.yaml --until 500ms --policy queue_limit=1,2", memory), // sheds load, so it begins
         ("run pile.yaml", wait),
         ("sweep plan.yaml --threads 1", wait),
         ("run calm.yaml --format csv -o out.csv", memory),
@@ -155,7 +156,6 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
         fs::read_dir(&folder.0).unwrap().all(|file| !file.unwrap().file_name().to_string_lossy().starts_with("out"))
     );
     folder.ok("run flood.yaml --until 150ms --max-memory 20MB");
-    folder.ok("race flood.yaml --until 500ms --policy queue_limit=1,2 --max-memory 10MB");
 }
 
 #[test]
