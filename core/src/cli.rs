@@ -2,6 +2,7 @@
 //! call that makes no sense, 3 for the answer no about a cluster, a history or a promise, 4 for one that cannot be decided. A
 //! reader that goes away (`| head`) changes none of these.
 
+mod backlog;
 mod check;
 mod cluster;
 mod input;

@@ -114,6 +114,11 @@ pub trait Membership: DynClone + Send {
 
     /// How sure the observer is that a member is down: from 1 on it says so.
     fn suspicion(&self, member: usize, now: Time) -> f64;
+
+    /// The mean number of periods until two live members that have each declared the other down exchange a message.
+    fn periods_to_rejoin(&self) -> u64 {
+        1
+    }
 }
 
 dyn_clone::clone_trait_object!(Monitor);

@@ -84,6 +84,7 @@ macro_rules! causes {
 causes! {
     NoCommit: "the control plane records nothing, although a majority is up",
     Unnoticed: "{0} is down, and the failure detector does not notice",
+    FalseAlarm: "workers are up, and the failure detector has declared them down",
     Idle: "workers have room, and do not run the work",
     NoQuorum: "no majority of the control nodes is up",
     LogLost: "a majority of the control nodes has lost its log, which was in memory only",

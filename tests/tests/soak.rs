@@ -33,10 +33,10 @@ fn whatever_features_are_drawn_together_every_task_ends_after_the_last_fault() {
 }
 
 /// An order that a container overtakes; a detector under a lease that lapses most of the time; a placement rule that gives a
-/// preempted task its room back.
+/// preempted task its room back; SWIM members that have declared each other down.
 #[test]
 fn rare_draws_finish() {
-    for seed in [7_238, 692, 15_904] {
+    for seed in [7_238, 692, 15_904, 15_159] {
         assert_eq!(progress::run_all(seed..seed + 1, || {}).bad, [""; 0]);
     }
 }

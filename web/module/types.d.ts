@@ -895,7 +895,7 @@ export interface Candidate {
 }
 
 /** Why tasks are unfinished. Of several, the first is told. */
-export type Cause = "no_commit" | "unnoticed" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress";
+export type Cause = "no_commit" | "unnoticed" | "false_alarm" | "idle" | "no_quorum" | "log_lost" | "no_primary" | "disk_full" | "partition" | "unsafe" | "too_slow" | "undetected" | "no_worker" | "no_container" | "no_shard" | "no_room" | "gang_deadlock" | "gang_too_large" | "restarted" | "congested" | "abandoned" | "overload" | "in_progress";
 
 /** Why something happened. */
 export interface Chain {

@@ -7,7 +7,6 @@
 #![allow(unsafe_code)] // `GlobalAlloc` is an unsafe trait
 
 use super::output;
-use anyhow::ensure;
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 use std::fmt;
@@ -15,9 +14,7 @@ use std::io::{self, IsTerminal as _};
 use std::str::FromStr;
 use std::sync::atomic::{AtomicBool, AtomicI64, AtomicU64, Ordering::Relaxed};
 use std::time::Duration;
-use switchyard::race;
-use switchyard::scenario::{Input, Scenario};
-use switchyard::world::World;
+use switchyard::scenario::Scenario;
 
 const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
@@ -25,10 +22,6 @@ pub const DEFAULT: Size = Size(2 * GB);
 
 /// The allowance for a task that an input lists, in bytes: enough for its copies in a race of 6 lanes.
 const LISTED_TASK: u64 = 8_000;
-/// Bytes of the limit for a task that waits. It takes about half as many.
-const WAITING_TASK: u64 = 1_000;
-/// An offered load at which nearly every task waits, whatever the policies are.
-const OVERLOAD: f64 = 100.0;
 /// A thread adds to the shared count only so many bytes at a time, so that threads do not contend for it.
 const BATCH: i64 = 1 << 16;
 
@@ -36,7 +29,6 @@ static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT.0);
 static ALLOWANCE: AtomicU64 = AtomicU64::new(0);
 /// How many runs may go on at once.
 static THREADS: AtomicU64 = AtomicU64::new(1);
-/// How many tasks the input lists.
 static LISTED: AtomicU64 = AtomicU64::new(0);
 static ALLOCATED: AtomicI64 = AtomicI64::new(0);
 static IS_ENDING: AtomicBool = AtomicBool::new(false);
@@ -114,50 +106,9 @@ pub fn allow_tasks(scenario: &Scenario) {
     allow((tasks as u64 * LISTED_TASK).saturating_mul(THREADS.load(Relaxed)));
 }
 
-/// Refuses, before it begins, a run that [`check_backlog`] would end: a source overloads the nodes with several times as many tasks as
-/// may wait, and nothing sheds load or adds nodes.
-pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
-    let may_grow =
-        scenario.autoscale.is_some() || scenario.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
-    if may_grow || scenario.has_clients() || scenario.policies.queue_limit.is_some() {
-        return Ok(());
-    }
-    for (place, source) in scenario.workload.iter().enumerate() {
-        let Some(arrivals) = &source.arrivals else { continue };
-        let end = [source.end, scenario.until].into_iter().flatten().min();
-        let seconds = end.map_or(f64::INFINITY, |end| end.0.saturating_sub(source.start.0) as f64 / 1e6);
-        let tasks = (arrivals.mean_rate() * seconds).min(source.limit.unwrap_or(u64::MAX) as f64);
-        if tasks < 4.0 * most_waiting() as f64 {
-            continue;
-        }
-        let alone = Scenario { nodes: scenario.nodes.clone(), workload: vec![source.clone()], ..Scenario::default() };
-        let load = race::load(&alone).unwrap_or(0.0);
-        ensure!(
-            load < OVERLOAD,
-            "workload.{place}: about {tasks:.0} tasks arrive, {load:.0} times as fast as they can end, and at most {} may wait: \
-             lower the rate, end the run earlier, or {}",
-            most_waiting(),
-            remedy()
-        );
-    }
-    Ok(())
-}
-
-fn most_waiting() -> u64 {
-    limit().0 / WAITING_TASK + LISTED.load(Relaxed)
-}
-
-/// Refuses a run whose tasks pile up: in half the time that the allocator would need, at the same moment on every host, and with the
-/// cause.
-pub fn check_backlog(world: &World) -> anyhow::Result<()> {
-    let (tally, most) = (world.tally(), most_waiting());
-    ensure!(
-        tally.submitting + tally.waiting <= most,
-        "at {} more than {most} tasks wait, since they arrive faster than they end: lower the rate, end the run earlier, or {}",
-        world.now(),
-        remedy()
-    );
-    Ok(())
+/// How many tasks the input lists.
+pub fn listed_tasks() -> u64 {
+    LISTED.load(Relaxed)
 }
 
 struct Bounded;

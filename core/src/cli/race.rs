@@ -2,7 +2,7 @@
 
 use super::input::{self, Overrides};
 use super::made_by::MadeBy;
-use super::{memory, output, progress};
+use super::{backlog, memory, output, progress};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, ValueEnum};
@@ -92,10 +92,10 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     match &options.sweep {
         None => {
             let race = Race::new(&scenario, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
-            if memory::check_offered(&scenario).is_err() {
+            if backlog::check_offered(&scenario).is_err() {
                 // The lanes may shed the load that the scenario does not.
                 let lanes = race::lanes(&scenario, &settings).with_context(name)?;
-                lanes.iter().try_for_each(|lane| memory::check_offered(&lane.scenario)).with_context(name)?;
+                lanes.iter().try_for_each(|lane| backlog::check_offered(&lane.scenario)).with_context(name)?;
             }
             let table = watched(|tell| race.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;

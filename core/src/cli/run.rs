@@ -111,7 +111,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     found.notes.iter().for_each(output::note);
     let world = World::new(&found.scenario).with_context(|| input::name(source))?;
     if options.stop_when.is_none() {
-        super::memory::check_offered(&found.scenario).with_context(|| input::name(source))?;
+        super::backlog::check_offered(&found.scenario).with_context(|| input::name(source))?;
     }
     let progress = match world.until() {
         Time::NEVER => progress::spinner(),

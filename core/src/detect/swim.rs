@@ -40,6 +40,8 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
 const PIGGYBACK: usize = 6;
 /// How often a rumour is passed on, for each digit of the number of members.
 const RETRANSMIT: u32 = 4;
+/// One ping in so many goes to any member, confirmed or not.
+const PINGS_PER_BLIND: u64 = 10;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Status {
@@ -182,7 +184,7 @@ impl Membership for Swim {
         for member in due {
             me.adopt(cx, member, Belief { status: Status::Confirm, ..me.of(member) });
         }
-        let living = if cx.rng.below(10) == 0 { None } else { me.pick(cx, &[]) };
+        let living = if cx.rng.below(PINGS_PER_BLIND) == 0 { None } else { me.pick(cx, &[]) };
         let target = living.unwrap_or_else(|| cx.other());
         me.probe = Some(target).filter(|target| me.of(*target).status != Status::Confirm);
         me.send(cx, target, Kind::Ping, [cx.me, target]);
@@ -224,6 +226,11 @@ impl Membership for Swim {
             Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.patience()).min(0.99),
             Status::Confirm => 1.0,
         })
+    }
+
+    /// Either may draw the other for a blind ping.
+    fn periods_to_rejoin(&self) -> u64 {
+        PINGS_PER_BLIND * self.members.len().saturating_sub(1) as u64 / 2
     }
 }
 

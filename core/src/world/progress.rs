@@ -124,6 +124,8 @@ impl World {
         };
         if is_long(self.last_completion) && self.tasks.open().any(begins_anew) {
             Cause::Restarted
+        } else if tally.running == 0 && tally.waiting > 0 && self.has_false_alarm() {
+            Cause::FalseAlarm
         } else if self.acting().is_some_and(|(leader, _)| self.is_congested(leader)) && is_long(oldest.arrival) {
             Cause::Congested
         } else if has_backlog && 2 * self.abandoned() > tally.waiting + tally.running {
@@ -151,8 +153,15 @@ impl World {
         let periods = policies.detector.iter().flat_map(|detector| &detector.values().0);
         let periods = periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });
         let locality = self.setup.locality_wait.0;
-        let terms =
-            [(20, election), (2, timeout), (20, periods.max().unwrap_or(0)), (20, self.round_trip().0), (2, locality)];
+        let rejoin = if self.has_false_alarm() { self.time_to_rejoin().0 } else { 0 };
+        let terms = [
+            (20, election),
+            (2, timeout),
+            (20, periods.max().unwrap_or(0)),
+            (20, rejoin),
+            (20, self.round_trip().0),
+            (2, locality),
+        ];
         Duration(terms.iter().fold(SLACK.0, |sum, (times, length)| sum.saturating_add(length.saturating_mul(*times))))
     }
 }

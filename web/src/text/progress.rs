@@ -24,6 +24,7 @@ fn chinese(cause: Cause) -> Option<&'static str> {
     Some(match cause {
         Cause::NoCommit => "多数节点都在运行，控制平面却提交不了任何条目",
         Cause::Unnoticed => "{0} 已宕机，故障检测器却没有发现",
+        Cause::FalseAlarm => "工作节点仍在运行，却被故障检测器判定为宕机",
         Cause::Idle => "工作节点有空余资源，却没有运行它们",
         Cause::NoQuorum => "在运行的控制节点不过半数",
         Cause::LogLost => "日志只存在内存里，而多数控制节点已经把它丢了",

@@ -3,7 +3,7 @@
 use crate::cli::input::Shared;
 use crate::cli::store::Keeper;
 use crate::cli::watch::Watch;
-use crate::cli::{memory, output, progress};
+use crate::cli::{backlog, output, progress};
 use anyhow::Result;
 use indicatif::ProgressBar;
 use std::io;
@@ -125,7 +125,7 @@ impl Run {
 
     /// At most so many steps; true when nothing was left to do until `to`.
     fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
-        memory::check_backlog(&self.world)?;
+        backlog::check(&self.world)?;
         let mut sinks = Fingerprinted { fingerprint: &mut self.fingerprint, sink };
         let Some(keeper) = &mut self.keeper else { return Ok(self.world.run_some(to, steps, &mut sinks)) };
         let arrived = self.world.run_some(to, steps, &mut (&mut sinks, &mut *keeper));

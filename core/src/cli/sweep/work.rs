@@ -4,7 +4,7 @@ use super::Part;
 use super::conclusion::Looks;
 use super::plan::Sweep;
 use super::trials::{Trial, Trials};
-use crate::cli::{memory, progress};
+use crate::cli::{backlog, progress};
 use anyhow::{Context as _, Result};
 use rusqlite::Connection;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering::Relaxed};
@@ -82,13 +82,13 @@ fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Resu
     let scenario = Scenario { seed, ..sweep.scenarios[setting].clone() };
     let named = || format!("{}, seed {seed}", sweep.design.settings[setting].name);
     let mut world = World::new(&scenario).with_context(named)?;
-    memory::check_offered(&scenario).with_context(named)?;
+    backlog::check_offered(&scenario).with_context(named)?;
     let mut fingerprint = Fingerprint::default();
     while !world.run_some(Time::NEVER, STEPS, &mut fingerprint) {
         if is_over.load(Relaxed) {
             return Ok(None);
         }
-        memory::check_backlog(&world).with_context(named)?;
+        backlog::check(&world).with_context(named)?;
     }
     let view = world.view();
     let claims = expect::claims(&scenario, &view, &world);

@@ -92,7 +92,11 @@ impl<'a> Survey<'a> {
     pub fn dispatch_cause(&self, since: Time) -> Cause {
         let available = self.world.counts.available;
         let is_down = self.world.plane.is_some() && !available.is_on() && available.changed() <= since + SLACK;
-        if is_down { Cause::NoCommit } else { Cause::Idle }
+        match () {
+            () if is_down => Cause::NoCommit,
+            () if self.world.has_false_alarm() => Cause::FalseAlarm,
+            () => Cause::Idle,
+        }
     }
 
     /// The next step of a task needs an entry in the log.
@@ -154,6 +158,12 @@ impl<'a> Survey<'a> {
 }
 
 impl World {
+    /// True while the dispatcher takes a worker for down that is well.
+    pub(super) fn has_false_alarm(&self) -> bool {
+        let members = self.acting().map_or(&[][..], |(_, dispatcher)| &dispatcher.members);
+        members.iter().zip(&self.workers).any(|(member, worker)| member.suspected && worker.is_well())
+    }
+
     /// When a worker's report was last recorded.
     fn last_report(&self) -> Time {
         self.last_completion.max(self.counts.returned_at)

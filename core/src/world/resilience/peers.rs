@@ -57,6 +57,15 @@ impl World {
         1 + self.workers.len().min(PEERS_MAX)
     }
 
+    /// The mean time until a membership protocol takes back a live worker that it has declared down.
+    pub(in crate::world) fn time_to_rejoin(&self) -> Duration {
+        let detector = self.resilience.as_ref().and_then(|state| state.detection.as_ref()).map(|it| &it.detector);
+        match detector.map(|detector| (&detector.method, detector.period)) {
+            Some((Method::Peers(protocol), period)) => Duration(period.0.saturating_mul(protocol.periods_to_rejoin())),
+            _ => Duration(0),
+        }
+    }
+
     /// Where a member is, and whether it works.
     fn member_site(&self, member: usize) -> (Site, bool) {
         match member {

@@ -47,7 +47,10 @@ fn a_run_that_is_cut_off_is_not_stuck() {
     };
     let restarts = "until: 2m\nnodes: [{count: 1}]\nworkload: [{tasks: [{work: 20s}]}]\nnetwork: {loss: 0.4}
 policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
+    let unheard =
+        "policies: {detect: {heartbeat: 1s, timeout: 2s}}\nscript: [{at: 1s, isolate: w1}, {at: 5.1s, heal: all}]";
     let cases = [
+        (Cause::FalseAlarm, TASK.replace("1m", "5.5s") + unheard),
         (Cause::InProgress, TASK.replace("1m", "6s")),
         (Cause::InProgress, TASK.replace("work: 2s", "work: 1h") + "control: raft"),
         (Cause::Overload, load(20, "")),
