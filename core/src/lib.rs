@@ -60,63 +60,11 @@
 //! `ENTRY` and the trait's methods, and add its `mod` line and its place in the family's table; choosers, `switchyard
 //! list`, scenario reading, the schema and the tests take it from there.
 
-/// The text of a file below the folder `static`, which `build.rs` finds.
-macro_rules! static_text {
-    ($($part:expr),+) => {
-        include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/", env!("SWITCHYARD_STATIC"), "/", $($part),+))
-    };
-}
-
-pub mod clock;
-pub mod ids;
-pub mod rng;
-pub mod hint;
-pub mod graph;
-mod order;
-pub mod policy;
-pub mod consensus;
-pub mod optimize;
-pub mod failure;
-pub mod retry;
-pub mod guard;
-pub mod admit;
-pub mod detect;
-pub mod heal;
-pub mod standby;
-pub mod trace;
-pub mod kube;
-pub mod queue;
-pub mod balance;
-pub mod place;
-pub mod predict;
-pub mod scale;
-pub mod partition;
-pub mod batch;
-pub mod predicate;
-pub mod scenario;
-pub mod import;
-pub mod builtin;
-pub mod dist;
-pub mod swarm;
-pub mod view;
-pub mod expect;
-pub mod progress;
-pub mod check;
-pub mod pending;
-pub mod ledger;
-pub mod stats;
-pub mod world;
-pub mod session;
-pub mod link;
-pub mod cluster;
-pub mod causality;
-pub mod race;
-pub mod cost;
-pub mod exercise;
-pub mod export;
-pub mod jobs;
-pub mod solve;
-pub mod lab;
-
-#[cfg(all(test, target_arch = "wasm32"))]
-wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);
+pub use switchyard_laboratory::lab;
+pub use switchyard_playground::{
+    admit, balance, batch, builtin, causality, check, clock, cluster, consensus, cost, detect, dist, exercise, expect,
+    export, failure, graph, guard, heal, hint, ids, import, jobs, kube, ledger, link, optimize, partition, pending,
+    place, policy, predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, standby, stats,
+    swarm, trace, view, world,
+};
+pub use switchyard_solve::solve;

@@ -60,7 +60,7 @@ fn chinese(key: &str) -> Option<(&'static str, &'static str)> {
 }
 
 fn check<F: Slot>(gaps: &mut Gaps) {
-    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(F::NAME);
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("policies/src").join(F::NAME);
     for (place, entry) in F::TABLE.iter().enumerate() {
         let Entry { key, summary, source, .. } = *entry;
         let leaf = fs::read_to_string(directory.join(format!("{key}.rs"))).unwrap_or_default();

@@ -54,11 +54,7 @@ fn serve(folder: &Folder, words: &str) -> (Running, String) {
 }
 
 fn has_prometheus() -> bool {
-    let has = ["prometheus", "promtool"].iter().all(|tool| Command::new(tool).arg("--version").output().is_ok());
-    if !has {
-        eprintln!("prometheus and promtool are not installed: nothing is tried");
-    }
-    has
+    ["prometheus", "promtool"].into_iter().all(switchyard_support::has_program)
 }
 
 fn promtool(folder: &Folder, words: &str, input: &str) {

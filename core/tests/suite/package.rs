@@ -20,11 +20,15 @@ fn compiled_in(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn the_package_includes_every_file_that_is_compiled_in() {
+fn each_package_includes_its_licences_and_every_file_that_is_compiled_in() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let paths = compiled_in(&core.join("src"));
-    assert!(!paths.is_empty());
-    for path in paths {
-        assert!(core.join("static").join(&path).exists(), "no link in core/static leads to {path}");
+    let folders = fs::read_dir(core).unwrap().map(|entry| entry.unwrap().path()).chain([core.to_owned()]);
+    let mut seen = 0;
+    for package in folders.filter(|folder| folder.join("Cargo.toml").exists()) {
+        let compiled = compiled_in(&package.join("src")).into_iter().map(|path| format!("static/{path}"));
+        for path in compiled.inspect(|_| seen += 1).chain(["LICENSE-MIT", "LICENSE-APACHE"].map(str::to_owned)) {
+            assert!(package.join(&path).exists(), "{} has no link to {path}", package.display());
+        }
     }
+    assert!(seen > 0);
 }

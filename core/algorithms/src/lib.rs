@@ -1,0 +1,12 @@
+//! Combinatorial optimisation, and the rules of Kubernetes' scheduler and autoscaler.
+//!
+//! It must not know policies, or simulated time passing.
+//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+
+pub use switchyard_base::*;
+
+pub mod optimize;
+pub mod kube;
+
+#[cfg(all(test, target_arch = "wasm32"))]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

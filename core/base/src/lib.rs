@@ -1,0 +1,36 @@
+//! Time, identifiers, random streams, distributions, the event queue, and what tables of policies have in common.
+//!
+//! It must not know any policy, protocol or scenario.
+//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+
+/// The text of a file below the folder `static`, which the calling crate's `build.rs` finds.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! static_text {
+    ($($part:expr),+) => {
+        include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/", env!("SWITCHYARD_STATIC"), "/", $($part),+))
+    };
+}
+
+pub mod clock;
+pub mod ids;
+pub mod rng;
+pub mod hint;
+pub mod graph;
+#[doc(hidden)]
+pub mod order;
+#[doc(hidden)]
+pub mod yaml;
+#[doc(hidden)]
+pub mod limit;
+#[doc(hidden)]
+pub mod candidate;
+pub mod policy;
+pub mod failure;
+pub mod pending;
+pub mod dist;
+#[cfg(feature = "schema")]
+mod schema;
+
+#[cfg(all(test, target_arch = "wasm32"))]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

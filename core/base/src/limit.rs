@@ -1,0 +1,4 @@
+//! Bounds that crates share which do not know each other.
+
+/// The longest link that is read, in characters.
+pub const LINK_LIMIT: usize = 4_000_000;

@@ -1,0 +1,134 @@
+//! Sorting, and an ordered map, in little code.
+//!
+//! The library's sort is fast and large, and the page carries it once for every type that is sorted and every way to
+//! compare. So nothing here sorts things: it sorts their places, or numbers that are made of a key and a place, and then
+//! moves the things there.
+
+mod ascending;
+
+pub use ascending::AscendingMap;
+
+use crate::clock::Time;
+use crate::ids::TaskId;
+use std::cmp::Ordering;
+use std::collections::BinaryHeap;
+
+/// `collect` for ordered maps and sets, by insertion. Their own `collect` sorts first, with a copy of the library's sort for
+/// each place where it is called.
+pub trait Gather: Iterator + Sized {
+    fn gather<C: Default + Extend<Self::Item>>(self) -> C {
+        let mut all = C::default();
+        all.extend(self);
+        all
+    }
+
+    /// Stops at the first error.
+    fn try_gather<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
+    where
+        Self: Iterator<Item = Result<T, E>>,
+    {
+        let mut all = C::default();
+        for item in self {
+            all.extend([item?]);
+        }
+        Ok(all)
+    }
+}
+
+impl<I: Iterator> Gather for I {}
+
+/// The stable sorts of the library, compiled once for all types.
+pub trait Sort<T> {
+    fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
+
+    fn order_by_key<K: Ord>(&mut self, key: impl Fn(&T) -> K) {
+        self.order_by(|a, b| key(a).cmp(&key(b)));
+    }
+}
+
+impl<T> Sort<T> for [T] {
+    fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
+        let sources = places(self.len(), &|a, b| compare(&self[a], &self[b]));
+        arrange(self, sources);
+    }
+}
+
+#[inline(never)]
+fn places(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<u32> {
+    let mut places: Vec<u32> = (0..count as u32).collect();
+    places.sort_by(|a, b| compare(*a as usize, *b as usize));
+    places
+}
+
+/// Sorts by a key of two parts, faster than [`Sort`]; what has the same key stays in its order.
+pub fn sort_by_key<T>(items: &mut [T], key: impl Fn(&T) -> (u64, u32)) {
+    let keys = items.iter().map(key).zip(0_u32..);
+    let keys =
+        keys.map(|((first, second), place)| u128::from(first) << 64 | u128::from(second) << 32 | u128::from(place));
+    arrange(items, sorted(keys.collect()));
+}
+
+/// Moves to each place what stands at its source.
+fn arrange<T>(items: &mut [T], mut sources: Vec<u32>) {
+    // Each cycle of the permutation is walked once; a place that is done is its own source.
+    for start in 0..items.len() {
+        let mut place = start;
+        loop {
+            let source = std::mem::replace(&mut sources[place], place as u32) as usize;
+            if source == start {
+                break;
+            }
+            items.swap(place, source);
+            place = source;
+        }
+    }
+}
+
+/// Where what belongs at each place stands now.
+fn sorted(mut keys: Vec<u128>) -> Vec<u32> {
+    sort(&mut keys);
+    keys.into_iter().map(|key| key as u32).collect()
+}
+
+/// Sorts plain numbers.
+pub fn sort(numbers: &mut [u128]) {
+    numbers.sort_unstable();
+}
+
+/// The sign of a key turned over, so that smaller keys are smaller numbers.
+pub fn unsigned(key: i64) -> u64 {
+    key as u64 ^ 1 << 63
+}
+
+/// What a discipline compares of a task: its key, then its arrival, then its number.
+pub type Claim = (i64, Time, TaskId);
+
+/// Claims with the places they came from, those that are served last first.
+pub fn last_first(claims: Vec<(Claim, usize)>) -> Vec<(Claim, usize)> {
+    let mut claims = BinaryHeap::from(claims).into_sorted_vec();
+    claims.reverse();
+    claims
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Sort as _, sort_by_key, unsigned};
+    use crate::rng::Rng;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_is_the_stable_sort_of_the_library() {
+        let mut rng = Rng::stream(1, "order");
+        for length in 0..200 {
+            let mut items: Vec<_> = (0..length).map(|place| ((rng.unit() * 20.0) as i64 - 10, place)).collect();
+            let mut expected = items.clone();
+            expected.sort_by_key(|(key, _)| *key);
+            let mut compared = items.clone();
+            compared.order_by_key(|(key, _)| *key);
+            assert_eq!(compared, expected);
+            sort_by_key(&mut items, |(key, _)| (unsigned(*key), 0));
+            assert_eq!(items, expected);
+        }
+    }
+}

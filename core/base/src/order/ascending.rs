@@ -1,0 +1,173 @@
+//! A map for keys that mostly come in ascending order and leave soon: numbers of requests, places in a log.
+//!
+//! It is a sorted queue. An entry that leaves from the middle leaves a gap, which is closed when it reaches an end or when
+//! most places are gaps. A key below the greatest costs a move of the entries on its shorter side. For such keys this is several
+//! times faster than a B-tree, and a small part of its code, which a page has to fetch for each type of entry.
+
+use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
+
+#[derive(Clone, Debug)]
+pub struct AscendingMap<K, V> {
+    /// Invariant: keys ascend, and neither end is a gap.
+    places: VecDeque<(K, Option<V>)>,
+    len: usize,
+}
+
+impl<K, V> Default for AscendingMap<K, V> {
+    fn default() -> Self {
+        Self { places: VecDeque::new(), len: 0 }
+    }
+}
+
+impl<K: Copy + Ord, V> AscendingMap<K, V> {
+    pub fn len(&self) -> usize {
+        self.len
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.len == 0
+    }
+
+    pub fn first_key(&self) -> Option<K> {
+        self.places.front().map(|(key, _)| *key)
+    }
+
+    pub fn get(&self, key: K) -> Option<&V> {
+        self.places[self.place(key).ok()?].1.as_ref()
+    }
+
+    pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
+        let place = self.place(key).ok()?;
+        self.places[place].1.as_mut()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = (K, &V)> {
+        self.places.iter().filter_map(entry)
+    }
+
+    /// The entries from `key` on.
+    pub fn iter_from(&self, key: K) -> impl Iterator<Item = (K, &V)> {
+        let (Ok(first) | Err(first)) = self.place(key);
+        self.places.range(first..).filter_map(entry)
+    }
+
+    pub fn insert(&mut self, key: K, value: V) {
+        self.len += 1;
+        match self.place(key) {
+            Ok(place) => self.len -= usize::from(self.places[place].1.replace(value).is_some()),
+            Err(place) if place == self.places.len() => self.places.push_back((key, Some(value))),
+            Err(place) => self.insert_between(place, key, value),
+        }
+    }
+
+    pub fn remove(&mut self, key: K) -> Option<V> {
+        let place = self.place(key).ok()?;
+        let value = self.places[place].1.take()?;
+        self.len -= 1;
+        while self.places.pop_front_if(|(_, value)| value.is_none()).is_some() {}
+        while self.places.pop_back_if(|(_, value)| value.is_none()).is_some() {}
+        if self.places.len() > 2 * self.len + 16 {
+            self.close_gaps();
+        }
+        Some(value)
+    }
+
+    /// Removes entries from the first on, as long as their keys are so.
+    pub fn remove_while(&mut self, is: impl Fn(K) -> bool) {
+        while let Some((_, value)) = self.places.pop_front_if(|(key, value)| value.is_none() || is(*key)) {
+            self.len -= usize::from(value.is_some());
+        }
+    }
+
+    /// Where a key stands, or would stand.
+    fn place(&self, key: K) -> Result<usize, usize> {
+        match (self.places.front(), self.places.back()) {
+            (Some((first, _)), _) if *first == key => Ok(0),
+            (_, Some((last, _))) if *last >= key => self.places.binary_search_by(|(other, _)| other.cmp(&key)),
+            _ => Err(self.places.len()),
+        }
+    }
+
+    #[inline(never)]
+    fn insert_between(&mut self, place: usize, key: K, value: V) {
+        self.places.insert(place, (key, Some(value)));
+    }
+
+    #[inline(never)]
+    fn close_gaps(&mut self) {
+        self.places.retain(|(_, value)| value.is_some());
+    }
+}
+
+fn entry<K: Copy, V>((key, value): &(K, Option<V>)) -> Option<(K, &V)> {
+    Some((*key, value.as_ref()?))
+}
+
+impl<K: Copy + Ord, V: PartialEq> PartialEq for AscendingMap<K, V> {
+    /// By its entries, wherever the gaps are.
+    fn eq(&self, other: &Self) -> bool {
+        self.iter().eq(other.iter())
+    }
+}
+
+impl<K: Copy + Ord, V: Eq> Eq for AscendingMap<K, V> {}
+
+impl<K: Copy + Ord + Hash, V: Hash> Hash for AscendingMap<K, V> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.len.hash(state);
+        self.iter().for_each(|entry| entry.hash(state));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rng::Rng;
+    use std::collections::BTreeMap;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_is_the_map_of_the_library() {
+        let mut rng = Rng::stream(1, "ascending");
+        let (mut map, mut plain) = (AscendingMap::default(), BTreeMap::new());
+        for turn in 0..4_000 {
+            let key = turn / 20 + rng.below(120);
+            let inserts = if turn % 1_000 < 400 { 90 } else { 5 };
+            match rng.below(100) {
+                draw if draw < inserts => {
+                    map.insert(key, turn);
+                    plain.insert(key, turn);
+                }
+                99 => {
+                    map.remove_while(|key| key < turn / 20);
+                    plain.retain(|key, _| *key >= turn / 20);
+                }
+                _ => assert_eq!(map.remove(key), plain.remove(&key)),
+            }
+            let other = turn / 20 + rng.below(120);
+            assert_eq!(map.get(other), plain.get(&other));
+            assert!(map.iter_from(other).eq(plain.range(other..).map(|(key, value)| (*key, value))));
+            assert_eq!((map.len(), map.first_key()), (plain.len(), plain.keys().next().copied()));
+        }
+    }
+
+    #[test]
+    fn gaps_take_bounded_room_and_make_no_difference() {
+        let (mut worn, mut fresh) = (AscendingMap::default(), AscendingMap::default());
+        worn.insert(0, ());
+        for key in 1..=1_000 {
+            worn.insert(key, ());
+            if key > 1 {
+                worn.remove(key - 1);
+            }
+            assert!(worn.places.len() <= 20);
+        }
+        fresh.insert(1_000, ());
+        fresh.insert(0, ());
+        assert_eq!(worn, fresh);
+        fresh.remove(0);
+        assert_ne!(worn, fresh);
+    }
+}

@@ -1,0 +1,110 @@
+//! The JSON Schemas of times and policies, whose text differs from their types. They come from the tables that reading uses.
+
+use crate::clock::{Duration, Time};
+use crate::order::Gather as _;
+use crate::policy::{self, Entry, Family, LIST_MAX, Param, ParamKind, Policy};
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
+use serde_json::{Map, Value, json};
+use std::borrow::Cow;
+
+fn time_schema(what: &str) -> Schema {
+    json_schema!({
+        "description": what,
+        "anyOf": [
+            {"type": "number", "minimum": 0},
+            {"type": "string", "pattern": r"^\s*[0-9.]+([eE][+-]?[0-9]+)?\s*(us|µs|ms|s|m|h|d)?\s*$"},
+        ],
+    })
+}
+
+impl JsonSchema for Time {
+    fn schema_name() -> Cow<'static, str> {
+        "Time".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        time_schema("A time since the start of the run: a number of seconds, or one with a unit (us, ms, s, m, h, d).")
+    }
+}
+
+impl JsonSchema for Duration {
+    fn schema_name() -> Cow<'static, str> {
+        "Duration".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        time_schema("A length of time: a number of seconds, or one with a unit (us, ms, s, m, h, d).")
+    }
+}
+
+impl JsonSchema for policy::Value {
+    fn schema_name() -> Cow<'static, str> {
+        "PolicyValue".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let one = [generator.subschema_for::<Duration>().to_value(), json!({"type": ["number", "boolean"]})];
+        json_schema!({
+            "description": "A parameter's value; of a choice its place among the options.",
+            "anyOf": [one[0], one[1], {"type": "array", "items": one[0]}, {"type": "array", "items": {"type": "number"}}],
+        })
+    }
+}
+
+impl<F: Family> JsonSchema for Policy<F> {
+    fn schema_name() -> Cow<'static, str> {
+        format!("{}_policy", F::NAME).into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
+        let bare = json!({"description": "With the defaults of all parameters.", "enum": keys});
+        let full = F::TABLE.iter().map(|entry| with_params(entry, generator));
+        let ways: Vec<_> = std::iter::once(bare).chain(full).collect();
+        json_schema!({"description": format!("A {} policy: its key, or a map from its key to its parameters.", F::NAME), "oneOf": ways})
+    }
+}
+
+fn with_params<T: ?Sized>(entry: &Entry<T>, generator: &mut SchemaGenerator) -> Value {
+    let params: Map<_, _> = entry.params.iter().map(|p| (p.key.to_owned(), param(p, generator))).gather();
+    json!({
+        "title": entry.name,
+        "description": entry.summary,
+        "type": "object",
+        "properties": {entry.key: {"type": ["object", "null"], "properties": params, "additionalProperties": false}},
+        "required": [entry.key],
+        "additionalProperties": false,
+    })
+}
+
+fn param(param: &Param, generator: &mut SchemaGenerator) -> Value {
+    let mut schema = match param.kind {
+        ParamKind::Duration { .. } => generator.subschema_for::<Duration>().to_value(),
+        ParamKind::Integer { min, max, .. } => json!({"type": "integer", "minimum": min, "maximum": max}),
+        ParamKind::Real { min, max, .. } => json!({"type": "number", "minimum": min, "maximum": max}),
+        ParamKind::Flag { .. } => json!({"type": "boolean"}),
+        ParamKind::Choice { options, .. } => json!({"enum": options}),
+        ParamKind::Durations { .. } => one_or_many(generator.subschema_for::<Duration>().to_value()),
+        ParamKind::Integers { min, max, .. } => one_or_many(json!({"type": "integer", "minimum": min, "maximum": max})),
+    };
+    schema["description"] = json!(param.help);
+    schema
+}
+
+fn one_or_many(one: Value) -> Value {
+    json!({"anyOf": [one, {"type": "array", "items": one, "maxItems": LIST_MAX}]})
+}
+
+impl<F: Family> JsonSchema for policy::Stack<F> {
+    fn schema_name() -> Cow<'static, str> {
+        format!("{}_policies", F::NAME).into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let one = generator.subschema_for::<Policy<F>>().to_value();
+        json_schema!({
+            "description": "One policy, a list of them, or none.",
+            "anyOf": [one, {"type": "array", "items": one, "maxItems": policy::STACK_MAX}, {"const": "none"}],
+        })
+    }
+}

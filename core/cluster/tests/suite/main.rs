@@ -1,0 +1,10 @@
+//! The crate through its public interface, a module for each subject.
+
+#![allow(clippy::unwrap_used)]
+
+extern crate switchyard_cluster as switchyard;
+
+mod cluster_dump;
+
+#[cfg(target_arch = "wasm32")]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -1,0 +1,481 @@
+//! A replica of any protocol, as one type: what a world holds.
+//!
+//! The world is written against [`Protocol`], and compiled once: for [`AnyReplica`], which passes everything on. Messages,
+//! timers, writes and reasons are sum types, too, so that all of them stay typed and can be compared. `protocols!` makes these
+//! types out of the list of protocols.
+//!
+//! A trace is hashed event by event, and places in the list count: it is only appended to.
+
+use super::{Effect, Outbox, Protocol, Purpose};
+use serde::{Serialize, Serializer};
+use std::hash::{Hash, Hasher};
+
+/// The kind of a message between replicas: whose, and which.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct MessageName {
+    /// The protocol's place in the list.
+    #[doc(hidden)]
+    pub protocol: u8,
+    /// The kind's place in [`super::Letter::KINDS`].
+    #[doc(hidden)]
+    pub kind: u8,
+}
+
+impl MessageName {
+    fn entry(self) -> &'static (&'static str, Purpose) {
+        &super::MESSAGES[usize::from(self.protocol)][usize::from(self.kind)]
+    }
+
+    /// What the literature calls it.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        self.entry().0
+    }
+
+    /// What it is for.
+    #[must_use]
+    pub fn purpose(self) -> Purpose {
+        self.entry().1
+    }
+}
+
+impl std::fmt::Debug for MessageName {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+impl Serialize for MessageName {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.name())
+    }
+}
+
+#[cfg(feature = "schema")]
+impl schemars::JsonSchema for MessageName {
+    fn schema_name() -> std::borrow::Cow<'static, str> {
+        "MessageName".into()
+    }
+
+    fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
+        let mut names: Vec<_> = super::MESSAGES.iter().flat_map(|kinds| kinds.iter().map(|kind| kind.0)).collect();
+        names.sort_unstable();
+        names.dedup();
+        schemars::json_schema!({
+            "description": "A message between control nodes, as the literature of their protocol calls it.",
+            "enum": names,
+        })
+    }
+}
+
+/// A protocol of the list: how what it wants done becomes an effect of the sum.
+pub trait Member: Protocol {
+    /// The sum of all protocols over the same commands.
+    type Any: Protocol<Command = Self::Command, Snapshot = Self::Snapshot>;
+
+    fn any_message(message: Self::Message) -> <Self::Any as Protocol>::Message;
+    fn any_timer(timer: Self::Timer) -> <Self::Any as Protocol>::Timer;
+    fn any_write(write: Self::Write) -> <Self::Any as Protocol>::Write;
+    fn any_note(note: Self::Note) -> <Self::Any as Protocol>::Note;
+}
+
+/// A replica, and the outbox that its handlers fill, whose room is used again.
+#[derive(Debug)]
+pub struct Hosted<P: Protocol> {
+    pub(super) replica: P,
+    out: Outbox<P>,
+}
+
+impl<P: Protocol> Clone for Hosted<P> {
+    fn clone(&self) -> Self {
+        apart(|| Self { replica: self.replica.clone(), out: Outbox::like(&self.out) })
+    }
+}
+
+impl<P: Protocol + Hash> Hash for Hosted<P> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.replica.hash(state);
+    }
+}
+
+/// Does `work` out of line: a page that shows one protocol does not fetch the others.
+#[inline(never)]
+pub(super) fn apart<T>(work: impl FnOnce() -> T) -> T {
+    work()
+}
+
+impl<P: Member> Hosted<P> {
+    #[inline(never)]
+    pub(super) fn start(start: impl FnOnce(&mut Outbox<P>) -> P, out: &mut Outbox<P::Any>) -> Self {
+        let mut own = Outbox::like(out);
+        let replica = start(&mut own);
+        let mut hosted = Self { replica, out: own };
+        hosted.pass_on(out);
+        hosted
+    }
+
+    /// Calls a handler. Out of line, like [`apart`].
+    #[inline(never)]
+    pub(super) fn call(&mut self, out: &mut Outbox<P::Any>, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
+        self.out.be_like(out);
+        handler(&mut self.replica, &mut self.out);
+        self.pass_on(out);
+    }
+
+    fn pass_on(&mut self, out: &mut Outbox<P::Any>) {
+        out.take_in(self.out.drain().map(|effect| match effect {
+            Effect::Persist(write) => Effect::Persist(P::any_write(write)),
+            Effect::Send { to, message } => Effect::Send { to, message: P::any_message(message) },
+            Effect::SetTimer { timer, min, max } => Effect::SetTimer { timer: P::any_timer(timer), min, max },
+            Effect::CancelTimer(timer) => Effect::CancelTimer(P::any_timer(timer)),
+            Effect::Apply { first, entries } => Effect::Apply { first, entries },
+            Effect::Lead { term } => Effect::Lead { term },
+            Effect::Restore { index, state } => Effect::Restore { index, state },
+            Effect::TakeSnapshot { index } => Effect::TakeSnapshot { index },
+            Effect::Respond(response) => Effect::Respond(response),
+            Effect::Note(note) => Effect::Note(P::any_note(note)),
+        }));
+    }
+}
+
+/// Makes the sum types. Each name is that of the replica's type in its module, which also has `Params`, `Timer`, `Why`,
+/// `Message`, `ENTRY` and `PROFILE`.
+macro_rules! protocols {
+    ($($Name:ident($module:ident)),+ $(,)?) => {
+        /// A replica of any protocol.
+        #[derive(Clone, Debug, Hash)]
+        #[allow(missing_docs)]
+        pub enum AnyReplica<C: Value, S: Value> {
+            $($Name(any::Hosted<$module::$Name<C, S>>)),+
+        }
+
+        /// A message of any protocol.
+        #[derive(Debug, PartialEq, Eq, Hash)]
+        #[allow(missing_docs)]
+        pub enum AnyMessage<C: Value, S: Value> {
+            $($Name($module::Message<C, S>)),+
+        }
+
+        /// A timer of any protocol.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[allow(missing_docs)]
+        pub enum AnyTimer {
+            $($Name($module::Timer)),+
+        }
+
+        /// What survives a crash, in any protocol.
+        #[derive(Debug, Default, PartialEq, Eq, Hash)]
+        #[allow(missing_docs)]
+        pub enum AnyStorage<C: Value, S: Value> {
+            /// Nothing was written yet.
+            #[default]
+            Blank,
+            $($Name(<$module::$Name<C, S> as Protocol>::Storage)),+
+        }
+
+        /// A change of it.
+        #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+        #[allow(missing_docs)]
+        pub enum AnyWrite<C: Value, S: Value> {
+            $($Name(<$module::$Name<C, S> as Protocol>::Write)),+
+        }
+
+        /// How any protocol is set up.
+        #[derive(Clone, Copy, Debug, PartialEq)]
+        #[allow(missing_docs)]
+        pub enum AnyParams {
+            $($Name($module::Params)),+
+        }
+
+        /// The reason of a decision of any protocol.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "ProtocolWhy"))]
+        #[serde(untagged)]
+        #[allow(missing_docs)]
+        pub enum AnyNote {
+            $($Name($module::Why)),+
+        }
+
+        // As derived, but with each protocol's part out of line.
+        impl std::hash::Hash for AnyNote {
+            fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+                std::mem::discriminant(self).hash(state);
+                match self {
+                    $(Self::$Name(why) => any::apart(|| why.hash(state))),+
+                }
+            }
+        }
+
+        impl<C: Value, S: Value> Clone for AnyMessage<C, S> {
+            fn clone(&self) -> Self {
+                match self {
+                    $(Self::$Name(message) => any::apart(|| Self::$Name(message.clone()))),+
+                }
+            }
+        }
+
+        impl<C: Value, S: Value> Clone for AnyStorage<C, S> {
+            fn clone(&self) -> Self {
+                match self {
+                    Self::Blank => Self::Blank,
+                    $(Self::$Name(storage) => any::apart(|| Self::$Name(storage.clone()))),+
+                }
+            }
+        }
+
+        /// The protocols' places in the list.
+        #[derive(Clone, Copy)]
+        enum Place {
+            $($Name),+
+        }
+
+        /// By protocol, the kinds of its messages.
+        const MESSAGES: &[&[(&str, Purpose)]] = &[$(<$module::Message<(), ()> as Letter>::KINDS),+];
+
+        /// The protocols as people choose them.
+        const ENTRIES: &[crate::policy::Entry<Plan>] = &[table::NONE, $($module::ENTRY),+];
+
+        /// The protocols for readers.
+        const PROFILES: &[Profile] = &[$($module::PROFILE),+];
+
+        /// By the places of [`ENTRIES`], and apart from the prose, which a run does not need.
+        const NUMBERINGS: &[Numbering] = &[Numbering::FromOne, $($module::PROFILE.numbering),+];
+
+        impl AnyNote {
+            /// How its protocol numbers periods.
+            #[must_use]
+            pub fn numbering(&self) -> Numbering {
+                match self {
+                    $(Self::$Name(_) => const { $module::PROFILE.numbering }),+
+                }
+            }
+        }
+
+        $(impl<C: Value, S: Value> any::Member for $module::$Name<C, S> {
+            type Any = AnyReplica<C, S>;
+            fn any_message(message: Self::Message) -> AnyMessage<C, S> {
+                AnyMessage::$Name(message)
+            }
+            fn any_timer(timer: Self::Timer) -> AnyTimer {
+                AnyTimer::$Name(timer)
+            }
+            fn any_write(write: Self::Write) -> AnyWrite<C, S> {
+                AnyWrite::$Name(write)
+            }
+            fn any_note(note: Self::Note) -> AnyNote {
+                AnyNote::$Name(note)
+            }
+        })+
+
+        impl<C: Value, S: Value> AnyMessage<C, S> {
+            /// What kind of message it is.
+            #[must_use]
+            pub fn name(&self) -> MessageName {
+                match self {
+                    $(Self::$Name(message) => MessageName { protocol: Place::$Name as u8, kind: message.kind() }),+
+                }
+            }
+
+            /// Whether it grants what was asked for, or refuses it; `None` when it is no such answer.
+            #[must_use]
+            pub fn grants(&self) -> Option<bool> {
+                match self {
+                    $(Self::$Name(message) => message.grants()),+
+                }
+            }
+        }
+
+        impl Named for AnyTimer {
+            fn alarm(&self) -> Alarm {
+                match self {
+                    $(Self::$Name(timer) => timer.alarm()),+
+                }
+            }
+        }
+
+        impl Settings for AnyParams {
+            fn check(&self) -> Result<(), (&'static str, String)> {
+                match self {
+                    $(Self::$Name(params) => params.check()),+
+                }
+            }
+            fn patience(&self) -> [crate::clock::Duration; 2] {
+                match self {
+                    $(Self::$Name(params) => params.patience()),+
+                }
+            }
+            fn abilities(&self) -> Abilities {
+                match self {
+                    $(Self::$Name(params) => params.abilities()),+
+                }
+            }
+            fn waits_for_all(&self) -> bool {
+                match self {
+                    $(Self::$Name(params) => params.waits_for_all()),+
+                }
+            }
+        }
+
+        impl Reason for AnyNote {
+            fn milestone(&self) -> Milestone {
+                match self {
+                    $(Self::$Name(why) => why.milestone()),+
+                }
+            }
+            fn leads_on(&self) -> bool {
+                match self {
+                    $(Self::$Name(why) => why.leads_on()),+
+                }
+            }
+            fn key(&self) -> &'static str {
+                match self {
+                    $(Self::$Name(why) => why.key()),+
+                }
+            }
+            fn fields(&self) -> Vec<(&'static str, Datum)> {
+                match self {
+                    $(Self::$Name(why) => why.fields()),+
+                }
+            }
+            fn is_news(&self) -> bool {
+                match self {
+                    $(Self::$Name(why) => why.is_news()),+
+                }
+            }
+        }
+
+        // Replicas of one plane run one protocol, so what comes of another is nothing that happens.
+        impl<C: Value, S: Value> Protocol for AnyReplica<C, S> {
+            type Command = C;
+            type Snapshot = S;
+            type Message = AnyMessage<C, S>;
+            type Timer = AnyTimer;
+            type Storage = AnyStorage<C, S>;
+            type Write = AnyWrite<C, S>;
+            type Params = AnyParams;
+            type Note = AnyNote;
+
+            fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
+                let Boot { id, params, membership, storage } = boot;
+                match params {
+                    $(AnyParams::$Name(params) => any::apart(|| {
+                        let storage = match storage {
+                            AnyStorage::$Name(storage) => storage,
+                            _ => Default::default(),
+                        };
+                        let boot = Boot { id, params, membership, storage };
+                        Self::$Name(any::Hosted::start(|out| $module::$Name::start(boot, out), out))
+                    })),+
+                }
+            }
+
+            fn on_message(&mut self, from: ReplicaId, message: AnyMessage<C, S>, out: &mut Outbox<Self>) {
+                match (self, message) {
+                    $((Self::$Name(hosted), AnyMessage::$Name(message)) => {
+                        hosted.call(out, |replica, out| replica.on_message(from, message, out));
+                    }),+
+                    _ => {}
+                }
+            }
+
+            fn on_timer(&mut self, timer: AnyTimer, out: &mut Outbox<Self>) {
+                match (self, timer) {
+                    $((Self::$Name(hosted), AnyTimer::$Name(timer)) => {
+                        hosted.call(out, |replica, out| replica.on_timer(timer, out));
+                    }),+
+                    _ => {}
+                }
+            }
+
+            fn on_request(&mut self, request: Request<C, S>, out: &mut Outbox<Self>) {
+                match self {
+                    $(Self::$Name(hosted) => hosted.call(out, |replica, out| replica.on_request(request, out))),+
+                }
+            }
+
+            fn status(&self) -> Status {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.status()),+
+                }
+            }
+
+            fn term_at(&self, index: Index) -> Option<Term> {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.term_at(index)),+
+                }
+            }
+
+            fn entry(&self, index: Index) -> Option<&Entry<C>> {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.entry(index)),+
+                }
+            }
+
+            fn has_one_past(&self) -> bool {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.has_one_past()),+
+                }
+            }
+
+            fn broken(&self) -> Option<Invariant> {
+                match self {
+                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.broken())),+
+                }
+            }
+
+            fn lease(&self) -> Option<AnyTimer> {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.lease().map(AnyTimer::$Name)),+
+                }
+            }
+
+            fn is_recovering(&self) -> bool {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.is_recovering()),+
+                }
+            }
+
+            fn details(&self) -> Option<Details> {
+                match self {
+                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.details())),+
+                }
+            }
+
+            fn view(&self) -> ReplicaView {
+                match self {
+                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.view())),+
+                }
+            }
+
+            fn write(storage: &mut AnyStorage<C, S>, write: AnyWrite<C, S>) {
+                match write {
+                    $(AnyWrite::$Name(write) => {
+                        if !matches!(storage, AnyStorage::$Name(_)) {
+                            any::apart(|| *storage = AnyStorage::$Name(Default::default()));
+                        }
+                        if let AnyStorage::$Name(storage) = storage {
+                            any::apart(|| <$module::$Name<C, S> as Protocol>::write(storage, write));
+                        }
+                    }),+
+                }
+            }
+
+            fn stored(storage: &AnyStorage<C, S>) -> Stored {
+                match storage {
+                    AnyStorage::Blank => Stored::default(),
+                    $(AnyStorage::$Name(storage) => <$module::$Name<C, S> as Protocol>::stored(storage)),+
+                }
+            }
+
+            fn with_log(params: &AnyParams, latest: Term, entries: Entries<C>) -> Option<AnyStorage<C, S>> {
+                match params {
+                    $(AnyParams::$Name(params) => {
+                        $module::$Name::with_log(params, latest, entries).map(AnyStorage::$Name)
+                    }),+
+                }
+            }
+        }
+    };
+}
+
+pub(super) use protocols;

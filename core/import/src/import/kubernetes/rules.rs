@@ -1,0 +1,256 @@
+//! What a cluster adds to its workloads: priority classes, budgets, default amounts, fewest and most replicas.
+
+use super::container::{Resources, resources};
+use super::object::{Key, Object};
+use super::placement::selector;
+use super::pod::Made;
+use super::{Context, Placed, priority};
+use crate::hint::short;
+use crate::import::tree::{Ignored, each, flag, misfit, need, note_others, read, text, whole};
+use crate::scenario::{Budget, CONTAINERS, Match, Portion};
+use crate::yaml::{Node, ReadError, Value};
+use std::collections::BTreeMap;
+
+/// What is known of a priority class.
+#[derive(Clone, Copy)]
+struct Class {
+    pub priority: i32,
+    pub preempts: bool,
+}
+
+/// What stands beside workloads and is about them.
+#[derive(Default)]
+pub struct Rules {
+    /// By name.
+    classes: BTreeMap<String, Class>,
+    /// The class of pods that name none.
+    default_class: Option<Class>,
+    budgets: Vec<Protects>,
+    /// By namespace: what containers are given that do not say it.
+    pub ranges: BTreeMap<String, Range>,
+    scalers: Vec<Scaler>,
+}
+
+/// A budget, and whose it is: of the pods with these labels in its namespace. Without a selector, of none.
+struct Protects {
+    pub name: String,
+    pub namespace: String,
+    pub labels: Option<Match>,
+    pub budget: Budget,
+}
+
+/// What a LimitRange gives to containers that do not say it.
+#[derive(Clone, Default)]
+pub struct Range {
+    pub requests: Resources,
+    pub limits: Resources,
+}
+
+/// How few and how many pods an autoscaler lets a workload have.
+struct Scaler {
+    pub name: String,
+    pub namespace: String,
+    /// The kind and name of the workload.
+    pub target: (String, String),
+    pub replicas: (u16, u16),
+}
+
+impl Rules {
+    /// Takes an object, if it is one of these. False when it is not.
+    pub fn take(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
+        let node = object.node;
+        match (object.kind.as_str(), object.group.as_str()) {
+            ("PriorityClass", _) => {
+                let never = read(node, "preemptionPolicy", text)?.is_some_and(|policy| policy == "Never");
+                let class = Class { priority: need(node, "value", priority)?, preempts: !never };
+                if read(node, "globalDefault", flag)?.unwrap_or(false) {
+                    self.default_class = Some(class);
+                }
+                self.classes.insert(object.name()?, class);
+            }
+            ("PodDisruptionBudget", _) => {
+                let (labels, budget) = need(node, "spec", |spec| budget(spec, cx))?;
+                self.budgets.push(Protects { name: object.name()?, namespace: object.namespace()?, labels, budget });
+            }
+            ("LimitRange", _) => {
+                let limits = need(node, "spec", |spec| read(spec, "limits", |limits| each(limits, range)))?;
+                let range = self.ranges.entry(object.namespace()?).or_default();
+                for Range { requests, limits } in limits.into_iter().flatten().flatten() {
+                    range.requests.extend(requests);
+                    range.limits.extend(limits);
+                }
+            }
+            ("HorizontalPodAutoscaler", _) => self.scalers.push(scaler(object, ["minReplicas", "maxReplicas"], 1)?),
+            ("ScaledObject", "keda.sh") => {
+                self.scalers.push(scaler(object, ["minReplicaCount", "maxReplicaCount"], 0)?);
+            }
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    /// Does to workloads what these say.
+    pub fn apply(&self, services: &mut [Placed], cx: &mut Context) {
+        rank(services, self, cx);
+        scale(services, self, cx);
+        protect(services, &self.budgets, cx);
+    }
+
+    /// The class of this name, or that of pods that name none.
+    fn class(&self, name: Option<&str>) -> Option<Class> {
+        match name {
+            None => self.default_class,
+            Some("system-cluster-critical") => Some(Class { priority: 2_000_000_000, preempts: true }),
+            Some("system-node-critical") => Some(Class { priority: 2_000_001_000, preempts: true }),
+            Some(name) => self.classes.get(name).copied(),
+        }
+    }
+}
+
+/// Gives pods the priority of their class.
+fn rank(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
+    for Placed { made: Made { service, class, .. }, .. } in services {
+        match (rules.class(class.as_deref()), class) {
+            (Some(_), None) if service.priority != 0 => {}
+            (Some(found), _) => {
+                service.priority = found.priority;
+                service.preempts &= found.preempts;
+            }
+            (None, None) => {}
+            // Pods of a cluster have been given the priority of their class.
+            (None, Some(_)) if service.priority != 0 => {}
+            (None, Some(class)) => cx.ignored.add(format!(
+                "the priority class {} is not in the file: {} has priority 0",
+                short(class),
+                service.name
+            )),
+        }
+    }
+}
+
+/// Keeps replicas within what their autoscalers allow.
+fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
+    for scaler in &rules.scalers {
+        let (kind, name) = &scaler.target;
+        let is_target = |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
+        if !services.iter().any(|placed| is_target(&placed.key)) {
+            let (own, name) = (short(&scaler.name), short(name));
+            cx.ignored
+                .add(format!("the autoscaler {own} is not simulated: {name}, which it scales, is not in the file"));
+        }
+        for Placed { made, .. } in services.iter_mut().filter(|placed| is_target(&placed.key)) {
+            let service = &mut made.service;
+            // An autoscaler leaves alone what was scaled to nothing.
+            if service.replicas > 0 {
+                service.replicas = service.replicas.clamp(scaler.replicas.0.max(1), scaler.replicas.1.max(1));
+                service.placed_on.truncate(service.replicas.into());
+            }
+            let word = format!(
+                "the autoscaler {} is not simulated, as a manifest brings no requests: {} has {} pods whatever its load. To \
+                 simulate it, import the file and give the scenario a `workload` and `autoscale`",
+                short(&scaler.name),
+                service.name,
+                service.replicas
+            );
+            cx.ignored.add(word);
+        }
+    }
+}
+
+/// Gives the budgets to those whose they are.
+fn protect(services: &mut [Placed], budgets: &[Protects], cx: &mut Context) {
+    for Protects { name, namespace, labels, budget } in budgets {
+        let mut any = false;
+        for Placed { made: Made { service, .. }, key } in services.iter_mut() {
+            let matches = labels.as_ref().is_some_and(|all| all.iter().all(|label| label.holds(&service.labels)));
+            if !matches || key.namespace != *namespace {
+                continue;
+            }
+            any = true;
+            match service.budget {
+                None => service.budget = Some(*budget),
+                Some(_) => cx.ignored.add(format!("{} has a second budget: {name}", service.name)),
+            }
+        }
+        if !any {
+            cx.ignored.add(format!("the budget {name} is about no pods in the file"));
+        }
+    }
+}
+
+/// A PodDisruptionBudget: of the pods with which labels, and how much. One without a selector is of none.
+fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), ReadError> {
+    let min_available = read(spec, "minAvailable", portion)?;
+    let max_unavailable = read(spec, "maxUnavailable", portion)?;
+    if min_available.is_some() && max_unavailable.is_some() {
+        return Err(ReadError::at(spec.mark, "minAvailable and maxUnavailable: expected one of them"));
+    }
+    // Upstream's default of a budget that says neither is to let one go at a time.
+    let max_unavailable = max_unavailable.or(Some(Portion::Count(1)).filter(|_| min_available.is_none()));
+    let labels = read(spec, "selector", selector)?;
+    let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
+    note_others(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
+    Ok((labels, Budget { min_available, max_unavailable }))
+}
+
+/// One entry of a LimitRange, with the defaults that the API server fills in: the limit is `default`, else `max`; the
+/// request `defaultRequest`, else the limit, else `min`.
+fn range(node: &Node) -> Result<Option<Range>, ReadError> {
+    if read(node, "type", text)?.is_some_and(|kind| kind != "Container") {
+        return Ok(None);
+    }
+    let amounts = |key| Ok::<_, ReadError>(read(node, key, resources)?.unwrap_or_default());
+    let or = |mut amounts: Resources, others: &Resources| {
+        for (name, amount) in others {
+            amounts.entry(name.clone()).or_insert(*amount);
+        }
+        amounts
+    };
+    let limits = or(amounts("default")?, &amounts("max")?);
+    let requests = or(or(amounts("defaultRequest")?, &limits), &amounts("min")?);
+    Ok(Some(Range { requests, limits }))
+}
+
+fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler, ReadError> {
+    let count = |node: &Node| Ok::<_, ReadError>(whole(node, u32::MAX)?.min(CONTAINERS as u32) as u16);
+    need(object.node, "spec", |spec| {
+        let target = need(spec, "scaleTargetRef", |target| {
+            let kind = read(target, "kind", text)?.unwrap_or_else(|| "Deployment".to_owned());
+            Ok((kind, need(target, "name", text)?))
+        })?;
+        let fewest = read(spec, min, count)?.unwrap_or(fewest);
+        let most = read(spec, max, count)?.unwrap_or(u16::MAX);
+        Ok(Scaler {
+            name: object.name()?,
+            namespace: object.namespace()?,
+            target,
+            replicas: (fewest, most.max(fewest)),
+        })
+    })
+}
+
+/// A [`portion`] for `maxSurge`, which may be above 100%. No update makes more new pods than there are to be.
+pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
+    let Value::Text(word) = &node.value else { return portion(node) };
+    match word.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
+        Some(percent @ 101..) => {
+            ignored.add(format!("a maxSurge of {percent}% is taken as 100%: with either, all new pods start at once"));
+            Ok(Portion::Percent(100))
+        }
+        _ => portion(node),
+    }
+}
+
+/// A number of pods, or a part of them such as 25%.
+pub fn portion(node: &Node) -> Result<Portion, ReadError> {
+    let wrong = || misfit(node, "a number of pods such as 2, or a part of them from 0% to 100%");
+    match &node.value {
+        Value::Unsigned(count) => u16::try_from(*count).map(Portion::Count).map_err(|_| wrong()),
+        Value::Text(word) => {
+            let percent = word.strip_suffix('%').and_then(|number| number.parse().ok());
+            let number = || word.parse().ok().map(Portion::Count);
+            percent.filter(|percent| *percent <= 100).map(Portion::Percent).or_else(number).ok_or_else(wrong)
+        }
+        _ => Err(wrong()),
+    }
+}

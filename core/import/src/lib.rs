@@ -1,0 +1,11 @@
+//! Scenarios from other programs' files: tables, logs, graphs, Compose files and manifests.
+//!
+//! It must not know the world.
+//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+
+pub use switchyard_scenario::*;
+
+pub mod import;
+
+#[cfg(all(test, target_arch = "wasm32"))]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -1,0 +1,545 @@
+//! Kubernetes files as people have them: each is run, and what comes of it is told in a line for each service.
+
+use std::fmt::Write;
+use switchyard::clock::{Duration, Time};
+use switchyard::import::{Imported, open};
+use switchyard::scenario::{EvictionDelay, Scenario, ServiceKind, ServiceSpec, Unsatisfied};
+use switchyard_world::view::View;
+use switchyard_world::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn read(text: &str) -> Imported {
+    let imported = open("k.yaml", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let scenario = &imported.scenario;
+    assert_eq!(Scenario::parse(&scenario.to_yaml()).as_ref(), Ok(scenario), "it reads back as it was written");
+    imported
+}
+
+fn end(scenario: &Scenario) -> View {
+    let mut world = World::new(scenario).unwrap();
+    world.run(Time::NEVER, &mut ());
+    world.view()
+}
+
+/// `web: w1 w2 -` for a service with containers on these nodes, and one that waits; `done` for one that has completed.
+fn told(scenario: &Scenario) -> String {
+    let view = end(scenario);
+    let mut lines = String::new();
+    for (place, service) in view.services.iter().enumerate() {
+        let own = view.containers.iter().filter(|container| container.service.index() == place);
+        let mut places: Vec<_> = own
+            .map(|container| match (container.node, format!("{:?}", container.status).as_str()) {
+                (_, "Completed") => "done".to_owned(),
+                (Some(node), _) => view.workers[node.index()].name.to_string(),
+                (None, _) => "-".to_owned(),
+            })
+            .collect();
+        places.sort();
+        writeln!(lines, "{}: {}", service.name, places.join(" ")).unwrap();
+    }
+    lines
+}
+
+#[track_caller]
+fn runs(text: &str, expected: &str) {
+    assert_eq!(told(&read(text).scenario), expected, "\n{text}");
+}
+
+/// It runs so, and one of the notes says this.
+#[track_caller]
+fn notes(text: &str, expected: &str, note: &str) {
+    let Imported { scenario, ignored } = read(text);
+    assert_eq!(told(&scenario), expected, "\n{text}");
+    assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:#?}");
+}
+
+#[track_caller]
+fn refused(name: &str, text: &str, expected: &str) {
+    match open(name, text.as_bytes()) {
+        Ok(imported) => panic!("this was taken: {imported:?}"),
+        Err(error) => assert!(error.to_string().contains(expected), "{error}\n{text:.600}"),
+    }
+}
+
+/// A Deployment with this many pods, and this in their spec before the containers.
+fn deployment(name: &str, replicas: u32, spec: &str) -> String {
+    format!(
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {{name: {name}}}\nspec:\n  replicas: {replicas}\n  \
+         selector: {{matchLabels: {{app: {name}}}}}\n  template:\n    metadata: {{labels: {{app: {name}}}}}\n    \
+         spec: {{{spec}containers: [{{name: c, image: x}}]}}\n---\n"
+    )
+}
+
+fn node(name: &str, more: &str) -> String {
+    format!(
+        "apiVersion: v1\nkind: Node\nmetadata: {{name: {name}}}\n{more}status: {{allocatable: {{cpu: '4', memory: 8Gi}}}}\n---\n"
+    )
+}
+
+#[test]
+fn made_up_machines_have_the_labels_that_are_asked_for() {
+    let with = |spec: &str| deployment("web", 2, spec);
+    let affinity = |terms: &str| {
+        with(&format!(
+            "affinity: {{nodeAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: {{nodeSelectorTerms: [{terms}]}}}}}}, "
+        ))
+    };
+    let expression = |text: &str| affinity(&format!("{{matchExpressions: [{text}]}}"));
+    for text in [
+        with("nodeSelector: {kubernetes.io/os: linux}, "),
+        with("nodeSelector: {beta.kubernetes.io/arch: amd64}, "),
+        with("nodeSelector: {kubernetes.io/arch: arm64, disktype: ssd}, "),
+        with("nodeSelector: {node-role.kubernetes.io/worker: ''}, "),
+        expression("{key: kubernetes.io/os, operator: In, values: [linux]}"),
+        expression("{key: kubernetes.io/os, operator: NotIn, values: [linux]}"),
+        expression("{key: gpu, operator: Exists}, {key: spot, operator: DoesNotExist}"),
+        expression("{key: cores, operator: Gt, values: ['8']}"),
+        expression("{key: topology.kubernetes.io/zone, operator: In, values: [a, b]}"),
+        affinity(
+            "{matchExpressions: [{key: a, operator: In, values: [x]}]}, {matchExpressions: [{key: b, operator: Exists}]}",
+        ),
+        with(
+            "topologySpreadConstraints: [{maxSkew: 1, topologyKey: rack, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ",
+        ),
+        with(
+            "topologySpreadConstraints: [{maxSkew: 1, topologyKey: failure-domain.beta.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ",
+        ),
+    ] {
+        runs(&text, "web: w1 w2\n");
+    }
+    notes(&with("nodeSelector: {pool: a}, "), "web: w1 w2\n", "made up with what the file asks for: pool=a");
+    let zones = "topologySpreadConstraints: [{maxSkew: 1, topologyKey: topology.kubernetes.io/zone, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: web}}}], ";
+    notes(&with(zones), "web: w1 w2\n", "topology.kubernetes.io/zone=zone-1|zone-2|zone-3");
+    runs(&with("nodeName: worker-7, "), "web: worker-7 worker-7\n");
+}
+
+/// Labels that exclude each other are on different machines.
+#[test]
+fn pools_are_machines_of_their_own() {
+    let pool = |name: &str| deployment(name, 2, &format!("nodeSelector: {{pool: {name}}}, "));
+    runs(&(pool("a") + &pool("b")), "a: w1 w2\nb: w4 w5\n");
+    let windows = deployment("iis", 1, "nodeSelector: {kubernetes.io/os: windows}, ");
+    let linux = deployment("web", 1, "nodeSelector: {beta.kubernetes.io/os: linux}, ");
+    runs(&(windows + &linux), "iis: w1\nweb: w4\n");
+}
+
+/// There are as many machines as pods that keep away from each other.
+#[test]
+fn pods_that_keep_apart_find_as_many_machines() {
+    let apart = |topology: &str| {
+        format!(
+            "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{{topologyKey: {topology}, labelSelector: {{matchLabels: {{app: db}}}}}}]}}}}, "
+        )
+    };
+    for topology in ["kubernetes.io/hostname", "topology.kubernetes.io/zone"] {
+        runs(&deployment("db", 5, &apart(topology)), "db: w1 w2 w3 w4 w5\n");
+    }
+    let ports = deployment("proxy", 4, "").replace("image: x", "image: x, ports: [{containerPort: 80, hostPort: 80}]");
+    runs(&ports, "proxy: w1 w2 w3 w4\n");
+    let near = "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}]}}, ";
+    notes(&deployment("web", 1, near), "web: w1\n", "web is to be near pods that are not in the file");
+    runs(&(deployment("cache", 1, "") + &deployment("web", 2, near)), "cache: w1\nweb: w1 w1\n");
+}
+
+#[test]
+fn what_is_no_manifest_yet_is_called_by_its_name() {
+    let helm = "this is a Helm template, not yet a manifest: `helm template CHART` renders it";
+    for text in [
+        "{{- if .Values.enabled }}\napiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ .Release.Name }}\n{{- end }}\n",
+        "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ include \"web.name\" . }}\n",
+        "apiVersion: v1\nkind: Pod\nmetadata:\n  name: \"{{ .Release.Name }}-web\"\nspec: {containers: [{image: x}]}\n",
+        "apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{image: \"{{ .Values.image }}\"}]}\n",
+        "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a}\nspec:\n  replicas: \"{{ .Values.n }}\"\n  template: {spec: {containers: [{image: x}]}}\n",
+        "{{/* labels */}}\n{{- define \"web.labels\" -}}\napp: web\n{{- end }}\n",
+    ] {
+        refused("templates/a.yaml", text, helm);
+    }
+    refused(
+        "a.yaml",
+        "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ app_name }}\n",
+        "line 4, column 9: {{ ... }} has yet to be filled in",
+    );
+    refused("Chart.yaml", "apiVersion: v2\nname: web\nversion: 0.1.0\n", "this describes a Helm chart");
+    refused("values.yaml", "replicaCount: 2\nimage: {repository: nginx}\n", "these are the values of a Helm chart");
+    for text in [
+        "resources: [a.yaml]\nnamePrefix: dev-\n",
+        "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources: [a.yaml]\n",
+    ] {
+        refused("kustomization.yaml", text, "this is a kustomization, which names the files of its manifests");
+    }
+    refused("a.yaml", "# to do\n---\n# later\n", "there is nothing in this file but comments");
+    refused(
+        "a.yaml",
+        "apiVersion: v1\nkind: Secret\n---\napiVersion: v1\nkind: ConfigMap\n",
+        "found ConfigMap, Secret",
+    );
+    refused(
+        "a.yaml",
+        "apiVersion: v1\nkind: Pod\nmetadata: {}\nspec: {containers: [{image: x}]}\n",
+        "\"name\" is missing",
+    );
+}
+
+/// Templates of other programs stand in manifests as text.
+#[test]
+fn templates_in_texts_are_no_templates() {
+    let alerts = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  rules: |\n    {{ template \"slack\" . }} {{ $labels.pod }}\n---\n";
+    runs(&(alerts.to_owned() + &deployment("web", 1, "")), "web: w1\n");
+    refused("a.yaml", alerts, "there is nothing to run in this file");
+}
+
+#[test]
+fn objects_are_found_wherever_a_file_has_them() {
+    let pod = "{\"apiVersion\": \"v1\", \"kind\": \"Pod\", \"metadata\": {\"name\": \"a\"}, \"spec\": {\"containers\": [{\"image\": \"x\"}]}}";
+    let unnamed = pod.replace("\"apiVersion\": \"v1\", \"kind\": \"Pod\", ", "");
+    for text in [
+        pod.to_owned(),
+        format!("[\n{pod}\n]"),
+        format!("{{\"pod\": {pod}, \"rest\": [{{\"kind\": \"Service\"}}]}}"),
+        format!("{{\"kind\": \"PodList\", \"apiVersion\": \"v1\", \"items\": [{unnamed}]}}"),
+        format!("---\n# nothing\n---\n---\n{pod}\n---\n"),
+        format!("apiVersion: v1\nkind: List\nitems:\n- kind: List\n  items:\n  - {pod}\n- null\n"),
+    ] {
+        runs(&text, "a: w1\n");
+    }
+    let template = "apiVersion: template.openshift.io/v1\nkind: Template\nmetadata: {name: t}\nparameters:\n- {name: NAME, value: shop}\n- {name: PODS, value: '2'}\n- {name: KEY, generate: expression}\nobjects:\n- apiVersion: apps.openshift.io/v1\n  kind: DeploymentConfig\n  metadata: {name: '${NAME}-web'}\n  spec: {replicas: '${{PODS}}', strategy: {type: Rolling}, template: {spec: {containers: [{image: '${NAME}:${KEY}'}]}}}\n";
+    runs(template, "shop-web: w1 w2\n");
+}
+
+#[test]
+fn kinds_that_are_like_others_run_as_those() {
+    let template = "template: {spec: {containers: [{image: x}]}}";
+    let of = |version: &str, kind: &str, spec: &str| {
+        format!("apiVersion: {version}\nkind: {kind}\nmetadata: {{name: a}}\nspec:\n{spec}\n")
+    };
+    runs(
+        &of(
+            "argoproj.io/v1alpha1",
+            "Rollout",
+            &format!("  replicas: 2\n  strategy: {{canary: {{steps: [{{setWeight: 20}}]}}}}\n  {template}"),
+        ),
+        "a: w1 w2\n",
+    );
+    runs(&of("apps.kruise.io/v1alpha1", "CloneSet", &format!("  replicas: 2\n  {template}")), "a: w1 w2\n");
+    let scaled = "  template:\n    metadata: {annotations: {autoscaling.knative.dev/min-scale: '2'}}\n    spec: {containerConcurrency: 5, containers: [{image: x}]}";
+    runs(&of("serving.knative.dev/v1", "Service", scaled), "a: w1 w2\n");
+    let tasks = format!(
+        "  minAvailable: 3\n  schedulerName: volcano\n  tasks:\n  - {{name: ps, replicas: 1, {template}}}\n  - {{name: worker, replicas: 2, {template}}}"
+    );
+    notes(
+        &of("batch.volcano.sh/v1alpha1", "Job", &tasks),
+        "a-ps: done\na-worker: done done\n",
+        "the Volcano job a start one by one",
+    );
+    let roles = format!(
+        "  pytorchReplicaSpecs:\n    Master: {{replicas: 1, {template}}}\n    Worker: {{replicas: 2, {template}}}"
+    );
+    runs(&of("kubeflow.org/v1", "PyTorchJob", &roles), "a-master: done\na-worker: done done\n");
+    let jobs = "  replicatedJobs:\n  - {name: work, replicas: 2, template: {spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}}}";
+    runs(&of("jobset.x-k8s.io/v1alpha2", "JobSet", jobs), "a-work: done done\n");
+    let schedule = "  schedule: '*/5 * * * *'\n  jobTemplate: {spec: {template: {spec: {restartPolicy: OnFailure, containers: [{image: x}]}}}}";
+    notes(&of("batch/v1", "CronJob", schedule), "a: done\n", "the CronJob a runs once, when the run begins");
+    runs(&of("batch/v1", "CronJob", &format!("{schedule}\n  suspend: true")), "a: \n");
+    notes(
+        &(of("example.org/v1", "Shop", "  size: 3") + "---\n" + &deployment("web", 1, "")),
+        "web: w1\n",
+        "not used: the kind Shop",
+    );
+}
+
+#[test]
+fn a_suspended_job_says_why_it_has_no_pods() {
+    let of = |kind: &str, spec: &str| {
+        format!("apiVersion: kubeflow.org/v1\nkind: {kind}\nmetadata: {{name: a}}\nspec: {{{spec}}}\n")
+    };
+    let pod = "template: {spec: {restartPolicy: Never, containers: [{image: x}]}}";
+    notes(&of("Job", &format!("suspend: true, {pod}")), "a: \n", "a is suspended");
+    notes(&of("Job", &format!("parallelism: 0, {pod}")), "a: \n", "a has a parallelism of 0");
+    notes(&of("CronJob", &format!("suspend: true, jobTemplate: {{spec: {{{pod}}}}}")), "a: \n", "a is suspended");
+    let roles = format!("runPolicy: {{suspend: true}}, tfReplicaSpecs: {{Worker: {{{pod}}}}}");
+    notes(&of("TFJob", &roles), "a-worker: \n", "a-worker is suspended");
+    // A JobSet fills in the policy that a Job has to name.
+    let unsaid = pod.replace("restartPolicy: Never, ", "");
+    let jobs = format!("replicatedJobs: [{{name: b, template: {{spec: {{{unsaid}}}}}}}]");
+    runs(&of("JobSet", &jobs), "a-b: done\n");
+    notes(&of("JobSet", &format!("suspend: true, {jobs}")), "a-b: \n", "a-b is suspended");
+    let error = open("k.yaml", of("Job", &unsaid).as_bytes()).unwrap_err();
+    assert!(error.message.starts_with("\"restartPolicy\" is missing"), "{error}");
+}
+
+#[test]
+fn a_surge_may_be_more_than_all_pods() {
+    let text = "kind: Deployment\nmetadata: {name: a}\nspec:\n  strategy: {rollingUpdate: {maxSurge: 300%}}\n  template: {spec: {containers: [{image: x}]}}\n";
+    notes(text, "a: w1\n", "a maxSurge of 300% is taken as 100%");
+    assert_eq!(read(text).scenario.services[0].update.bounds(4), (4, 1));
+}
+
+#[test]
+fn null_is_as_good_as_nothing() {
+    let text = "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: a, labels: null, namespace: ''}\nspec:\n  replicas: null\n  strategy: {}\n  template:\n    metadata: {creationTimestamp: null}\n    spec: {nodeSelector: null, affinity: {}, tolerations: null, initContainers: null, volumes: null, containers: [{name: a, image: x, resources: {requests: null, limits: {cpu: null}}, env: null, readinessProbe: null}]}\nstatus: {}\n";
+    runs(text, "a: w1\n");
+    let generated = "apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: migrate-}\nspec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}\n";
+    runs(generated, "migrate: done\n");
+}
+
+fn service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
+    scenario.services.iter().find(|service| service.name == name).unwrap_or_else(|| panic!("there is no {name}"))
+}
+
+#[test]
+fn a_limit_range_fills_in_what_containers_do_not_say() {
+    let range = "apiVersion: v1\nkind: LimitRange\nmetadata: {name: r}\nspec:\n  limits:\n  - {type: Pod, max: {cpu: '8'}}\n  - {type: Container, default: {cpu: 500m}, defaultRequest: {cpu: 100m}, max: {memory: 1Gi}}\n---\n";
+    let said = deployment("said", 1, "").replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
+    let elsewhere = deployment("far", 1, "").replace("{name: far}", "{name: far, namespace: other}");
+    let scenario = read(&(deployment("web", 1, "") + &said + &elsewhere + range)).scenario;
+    let amounts = |name| (service(&scenario, name).requests.cpu, service(&scenario, name).requests.memory);
+    assert_eq!(amounts("web"), (Some(0.1), Some(1_024.0)));
+    assert_eq!(amounts("said"), (Some(0.05), Some(64.0)));
+    assert_eq!(amounts("far"), (None, None));
+}
+
+#[test]
+fn an_autoscaler_says_how_few_pods_there_are() {
+    let scaler = |target: &str| {
+        format!(
+            "apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{kind: Deployment, name: {target}}}, minReplicas: 3, maxReplicas: 5}}\n---\n"
+        )
+    };
+    notes(&(scaler("web") + &deployment("web", 1, "")), "web: w1 w2 w3\n", "web has 3 pods whatever its load");
+    runs(&(scaler("web") + &deployment("web", 0, "")), "web: \n");
+    notes(&(scaler("web") + &deployment("web", 3, "")), "web: w1 w2 w3\n", "a `workload` and `autoscale`");
+    notes(&(scaler("other") + &deployment("web", 1, "")), "web: w1\n", "h is not simulated: other, which it scales");
+}
+
+#[test]
+fn graphics_processors_are_made_up_and_held() {
+    let gpu = deployment("cuda", 6, "").replace("image: x", "image: x, resources: {limits: {nvidia.com/gpu: 2}}");
+    let Imported { scenario, ignored } = read(&gpu);
+    assert_eq!(service(&scenario, "cuda").requests.extended, [("nvidia.com/gpu".to_owned(), 2)].into());
+    assert!(scenario.nodes[0].extended["nvidia.com/gpu"] >= 4, "{:?}", scenario.nodes);
+    assert!(ignored.iter().any(|line| line.contains("nvidia.com/gpu")), "{ignored:?}");
+}
+
+/// What pods are given that say nothing: by the scheduler, the kubelet and the controllers.
+#[test]
+fn defaults_are_those_of_kubernetes() {
+    let text = deployment("web", 1, "")
+        + &deployment(
+            "fast",
+            1,
+            "tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}], ",
+        )
+        + &deployment("stays", 1, "tolerations: [{operator: Exists}], ")
+        + "apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {containers: [{image: x}]}\n---\n"
+        + "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: agent}\nspec: {template: {spec: {containers: [{image: x}]}}}\n---\n"
+        + "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: db}\nspec: {template: {spec: {containers: [{image: x}]}}}\n";
+    let scenario = read(&text).scenario;
+    let delay = |name| service(&scenario, name).eviction_delay;
+    let after = |seconds| EvictionDelay::After(Duration::from_secs(seconds));
+    assert_eq!(["web", "fast", "stays"].map(delay), [after(300), after(30), EvictionDelay::Never]);
+    assert_eq!(["bare", "agent", "db"].map(delay), [EvictionDelay::Never; 3]);
+    assert_eq!(service(&scenario, "agent").kind, ServiceKind::Daemon);
+    let web = service(&scenario, "web");
+    let spread: Vec<_> =
+        web.spread.iter().map(|spread| (spread.max_skew, spread.topology.as_str(), spread.unsatisfied)).collect();
+    let soft = Unsatisfied::ScheduleAnyway;
+    assert_eq!(spread, [(3, "kubernetes.io/hostname", soft), (5, "topology.kubernetes.io/zone", soft)]);
+    assert_eq!((web.restart.first, web.restart.backoff), (Some(Duration::ZERO), Duration::from_secs(10)));
+    assert_eq!(scenario.policies.detect.as_ref().unwrap().timeout, Duration::from_secs(50));
+    assert_eq!(scenario.nodes[0].containers, Some(110));
+    assert_eq!(scenario.nodes[0].labels["kubernetes.io/os"], "linux");
+}
+
+/// A selector of pods is about those of its own namespace, unless it names others.
+#[test]
+fn namespaces_are_told_apart() {
+    let of = |name: &str, namespace: &str, spec: &str| {
+        deployment(name, 1, spec)
+            .replace("metadata: {name:", &format!("metadata: {{namespace: {namespace}, name:"))
+            .replace(&format!("app: {name}"), "app: same")
+    };
+    let apart = |more: &str| {
+        format!(
+            "affinity: {{podAntiAffinity: {{requiredDuringSchedulingIgnoredDuringExecution: [{{topologyKey: kubernetes.io/hostname, labelSelector: {{matchLabels: {{app: same}}}}{more}}}]}}}}, "
+        )
+    };
+    let only = node("only", "");
+    runs(&(of("a", "one", "") + &of("b", "two", &apart("")) + &only), "a: only\nb: only\n");
+    runs(&(of("a", "one", "") + &of("b", "two", &apart(", namespaces: [one]")) + &only), "a: only\nb: -\n");
+    runs(&(of("a", "one", "") + &of("b", "two", &apart(", namespaceSelector: {}")) + &only), "a: only\nb: -\n");
+    runs(&(of("a", "one", "") + &of("a", "two", "") + &only), "a: only\na (two): only\n");
+}
+
+/// What `kubectl get -o yaml` prints of an object: its name, what made it, and what it is.
+fn owned(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> String {
+    let owner = match owner.split_once(' ') {
+        Some((kind, name)) => format!(", ownerReferences: [{{kind: {kind}, name: {name}, controller: true}}]"),
+        None => String::new(),
+    };
+    format!("- kind: {kind}\n  metadata: {{name: {name}, namespace: default, labels: {{{labels}}}{owner}}}\n{rest}\n")
+}
+
+fn pod(name: &str, labels: &str, owner: &str, node: &str, phase: &str) -> String {
+    let rest = format!(
+        "  spec: {{nodeName: {node}, containers: [{{image: x, resources: {{requests: {{cpu: '1'}}}}}}]}}\n  status: {{phase: {phase}}}"
+    );
+    owned("Pod", name, labels, owner, &rest.replace("nodeName: ,", "nodeName: null,"))
+}
+
+fn list(items: &[String]) -> String {
+    format!("apiVersion: v1\nkind: List\nitems:\n{}", items.concat())
+}
+
+fn machine(name: &str) -> String {
+    owned("Node", name, "", "", "  status: {allocatable: {cpu: '4', memory: 8Gi}}")
+}
+
+#[test]
+fn owners_and_what_they_own_are_one_service() {
+    let template = "template: {spec: {containers: [{image: x}]}}";
+    let items = [
+        machine("a"),
+        machine("b"),
+        owned("Deployment", "web", "", "", &format!("  spec: {{replicas: 2, {template}}}")),
+        owned("ReplicaSet", "web-1", "", "Deployment web", &format!("  spec: {{replicas: 0, {template}}}")),
+        owned("ReplicaSet", "web-2", "", "Deployment web", &format!("  spec: {{replicas: 2, {template}}}")),
+        pod("web-2-x", "", "ReplicaSet web-2", "b", "Running"),
+        pod("web-2-y", "", "ReplicaSet web-2", "b", "Running"),
+        owned(
+            "CronJob",
+            "backup",
+            "",
+            "",
+            "  spec: {schedule: '* * * * *', jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}}}",
+        ),
+        owned(
+            "Job",
+            "backup-1",
+            "",
+            "CronJob backup",
+            "  spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}\n  status: {conditions: [{type: Complete, status: 'True'}]}",
+        ),
+        pod("backup-1-x", "", "Job backup-1", "a", "Succeeded"),
+        pod("tool", "", "", "a", "Running"),
+    ];
+    let Imported { scenario, ignored } = read(&list(&items));
+    let placed: Vec<_> =
+        scenario.services.iter().map(|it| (it.name.as_str(), it.replicas, it.placed_on.join(" "))).collect();
+    let expected = [("web", 2, "b b"), ("backup", 0, ""), ("tool", 1, "a")];
+    assert_eq!(placed, expected.map(|(name, replicas, on)| (name, replicas, on.to_owned())));
+    assert_eq!(service(&scenario, "web").requests.cpu, Some(1.0), "as the pods have it");
+    assert!(
+        ignored.iter().any(|line| line.contains("pods and jobs that have finished hold no room: 2")),
+        "{ignored:?}"
+    );
+}
+
+/// `kubectl get pods` alone: pods tell what made them, and where they are.
+#[test]
+fn pods_alone_are_put_together_by_what_made_them() {
+    let items = [
+        pod("web-77-a", "pod-template-hash: '77'", "ReplicaSet web-77", "n1", "Running"),
+        pod("web-88-b", "pod-template-hash: '88'", "ReplicaSet web-88", "n2", "Running"),
+        pod("web-88-c", "pod-template-hash: '88'", "ReplicaSet web-88", "", "Pending"),
+        pod("db-0", "statefulset.kubernetes.io/pod-name: db-0", "StatefulSet db", "n2", "Running"),
+        pod("agent-a", "", "DaemonSet agent", "n1", "Running"),
+        pod("agent-b", "", "DaemonSet agent", "n2", "Running"),
+        pod("etcd-n1", "", "Node n1", "n1", "Running"),
+        pod("old", "", "Job old", "n1", "Failed"),
+    ];
+    let scenario = read(&list(&items)).scenario;
+    let placed: Vec<_> =
+        scenario.services.iter().map(|it| (it.name.as_str(), it.kind, it.replicas, it.placed_on.join(" "))).collect();
+    let (service, daemon) = (ServiceKind::Service, ServiceKind::Daemon);
+    let expected = [
+        ("agent", daemon, 1, "n1 n2"),
+        ("etcd", daemon, 1, "n1"),
+        ("web", service, 3, "n1 n2"),
+        ("db", service, 1, "n2"),
+    ];
+    assert_eq!(placed, expected.map(|(name, kind, replicas, on)| (name, kind, replicas, on.to_owned())));
+    let names: Vec<_> = scenario.nodes.iter().map(|node| node.name.as_deref().unwrap()).collect();
+    assert_eq!(names, ["n1", "n2"]);
+}
+
+/// What says nothing about where pods run is left out of long texts, and errors are still told at their lines.
+#[test]
+fn a_large_cluster_is_read_as_a_small_one() {
+    let pod = |number: usize, cpu: &str| {
+        format!(
+            "- apiVersion: v1\n  kind: Pod\n  metadata:\n    managedFields:\n    - fieldsV1:\n        f:metadata: {{}}\n      manager: kubelet\n    name: web-{number}\n    ownerReferences:\n    - controller: true\n      kind: ReplicaSet\n      name: web\n  spec:\n    containers:\n    - args:\n      - --port\n      - \"80\"\n      env:\n      - name: TEXT\n        value: |\n          a: b\n      image: x\n      resources:\n        requests:\n          cpu: {cpu}\n    nodeName: n{}\n  status:\n    phase: Running\n",
+            number % 7
+        )
+    };
+    let all: String = (0..3_000).map(|number| pod(number, "100m")).collect();
+    let list = |items: &str| format!("apiVersion: v1\nitems:\n{items}kind: List\n");
+    let scenario = open("k.yaml", list(&all).as_bytes()).unwrap().scenario;
+    assert_eq!((scenario.services.len(), scenario.services[0].replicas, scenario.nodes.len()), (1, 3_000, 7));
+    assert_eq!(scenario.services[0].requests.cpu, Some(0.1));
+    let wrong = pod(0, "100x") + &all;
+    refused("k.yaml", &list(&wrong), "line 27, column 16");
+}
+
+/// After 50 s without a word from its node, and 300 s that pods tolerate that.
+#[test]
+fn pods_of_a_lost_node_are_replaced_in_time() {
+    let scenario = read(&deployment("web", 3, "")).scenario;
+    let ready = |until: &str| {
+        let sets = [("script", "[{at: 60s, crash: w1}]"), ("until", until)];
+        end(&scenario.with(&sets).unwrap()).services[0].ready
+    };
+    assert_eq!([ready("300s"), ready("500s")], [2, 3]);
+}
+
+#[test]
+fn a_class_that_never_preempts_waits() {
+    let class = |policy: &str| {
+        format!(
+            "apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\nmetadata: {{name: high}}\nvalue: 1000\npreemptionPolicy: {policy}\n---\n"
+        )
+    };
+    let large = |text: String| text.replace("image: x", "image: x, resources: {requests: {cpu: '3'}}");
+    let run = |policy: &str| {
+        let text = class(policy)
+            + &large(deployment("low", 1, ""))
+            + &large(deployment("high", 0, "priorityClassName: high, "))
+            + &node("only", "");
+        let script = "[{at: 60s, scale: {service: high, replicas: 1}}]";
+        told(&read(&text).scenario.with(&[("script", script)]).unwrap())
+    };
+    assert_eq!(run("Never"), "low: only\nhigh: -\n");
+    assert_eq!(run("PreemptLowerPriority"), "low: -\nhigh: only\n");
+}
+
+#[test]
+fn nodes_take_what_they_are_said_to_take() {
+    let three = node("a", "") + &node("b", "") + &node("c", "").replace("cpu: '4'", "cpu: '64', pods: '1'");
+    runs(&(deployment("web", 3, "") + &three), "web: a b c\n");
+    let few = node("a", "").replace("cpu: '4'", "cpu: '4', pods: '2'");
+    runs(&(deployment("web", 3, "") + &few), "web: - a a\n");
+    let agent = "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: agent}\nspec: {template: {metadata: {labels: {service: monitoring}}, spec: {containers: [{image: x}]}}}\n---\n";
+    runs(&(agent.to_owned() + &three), "agent: a b c\n");
+    let cordoned = three.replace("metadata: {name: b}\n", "metadata: {name: b}\nspec: {unschedulable: true}\n");
+    runs(&(deployment("web", 2, "") + &cordoned), "web: a c\n");
+}
+
+/// A pod pinned by its digest has a name of more than a hundred letters.
+#[test]
+fn images_may_have_long_names() {
+    let image = format!("registry.example.org/{}/web:v1@sha256:{}", "team".repeat(20), "0123456789abcdef".repeat(4));
+    runs(&deployment("web", 1, "").replace("image: x", &format!("image: '{image}'")), "web: w1\n");
+}
+
+/// A pod is ready when its readiness probe has passed; a liveness probe delays nothing.
+#[test]
+fn probes_do_each_their_own_part() {
+    let time = |probe: &str| {
+        let text = deployment("web", 1, "").replace("image: x", &format!("image: x, {probe}"));
+        end(&read(&text).scenario).services[0].time_to_ready.unwrap()
+    };
+    let late = time("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 180, periodSeconds: 3}");
+    assert!((180.0..190.0).contains(&late), "{late}");
+    let soon = time("livenessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 180, periodSeconds: 60}");
+    assert!(soon < 5.0, "{soon}");
+}

@@ -1,0 +1,171 @@
+//! Logs of parallel machines as archives have them: what becomes of odd headers, and of jobs that are told in odd ways.
+
+use miniz_oxide::deflate::compress_to_vec;
+use switchyard::clock::{Duration, Time};
+use switchyard::ids::TaskId;
+use switchyard::import::{Imported, open};
+use switchyard::scenario::TaskSpec;
+use switchyard_world::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+#[track_caller]
+fn read(log: &str) -> Imported {
+    open("log.swf", log.as_bytes()).unwrap_or_else(|error| panic!("{error}"))
+}
+
+/// Name, arrival, work and processors of every task.
+fn jobs(imported: &Imported) -> Vec<(&str, u64, u64, f64)> {
+    let job = |task: &'_ TaskSpec| (task.arrival.0 / 1_000_000, task.work.0 / 1_000_000, task.cpu.unwrap_or(0.0));
+    let tasks = imported.scenario.workload.iter().flat_map(|source| &source.tasks);
+    let mut jobs: Vec<_> = tasks
+        .map(|task| {
+            let (arrival, work, cpu) = job(task);
+            (task.name.as_deref().unwrap_or_default(), arrival, work, cpu)
+        })
+        .collect();
+    jobs.sort_by_key(|job| job.0);
+    jobs
+}
+
+#[test]
+fn the_machine_is_as_large_as_the_header_says_however_it_says_it() {
+    const JOB: &str = "1 0 -1 10 4 -1 -1 4 20 -1 1 1 1 -1 1 -1 -1 -1\n";
+    for (header, processors) in [
+        ("; MaxProcs: 128", 128.0),
+        ("; MaxProcs: 128 (112, 16)", 128.0),
+        ("; MaxProcs: 128 (112,16)", 128.0),
+        ("; MaxNodes: 64 (60 batch, 4 interactive)\\n;MaxProcs : 1,024", 1_024.0),
+        (";   maxprocs:\\t6828 processors in 3 clusters", 6_828.0),
+        ("; Max Procs: 12,345,678", 0.0),
+        ("; MaxNodes: 2", 4.0),
+        ("; MaxNodes: 16\\n; MaxProcs: -1", 16.0),
+        ("; MaxProcs: unknown", 4.0),
+        ("; Computer: none", 4.0),
+        ("", 4.0),
+        ("# MaxProcs: 8", 8.0),
+    ] {
+        let log = format!("{}\n{JOB}", header.replace("\\n", "\n").replace("\\t", "\t"));
+        match open("log.swf", log.as_bytes()) {
+            Ok(imported) => assert_eq!(imported.scenario.nodes[0].cpu, processors, "{header}"),
+            Err(error) => assert!(processors == 0.0 && error.to_string().contains("out of range"), "{header}: {error}"),
+        }
+    }
+}
+
+#[test]
+fn a_job_that_never_started_holds_nothing_up() {
+    // Cancelled in the queue; failed there; cancelled while it ran; done within half a second.
+    let log = "\
+; MaxProcs: 128
+1 0 0 1000 100 -1 -1 100 2000 -1 1 1 1 -1 1 -1 -1 -1
+2 10 500 0 0 -1 -1 128 3600 -1 5 2 1 -1 1 -1 -1 -1
+3 11 500 -1 -1 -1 -1 128 3600 -1 5 2 1 -1 1 -1 -1 -1
+4 12 500 0 0 -1 -1 128 3600 -1 0 2 1 -1 1 -1 -1 -1
+5 20 0 50 8 -1 -1 8 100 -1 5 3 1 -1 1 -1 -1 -1
+6 30 0 0 8 -1 -1 8 100 -1 1 3 1 -1 1 -1 -1 -1
+";
+    let imported = read(log);
+    assert_eq!(jobs(&imported), [("J1", 0, 1_000, 100.0), ("J5", 20, 50, 8.0), ("J6", 30, 0, 8.0)]);
+    assert_eq!(imported.ignored, ["3 of 6 jobs are left out: they were cancelled or failed before they started"]);
+    let mut world = World::new(&imported.scenario).unwrap();
+    world.run(Time::NEVER, &mut ());
+    assert_eq!((world.view().metrics.all.wait.max, world.tally().completed), (0.0, 3));
+}
+
+#[test]
+fn a_job_that_was_swapped_out_is_one_job() {
+    let told_in_whole = "\
+1 0 5 300 8 -1 -1 8 900 -1 1 1 1 -1 1 -1 -1 -1
+1 0 5 100 8 -1 -1 8 900 -1 2 1 1 -1 1 -1 -1 -1
+1 -1 60 200 8 -1 -1 8 900 -1 3 1 1 -1 1 -1 -1 -1
+";
+    let imported = read(told_in_whole);
+    assert_eq!(jobs(&imported), [("J1", 0, 300, 8.0)]);
+    assert_eq!(
+        imported.ignored,
+        ["2 of 3 jobs are left out: they are parts of jobs that are told in whole elsewhere (status 2 to 4)"]
+    );
+    let in_parts_alone = told_in_whole.split_once('\n').unwrap().1;
+    let imported = read(&format!("{in_parts_alone}2 7 0 9 1 -1 -1 1 9 -1 4 1 1 -1 1 -1 -1 -1\n"));
+    assert_eq!(jobs(&imported), [("J1", 0, 300, 8.0), ("J2", 7, 9, 1.0)]);
+    assert_eq!(
+        imported.ignored,
+        ["1 of 3 jobs are later parts of jobs that are told in parts alone: each job is their sum"]
+    );
+}
+
+#[test]
+fn a_job_that_tells_little_runs_all_the_same() {
+    let log = "\
+  3   50 -7 10 -1 -3 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1
+\t1 2.5\t-1 1.5 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1\r
+
+2 -1 -1 10 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1
+; a comment between jobs
+4 4 -1 10 -1 -1 -1 512 -1 -1 -1 -1 -1 -1 -1 -1 -1 -1
+";
+    let imported = read(log);
+    assert_eq!(jobs(&imported), [("J1", 2, 1, 1.0), ("J3", 50, 10, 1.0), ("J4", 4, 10, 512.0)]);
+    assert_eq!(
+        imported.ignored,
+        [
+            "1 of 4 jobs are left out: their submit time or run time is unknown",
+            "2 of 4 jobs do not say how many processors they held: they hold one each",
+        ]
+    );
+    let first =
+        imported.scenario.workload.iter().flat_map(|source| &source.tasks).find(|task| task.arrival.0 < 3_000_000);
+    assert_eq!(first.map(|task| (task.arrival, task.work)), Some((Time(2_500_000), Duration::from_millis(1_500))));
+}
+
+#[test]
+fn a_job_larger_than_the_machine_holds_all_of_it() {
+    let job = |id, processors| format!("{id} 0 -1 10 {processors} -1 -1 -1 -1 -1 1 1 1 -1 1 -1 -1 -1\n");
+    let imported = read(&format!("; MaxProcs: 64\n{}{}{}", job(1, 65), job(2, 4), job(3, 6_400)));
+    assert_eq!(imported.scenario.nodes[0].cpu, 64.0);
+    assert_eq!(jobs(&imported), [("J1", 0, 10, 64.0), ("J2", 0, 10, 4.0), ("J3", 0, 10, 64.0)]);
+    assert_eq!(imported.ignored, ["the header says 64 processors, and 2 jobs hold up to 6400: they hold all 64"]);
+}
+
+#[test]
+fn jobs_that_are_submitted_together_keep_their_order() {
+    let job = |id, processors| format!("{id} 7 -1 10 {processors} -1 -1 -1 -1 -1 1 1 1 -1 1 -1 -1 -1\n");
+    let log: String = [16, 1, 4, 1, 128, 16].into_iter().zip(1..).map(|(processors, id)| job(id, processors)).collect();
+    let imported = read(&log);
+    let mut world = World::new(&imported.scenario).unwrap();
+    world.run(Time(7_000_000), &mut ());
+    let names: Vec<_> = (0..6).map(|task| world.task_name(TaskId(task))).collect();
+    assert_eq!(names, ["J1", "J2", "J3", "J4", "J5", "J6"]);
+    assert_eq!(world.view().classes.iter().map(|class| class.name.as_str()).collect::<Vec<_>>().len(), 4);
+}
+
+/// A file as gzip makes it, with a name in its header.
+fn packed(text: &str) -> Vec<u8> {
+    let mut file = b"\x1f\x8b\x08\x08\0\0\0\0\0\x03log.swf\0".to_vec();
+    file.extend(compress_to_vec(text.as_bytes(), 6));
+    file.extend(crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(text.as_bytes()).to_le_bytes());
+    file.extend((text.len() as u32).to_le_bytes());
+    file
+}
+
+#[test]
+fn a_log_is_read_as_the_archive_packs_it() {
+    let line = |id: usize| format!("{id} {id} -1 10 4 -1 -1 4 20 -1 1 1 1 -1 1 -1 -1 -1\n");
+    let text: String = (1..=5_000).map(line).collect();
+    let file = packed(&text);
+    assert!(file.len() * 5 < text.len());
+    let imported = open("log.swf.gz", &file).unwrap();
+    assert_eq!(imported.scenario.workload[0].tasks.len(), 5_000);
+    // Members one after another, and what a tape is filled up with.
+    let twice = [&file[..], &packed(&line(9_999)), &[0; 512]].concat();
+    assert_eq!(open("log", &twice).unwrap().scenario.workload[0].tasks.len(), 5_001);
+    let scenario = "version: 1\nnodes: [{cpu: 3}]\n";
+    assert_eq!(open("s.yaml.gz", &packed(scenario)).unwrap().scenario.nodes[0].cpu, 3.0);
+    let mut damaged = file.clone();
+    damaged[2_000] ^= 1;
+    assert!(open("log.swf.gz", &damaged).is_err());
+    for cut in [1, 5, 12, 100, file.len() - 1] {
+        assert!(open("log.swf.gz", &file[..cut]).is_err(), "{cut}");
+    }
+}

@@ -1,0 +1,18 @@
+//! The crate through its public interface, a module for each subject.
+
+#![allow(clippy::unwrap_used)]
+
+extern crate switchyard_import as switchyard;
+
+mod compose;
+mod graphs;
+mod importing;
+mod kubernetes;
+mod logs;
+mod manifests;
+mod spellings;
+mod tables;
+mod tables_of_logs;
+
+#[cfg(target_arch = "wasm32")]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

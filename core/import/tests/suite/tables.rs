@@ -1,0 +1,170 @@
+//! Tables of tasks as courses, simulators and spreadsheets write them: what is read, and what is said of the rest.
+
+use switchyard::clock::{Duration, Time};
+use switchyard::import::{open, table};
+use switchyard::scenario::TaskSpec;
+use switchyard::trace::{EventKind, Trace};
+use switchyard_world::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// Each task as `name arrival length priority`, and the notes.
+fn read(text: &str) -> (Vec<String>, Vec<String>) {
+    let read = table::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let shown = |task: &TaskSpec| {
+        let priority = task.priority.map_or(String::new(), |priority| format!(" {priority}"));
+        format!("{} {} {}{priority}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work)
+    };
+    (read.tasks.iter().map(shown).collect(), read.notes)
+}
+
+/// Every one of these is the table of P1 (0 s, 5 s, priority 2) and P2 (1 s, 2.5 s, priority 1), and nothing is left out.
+#[test]
+fn one_table_in_every_spelling() {
+    let spellings = [
+        "pid,arrival_time,burst_time,priority\nP1,0,5,2\nP2,1,2.5,1\n",
+        "Process,Arrival Time,Burst Time,Priority\r\nP1,0,5,2\r\nP2,1,2.5,1\r\n",
+        "PROCESS ID;AT;BT;PRIO\nP1;0;5;2\nP2;1;2,5;1\n",
+        "process\tarrival\tcpu-burst\tpri\nP1\t0\t5\t2.0\nP2\t1\t2.5\t1.0\n",
+        "| Process | Arrival Time | Burst Time | Priority |\n|---|:--:|---:|---|\n| P1 | 0 | 5 | 2 |\n| P2 | 1 | 2.5 | 1 |\n",
+        "Process  Arrival Time  Burst Time  Priority\nP1       0             5           2\nP2       1             2.5         1\n",
+        "Process Arrival Time Burst Time Priority\nP1 0 5 2\nP2 1 2.5 1\n",
+        "job,submit,Burst Time (ms),priority\nP1,0,5000,2\nP2,1,\"2,500\",1\n",
+        "ArrivalTime,task,runtime_ms,priority\n0,P1,5000,2\n1s,P2,2500.0,1\n",
+        ",Arrival,Service Time,Priority,\nP1,0,5,2,\n\n,,,,\nP2,1,2.5 s,1,\n,,,,\n",
+        "\"name\",\"start\",\"duration\",\"prio\"\n\"P1\",\"0\",\"5\",\"2\"\n\"P2\",\"1\",\"2.5\",\"1\"\n",
+        "sep=;\nname;arrival;length;priority\nP1;0;5;2\nP2;1;2,5;1\n",
+        "进程;到达时间;服务时间;优先级\nP1;0;5;2\nP2;1;2.5;1\n",
+        "Process | P1 | P2\nArrival Time | 0 | 1\nBurst Time | 5 | 2.5\nPriority | 2 | 1\n",
+        "# name,arrival,length,priority\nP1,0,5,2\nP2,1,2.5,1\n",
+    ];
+    for text in spellings {
+        let (tasks, notes) = read(text);
+        assert_eq!(tasks, ["P1 0s 5s 2", "P2 1s 2.5s 1"], "{text}");
+        assert_eq!(notes, [""; 0], "{text}");
+    }
+}
+
+#[test]
+fn what_is_no_task_is_passed_over_with_a_note() {
+    let solved = "\
+Table 5.3: five processes,,,,\n\
+# from the exercise\n\
+\n\
+Process,Arrival Time,Burst Time,Waiting Time,Turnaround\n\
+P1,0,5,0,5\n\
+P2,1,3,4,7\n\
+Average,,,2,6\n\
+All times in ms,,,,\n";
+    let (tasks, notes) = read(solved);
+    assert_eq!(tasks, ["P1 0s 5s", "P2 1s 3s"]);
+    assert_eq!(
+        notes,
+        [
+            "line 1 is no task: \"Table 5.3: five processes\"",
+            "line 2 is no task: \"# from the exercise\"",
+            "the column \"Waiting Time\" is not used: the run computes it",
+            "the column \"Turnaround\" is not used: the run computes it",
+            "line 7 is no task: \"Average 2 6\"",
+            "line 8 is no task: \"All times in ms\"",
+        ]
+    );
+    let (tasks, notes) = read("Process,Burst Time\nP1,24\nP2,3\nTotal,27\n");
+    assert_eq!(tasks, ["P1 0s 24s", "P2 0s 3s"]);
+    assert_eq!(notes, ["no column says when tasks arrive: all do at 0 s", "line 4 is no task: \"Total 27\""]);
+}
+
+#[track_caller]
+fn wrong(text: &str, expected: &str) {
+    match table::read(text) {
+        Ok(table) => panic!("this was taken: {table:?}"),
+        Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
+    }
+}
+
+#[test]
+fn a_table_without_its_header_is_told_the_line_that_it_lacks() {
+    let says = |line: &str| {
+        format!(
+            "line 1, column 1: the header row is missing: put a line that names the columns above this one, such as\n{line}"
+        )
+    };
+    wrong("1,0,5\n2,1,3\n", &says("name,arrival,length"));
+    wrong("P1;0;5;2\nP2;1;3;1\n", &says("name;arrival;length;priority"));
+    wrong("0,5\n1,3\n", &says("arrival,length"));
+    wrong("P1,5\nP2,3\n", &says("name,length"));
+    wrong("P1,0,5,batch\nP2,1,3,web\n", &says("name,arrival,length,class"));
+    // The line that is shown is one that works.
+    assert_eq!(read("name,arrival,length\n1,0,5\n2,1,3\n").0, ["1 0s 5s", "2 1s 3s"]);
+}
+
+#[test]
+fn a_cell_that_can_be_read_in_two_ways_is_refused() {
+    wrong(
+        "name\tarrival\tburst\na\t0\t1,234\n",
+        "line 2, column 3, length: \"1,234\" may be 1234 or 1.234: write it without the comma",
+    );
+    assert_eq!(read("name\tarrival\tburst\na\t0,5\t1,234\n").0, ["a 500ms 1.234s"]);
+    assert_eq!(read("name\tarrival\tburst\na\t0.5\t1,234\n").0, ["a 500ms 1234s"]);
+    wrong(
+        "name,arrival,burst\na,0,5,5\n",
+        "line 2, column 4: 4 columns where the header has 3: put a cell with a comma in it in quotes, or semicolons between the \
+         columns",
+    );
+    wrong(
+        "name,arrival,burst,prio\na,0,5,1.5\n",
+        "line 2, column 4, priority: \"1.5\" where a whole number was expected",
+    );
+}
+
+#[test]
+fn rows_that_arrive_together_keep_their_order_whatever_their_class() {
+    let scenario = open("t.csv", b"name,arrival,length,class\np,0,5,x\nq,0,3,x\nr,0,2,y\ns,0,1,x\n").unwrap().scenario;
+    let (mut world, mut trace) = (World::new(&scenario).unwrap(), Trace::new(1_000));
+    world.run(Time::NEVER, &mut trace);
+    let started = trace.iter().filter_map(|event| match event.kind {
+        EventKind::TaskStarted { task, .. } => Some(world.task_name(task)),
+        _ => None,
+    });
+    assert_eq!(started.collect::<Vec<_>>(), ["p", "q", "r", "s"]);
+    assert_eq!(scenario.classes(), ["x", "y"]);
+}
+
+#[test]
+fn columns_of_schedulers_are_read_too() {
+    let table = "task,user,type,submit_time,run_time,cores,mem (GB),depends_on,deadline\n\
+                 a,ann,web,0,1m,2,4,-,90\nb,bob,batch,1.5,2h,1,,\"a, c\",n/a\nc,ann,web,2,3,1,8,a,\n";
+    let tasks = table::read(table).unwrap().tasks;
+    let first = &tasks[0];
+    assert_eq!((first.tenant.as_deref(), first.class.as_deref(), first.cpu), (Some("ann"), Some("web"), Some(2.0)));
+    assert_eq!((first.memory, first.deadline, first.after.len()), (Some(4_096.0), Some(Duration::from_secs(90)), 0));
+    assert_eq!(
+        (tasks[1].arrival, tasks[1].work, tasks[1].deadline),
+        (Time(1_500_000), Duration::from_secs(7_200), None)
+    );
+    assert_eq!(tasks[1].after, ["a", "c"]);
+    let numbered = table::read("id,name,burst,predecessors\n1,cut,3,\n2,sew,4,1\n").unwrap().tasks;
+    assert_eq!(numbered[1].after, ["cut"]);
+}
+
+#[test]
+fn a_table_of_slurm_counts_from_its_first_job() {
+    let table = "JobID|User|Submit|Start|End|Elapsed|NCPUS|ReqMem|State\n\
+                 7|ann|2026-03-01T23:59:50|Unknown|Unknown|00:01:00|2|4G|COMPLETED\n\
+                 8|bob|2026-03-02T00:00:10|Unknown|Unknown|1-00:00:00|1|512M|COMPLETED\n";
+    assert_eq!(read(table).0, ["7 0s 60s", "8 20s 86400s"]);
+    assert_eq!(table::read(table).unwrap().tasks[0].memory, Some(4_096.0));
+}
+
+#[test]
+fn a_table_is_known_by_its_header_whatever_its_file_is_called() {
+    for text in [
+        "Table: jobs\nProcess,AT,BT\nP1,0,5\n",
+        "Process AT BT\nP1 0 5\n",
+        "| pid | arrival | burst |\n|-|-|-|\n| 1 | 0 | 5 |\n",
+    ] {
+        assert_eq!(open("notes.txt", text.as_bytes()).unwrap().scenario.workload[0].tasks.len(), 1, "{text}");
+    }
+    let scenario = b"# each task has an arrival, length\nversion: 1\nnodes: [{}]\n";
+    assert!(open("notes.txt", scenario).is_ok());
+}

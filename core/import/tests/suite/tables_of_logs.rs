@@ -1,0 +1,218 @@
+//! Tables that are more than a list of tasks: what `sacct` prints, logs with dates and Unix times, and periodic task sets.
+
+use switchyard::clock::{Duration, Time};
+use switchyard::import::{Imported, open, table};
+use switchyard::policy::Policy;
+use switchyard::scenario::{Scenario, TaskSpec};
+use switchyard::trace::{EventKind, Trace};
+use switchyard_world::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn imported(text: &str) -> Imported {
+    let imported = open("jobs.txt", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    assert_eq!(Scenario::parse(&imported.scenario.to_yaml()).as_ref(), Ok(&imported.scenario));
+    imported
+}
+
+/// The tasks are these, each `name arrival length` with `xPROCESSORS`, and each of `notes` is part of a note.
+#[track_caller]
+fn reads(text: &str, expected: &str, notes: &[&str]) -> Vec<TaskSpec> {
+    let Imported { mut scenario, ignored } = imported(text);
+    let shown = |task: &TaskSpec| {
+        let cpu = task.cpu.map_or(String::new(), |cpu| format!(" x{cpu}"));
+        format!("{} {} {}{cpu}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work)
+    };
+    let tasks = scenario.workload.swap_remove(0).tasks;
+    assert_eq!(tasks.iter().map(shown).collect::<Vec<_>>().join(", "), expected, "\n{text}");
+    for note in notes {
+        assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:#?}");
+    }
+    tasks
+}
+
+#[track_caller]
+fn refused(text: &str, expected: &str) {
+    let error = open("jobs.txt", text.as_bytes()).unwrap_err().to_string();
+    assert!(error.contains(expected), "{error}");
+}
+
+/// When the tasks of a run arrive, and when they start, in seconds.
+fn times(scenario: &Scenario) -> (Vec<f64>, Vec<f64>) {
+    let (mut world, mut trace) = (World::new(scenario).unwrap(), Trace::new(1_000));
+    world.run(Time::NEVER, &mut trace);
+    let of = |is: fn(&EventKind) -> bool| {
+        trace.iter().filter(|event| is(&event.kind)).map(|event| event.at.as_secs_f64()).collect()
+    };
+    (of(|kind| matches!(kind, EventKind::TaskArrived { .. })), of(|kind| matches!(kind, EventKind::TaskStarted { .. })))
+}
+
+#[test]
+fn steps_are_no_jobs() {
+    let ids = "5 5.batch 5.extern 5.0 6_1 6_1.batch 6_1.12 7+0 7+0.0 7+1 7+1.interactive 8.3";
+    let rows: String = ids.split(' ').map(|id| format!("{id}|00:01:00|2|\n")).collect();
+    let jobs = "5 0s 60s x2, 6_1 0s 60s x2, 7+0 0s 60s x2, 7+1 0s 60s x2, 8.3 0s 60s x2";
+    let notes = ["7 rows are steps", "2 of 5 jobs are components", "1 of 5 jobs are steps whose job has no row"];
+    reads(&format!("JobID|Elapsed|NCPUS|\n{rows}"), jobs, &notes);
+    // A step has no user, and its row begins with a bar.
+    reads("User|JobID|Elapsed\nann|5|00:01:00\n|5.batch|00:01:00\n", "5 0s 60s", &["1 rows are steps"]);
+    reads("JobName|Elapsed|NCPUS\nfit|00:01:00|1\nbatch|00:01:00|1\n", "fit 0s 60s x1", &["1 rows are steps"]);
+    reads("id,arrival,length\n1,0,5\n1.1,0,3\n", "1 0s 5s, 1.1 0s 3s", &[]);
+}
+
+#[test]
+fn columns_of_fixed_width_have_empty_cells_and_cut_ones() {
+    let text = "\
+JobID             User              Submit    Elapsed      State  Timelimit  AllocCPUS 
+------------ --------- ------------------- ---------- ---------- ---------- ---------- 
+12345678_10        ann 2026-03-01T10:00:00   00:02:00 CANCELLED+ Partition+          4 
+12345678_10+           2026-03-01T10:00:07   00:02:01  CANCELLED                     4 
+12345679           bob 2026-03-01T10:00:30 1-00:00:00    TIMEOUT 1-00:00:00         1K 
+12345679.ba+           2026-03-01T10:01:00 1-00:00:00  CANCELLED                    64 
+";
+    let tasks = reads(text, "12345678_10 0s 120s x4, 12345679 30s 86400s x1024", &["2 rows are steps"]);
+    assert_eq!((tasks[0].estimate, tasks[1].estimate), (None, Some(Duration::from_secs(86_400))));
+    let by_default = "JobID  AllocCPUS      State\n----- ---------- ----------\n7              4  COMPLETED\n";
+    refused(by_default, "sacct prints it with --format=");
+}
+
+#[test]
+fn jobs_that_never_started_are_left_out() {
+    let text = "JobID|Submit|Start|End|Elapsed|AllocCPUS|Timelimit|State
+1|2026-03-01T09:00:00|None|2026-03-01T09:30:00|00:00:00|0|UNLIMITED|CANCELLED by 1001
+2|2026-03-01T10:00:00|2026-03-01T10:00:00|Unknown|05:00|2|Partition_Limit|RUNNING
+3_[1-9%2]|2026-03-01T10:00:00|Unknown|Unknown|00:00:00|1|INVALID|PENDING
+4|2026-03-01T10:00:10|2026-03-01T10:00:10|2026-03-01T10:00:30|INVALID|1|00:00:00|CANCELLED by 0
+5|2026-03-01T10:00:20|2026-03-01T10:00:20|2026-03-01T10:00:20|00:00:00|1|10:00|FAILED
+";
+    let notes = ["2 of 5 jobs are left out: they never started", "1 of 5 jobs were still running", "nodes.0.cpu = 2"];
+    reads(text, "2 0s 300s x2, 4 10s 20s x1, 5 20s 0s x1", &notes);
+    refused("JobID|Elapsed|State\n1|00:00:00|PENDING\n", "no job of this file can be run");
+}
+
+#[test]
+fn resources_are_read_as_slurm_means_them() {
+    let memory = |tasks: Vec<TaskSpec>| tasks.iter().map(|task| task.memory).collect::<Vec<_>>();
+    let text = "JobID|Elapsed|NCPUS|NNodes|ReqMem\n1|00:00:09|8|2|4Gn\n2|00:00:09|4|1|4000Mc\n3|00:00:09|1|1|0?\n";
+    assert_eq!(memory(reads(text, "1 0s 9s x8, 2 0s 9s x4, 3 0s 9s x1", &[])), [Some(8_192.0), Some(16_000.0), None]);
+    let listed = "JobID|Elapsed|AllocTRES\n1|00:00:09|billing=6,cpu=6,mem=2G,node=1\n";
+    assert_eq!(memory(reads(listed, "1 0s 9s x6", &[])), [Some(2_048.0)]);
+    let vast = "JobID|Elapsed|NNodes|ReqMem\n1|00:00:09|64|256Gn\n";
+    assert_eq!(memory(reads(vast, "1 0s 9s x64", &["memory is left out", "as many as \"NNodes\" says"])), [None]);
+    reads("JobID|CPUTime|Elapsed|ReqCPUS|AllocCPUS\n1|00:00:40|00:00:10|3|4\n", "1 0s 10s x4", &[]);
+    reads("JobID|CPUTime|NCPUS\n1|00:00:40|4\n", "1 0s 10s x4", &["divided by its processors"]);
+    let text = "JobID|ElapsedRaw|TimelimitRaw|Priority\n1|5|2|17\n2|5|2|4294901759\n";
+    let tasks = reads(text, "1 0s 5s, 2 0s 5s", &["largest priority"]);
+    assert_eq!((tasks[0].priority, tasks[1].priority), (Some(1), Some(0)));
+    assert_eq!(tasks[0].estimate, Some(Duration::from_secs(120)));
+    reads("job,runtime,Number of Processors\na,5,3\nb,5,500m\n", "a 0s 5s x3, b 0s 5s x0.5", &[]);
+    reads("JobID;Elapsed;NCPUS\n1;00:00:09;1.024\n", "1 0s 9s x1024", &[]);
+    reads("job,walltime,ncpus\n\"a\nb\",0:00:09,2\n", "a b 0s 9s x2", &[]);
+    reads("job,runtime,nodes\na,5,n[01-04]\n", "a 0s 5s", &["the column \"nodes\" is not used"]);
+}
+
+#[test]
+fn a_length_is_the_time_from_start_to_end() {
+    let notes = ["from \"started_at\" to \"finished_at\"", "1 of 3 jobs are left out: their submit time or run time"];
+    reads("job,queued_at,started_at,finished_at\na,0,2,7\nb,1,7,8\nc,2,8,\n", "a 0s 5s, b 1s 1s", &notes);
+    reads("task,start,end\na,23:50,0:10\nb,0:20,0:21\n", "a 0s 1200s, b 1800s 60s", &["pass midnight"]);
+    reads("task,arrival,burst,start,finish\na,0,3,1,9\n", "a 0s 3s", &["\"finish\" is not used: the run computes it"]);
+    refused("task,start,end\na,5,3\n", "line 2, column 3, end: this end is before its start");
+}
+
+#[test]
+fn arrivals_count_from_the_first_in_every_calendar() {
+    for (first, second) in [
+        ("1700000000", "1700000060"),
+        ("1.7e9", "1700000060.0"),
+        ("1700000000123", "1700000060123"),
+        ("1700000000123456", "1700000060123456"),
+        ("1700000000123456000", "1700000060123456000"),
+        ("8:00", "8:01"),
+        ("11:59 AM", "12:00 PM"),
+        ("08:00:00", "08:01:00"),
+        ("2026-03-01T23:59:00Z", "2026-03-02T01:00:00+01:00"),
+        ("2026/03/01 23:59", "2026/03/02 0:00"),
+        ("31/01/2026 23:59", "01/02/2026 00:00"),
+        ("1/31/26 11:59 PM", "2/1/26 12:00 AM"),
+        ("3/1/2026 10:00", "3/1/2026 10:01"),
+        ("01.03.2026 23:59", "02.03.2026 00:00"),
+        ("28 Feb 2026 23:59", "1-Mar-2026 00:00"),
+    ] {
+        let text = format!("job,Time of Arrival,duration\na,{first},5\nb,{second},5\n");
+        reads(&text, "a 0s 5s, b 60s 5s", &["they count from the first one"]);
+    }
+    reads("JobID,Submit,Elapsed\n1,46000.5,0:00:05\n2,46000.50069,0:00:05\n", "1 0s 5s, 2 60s 5s", &["dates"]);
+    reads("job,arrival,length\na,86400,5\nb,0:00:30,5\n", "a 86400s 5s, b 30s 5s", &[]);
+    refused(
+        "job,arrival,length\na,3/1/2026,5\nb,3/2/2026,5\n",
+        "\"3/1/2026\" may begin with the day or with the month",
+    );
+}
+
+#[test]
+fn a_unit_may_be_said_in_several_ways() {
+    reads("job,arrival,burst\na,8:00,1:30\n", "a 0s 5400s", &["\"8:00\" is read as hours and minutes"]);
+    reads("job,arrival,burst\na,8:00,90\n", "a 0s 90s", &["the numbers of \"burst\" are seconds"]);
+    reads("作业,提交时间,运行时间（分钟）\na,8:00,90\n", "a 0s 5400s", &[]);
+    reads("job,arrival,burst\na,0,1:30\n", "a 0s 90s", &[]);
+    reads("job,burst (mm:ss)\na,1:30\n", "a 0s 90s", &[]);
+    reads("job,arrival,burst\n,s,ms\na,1,250\n", "a 1s 250ms", &[]);
+    reads("job,burst (ns)\na,3000000000000\n", "a 0s 3000s", &[]);
+    refused("job,burst\na,3000000000000\n", "\"3000000000000\" is too large: a time is at most 9000000000 s");
+}
+
+#[test]
+fn an_absolute_deadline_counts_from_the_start() {
+    for text in [
+        "Job,Arrival,Burst,Absolute Deadline\na,4,1,10\n",
+        "Job Time of Arrival Burst Absolute Deadline\na 4 1 10\n",
+        "Job,Arrival,Burst,Deadline (absolute)\na,4,1,10\n",
+        "Job,Arrival,Burst,Deadline (D)\na,4,1,6\n",
+        "Job,Arrival,Burst,Deadline\na,1700000004,1,1700000010\n",
+        "Job,Arrival,Burst,Deadline\na,2026-03-01 10:00:04,1,2026-03-01 10:00:10\n",
+        "Job,Arrival,Burst,Deadline\na,10:00:04,1,10:00:10\n",
+    ] {
+        assert_eq!(table::read(text).unwrap().tasks[0].deadline, Some(Duration::from_secs(6)), "{text}");
+    }
+    reads("Job,Arrival,Burst,Deadline\na,4,1,10\n", "a 4s 1s", &["a deadline counts from the arrival"]);
+    refused("Job,Arrival,Burst,Absolute Deadline\na,4,1,3\n", "column 4, deadline: this deadline is not after");
+}
+
+#[test]
+fn backfilling_plans_with_time_limits() {
+    let text = "job,submit,runtime,timelimit,cpus\na,0,10,10,1\nb,1,5,5,2\nc,2,3,20,1\n";
+    let mut scenario = imported(text).scenario;
+    scenario.policies.queue = Policy::new("easy").unwrap();
+    assert_eq!(times(&scenario).1, [0.0, 10.0, 15.0]);
+}
+
+#[test]
+fn periodic_tasks_recur_for_a_hyperperiod() {
+    for text in
+        ["Task,WCET,Period\na,1,4\nb,2,6\n", "Task  C  T\na  1  4\nb  2  6\n", "Task,AT,BT,Period\na,0,1,4\nb,0,2,6\n"]
+    {
+        let scenario = imported(text).scenario;
+        assert_eq!(times(&scenario).0, [0.0, 0.0, 4.0, 6.0, 8.0, 12.0, 12.0], "{text}");
+        assert_eq!(scenario.classes(), ["a", "b"]);
+        assert_eq!(scenario.workload[2].deadline, Some(Duration::from_secs(6)));
+    }
+    let phased = imported("Task,Phase,Period,Execution Time,Deadline\na,1,4,1,3\n").scenario;
+    assert_eq!((times(&phased).0, phased.workload[1].deadline), (vec![1.0, 5.0, 9.0], Some(Duration::from_secs(3))));
+    reads("Task,WCET,Period\na,0.1,1.000003\nb,0.1,1.000033\n", "a 0s 100ms, b 0s 100ms", &["too long to run"]);
+    reads("Task,Arrival,WCET,Period\na,2,1,4\n", "a 2s 1s", &["each row runs once"]);
+}
+
+#[test]
+fn rows_without_a_header_are_told_so_in_any_file() {
+    for text in ["A 0 5\nB 2 3\n", "A,0,5\n", "7|2026-03-01T10:00:00|00:30:00\n8|2026-03-01T10:05:00|00:10:00\n"] {
+        refused(text, "the header row is missing");
+    }
+}
+
+#[test]
+fn an_arrow_to_itself_is_left_out_and_a_cycle_names_its_task() {
+    let text = "digraph { a -> b; b -> b }";
+    assert_eq!(reads(text, "a 0s 1s, b 0s 1s", &["to itself are left out: 1, the first at \"b\""])[1].after, ["a"]);
+    refused("digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
+}

@@ -1,0 +1,56 @@
+//! The laboratory: small systems whose promises are checked, and searches for the run that breaks one.
+//!
+//! ```
+//! # use switchyard_laboratory as switchyard;
+//! use switchyard::lab::Subject;
+//!
+//! let subject = Subject::open("{version: 1, schedule: {control: {paxos: {mistake: own_value}}}}").unwrap();
+//! let catch = subject.hunt("a promise is broken", 0..1_000, &mut |_| true).unwrap().unwrap();
+//! let again = Subject::open(&catch.link).unwrap().recording().unwrap().unwrap();
+//! assert!(again.broken.is_some());
+//! ```
+//!
+//! `README.md` beside these modules is the manual. In the order of import:
+//!
+//! | module | what it is |
+//! | --- | --- |
+//! | `promise`, `condition` | what can be broken; what a search looks for |
+//! | `report` | what searches give |
+//! | `shrink` | a shorter list that still does it |
+//! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
+//! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
+//! | `model` | two-phase commit and Paxos as the textbooks have them |
+//! | [`store`] | a replicated store with clients, locks and recipes, in time |
+//! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
+//! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
+//! | `subject` | any of it behind one set of questions |
+
+mod promise;
+mod condition;
+mod report;
+mod shrink;
+pub mod storm;
+mod script;
+mod replicas;
+mod walk;
+mod schedule;
+mod model;
+pub mod store;
+pub mod threat;
+mod experiment;
+mod builtin;
+mod subject;
+
+pub use builtin::{Builtin, Group, builtins};
+pub use experiment::Experiment;
+pub use model::Textbook;
+pub use replicas::Step;
+pub use report::{About, Catch, Exploration, Outcome};
+pub use schedule::Schedule;
+pub use subject::Subject;
+pub use switchyard_explore::{Limits, Progress};
+
+/// Why there are no futures to sample.
+fn never(condition: &str) -> String {
+    format!("{:?} does not happen in this run: hunt for one in which it does", crate::hint::short(condition))
+}

@@ -1,0 +1,148 @@
+//! Tables of jobs on one processor: what textbooks print, and what a link carries.
+
+use switchyard::clock::{Duration, Time};
+use switchyard::jobs::table::{self, Column, Fault};
+use switchyard::jobs::{Discipline, Job, Plan, Rules};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// Name, arrival, burst, priority.
+fn jobs(rows: &[(&str, u64, u64, Option<i32>)]) -> Vec<Job> {
+    let job = |&(name, arrival, burst, priority): &(&str, u64, u64, Option<i32>)| Job {
+        name: name.to_owned(),
+        arrival: Time(arrival * 1_000_000),
+        burst: Duration::from_secs(burst),
+        priority,
+        deadline: None,
+    };
+    rows.iter().map(job).collect()
+}
+
+fn five() -> Vec<Job> {
+    jobs(&[
+        ("P1", 0, 8, Some(3)),
+        ("P2", 1, 4, Some(1)),
+        ("P3", 2, 9, Some(4)),
+        ("P4", 3, 5, Some(2)),
+        ("P5", 4, 2, Some(5)),
+    ])
+}
+
+/// Average waiting, turnaround and response time.
+fn means(plan: &Plan) -> [f64; 3] {
+    let schedule = plan.schedule().ok().flatten().expect("these jobs end soon");
+    [schedule.mean(|job| job.waiting), schedule.mean(|job| job.turnaround), schedule.mean(|job| job.response)]
+}
+
+#[test]
+fn five_jobs_wait_as_long_as_by_hand() {
+    let rules = Rules { quantum: Duration::from_secs(3), ..Rules::default() };
+    let by = |discipline, rules| means(&Plan { jobs: five(), discipline, rules });
+    assert_eq!(by(Discipline::Fcfs, rules), [11.4, 17.0, 11.4]);
+    assert_eq!(by(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
+    assert_eq!(by(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
+    assert_eq!(by(Discipline::RoundRobin, rules), [14.6, 20.2, 4.6]);
+    assert_eq!(by(Discipline::RoundRobin, Rules { arrival_first: false, ..rules })[2], 5.2);
+    assert_eq!(by(Discipline::Priority, rules), [10.6, 16.2, 10.6]);
+    // The largest number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8, 16 and 23.
+    assert_eq!(by(Discipline::Priority, Rules { larger_first: true, ..rules })[0], 10.2);
+}
+
+#[test]
+fn the_bars_are_the_gantt_chart_of_the_book() {
+    let plan = Plan { jobs: five(), discipline: Discipline::Srtf, rules: Rules::default() };
+    let schedule = plan.schedule().unwrap().unwrap();
+    let bars: Vec<_> =
+        schedule.bars.iter().map(|bar| (bar.job + 1, bar.start.0 / 1_000_000, bar.end.0 / 1_000_000)).collect();
+    assert_eq!(bars, [(1, 0, 1), (2, 1, 5), (5, 5, 7), (4, 7, 12), (1, 12, 19), (3, 19, 28)]);
+}
+
+#[test]
+fn rows_keep_their_places_whatever_arrives_first() {
+    let plan =
+        Plan { jobs: jobs(&[("late", 5, 1, None), ("early", 0, 3, None), ("twin", 0, 2, None)]), ..Plan::default() };
+    let schedule = plan.schedule().unwrap().unwrap();
+    let ends: Vec<_> = schedule.times.iter().map(|times| times.end.0 / 1_000_000).collect();
+    assert_eq!(ends, [6, 3, 5]);
+}
+
+#[test]
+fn a_scenario_carries_its_jobs() {
+    for discipline in Discipline::ALL {
+        for larger_first in [false, true] {
+            let rules = Rules { quantum: Duration::from_secs(3), arrival_first: false, larger_first };
+            let mut jobs = five();
+            jobs[1].priority = None;
+            jobs[2].deadline = Some(Time(20_000_000));
+            let plan = Plan { jobs, discipline, rules };
+            let scenario = plan.scenario();
+            assert_eq!(scenario.check(), Ok(()), "{discipline:?}");
+            assert_eq!(Plan::of(&scenario, rules).as_ref(), Some(&plan), "{discipline:?}");
+        }
+    }
+    let other = switchyard::builtin::scenario("convoy-fcfs").unwrap();
+    assert_eq!(Plan::of(&other, Rules::default()), None);
+}
+
+/// The cells of pasted rows, joined.
+fn pasted(text: &str) -> Vec<String> {
+    table::pasted(text).iter().map(|row| row.join(" ").trim_end().to_owned()).collect()
+}
+
+#[test]
+fn tables_are_pasted_as_people_have_them() {
+    let plain = ["P1 0 8", "P2 1 4"];
+    for text in [
+        "P1 0 8, P2 1 4",
+        "P1 0 8; P2 1 4",
+        "P1\t0\t8\r\nP2\t1\t4\r\n",
+        "P1,0,8\nP2,1,4",
+        "P1;0;8\n\nP2;1;4",
+        "Process\tArrival Time\tBurst Time\nP1\t0\t8\nP2\t1\t4",
+        "BT,PID,AT\n8,P1,0\n4,P2,1",
+        "| Process | Arrival | Burst |\n|---|---:|---:|\n| P1 | 0 | 8 |\n| P2 | 1 | 4 |",
+    ] {
+        assert_eq!(pasted(text), plain, "{text:?}");
+    }
+    assert_eq!(pasted("0 8\n1 4"), [" 0 8", " 1 4"]);
+    assert_eq!(pasted("P1 0 8 3 20"), ["P1 0 8 3 20"]);
+    assert_eq!(pasted("\n  \n"), [""; 0]);
+}
+
+#[test]
+fn a_cell_that_makes_no_sense_is_named_and_the_rest_runs() {
+    let row = |cells: [&str; 5]| cells.map(str::to_owned);
+    let rows = [
+        row(["", "0", "2,5", "2.0", ""]),
+        row(["b", "soon", "1", "high", "0"]),
+        row(["c", "1", "0", "", ""]),
+        row(["", "", "", "", ""]),
+    ];
+    let table::Reading { jobs, faults } = table::read(&rows);
+    let names: Vec<_> =
+        jobs.iter().map(|(place, job)| (*place, job.name.as_str(), job.burst.0, job.priority)).collect();
+    assert_eq!(names, [(0, "P1", 2_500_000, Some(2)), (1, "b", 1_000_000, None)]);
+    let expected = [
+        (1, Column::Arrival, Fault::NoNumber),
+        (1, Column::Priority, Fault::NotWhole),
+        (1, Column::Deadline, Fault::TooEarly),
+        (2, Column::Burst, Fault::NoBurst),
+    ];
+    assert_eq!(faults, expected);
+}
+
+#[test]
+fn rules_fit_into_a_links_words() {
+    for rules in [Rules::default(), Rules { quantum: Duration(2_500_000), arrival_first: false, larger_first: true }] {
+        let text = table::rules_text(&rules);
+        assert!(text.len() < 64);
+        assert_eq!(table::rules_of(&text), rules);
+    }
+    assert_eq!(table::rules_of("-1;?"), Rules::default());
+}
+
+#[test]
+fn a_tiny_quantum_is_given_up() {
+    let rules = Rules { quantum: Duration(1), ..Rules::default() };
+    assert_eq!(Plan { jobs: five(), discipline: Discipline::RoundRobin, rules }.schedule(), Ok(None));
+}

@@ -1,0 +1,65 @@
+//! The generic cell rate algorithm of ITU-T I.371: a token bucket with one number of state.
+//!
+//! An attempt passes if it is at most `tolerance` before the theoretical arrival time, which then moves on by `interval`. That is
+//! a bucket of 1 + `tolerance` / `interval` tokens. A refused attempt moves nothing.
+
+use super::{Admitter, Arrival, unless};
+use crate::clock::{Duration, Time};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param, Values};
+
+pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
+    key: "gcra",
+    name: "Generic cell rate algorithm",
+    summary: "Refuses what comes too far ahead of an even schedule: decides as a token bucket does, and keeps only one time.",
+    source: "ITU-T I.371",
+    measure: Measure::Time,
+    params: &[
+        Param::millis("interval", 0, 10, "The gap between attempts in the long run."),
+        Param::millis("tolerance", 0, 0, "How far ahead of the schedule an attempt may be."),
+    ],
+    build: |values| Box::new(Gcra::new(values)),
+};
+
+#[derive(Clone)]
+pub struct Gcra {
+    interval: Duration,
+    tolerance: Duration,
+    pub theoretical: Time,
+}
+
+impl Gcra {
+    pub fn new(values: &Values) -> Self {
+        Self { interval: values.duration(0), tolerance: values.duration(1), theoretical: Time::ZERO }
+    }
+
+    /// By how much an arrival is too early; it passes if that is zero.
+    pub fn arrive(&mut self, now: Time) -> Duration {
+        let early = self.theoretical.since(now + self.tolerance);
+        if early.is_zero() {
+            self.theoretical = self.theoretical.max(now) + self.interval;
+        }
+        early
+    }
+}
+
+impl Admitter for Gcra {
+    fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
+        unless(!self.arrive(arrival.now).is_zero(), Failure::RateLimited)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::admit::admitted;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_decides_as_a_token_bucket() {
+        let arrivals: Vec<_> = (0..300).map(|step| (step * step / 4, 0, 0)).collect();
+        let decided = admitted("gcra: {interval: 100ms, tolerance: 200ms}", &arrivals);
+        assert!(decided.starts_with("+++-"));
+        assert_eq!(decided, admitted("token_bucket: {rate: 10, burst: 3}", &arrivals));
+    }
+}

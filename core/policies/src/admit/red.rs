@@ -1,0 +1,69 @@
+//! Random early detection: the longer the average queue, the more arrivals are refused.
+//!
+//! Floyd and Jacobson (1993). Between `min` and `max` the chance p rises to `max_p`, and is raised to p / (1 − count × p) with the
+//! count of arrivals since the last drop, which spaces drops evenly. The paper's decay during idle time is left out.
+
+use super::{Admitter, Arrival, unless};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param, Values};
+
+pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
+    key: "red",
+    name: "Random early detection",
+    summary: "Refuses a growing share of arrivals as the average queue grows: short bursts pass, lasting overload does not.",
+    source: "Floyd, Jacobson: Random Early Detection Gateways for Congestion Avoidance (1993)",
+    measure: Measure::Ratio,
+    params: &[
+        Param::real("weight", 0.0, 1.0, 0.002, "How much the present length counts in the average."),
+        Param::real("min", 0.0, 1e9, 5.0, "Below this average nothing is refused."),
+        Param::real("max", 0.0, 1e9, 15.0, "From this average on everything is refused."),
+        Param::real("max_p", 0.0, 1.0, 0.02, "The chance of a refusal just below `max`."),
+    ],
+    build: |values| Box::new(Red::new(values)),
+};
+
+#[derive(Clone)]
+pub struct Red {
+    weight: f64,
+    max_p: f64,
+    count: f64,
+    /// Where chance decides.
+    pub band: std::ops::Range<f64>,
+    pub average: f64,
+}
+
+impl Red {
+    pub fn new(values: &Values) -> Self {
+        let [weight, min, max, max_p] = [0, 1, 2, 3].map(|place| values.real(place));
+        Self { weight, max_p, count: -1.0, band: min..max, average: 0.0 }
+    }
+}
+
+impl Admitter for Red {
+    fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
+        self.average += self.weight * (f64::from(arrival.queue) - self.average);
+        if self.average < self.band.start {
+            self.count = -1.0;
+            return Ok(0.0);
+        }
+        self.count += 1.0;
+        let p = self.max_p * (self.average - self.band.start) / (self.band.end - self.band.start);
+        let drops = self.average >= self.band.end || self.count * p >= 1.0 || arrival.draw < p / (1.0 - self.count * p);
+        if drops {
+            self.count = 0.0;
+        }
+        unless(drops, Failure::Shed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::admit::admitted;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_count_spaces_drops_evenly() {
+        assert_eq!(admitted("red: {weight: 1, max_p: 0.5}", &[(0, 10, 0); 10]), "+++-++-++-");
+    }
+}

@@ -1,0 +1,64 @@
+//! Token bucket: tokens come at `rate` into a bucket that holds `burst`, and an attempt takes one.
+//!
+//! Tanenbaum and Wetherall, *Computer Networks*, section 5.4. The bucket starts full. A refused attempt takes nothing, and a
+//! token that is complete at this very moment counts.
+
+use super::{Admitter, Arrival, RATE, unless};
+use crate::clock::Time;
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param, Values};
+
+pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
+    key: "token_bucket",
+    name: "Token bucket",
+    summary: "Admits a steady rate and a burst on top of it, and refuses the rest: quiet times are saved up, to the size of the bucket.",
+    source: "Tanenbaum, Wetherall: Computer Networks, section 5.4",
+    measure: Measure::Count,
+    params: &[RATE, Param::real("burst", 0.0, 1e9, 10.0, "Tokens that the bucket holds.")],
+    build: |values| Box::new(Bucket::new(values)),
+};
+
+#[derive(Clone)]
+pub struct Bucket {
+    rate: f64,
+    burst: f64,
+    filled: Time,
+    pub tokens: f64,
+}
+
+impl Bucket {
+    pub fn new(values: &Values) -> Self {
+        Self { rate: values.real(0), burst: values.real(1), filled: Time::ZERO, tokens: values.real(1) }
+    }
+
+    /// Takes `cost` tokens, or says in how many microseconds they are there, if ever.
+    pub fn take(&mut self, now: Time, cost: f64) -> Result<(), Option<f64>> {
+        self.tokens = self.burst.min(self.tokens + now.since(self.filled).0 as f64 * self.rate / 1e6);
+        self.filled = now;
+        // Ten tenths of a token add up to a little less than one.
+        if self.tokens + 1e-9 < cost {
+            return Err((cost <= self.burst).then(|| (cost - self.tokens) * 1e6 / self.rate));
+        }
+        self.tokens = (self.tokens - cost).max(0.0);
+        Ok(())
+    }
+}
+
+impl Admitter for Bucket {
+    fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
+        unless(self.take(arrival.now, 1.0).is_err(), Failure::RateLimited)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::admit::admitted;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn ten_tenths_are_a_token() {
+        let arrivals: Vec<_> = (0..=10).map(|step| (step * 10, 0, 0)).collect();
+        assert_eq!(admitted("token_bucket: {rate: 10, burst: 1}", &arrivals), "+---------+");
+    }
+}

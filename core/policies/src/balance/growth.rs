@@ -1,0 +1,65 @@
+//! What a balancer's decision costs while the tasks that it gave out wait at their nodes: see [`switchyard_support::growth`].
+
+use super::drive::{nodes, request};
+use super::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
+use crate::clock::{Duration, Time};
+use crate::ids::{NodeId, TaskId};
+use crate::policy::Family;
+use crate::rng::Rng;
+use std::collections::VecDeque;
+use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
+
+const TURNS: u64 = 200;
+
+struct Busy {
+    balancer: Box<dyn Balancer>,
+    nodes: Vec<NodeState>,
+    given: VecDeque<(NodeId, TaskId)>,
+    rng: Rng,
+    next: u32,
+}
+
+impl Busy {
+    fn now(&self) -> Time {
+        Time(u64::from(self.next) * 1_000)
+    }
+
+    fn arrive(&mut self) {
+        let (task, now) = (TaskId(self.next), self.now());
+        self.next += 1;
+        let mut cx =
+            Context { now, rng: &mut self.rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
+        let request = Request { task, key: Key::Task(task), ..request(1_000) };
+        let node = self.balancer.pick(&mut cx, &request, &self.nodes).expect("all nodes are eligible");
+        self.nodes[node.index()].active += 1;
+        self.given.push_back((node, task));
+    }
+
+    /// The oldest task ends, and another arrives.
+    fn turn(&mut self) {
+        let (node, task) = self.given.pop_front().expect("tasks wait");
+        self.nodes[node.index()].active -= 1;
+        self.balancer.finished(self.now(), node, task, Some(Duration::SECOND));
+        self.arrive();
+    }
+}
+
+#[test]
+fn decides() {
+    for entry in Balance::TABLE {
+        let balancer = BalancePolicy::new(entry.key).expect("it is in the table").build();
+        let (nodes, rng) = (nodes(&[1, 2, 3]), Rng::stream(1, "growth"));
+        let mut busy = Busy { balancer, nodes, given: VecDeque::new(), rng, next: 0 };
+        for &size in sizes() {
+            (busy.given.len()..size as usize).for_each(|_| busy.arrive());
+            counted(TURNS, &mut || busy.turn());
+            assert_eq!(busy.nodes.iter().map(|node| node.active).sum::<u32>(), size, "{}", entry.key);
+        }
+    }
+}
+
+#[test]
+fn no_cost_bends_upwards() {
+    let rows: Vec<_> = Balance::TABLE.iter().map(|entry| Row { policy: entry.key.to_owned(), window: 1 }).collect();
+    assert_no_bend("balance", &rows, TURNS);
+}

@@ -1,0 +1,177 @@
+//! Failure detectors: how the control plane comes to believe that a worker is down.
+//!
+//! A [`Monitor`] judges one worker by its heartbeats; a new leader starts with fresh ones. In a [`Membership`] protocol the workers
+//! watch each other, and the control plane is member [`OBSERVER`], whose table decides. Consensus protocols keep their own timers.
+
+mod fixed_timeout;
+#[doc(hidden)]
+pub mod phi_accrual;
+mod chen;
+#[doc(hidden)]
+pub mod swim;
+#[doc(hidden)]
+pub mod gossip;
+
+use crate::clock::{Duration, Time};
+use crate::policy::{Entry, Family, Param, Policy};
+use crate::rng::Rng;
+use dyn_clone::DynClone;
+
+/// A failure detector.
+#[derive(Clone)]
+pub struct Detector {
+    /// The time between two heartbeats, or the protocol's period.
+    pub period: Duration,
+    /// Who watches.
+    pub method: Method,
+}
+
+/// Who watches a worker.
+#[derive(Clone)]
+pub enum Method {
+    /// The leader, with a copy of this for each worker.
+    Heartbeats(Box<dyn Monitor>),
+    /// The other workers.
+    Peers(Box<dyn Membership>),
+}
+
+/// Judges one node by its heartbeats.
+pub trait Monitor: DynClone + Send {
+    /// A heartbeat arrives that left at `sent` of the sender's clock; false when it is ignored.
+    fn on_heartbeat(&mut self, sent: Time, now: Time) -> bool;
+
+    /// The microsecond from which the node is suspected, unless a heartbeat comes.
+    fn deadline(&self) -> f64;
+
+    /// How sure it is that the node is down: 1 at the deadline.
+    fn suspicion(&self, now: Time) -> f64;
+}
+
+/// The member that stands for the control plane; worker i is member i + 1.
+pub const OBSERVER: usize = 0;
+
+/// The most workers of a membership protocol: tables grow with the square of it.
+pub const PEERS_MAX: usize = 1_000;
+
+/// What members tell each other. Numbers mean what the protocol says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    /// What it is for.
+    pub kind: Kind,
+    /// The member whose probe it belongs to.
+    pub origin: usize,
+    /// The member that is probed.
+    pub target: usize,
+    /// What the sender knows of some members.
+    pub news: Vec<(usize, u64)>,
+}
+
+/// What a message between members is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// Asks for an answer.
+    Ping,
+    /// Asks the receiver to ping the target.
+    PingRequest,
+    /// Answers a ping.
+    Ack,
+    /// Carries a table.
+    Gossip,
+}
+
+/// One step of one member.
+pub struct Context<'a> {
+    /// The present moment.
+    pub now: Time,
+    /// The member that takes the step.
+    pub me: usize,
+    /// How many members there are, two at least.
+    pub members: usize,
+    /// The protocol's chance.
+    pub rng: &'a mut Rng,
+    /// What it sends, with the receivers.
+    pub sends: Vec<(usize, Message)>,
+    /// The member that failed its probe.
+    pub suspects: Option<usize>,
+    /// The incarnation with which it refutes a suspicion of itself.
+    pub refutes: Option<u32>,
+}
+
+impl Context<'_> {
+    /// Another member, each equally likely.
+    fn other(&mut self) -> usize {
+        (self.me + 1 + self.rng.below(self.members as u64 - 1) as usize) % self.members
+    }
+}
+
+/// A protocol with the state of all members. A step touches that of `cx.me` only; the periods of all members are in step.
+pub trait Membership: DynClone + Send {
+    /// A period begins.
+    fn on_period(&mut self, cx: &mut Context);
+
+    /// Half of the period is over.
+    fn on_half(&mut self, _cx: &mut Context) {}
+
+    /// A message arrives.
+    fn on_message(&mut self, cx: &mut Context, from: usize, message: &Message);
+
+    /// How sure the observer is that a member is down: from 1 on it says so.
+    fn suspicion(&self, member: usize, now: Time) -> f64;
+
+    /// The mean number of periods until two live members that have each declared the other down exchange a message.
+    fn periods_to_rejoin(&self) -> u64 {
+        1
+    }
+}
+
+dyn_clone::clone_trait_object!(Monitor);
+dyn_clone::clone_trait_object!(Membership);
+
+/// The family of failure detectors.
+pub struct Detection;
+
+/// A failure detector with its parameters.
+pub type DetectPolicy = Policy<Detection>;
+
+impl Family for Detection {
+    type Object = Detector;
+    const NAME: &'static str = "detect";
+    const TABLE: &'static [Entry<Detector>] =
+        &[fixed_timeout::ENTRY, phi_accrual::ENTRY, chen::ENTRY, swim::ENTRY, gossip::ENTRY];
+}
+
+const HEARTBEAT: Param = Param::millis("heartbeat", 1, 1_000, "How often a worker says that it is alive.");
+const PERIOD: Param = Param::millis("period", 1, 1_000, "How often each member contacts another.");
+const WINDOW: Param = Param::integer("window", 1, 100_000, 1_000, "How many heartbeats are remembered.");
+
+/// The last so many samples in microseconds, with exact sums.
+#[derive(Clone, Default)]
+struct Window {
+    size: usize,
+    samples: std::collections::VecDeque<i64>,
+    sum: i128,
+    squares: i128,
+}
+
+impl Window {
+    fn new(size: u32) -> Self {
+        Self { size: size as usize, ..Self::default() }
+    }
+
+    fn add(&mut self, sample: i64) {
+        let old = if self.samples.len() == self.size { self.samples.pop_front() } else { None };
+        let [old, new] = [old.unwrap_or(0), sample].map(i128::from);
+        self.samples.push_back(sample);
+        self.sum += new - old;
+        self.squares += new * new - old * old;
+    }
+
+    fn mean(&self) -> f64 {
+        self.sum as f64 / self.samples.len().max(1) as f64
+    }
+
+    /// Of the population.
+    fn deviation(&self) -> f64 {
+        (self.squares as f64 / self.samples.len().max(1) as f64 - self.mean() * self.mean()).max(0.0).sqrt()
+    }
+}

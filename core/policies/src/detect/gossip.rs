@@ -1,0 +1,103 @@
+//! Gossip heartbeats, by van Renesse, Minsky and Hayden (1998): each period a member counts up and sends its table to one other.
+//!
+//! The receiver keeps the higher counter of each member. A member whose counter has not risen for `fail` has failed. It is
+//! forgotten only after twice that time, or old news would bring it back.
+
+use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, PERIOD};
+use crate::clock::{Duration, Time};
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<Detector> = Entry {
+    key: "gossip",
+    name: "Gossip heartbeats",
+    summary: "Spreads heartbeat counters from worker to worker: one message a period and no single path to lose, but each message holds the whole table.",
+    source: "van Renesse, Minsky, Hayden: A Gossip-Style Failure Detection Service (1998)",
+    measure: Measure::Duration,
+    params: &[
+        PERIOD,
+        Param::millis(
+            "fail",
+            1,
+            15_000,
+            "How long a counter may stand still: news needs some log n periods to spread.",
+        ),
+    ],
+    build: |values| {
+        let gossip = Gossip { fail: values.duration(1), tables: Vec::new() };
+        Box::new(Detector { period: values.duration(0), method: Method::Peers(Box::new(gossip)) })
+    },
+};
+
+/// A member's counter, and when it last rose by the clock of the table's owner.
+#[derive(Clone, Copy)]
+pub struct Row {
+    pub counter: u64,
+    pub renewed: Time,
+}
+
+impl Row {
+    pub fn merge(&mut self, counter: u64, now: Time, forget: Duration) {
+        if counter > self.counter || now.since(self.renewed) >= forget {
+            *self = Self { counter, renewed: now };
+        }
+    }
+
+    pub fn is_alive(self, now: Time, fail: Duration) -> bool {
+        now.since(self.renewed) < fail
+    }
+}
+
+#[derive(Clone)]
+struct Gossip {
+    fail: Duration,
+    tables: Vec<Vec<Row>>,
+}
+
+impl Gossip {
+    fn table(&mut self, cx: &Context) -> &mut Vec<Row> {
+        self.tables.resize_with(cx.members, Vec::new);
+        self.tables[cx.me].resize(cx.members, Row { counter: 0, renewed: cx.now });
+        &mut self.tables[cx.me]
+    }
+}
+
+impl Membership for Gossip {
+    fn on_period(&mut self, cx: &mut Context) {
+        let (fail, target) = (self.fail, cx.other());
+        let table = self.table(cx);
+        table[cx.me] = Row { counter: table[cx.me].counter + 1, renewed: cx.now };
+        let alive = table.iter().enumerate().filter(|(_, row)| row.is_alive(cx.now, fail));
+        let news = alive.map(|(member, row)| (member, row.counter)).collect();
+        cx.sends.push((target, Message { kind: Kind::Gossip, origin: cx.me, target, news }));
+    }
+
+    fn on_message(&mut self, cx: &mut Context, _from: usize, message: &Message) {
+        let forget = self.fail + self.fail;
+        let table = self.table(cx);
+        for &(member, counter) in message.news.iter().filter(|news| news.0 != cx.me) {
+            table[member].merge(counter, cx.now, forget);
+        }
+    }
+
+    fn suspicion(&self, member: usize, now: Time) -> f64 {
+        let row = self.tables.get(OBSERVER).and_then(|table| table.get(member));
+        row.map_or(0.0, |row| now.since(row.renewed).0 as f64 / self.fail.0 as f64)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn old_news_revives_only_a_forgotten_member() {
+        let mut row = Row { counter: 7, renewed: Time::ZERO };
+        let alive = [19, 20].map(|now| {
+            row.merge(7, Time(now), Duration(20));
+            row.is_alive(Time(now), Duration(10))
+        });
+        assert_eq!(alive, [false, true]);
+    }
+}

@@ -1,0 +1,146 @@
+//! The φ accrual detector of Hayashibara et al. (2004): φ = −log₁₀ of the chance that a heartbeat comes later still.
+//!
+//! Three formulas have this name. The paper takes gaps between heartbeats as normal, Akka approximates that by a logistic curve
+//! that is too steep beyond four deviations, and Cassandra takes them as exponential. The window starts with `heartbeat` ± a
+//! quarter, as Akka's does. Only the paper's records a gap that ended in suspicion; leaving those out narrows the window's
+//! deviation, so the other two err more often than a low threshold says.
+
+use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
+use crate::clock::Time;
+use crate::policy::{Entry, Measure, Param, Values};
+use std::f64::consts::{LN_10, SQRT_2, TAU};
+
+pub(super) const ENTRY: Entry<Detector> = Entry {
+    key: "phi_accrual",
+    name: "Phi accrual",
+    summary: "Learns how regular heartbeats are and gives a worker up when its silence is too unlikely: patient on a shaky network, quick on a calm one.",
+    source: "Hayashibara, Défago, Yared, Katayama: The φ Accrual Failure Detector (2004)",
+    measure: Measure::Ratio,
+    params: &[
+        HEARTBEAT,
+        Param::choice("formula", FORMULAS, "Whose formula gives φ."),
+        Param::real(
+            "threshold",
+            0.1,
+            300.0,
+            8.0,
+            "The φ at which a worker is given up: each step of 1 means a tenth of the false alarms.",
+        ),
+        Param::millis(
+            "pause",
+            0,
+            3_000,
+            "A silence that is accepted on top of the usual gap; Cassandra's formula has none.",
+        ),
+        Param::millis("min_deviation", 0, 100, "The least deviation that gaps are taken to have."),
+        WINDOW,
+    ],
+    build: |values| {
+        Box::new(Detector { period: values.duration(0), method: Method::Heartbeats(Box::new(Accrual::new(values))) })
+    },
+};
+
+pub const FORMULAS: &[&str] = &["akka", "exact_normal", "cassandra"];
+const AKKA: usize = 0;
+const EXACT: usize = 1;
+const CASSANDRA: usize = 2;
+
+/// φ by the formula at this place of [`FORMULAS`]. Akka's overflows to infinity, as it does there.
+pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
+    let y = (silence - mean) / deviation;
+    match formula {
+        AKKA => libm::log10(1.0 + libm::exp(y * (1.5976 + 0.070_566 * y * y))),
+        CASSANDRA => silence / mean / LN_10,
+        _ if y < 35.0 => -libm::log10(libm::erfc(y / SQRT_2) / 2.0),
+        // The tail underflows here: its asymptotic series, in logarithms.
+        _ => (y * y / 2.0 + libm::log(y * TAU.sqrt()) - libm::log1p((3.0 / (y * y) - 1.0) / (y * y))) / LN_10,
+    }
+}
+
+#[derive(Clone)]
+pub struct Accrual {
+    formula: usize,
+    threshold: f64,
+    /// How many deviations above the mean φ reaches the threshold.
+    critical: f64,
+    pause: f64,
+    min_deviation: f64,
+    gaps: Window,
+    last: Option<Time>,
+}
+
+impl Accrual {
+    pub fn new(values: &Values) -> Self {
+        let (first, formula, threshold) = (values.duration(0).0 as i64, values.choice(1), values.real(2));
+        let mut gaps = Window::new(values.count(5));
+        gaps.add(first - first / 4);
+        gaps.add(first + first / 4);
+        let (_, critical) = (0..64).fold((-1.0, 1e3), |(low, high): (f64, f64), _| {
+            let y = f64::midpoint(low, high);
+            if phi(formula, 1.0 + y, 1.0, 1.0) < threshold { (y, high) } else { (low, y) }
+        });
+        Self {
+            formula,
+            threshold,
+            critical,
+            pause: values.micros(3),
+            min_deviation: values.micros(4),
+            gaps,
+            last: None,
+        }
+    }
+
+    pub fn phi(&self, now: Time) -> f64 {
+        let (mean, deviation) = self.expected();
+        self.last.map_or(0.0, |last| phi(self.formula, now.since(last).0 as f64, mean, deviation))
+    }
+
+    /// Mean and deviation of the next gap. Those of an exponential distribution are equal.
+    fn expected(&self) -> (f64, f64) {
+        let mean = self.gaps.mean().max(1.0);
+        match self.formula {
+            CASSANDRA => (mean, mean),
+            _ => (mean + self.pause, self.gaps.deviation().max(self.min_deviation).max(1.0)),
+        }
+    }
+}
+
+impl Monitor for Accrual {
+    fn on_heartbeat(&mut self, _sent: Time, now: Time) -> bool {
+        if let Some(last) = self.last.filter(|_| self.formula == EXACT || (now.0 as f64) < self.deadline()) {
+            self.gaps.add(now.since(last).0 as i64);
+        }
+        self.last = Some(now);
+        true
+    }
+
+    fn deadline(&self) -> f64 {
+        let (mean, deviation) = self.expected();
+        self.last.map_or(f64::MAX, |last| last.0 as f64 + (mean + self.critical * deviation).max(1.0))
+    }
+
+    fn suspicion(&self, now: Time) -> f64 {
+        self.phi(now) / self.threshold
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{
+        clock::Time,
+        detect::{Detection, Method},
+        testing::built,
+    };
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_silence_until_phi_is_8() {
+        for (formula, ms) in [("akka", 1_522.6), ("exact_normal", 1_561.2), ("cassandra", 18_420.68)] {
+            let detector = built::<Detection>(&format!("phi_accrual: {{formula: {formula}, pause: 0, window: 5}}"));
+            let Method::Heartbeats(mut monitor) = detector.method else { panic!("it reads heartbeats") };
+            assert!((0..10).all(|second| monitor.on_heartbeat(Time::ZERO, Time(second * 1_000_000))));
+            assert!((monitor.deadline() / 1e3 - 9_000.0 - ms).abs() < 0.01, "{formula}");
+        }
+    }
+}

@@ -1,0 +1,135 @@
+//! The circuit breaker of gobreaker: it opens after more than `failures` failures in a row.
+//!
+//! After `wait` it is half open: one failure opens it again, `trials` successes close it. Each state, and each `interval` while
+//! closed, starts with counts of zero and ignores calls that were sent before. `ratio` is the other rule of its documentation.
+
+use super::{Call, Circuit, Ended, Gate, Permit};
+use crate::clock::{Duration, Time};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param, Values};
+
+pub(super) const ENTRY: Entry<dyn Gate> = Entry {
+    key: "consecutive_breaker",
+    name: "Breaker on consecutive failures",
+    summary: "Stops calling after several failures in a row: quick when a service is gone, blind when it fails every other call.",
+    source: "gobreaker (Sony)",
+    measure: Measure::Count,
+    params: &[
+        Param::integer("failures", 0, 1_000_000, 5, "More failures in a row than this open it."),
+        Param::millis("wait", 0, 60_000, "How long it stays open."),
+        Param::integer("trials", 1, 100_000, 1, "Calls that pass while it is half open."),
+        Param::millis("interval", 0, 0, "How often the counts are cleared while it is closed; 0 for never."),
+        Param::real(
+            "ratio",
+            0.0,
+            1.0,
+            0.0,
+            "Above 0, this share of failures opens it instead, once it has seen more calls than `failures`.",
+        ),
+    ],
+    build: |values| Box::new(Breaker::new(values)),
+};
+
+#[derive(Clone, Copy, Default)]
+pub struct Counts {
+    pub requests: u32,
+    pub successes: u32,
+    pub failures: u32,
+    pub successes_in_a_row: u32,
+    pub failures_in_a_row: u32,
+}
+
+#[derive(Clone, Default)]
+pub struct Breaker {
+    failures: u32,
+    wait: Duration,
+    trials: u32,
+    interval: Duration,
+    ratio: f64,
+    since: Time,
+    pub state: Circuit,
+    pub counts: Counts,
+}
+
+impl Breaker {
+    pub fn new(values: &Values) -> Self {
+        let (failures, wait, trials) = (values.count(0), values.duration(1), values.count(2));
+        Self { failures, wait, trials, interval: values.duration(3), ratio: values.real(4), ..Self::default() }
+    }
+
+    pub fn advance(&mut self, now: Time) {
+        match self.state {
+            Circuit::Open if now > self.since + self.wait => self.enter(Circuit::HalfOpen, now),
+            Circuit::Closed if !self.interval.is_zero() && now > self.since + self.interval => {
+                self.enter(Circuit::Closed, now)
+            }
+            _ => {}
+        }
+    }
+
+    fn enter(&mut self, state: Circuit, now: Time) {
+        (self.state, self.since, self.counts) = (state, now, Counts::default());
+    }
+
+    fn trips(&self) -> bool {
+        let Counts { requests, failures, failures_in_a_row, .. } = self.counts;
+        match self.ratio > 0.0 {
+            true => requests > self.failures && f64::from(failures) / f64::from(requests) >= self.ratio,
+            false => failures_in_a_row > self.failures,
+        }
+    }
+}
+
+impl Gate for Breaker {
+    fn permit(&mut self, call: &Call) -> Permit {
+        self.advance(call.now);
+        let tried = self.state == Circuit::HalfOpen && self.counts.requests >= self.trials;
+        Permit::unless(self.state == Circuit::Open || tried, Failure::BreakerOpen)
+    }
+
+    fn on_sent(&mut self, _call: &Call) {
+        self.counts.requests += 1;
+    }
+
+    fn on_ended(&mut self, ended: &Ended) {
+        self.advance(ended.now);
+        if ended.sent < self.since || self.state == Circuit::Open {
+            return;
+        }
+        let (counts, is_trial) = (&mut self.counts, self.state == Circuit::HalfOpen);
+        if ended.ok {
+            counts.successes += 1;
+            (counts.successes_in_a_row, counts.failures_in_a_row) = (counts.successes_in_a_row + 1, 0);
+            if is_trial && counts.successes_in_a_row >= self.trials {
+                self.enter(Circuit::Closed, ended.now);
+            }
+        } else {
+            counts.failures += 1;
+            (counts.successes_in_a_row, counts.failures_in_a_row) = (0, counts.failures_in_a_row + 1);
+            if is_trial || self.trips() {
+                self.enter(Circuit::Open, ended.now);
+            }
+        }
+    }
+
+    fn on_withdrawn(&mut self, sent: Time) {
+        self.counts.requests = self.counts.requests.saturating_sub((sent >= self.since).into());
+    }
+
+    fn circuit(&self) -> Option<Circuit> {
+        Some(self.state)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::guard::passed;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_success_starts_the_count_again_unless_a_ratio_decides() {
+        assert_eq!(passed("consecutive_breaker: {failures: 2, wait: 2s}", "ffofffoooo"), "ffofff--oo");
+        assert_eq!(passed("consecutive_breaker: {failures: 2, ratio: 0.6}", "fofo"), "fof-");
+    }
+}

@@ -1,0 +1,55 @@
+//! Envoy's retry budget: a limit on the retries that are in flight at one moment.
+//!
+//! The limit is `percent` of the attempts in flight, rounded down, and `minimum` at least. It has no memory. Failures that come
+//! at once leave little in flight, so it does not slow their retries.
+
+use super::{Call, Gate, Permit, floor};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param, Values};
+
+pub(super) const ENTRY: Entry<dyn Gate> = Entry {
+    key: "envoy_budget",
+    name: "Retry budget (Envoy)",
+    summary: "Lets retries be a share of the calls in flight: needs no history, and holds slow failures back better than fast ones.",
+    source: "Envoy: circuit breakers, retry_budget",
+    measure: Measure::Count,
+    params: &[
+        Param::real("percent", 0.0, 100.0, 20.0, "How much of what is in flight may be retries."),
+        Param::integer("minimum", 0, 1_000_000, 3, "Retries in flight that are always allowed."),
+    ],
+    build: |values| Box::new(Budget::new(values)),
+};
+
+#[derive(Clone)]
+pub struct Budget {
+    percent: f64,
+    minimum: u32,
+}
+
+impl Budget {
+    pub fn new(values: &Values) -> Self {
+        Self { percent: values.real(0), minimum: values.count(1) }
+    }
+
+    pub fn retries(&self, in_flight: u32) -> u32 {
+        floor(self.percent * f64::from(in_flight) / 100.0).max(self.minimum)
+    }
+}
+
+impl Gate for Budget {
+    fn permit(&mut self, call: &Call) -> Permit {
+        Permit::unless(call.retry && call.retrying >= self.retries(call.in_flight), Failure::BudgetSpent)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_limit_is_rounded_down_and_has_a_floor() {
+        assert_eq!([0, 24, 25].map(|calls| Budget { percent: 20.0, minimum: 3 }.retries(calls)), [3, 4, 5]);
+    }
+}

@@ -1,0 +1,90 @@
+//! Envoy's gradient controller: the limit on calls in flight follows the ratio of the ideal to the measured response time.
+//!
+//! After each `window`, g = `min_rtt` × (1 + `buffer_percent`) / sample, kept between 0.5 and 2, and the limit becomes
+//! g × limit + √(g × limit). The sample here is the window's mean, where Envoy takes a percentile. `min_rtt` is given, where Envoy
+//! measures it from time to time with few calls in flight.
+
+use super::{Call, Ended, Gate, Permit, floor};
+use crate::clock::{Duration, Time};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param, Values};
+
+pub(super) const ENTRY: Entry<dyn Gate> = Entry {
+    key: "gradient",
+    name: "Adaptive concurrency (gradient)",
+    summary: "Lowers the limit on calls in flight as answers get slower than those of an idle server: acts before anything fails.",
+    source: "Envoy: adaptive concurrency filter",
+    measure: Measure::Count,
+    params: &[
+        Param::integer("initial", 1, 1_000_000, 3, "The limit at the start."),
+        Param::integer("min", 1, 1_000_000, 3, "The lowest limit."),
+        Param::integer("max", 1, 1_000_000, 1_000, "The highest limit."),
+        Param::millis("min_rtt", 0, 100, "The response time of an idle server."),
+        Param::real("buffer_percent", 0.0, 10_000.0, 25.0, "How much slower answers may be before the limit falls."),
+        Param::millis("window", 1, 100, "How often the limit is set."),
+    ],
+    build: |values| Box::new(Gradient::new(values)),
+};
+
+#[derive(Clone, Default)]
+pub struct Gradient {
+    limit: u32,
+    min: u32,
+    max: u32,
+    ideal: f64,
+    window: Duration,
+    since: Time,
+    sum: f64,
+    samples: f64,
+}
+
+impl Gradient {
+    pub fn new(values: &Values) -> Self {
+        let [limit, min, max] = [0, 1, 2].map(|place| values.count(place));
+        let ideal = values.micros(3) * (1.0 + values.real(4) / 100.0);
+        Self { limit, min, max, ideal, window: values.duration(5), ..Self::default() }
+    }
+
+    /// The limit after a window with this response time, in microseconds.
+    pub fn adapt(&mut self, sample: f64) -> u32 {
+        let scaled = (self.ideal / sample.max(1.0)).clamp(0.5, 2.0) * f64::from(self.limit);
+        self.limit = floor(scaled + scaled.sqrt()).max(self.min).min(self.max);
+        self.limit
+    }
+}
+
+impl Gate for Gradient {
+    fn permit(&mut self, call: &Call) -> Permit {
+        Permit::unless(call.in_flight >= self.limit, Failure::ConcurrencyLimit)
+    }
+
+    fn on_ended(&mut self, ended: &Ended) {
+        self.sum += ended.now.since(ended.sent).0 as f64;
+        self.samples += 1.0;
+        if ended.now >= self.since + self.window {
+            self.adapt(self.sum / self.samples);
+            (self.since, self.sum, self.samples) = (ended.now, 0.0, 0.0);
+        }
+    }
+
+    fn limit(&self) -> Option<u32> {
+        Some(self.limit)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn the_limit_changes_once_a_window() {
+        let mut gradient = Gradient { limit: 100, max: 999, ideal: 10.0, window: Duration(100), ..Gradient::default() };
+        let limits = [50, 100, 150, 200].map(|now| {
+            gradient.on_ended(&Ended { sent: Time::ZERO, now: Time(now), ok: true, in_flight: 1 });
+            gradient.limit
+        });
+        assert_eq!(limits, [100, 57, 57, 33]);
+    }
+}

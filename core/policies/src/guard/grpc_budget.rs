@@ -1,0 +1,58 @@
+//! gRPC's retry throttling: a bucket that failures drain and successes fill.
+//!
+//! The bucket starts full. A failure takes one token, a success adds `ratio`, and retries need more than half of the bucket.
+//! Tokens are counted in thousandths, as proposal A6 asks.
+
+use super::{Call, Ended, Gate, Permit, floor};
+use crate::failure::Failure;
+use crate::policy::{Entry, Measure, Param, Values};
+
+pub(super) const ENTRY: Entry<dyn Gate> = Entry {
+    key: "grpc_budget",
+    name: "Retry throttling (gRPC)",
+    summary: "Stops retrying after a few failures, until many successes have made up for them: an outage adds almost no load.",
+    source: "gRPC: proposal A6, client retries",
+    measure: Measure::Count,
+    params: &[
+        Param::real("tokens", 0.001, 1e6, 10.0, "The size of the bucket: retries stop at half of it."),
+        Param::real("ratio", 0.0, 1e3, 0.1, "Tokens that a success adds."),
+    ],
+    build: |values| Box::new(Throttle::new(values)),
+};
+
+#[derive(Clone)]
+pub struct Throttle {
+    pub tokens: u32,
+    most: u32,
+    ratio: u32,
+}
+
+impl Throttle {
+    pub fn new(values: &Values) -> Self {
+        let [most, ratio] = [0, 1].map(|place| floor(values.real(place) * 1e3));
+        Self { tokens: most, most, ratio }
+    }
+}
+
+impl Gate for Throttle {
+    fn permit(&mut self, call: &Call) -> Permit {
+        Permit::unless(call.retry && 2 * self.tokens <= self.most, Failure::BudgetSpent)
+    }
+
+    fn on_ended(&mut self, ended: &Ended) {
+        self.tokens =
+            if ended.ok { self.most.min(self.tokens + self.ratio) } else { self.tokens.saturating_sub(1_000) };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::guard::passed;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn retries_need_more_than_half_of_the_bucket() {
+        assert_eq!(passed("grpc_budget", "frrrrrorr"), "frrrr-or-");
+    }
+}

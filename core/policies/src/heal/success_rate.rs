@@ -1,0 +1,107 @@
+//! Envoy's outlier detection by success rate: at each sweep, workers far below the mean are ejected.
+//!
+//! The threshold is the mean less `deviations` standard deviations, among at least `hosts` workers with `volume` answers each. A
+//! failure of all workers ejects none. Two bad workers of five raise the deviation so much that both stay.
+
+use super::ejection::{BASE, CAP, Ejections, INTERVAL, PERCENT, SLOW};
+use super::{Context, Healer, Signal};
+use crate::clock::Time;
+use crate::ids::NodeId;
+use crate::policy::{Entry, Measure, Param, Values};
+use std::mem::take;
+
+pub(super) const ENTRY: Entry<dyn Healer> = Entry {
+    key: "success_rate",
+    name: "Outlier ejection by success rate",
+    summary: "Gives no work to a worker that fails far more often than its peers: finds scattered errors, and needs many answers to judge.",
+    source: "Envoy: outlier detection",
+    measure: Measure::Ratio,
+    params: &[
+        INTERVAL,
+        BASE,
+        CAP,
+        PERCENT,
+        SLOW,
+        Param::integer("volume", 0, 1_000_000_000, 100, "Answers between two sweeps that a worker needs to be judged."),
+        Param::integer("hosts", 0, 10_000, 5, "Such workers that are needed for a comparison."),
+        Param::real("deviations", 0.0, 100.0, 1.9, "How far below the mean a worker may be."),
+    ],
+    build: |values| Box::new(SuccessRate::new(values)),
+};
+
+#[derive(Clone)]
+pub struct SuccessRate {
+    ejections: Ejections,
+    volume: u32,
+    hosts: usize,
+    deviations: f64,
+}
+
+impl SuccessRate {
+    pub fn new(values: &Values) -> Self {
+        let (volume, hosts) = (values.count(5).max(1), values.count(6).max(1) as usize);
+        Self { ejections: Ejections::new(values), volume, hosts, deviations: values.real(7) }
+    }
+
+    /// From answers and errors by worker: the threshold in percent, and the workers below it.
+    pub fn outliers(&self, counts: &[(u32, u32)]) -> Option<(f64, Vec<usize>)> {
+        let judged = counts.iter().enumerate().filter(|(_, count)| count.0 >= self.volume);
+        let rates: Vec<_> =
+            judged.map(|(host, &(all, errors))| (host, 100.0 * f64::from(all - errors) / f64::from(all))).collect();
+        let mean = rates.iter().map(|rate| rate.1).sum::<f64>() / rates.len() as f64;
+        let variance = rates.iter().map(|rate| (rate.1 - mean) * (rate.1 - mean)).sum::<f64>() / rates.len() as f64;
+        let threshold = mean - self.deviations * variance.sqrt();
+        let below = rates.iter().filter(|rate| rate.1 < threshold - 1e-9).map(|rate| rate.0);
+        (rates.len() >= self.hosts).then(|| (threshold, below.collect()))
+    }
+}
+
+impl Healer for SuccessRate {
+    fn on(&mut self, cx: &mut Context, signal: Signal) {
+        match signal {
+            Signal::Answer { node, ok, took, .. } => {
+                let bad = !ok || took > self.ejections.slow;
+                if let Some(host) = self.ejections.host(node) {
+                    (host.answers, host.errors) = (host.answers + 1, host.errors + u32::from(bad));
+                }
+            }
+            Signal::Due => {
+                self.ejections.sweep(cx);
+                let counts: Vec<_> = self
+                    .ejections
+                    .hosts
+                    .iter_mut()
+                    .map(|host| (take(&mut host.answers), take(&mut host.errors)))
+                    .collect();
+                for host in self.outliers(&counts).unwrap_or_default().1 {
+                    self.ejections.eject(cx, NodeId(host as u16));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn next(&self) -> Option<Time> {
+        Some(self.ejections.next_sweep)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::{
+        clock::Duration,
+        heal::{Signal, healed},
+        ids::NodeId,
+    };
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn one_bad_worker_of_five_goes_and_two_stay() {
+        for (bad, expected) in [(1, "10 Eject, 40 Return"), (2, ""), (5, "")] {
+            let answer =
+                |node| (1, Signal::Answer { node: NodeId(node), ok: node >= bad, took: Duration::ZERO, canary: false });
+            assert_eq!(healed("success_rate: {volume: 1, max_percent: 50}", &[0, 1, 2, 3, 4].map(answer)), expected);
+        }
+    }
+}

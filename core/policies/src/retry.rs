@@ -1,0 +1,107 @@
+//! Retry policies: how many attempts a client makes at one request, and when.
+//!
+//! `attempts` counts the first one, as gRPC's `maxAttempts` does. A policy has no state: the number of the retry, the delay
+//! before it and a random draw decide. Whether a retry is allowed at all is for the client's guards ([`crate::guard`]).
+
+mod none;
+mod fixed;
+mod exponential;
+mod full_jitter;
+mod equal_jitter;
+mod decorrelated_jitter;
+mod hedge;
+
+use crate::clock::Duration;
+use crate::policy::{Entry, Family, Param, Policy, Values};
+
+/// When a client tries again. Times are microseconds, not rounded.
+#[derive(Clone, Copy, Debug)]
+pub struct Schedule {
+    /// The most attempts, the first included.
+    pub attempts: u32,
+    /// After so long without an answer the next attempt is sent beside those in flight.
+    pub hedge: Option<Duration>,
+    base: f64,
+    cap: f64,
+    factor: f64,
+    rule: fn(&Self, Turn) -> f64,
+}
+
+/// A retry that is about to be scheduled.
+#[derive(Clone, Copy, Debug)]
+pub struct Turn {
+    /// Its number, from 1.
+    pub retry: u32,
+    /// The delay before the retry before it.
+    pub previous: Option<f64>,
+    /// A random number in [0, 1).
+    pub draw: f64,
+}
+
+impl Schedule {
+    const ONCE: Self = Self { attempts: 1, hedge: None, base: 0.0, cap: 0.0, factor: 1.0, rule: |_, _| 0.0 };
+
+    /// The delay before a retry; `None` when the attempts are used up, or when it would not start within the time `left`.
+    #[must_use]
+    pub fn delay(&self, turn: Turn, left: f64) -> Option<f64> {
+        Some((self.rule)(self, turn)).filter(|delay| turn.retry < self.attempts && *delay < left)
+    }
+
+    /// From the values of [`BACKOFF`], or of its first parameters.
+    fn backoff(values: &Values, rule: fn(&Self, Turn) -> f64) -> Box<Self> {
+        let cap = if values.0.len() > 2 { values.micros(2) } else { f64::MAX };
+        let factor = if values.0.len() > 3 { values.real(3) } else { 1.0 };
+        Box::new(Self { attempts: values.count(0), hedge: None, base: values.micros(1), cap, factor, rule })
+    }
+
+    /// The capped exponential. Jitter is drawn below it: a cap after the draw would put all late retries on one instant.
+    fn ceiling(&self, turn: Turn) -> f64 {
+        (1..turn.retry).fold(self.base, |delay, _| delay * self.factor).min(self.cap)
+    }
+}
+
+const ATTEMPTS: Param =
+    Param::integer("attempts", 1, 1_000, 3, "The most attempts at one request, the first included.");
+const BASE: Param = Param::millis("base", 0, 100, "The delay that the first retry starts from.");
+const CAP: Param = Param::millis("cap", 0, 20_000, "The longest delay.");
+const BACKOFF: &[Param] =
+    &[ATTEMPTS, BASE, CAP, Param::real("factor", 1.0, 100.0, 2.0, "What each retry multiplies the delay by.")];
+const BROOKER: &str = "Brooker: Exponential Backoff and Jitter (AWS Architecture Blog, 2015)";
+
+/// The family of retry policies.
+pub struct Retry;
+
+/// A retry policy with its parameters.
+pub type RetryPolicy = Policy<Retry>;
+
+impl Family for Retry {
+    type Object = Schedule;
+    const NAME: &'static str = "retry";
+    const TABLE: &'static [Entry<Schedule>] = &[
+        none::ENTRY,
+        fixed::ENTRY,
+        exponential::ENTRY,
+        full_jitter::ENTRY,
+        equal_jitter::ENTRY,
+        decorrelated_jitter::ENTRY,
+        hedge::ENTRY,
+    ];
+}
+
+impl Default for Schedule {
+    fn default() -> Self {
+        Self::ONCE
+    }
+}
+
+/// Milliseconds before each retry, when every draw is a half.
+#[cfg(test)]
+fn delays(policy: &str) -> Vec<f64> {
+    let schedule = crate::testing::built::<Retry>(policy);
+    let mut previous = None;
+    let next = |retry| {
+        previous = schedule.delay(Turn { retry, previous, draw: 0.5 }, f64::MAX);
+        previous.map(|delay| delay / 1e3)
+    };
+    (1..).map_while(next).collect()
+}

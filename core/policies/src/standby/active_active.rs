@@ -1,0 +1,30 @@
+//! Active-active: all units serve, and the service is up while enough of them are.
+//!
+//! Trivedi, chapter 8, calls this k out of n. There is no failover.
+//! A write counts when all units that are up have it, so none is lost.
+
+use super::{Spare, TRIVEDI};
+use crate::policy::{Entry, Measure};
+
+pub(super) const ENTRY: Entry<Spare> = Entry {
+    key: "active_active",
+    name: "Active-active",
+    summary: "Lets every unit serve: there is nothing to take over, and the spare capacity shortens the queues meanwhile.",
+    source: TRIVEDI,
+    measure: Measure::Duration,
+    params: &[],
+    build: |_| Box::new(Spare { serves: true, ..Spare::default() }),
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::{clock::Time, standby::Standby, testing::built};
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn spares_serve() {
+        let spare = built::<Standby>("active_active");
+        assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (0.0, 1.0, true));
+    }
+}

@@ -1,0 +1,42 @@
+//! Cold standby: the spare is switched off until it is needed.
+//!
+//! Trivedi, chapter 8. It does not fail while it waits.
+//! It has to start and restore the last backup, and the writes since then are lost.
+
+use super::{Spare, TRIVEDI, takeover};
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<Spare> = Entry {
+    key: "cold",
+    name: "Cold standby",
+    summary: "Keeps spares switched off: cheap and unworn, slow to take over, and without the writes since the last backup.",
+    source: TRIVEDI,
+    measure: Measure::Duration,
+    params: &[
+        takeover(600_000),
+        Param::millis("backup", 0, 3_600_000, "The time between two backups."),
+        Param::real("cost", 0.0, 1.0, 0.1, "What a waiting spare costs, as a share of its price."),
+    ],
+    build: |values| {
+        Box::new(Spare {
+            takeover: values.duration(0),
+            backup: values.duration(1),
+            cost: values.real(2),
+            wear: 0.0,
+            ..Spare::default()
+        })
+    },
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::{clock::Time, standby::Standby, testing::built};
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_lacks_the_writes_since_the_full_hour() {
+        let spare = built::<Standby>("cold");
+        assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (400.0, 0.0, false));
+    }
+}

@@ -1,0 +1,30 @@
+//! Hot standby, or active failover: the spare takes every step with the primary and gets no tasks of its own.
+//!
+//! Trivedi, chapter 8. It fails as often and costs as much as a working unit.
+//! A failover takes the time to detect the failure and loses nothing.
+
+use super::{Spare, TRIVEDI, takeover};
+use crate::policy::{Entry, Measure};
+
+pub(super) const ENTRY: Entry<Spare> = Entry {
+    key: "hot",
+    name: "Hot standby (active failover)",
+    summary: "Keeps spares in step with the primary: they take over once the failure is noticed and lose nothing, at the full price.",
+    source: TRIVEDI,
+    measure: Measure::Duration,
+    params: &[takeover(3_000)],
+    build: |values| Box::new(Spare { takeover: values.duration(0), ..Spare::default() }),
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::{clock::Time, standby::Standby, testing::built};
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_lacks_nothing() {
+        let spare = built::<Standby>("hot");
+        assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (0.0, 1.0, false));
+    }
+}

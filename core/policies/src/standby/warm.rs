@@ -1,0 +1,43 @@
+//! Warm standby: the spare runs idle and follows the primary at a distance.
+//!
+//! Trivedi, chapter 8. It fails less often than a working unit.
+//! A failover loses the writes that were on their way.
+
+use super::{Spare, TRIVEDI, takeover};
+use crate::policy::{Entry, Measure, Param};
+
+pub(super) const ENTRY: Entry<Spare> = Entry {
+    key: "warm",
+    name: "Warm standby",
+    summary: "Keeps spares running a little behind: they take over soon, and lack the last few writes.",
+    source: TRIVEDI,
+    measure: Measure::Duration,
+    params: &[
+        takeover(30_000),
+        Param::millis("lag", 0, 5_000, "How far a spare's data is behind."),
+        Param::real("cost", 0.0, 1.0, 0.5, "What a waiting spare costs, as a share of its price."),
+        Param::real("wear", 0.0, 1.0, 0.2, "How often a waiting spare fails, beside a working unit."),
+    ],
+    build: |values| {
+        Box::new(Spare {
+            takeover: values.duration(0),
+            lag: values.duration(1),
+            cost: values.real(2),
+            wear: values.real(3),
+            ..Spare::default()
+        })
+    },
+};
+
+#[cfg(test)]
+mod tests {
+    use crate::{clock::Time, standby::Standby, testing::built};
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_lacks_its_lag() {
+        let spare = built::<Standby>("warm");
+        assert_eq!((spare.lacks(Time(4_000_000_000)).as_secs_f64(), spare.wear, spare.serves), (5.0, 0.2, false));
+    }
+}

@@ -1,0 +1,96 @@
+//! The JSON Schema of scenarios, for editors and other programs: from the types where they say it all, by hand where
+//! the text differs from the type (portions, images, steps).
+
+use super::{EvictionDelay, Image, Input, Portion, Scenario, Step};
+use crate::clock::{Duration, Time};
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
+use serde_json::{Value, json};
+use std::borrow::Cow;
+
+/// The schema of a whole scenario, as of this version of the program.
+#[must_use]
+pub fn schema() -> Value {
+    let mut schema =
+        schemars::generate::SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<Scenario>();
+    schema.insert("title".to_owned(), json!("Switchyard scenario"));
+    let version = schema.pointer_mut("/properties/version").expect("a scenario has a version");
+    *version = json!({"description": "Format version.", "const": super::VERSION});
+    schema.to_value()
+}
+
+impl JsonSchema for Portion {
+    fn schema_name() -> Cow<'static, str> {
+        "Portion".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        json_schema!({
+            "description": "A number of containers, or a part of them such as 25%.",
+            "anyOf": [
+                {"type": "integer", "minimum": 0, "maximum": u16::MAX},
+                {"type": "string", "pattern": "^(100|[0-9]{1,2})%$"},
+            ],
+        })
+    }
+}
+
+impl JsonSchema for EvictionDelay {
+    fn schema_name() -> Cow<'static, str> {
+        "EvictionDelay".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let time = generator.subschema_for::<Duration>().to_value();
+        json_schema!({"description": "A length of time, or never.", "anyOf": [time, {"const": "never"}]})
+    }
+}
+
+impl JsonSchema for Image {
+    fn schema_name() -> Cow<'static, str> {
+        "Image".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        json_schema!({
+            "description": "What containers run: the name of an image, or its name and how much a node fetches that does not have it.",
+            "anyOf": [
+                {"type": "string"},
+                {
+                    "type": "object",
+                    "properties": {"name": {"type": "string"}, "size": {"type": "number", "minimum": 0}},
+                    "required": ["name"],
+                    "additionalProperties": false,
+                },
+            ],
+        })
+    }
+}
+
+impl JsonSchema for super::Policies {
+    fn schema_name() -> Cow<'static, str> {
+        "Policies".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        super::policies::Written::json_schema(generator)
+    }
+}
+
+impl JsonSchema for Step {
+    fn schema_name() -> Cow<'static, str> {
+        "Step".into()
+    }
+
+    /// Each input with `at` beside it.
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let at = generator.subschema_for::<Time>().to_value();
+        let mut schema = Input::json_schema(generator);
+        let inputs = schema.get_mut("oneOf").and_then(Value::as_array_mut).expect("an enum has its variants");
+        for input in inputs {
+            input["properties"]["at"] = at.clone();
+            input["required"].as_array_mut().expect("a variant requires its key").push(json!("at"));
+        }
+        schema.insert("description".to_owned(), json!("Something that happens from outside: when, and what."));
+        schema
+    }
+}

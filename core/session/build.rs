@@ -1,0 +1,8 @@
+//! Finds the folder for `static_text!`. A package has it within, since `cargo package` follows symbolic links. A checkout without
+//! them, as on Windows, has it only in the repository's root.
+
+fn main() {
+    let folder = if std::path::Path::new("../../static/scenarios").is_dir() { "../../static" } else { "static" };
+    println!("cargo::rustc-env=SWITCHYARD_STATIC={folder}");
+    println!("cargo::rerun-if-changed=build.rs");
+}

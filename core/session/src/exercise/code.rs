@@ -1,0 +1,265 @@
+//! Completion codes: written, read, and checked by replaying them.
+
+use super::{Exercise, Foul, Grade, released};
+use crate::clock::Time;
+use crate::hint::short;
+use crate::scenario::{Step, from_text};
+use crate::world::World;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use miniz_oxide::deflate::compress_to_vec;
+use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use std::fmt;
+use xxhash_rust::xxh64::xxh64;
+
+/// The format's version, as codes spell it.
+const FORMAT: &str = "SY1";
+/// The longest code that is read, in characters.
+pub const CODE_LIMIT: usize = 4_000;
+/// The most that the inputs of a code may unpack to, in bytes.
+const INPUTS_LIMIT: usize = 65_536;
+
+/// How many runs that are near are looked at for a code of an earlier program.
+const NEAR: u64 = 48;
+
+/// A code that holds.
+#[derive(Clone, Debug)]
+pub struct Solved {
+    /// What was solved.
+    pub exercise: Exercise,
+    /// By what.
+    pub inputs: Vec<Step>,
+    /// How.
+    pub grade: Grade,
+    /// In which run.
+    pub replayed: Replayed,
+}
+
+/// Which run it is that solves the exercise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Replayed {
+    /// The one that the code was given for.
+    Same,
+    /// Another one, by the same inputs: the program has changed since.
+    Changed,
+    /// One that is near: under other chance, or with the inputs a little earlier or later.
+    Near,
+}
+
+/// Why a code is no proof.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refused {
+    /// It does not look like a code.
+    NoCode(String),
+    /// There is no such exercise.
+    Unknown(String),
+    /// Its characters are not those that were given out.
+    Changed,
+    /// The exercise does not take its inputs.
+    Foul(Foul),
+    /// Its inputs lead to another run in this version of the program, and solve none that is near.
+    OtherRun,
+    /// Its inputs do not solve the exercise.
+    Unsolved(Grade),
+}
+
+impl fmt::Display for Refused {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoCode(text) => write!(f, "{text:?} is no code: expected {FORMAT}.EXERCISE.CONTENT"),
+            Self::Unknown(key) => write!(f, "there is no exercise {key:?}"),
+            Self::Changed => {
+                f.write_str("characters of the code were changed or are missing: its check does not match")
+            }
+            Self::Foul(foul) => write!(f, "the code's inputs do not count: {foul}"),
+            Self::OtherRun => {
+                f.write_str("the code's inputs do not solve the exercise, and the run that it names is another one")
+            }
+            Self::Unsolved(_) => f.write_str("the code's inputs do not solve the exercise"),
+        }
+    }
+}
+
+impl std::error::Error for Refused {}
+
+/// True when a text is meant as a code.
+#[must_use]
+pub fn is_code(text: &str) -> bool {
+    text.trim().starts_with("SY")
+}
+
+/// The code for inputs that solve an exercise.
+///
+/// # Errors
+/// How far the inputs come, when they do not solve it, or why they do not count.
+pub fn code(exercise: &Exercise, inputs: &[Step]) -> Result<String, Refused> {
+    let grade = exercise.grade(inputs).map_err(Refused::Foul)?;
+    if !grade.is_solved(exercise) {
+        return Err(Refused::Unsolved(grade));
+    }
+    let json = serde_json::to_vec(inputs).expect("inputs have text keys and finite numbers");
+    let mut content = word(grade.fingerprint).to_vec();
+    content.extend(compress_to_vec(&json, 9));
+    let name = match exercise.version {
+        1 => exercise.key.to_owned(),
+        version => format!("{}-{version}", exercise.key),
+    };
+    content.extend(check(&name, &content));
+    Ok(format!("{FORMAT}.{name}.{}", URL_SAFE_NO_PAD.encode(content)))
+}
+
+/// The version of an exercise that a code names.
+fn named(name: &str) -> Option<Exercise> {
+    let later = |(key, version): (&str, &str)| Some((key.to_owned(), version.parse().ok().filter(|it| *it > 1)?));
+    let (key, version) = name.rsplit_once('-').and_then(later).unwrap_or_else(|| (name.to_owned(), 1));
+    released::version(&key, version)
+}
+
+/// Replays what a code says. The module's head has the rule by which it holds.
+///
+/// # Errors
+/// Why it is no proof.
+pub fn verify(text: &str) -> Result<Solved, Refused> {
+    let text = text.trim();
+    let mut parts = text.splitn(3, '.');
+    let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next()) else {
+        return Err(Refused::NoCode(short(text)));
+    };
+    let exercise = named(name).ok_or_else(|| Refused::Unknown(short(name)))?;
+    let (fingerprint, inputs) = unpack(name, content).ok_or(Refused::Changed)?;
+    let grade = exercise.grade(&inputs).map_err(Refused::Foul)?;
+    let same = word(grade.fingerprint) == fingerprint;
+    let (grade, replayed) = match (grade.is_solved(&exercise), same) {
+        (true, true) => (grade, Replayed::Same),
+        (true, false) => (grade, Replayed::Changed),
+        (false, true) => return Err(Refused::Unsolved(grade)),
+        (false, false) => (solved_nearby(&exercise, &inputs).ok_or(Refused::OtherRun)?, Replayed::Near),
+    };
+    Ok(Solved { exercise, inputs, grade, replayed })
+}
+
+/// The first run near the exercise's own that these inputs solve, and that does not solve itself: one under other chance, then
+/// one with the inputs moved by a hundredth of their time, one under yet other chance, and so on to a tenth.
+fn solved_nearby(exercise: &Exercise, inputs: &[Step]) -> Option<Grade> {
+    (1..=NEAR).find_map(|place| {
+        let chance = place.div_ceil(2);
+        let later = chance % 10 + 1;
+        let hundredths = match (place % 2, chance / 10 % 2) {
+            (1, _) => 100,
+            (_, 0) => 100 + later,
+            _ => 100 - later,
+        };
+        let moved = |step: &Step| Step { at: Time(step.at.0.saturating_mul(hundredths) / 100), ..step.clone() };
+        let inputs: Vec<Step> = inputs.iter().map(moved).collect();
+        let solves = |inputs: &[Step]| {
+            let grade = exercise.grade_in(inputs, |scenario| World::by_chance(scenario, chance)).ok()?;
+            grade.is_solved(exercise).then_some(grade)
+        };
+        solves(&inputs).filter(|_| solves(&[]).is_none())
+    })
+}
+
+/// Four bytes of the fingerprint and the inputs; `None` when the check does not match.
+fn unpack(name: &str, content: &str) -> Option<([u8; 4], Vec<Step>)> {
+    if content.len() > CODE_LIMIT {
+        return None;
+    }
+    let bytes = URL_SAFE_NO_PAD.decode(content).ok()?;
+    let (body, sum) = bytes.split_last_chunk::<4>()?;
+    if *sum != check(name, body) {
+        return None;
+    }
+    let (fingerprint, packed) = body.split_first_chunk::<4>()?;
+    let json = decompress_to_vec_with_limit(packed, INPUTS_LIMIT).ok()?;
+    let inputs = from_text(std::str::from_utf8(&json).ok()?).ok()?;
+    Some((*fingerprint, inputs))
+}
+
+fn check(name: &str, body: &[u8]) -> [u8; 4] {
+    word(xxh64(body, xxh64(name.as_bytes(), 0)))
+}
+
+/// The low four bytes.
+fn word(hash: u64) -> [u8; 4] {
+    (hash as u32).to_le_bytes()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::exercise::exercise;
+    use crate::link::{Link, decode};
+    use crate::session::Session;
+    use crate::start::OTHER_CHANCE;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    const RELEASED: &str = include_str!("../../../../tests/released/1/codes.txt");
+
+    /// Does something in a program whose runs are all others than those of this one.
+    fn in_another_program<T>(what: impl FnOnce() -> T) -> T {
+        OTHER_CHANCE.set(4_711);
+        let result = what();
+        OTHER_CHANCE.set(0);
+        result
+    }
+
+    /// A code as somebody may write it who has not solved anything.
+    fn forged(key: &str, inputs: &str) -> String {
+        let mut content = vec![1, 2, 3, 4];
+        content.extend(compress_to_vec(inputs.as_bytes(), 9));
+        content.extend(check(key, &content));
+        format!("{FORMAT}.{key}.{}", URL_SAFE_NO_PAD.encode(content))
+    }
+
+    #[test]
+    fn codes_outlive_a_change_of_every_run() {
+        // The first eight are of one exercise each.
+        for code in RELEASED.lines().take(8) {
+            let before = verify(code).unwrap_or_else(|refused| panic!("{code}: {refused}"));
+            let after = in_another_program(|| verify(code)).unwrap_or_else(|refused| panic!("{code}: {refused}"));
+            assert_eq!(before.inputs, after.inputs);
+            let other = before.grade.fingerprint != after.grade.fingerprint;
+            assert_eq!(other, after.replayed != Replayed::Same, "{code}: {:?}", after.replayed);
+        }
+    }
+
+    #[test]
+    fn links_outlive_a_change_of_every_run() {
+        let scenario = crate::builtin::scenario("leader-crash").unwrap();
+        let mut session = Session::new(scenario).unwrap();
+        session.seek(Time(9_000_000));
+        let link = Link::of(&session).encode();
+        let (same, departure) = decode(&link).unwrap().open().unwrap();
+        assert_eq!((same.fingerprint(), departure), (session.fingerprint(), None));
+        let (other, departure) = in_another_program(|| decode(&link).unwrap().open()).unwrap();
+        let departure = departure.expect("it says that it is another run");
+        assert_eq!(other.now(), session.now());
+        assert!(other.fingerprint() != session.fingerprint() && departure.by.is_some(), "{departure}");
+    }
+
+    #[test]
+    fn a_code_that_solves_no_run_is_refused_whatever_it_says_of_the_program() {
+        for (key, inputs) in [
+            ("partition", "[]"),
+            ("partition", r#"[{"at": "4s", "isolate": "n1"}]"#),
+            ("packing", "[]"),
+            ("queues", r#"[{"at": "5s", "pause": "server"}]"#),
+        ] {
+            assert_eq!(verify(&forged(key, inputs)).unwrap_err(), Refused::OtherRun, "{key}: {inputs}");
+        }
+    }
+
+    #[test]
+    fn a_code_names_the_version_of_its_exercise() {
+        let inputs = from_text::<Vec<Step>>("[{at: 4s, isolate: n1}, {at: 8s, heal: all}]").unwrap();
+        let second = Exercise { version: 2, ..exercise("partition").unwrap() };
+        let code = code(&second, &inputs).unwrap();
+        assert!(code.starts_with("SY1.partition-2."), "{code}");
+        assert_eq!(
+            verify(&code).unwrap_err(),
+            Refused::Unknown("partition-2".to_owned()),
+            "this program has the first"
+        );
+    }
+}

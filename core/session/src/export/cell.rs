@@ -1,0 +1,28 @@
+//! Text as a cell of CSV.
+//!
+//! A spreadsheet evaluates a cell that begins with `=`, `+`, `-`, `@`, a tab or a carriage return, in quotes or not, and
+//! names come from other people's files and links (CSV injection). An apostrophe in front makes it text.
+
+use std::borrow::Cow;
+
+/// A name or any other text for a cell: with an apostrophe before it if it would be a formula. A negative number stays one.
+///
+/// Such a text that has apostrophes in front already gets one more, so a reader has the original when it takes one away.
+///
+/// ```
+/// # use switchyard_session as switchyard;
+/// use switchyard::export::text_cell;
+///
+/// assert_eq!(["=1+1", "-1.5", "P1"].map(text_cell), ["'=1+1", "-1.5", "P1"]);
+/// ```
+#[must_use]
+pub fn text_cell(text: &str) -> Cow<'_, str> {
+    // Some spreadsheets trim blanks before they look.
+    let is_formula = text.trim_start_matches(['\'', ' ']).starts_with(['=', '+', '-', '@', '\t', '\r', '\n']);
+    if is_formula && !is_negative_number(text) { format!("'{text}").into() } else { text.into() }
+}
+
+fn is_negative_number(text: &str) -> bool {
+    let are_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    text.strip_prefix('-').is_some_and(|number| number.splitn(2, '.').all(are_digits))
+}

@@ -1,0 +1,21 @@
+//! The world that a session or an exercise starts with.
+
+use crate::builtin;
+use crate::scenario::{Problem, Scenario};
+use crate::world::World;
+
+#[cfg(test)]
+std::thread_local! {
+    /// Above 0 every run of this thread is another one than the program makes, as after a change of the simulation: for the
+    /// test that what was given out before goes on working.
+    pub(crate) static OTHER_CHANCE: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
+}
+
+/// [`World::new`], but a test checks the opening scenario, so that the page's first view needs no code for checks.
+pub(crate) fn world(scenario: &Scenario) -> Result<World, Problem> {
+    #[cfg(test)]
+    if let chance @ 1.. = OTHER_CHANCE.get() {
+        return World::by_chance(scenario, chance);
+    }
+    if *scenario == builtin::opening() { World::unchecked(scenario) } else { World::new(scenario) }
+}

@@ -1,0 +1,145 @@
+//! The horizontal autoscaler, driven by real requests on real containers.
+
+use super::{Run, built_in, parse};
+use serde_json::Value;
+use switchyard::trace::{Adjustment, EventKind, ScaleBasis, ScaleLimit};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// The decisions of a run: second, new number, and what asked for it and held it back.
+fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
+    let decision = |(second, what)| match what {
+        Adjustment::ReplicasDecided { to, basis, limit, .. } => Some((second, to, basis, limit)),
+        _ => None,
+    };
+    run.adjustments().filter_map(decision).collect()
+}
+
+/// A case of `kube/hpa` as a cluster at its first look. Each container that is ready has a node; those that are not find
+/// none, and one without metrics gets its node a moment before the look. Requests of a tenth of a processor that outlast the
+/// run make the load; a value is made by a hundred of them, against a target in proportion.
+fn staged(case: &Value) -> String {
+    let (replicas, pods) =
+        (case["current_replicas"].as_u64().unwrap(), case["pods"].as_array().cloned().unwrap_or_default());
+    let unready = pods.iter().filter(|pod| pod["state"] == "unready").count() as u64;
+    let missing = pods.iter().filter(|pod| pod["usage"].is_null()).count() as u64;
+    let ready = replicas - unready - missing;
+    let (metric, target, requests) = if pods.is_empty() {
+        let sum: f64 = case["values"].as_array().unwrap().iter().map(|value| value.as_f64().unwrap()).sum();
+        let metric = match case["metric"].as_str().unwrap() {
+            "pods value" => "concurrency",
+            "object value" => "total_backlog",
+            _ => "backlog",
+        };
+        (metric, case["target"].as_f64().unwrap() * 100.0 / sum + 0.001, 100)
+    } else {
+        let used = pods.iter().filter(|pod| pod["state"] == "ready").filter_map(|pod| pod["usage"].as_u64());
+        ("cpu", case["target_percent"].as_f64().unwrap(), used.sum::<u64>() / 100)
+    };
+    let late = "{at: 14s, add_node: {}},".repeat(missing as usize);
+    format!(
+        "until: 16s
+nodes: [{{count: {ready}}}]
+workload: [{{class: requests, cpu: 0.1, tasks: [{}]}}]
+services: [{{name: web, replicas: {replicas}, requests: {{cpu: 1}}, limits: {{cpu: 10}}, placed_on: [{}]}}]
+policies: {{balance: least_connections}}
+script: [{late}]
+autoscale: {{services: [{{service: web, class: requests, max: 20, metric: {metric}, target: {target}, down: {{window: 0}}}}]}}",
+        "{work: 1m},".repeat(requests as usize),
+        (1..=ready).map(|node| format!("w{node},")).collect::<String>(),
+    )
+}
+
+#[test]
+fn the_published_cases_come_out_of_the_running_system() {
+    let documents =
+        serde_json::Deserializer::from_str(include_str!("../../../../tests/oracles/kube.json")).into_iter::<Value>();
+    let hpa = documents.map(Result::unwrap).find(|document| document["kind"] == "kube/hpa").unwrap();
+    let cases = hpa["cases"].as_array().unwrap();
+    assert_eq!(cases.len(), 6);
+    for case in cases {
+        let run = Run::of(&parse(&staged(case)));
+        assert_eq!(Some(run.figure("services.web.desired")), case["expect"].as_f64(), "{case}");
+    }
+}
+
+/// One container, and so many requests that outlast the run.
+fn flooded(requests: usize, scaler: &str) -> Run {
+    Run::of(&parse(&format!(
+        "until: 80s
+nodes: [{{cpu: 100}}]
+workload: [{{class: requests, tasks: [{}]}}]
+services: [{{name: web, requests: {{cpu: 1}}}}]
+autoscale: {{services: [{{service: web, class: requests, metric: backlog, target: 1, {scaler}}}]}}",
+        "{work: 1h},".repeat(requests)
+    )))
+}
+
+#[test]
+fn policies_and_bounds_pace_the_way_up() {
+    use ScaleLimit::{Bounds, Policy};
+    let steps = |scaler| decisions(&flooded(50, scaler)).into_iter().map(|it| (it.1, it.3)).collect::<Vec<_>>();
+    let doubling = [(5, Some(Policy)), (10, Some(Policy)), (20, Some(Policy)), (40, Some(Policy)), (50, None)];
+    assert_eq!(steps("max: 100"), doubling);
+    assert_eq!(steps("max: 6, up: {policies: [{by: 3, per: 1m}]}"), [(4, Some(Policy)), (6, Some(Bounds))]);
+}
+
+#[test]
+fn a_schedule_raises_the_number_and_the_window_keeps_it() {
+    use ScaleBasis::{Metric, Schedule};
+    let run = flooded(1, "max: 9, down: {window: 30s}, schedule: [{at: 10s, for: 10s, every: 1m, min: 4}]");
+    let expected = [(15, 4, Schedule, None), (30, 4, Metric, Some(ScaleLimit::Window)), (45, 1, Metric, None)];
+    assert_eq!(decisions(&run), [&expected[..], &[(75, 4, Schedule, None)]].concat());
+}
+
+#[test]
+fn a_window_ends_the_oscillation_and_an_initialization_period_the_stampede() {
+    let figure = |key, sets: &[_], name| Run::of(&built_in(key, sets)).figure(name);
+    let window = [("autoscale.services.0.down.window", "5m")];
+    assert!(figure("autoscaler-oscillates", &window, "autoscalers.web.reversals") <= 1.0);
+    let patient = [("autoscale.services.0.initialization", "90s")];
+    assert!(figure("scale-up-stampede", &patient, "autoscalers.web.peak") <= 10.0);
+}
+
+#[test]
+fn a_forecast_has_containers_ready_before_the_wave() {
+    let p99 = |sets: &[_]| Run::of(&built_in("predictive-scaling", sets)).figure("all.turnaround.p99");
+    assert!(2.0 * p99(&[]) < p99(&[("autoscale.services.0.predict", "null")]));
+}
+
+#[test]
+fn a_steady_use_is_recommended_with_its_margin() {
+    let run = Run::of(&parse(
+        "until: 10m
+nodes: [{cpu: 4}]
+workload: [{class: requests, cpu: 0.4, tasks: [{work: 1h}]}]
+services: [{name: web, requests: {cpu: 2}}]
+autoscale: {services: [{service: web, class: requests, max: 1, target: 50}]}",
+    ));
+    // A bucket of the histogram is 5 % wide.
+    assert!((0.4 * 1.15..0.42 * 1.15).contains(&run.figure("autoscalers.web.cpu.target")));
+}
+
+#[test]
+fn no_more_requests_run_than_containers_have_slots_whoever_leads() {
+    for (control, queue) in [("none", "fcfs"), ("none", "processor_sharing"), ("raft", "fcfs")] {
+        let crash = if control == "raft" { "{at: 4s, crash: leader}" } else { "" };
+        let run = Run::of(&parse(&format!(
+            "until: 12s
+control: {control}
+nodes: [{{count: 3, cpu: 2}}]
+workload: [{{class: requests, arrivals: {{poisson: {{rate: 20}}}}, service: {{fixed: 500ms}}, limit: 40}}]
+services: [{{name: web, requests: {{cpu: 1}}}}]
+policies: {{queue: {queue}}}
+script: [{crash}]
+autoscale: {{services: [{{service: web, class: requests, max: 3, target: 50, every: 1s}}]}}"
+        )));
+        let (mut running, mut most) = (0, 0);
+        for event in run.trace.iter() {
+            running += i32::from(matches!(event.kind, EventKind::TaskStarted { .. }));
+            running -= i32::from(matches!(event.kind, EventKind::TaskFinished { .. }));
+            most = most.max(running);
+        }
+        assert_eq!((most, run.view.tally.completed), (3, 40), "{control}, {queue}");
+    }
+}

@@ -1,0 +1,29 @@
+//! The crate through its public interface, a module for each subject.
+
+#![allow(clippy::unwrap_used)]
+
+extern crate switchyard_session as switchyard;
+
+mod batch;
+mod builtin;
+mod causality;
+mod containers;
+mod corruption;
+mod depend;
+mod elastic;
+mod exercise;
+mod funnel;
+mod members;
+mod network;
+mod place;
+mod plane;
+mod predicate;
+mod protocols;
+mod race;
+mod roundtrip;
+mod session;
+mod tree;
+mod world;
+
+#[cfg(target_arch = "wasm32")]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

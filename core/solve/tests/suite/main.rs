@@ -1,0 +1,18 @@
+//! The crate through its public interface, a module for each subject.
+
+#![allow(clippy::unwrap_used)]
+
+extern crate switchyard_solve as switchyard;
+
+mod balancing;
+mod solve;
+mod solve_edges;
+mod solve_kube;
+mod solve_placement;
+mod solve_protocols;
+mod solve_raft;
+mod theorems;
+mod theorems_due_and_fair;
+
+#[cfg(target_arch = "wasm32")]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

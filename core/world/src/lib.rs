@@ -1,0 +1,17 @@
+//! The simulation: one clock, one network, clients, control plane and workers.
+//!
+//! It must not know built-in scenarios, rewinding, or any file format.
+//! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
+
+pub use switchyard_scenario::*;
+
+pub mod swarm;
+pub mod view;
+pub mod expect;
+pub mod progress;
+pub mod ledger;
+pub mod stats;
+pub mod world;
+
+#[cfg(all(test, target_arch = "wasm32"))]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

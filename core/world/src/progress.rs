@@ -1,0 +1,126 @@
+//! Progress (liveness): what a run has left undone, since when, and why.
+//!
+//! The promise: once the last fault has ended, with a majority up and room for the work, no task waits longer than
+//! [`Unfinished::bound`] for anything but other tasks that run. So a finite workload ends within its work and that bound for each
+//! task. Where being stuck is right, the [`Cause`] names the reason and the promise is kept.
+//!
+//! ```
+//! # use switchyard_world as switchyard;
+//! use switchyard::{builtin, clock::Time, progress::Cause, scenario::Scenario, world::World};
+//!
+//! let text = builtin::SCENARIOS.iter().find(|(key, _)| *key == "gang-deadlock").unwrap().1;
+//! let mut world = World::new(&Scenario::parse(text).unwrap()).unwrap();
+//! world.run(Time::NEVER, &mut ());
+//! let unfinished = world.progress().unfinished.unwrap();
+//! assert_eq!((unfinished.tasks, unfinished.cause, unfinished.broken), (12, Cause::GangDeadlock, false));
+//! ```
+//!
+//! Left out: a task that starves while others keep the workers busy breaks no promise, and neither does one that is started again
+//! and again; the latter has a cause of its own.
+
+use crate::clock::{Duration, Time};
+use serde::Serialize;
+
+/// What a [`crate::view::View`] does not say of how a run gets on.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct Progress {
+    /// `None` when every task that arrived has ended.
+    pub unfinished: Option<Unfinished>,
+    /// Of the tasks that are counted as rejected, those that were withdrawn: copies that lost, attempts that were given up.
+    pub cancelled: u64,
+    /// Microseconds in which nothing could be committed: no leader was in office, or it could not reach a quorum that writes.
+    pub unavailable_us: u64,
+    /// Times a primary served again in the same view, after its lease had lapsed or it had restarted.
+    pub renewals: u64,
+}
+
+/// The tasks that have arrived and not ended.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct Unfinished {
+    /// How many there are.
+    pub tasks: u64,
+    /// How many of them are stuck; 0 when all are being worked on or wait their turn.
+    pub stuck: u64,
+    /// Since when the first is stuck; when none is, the arrival of the oldest.
+    pub since: Time,
+    /// The main reason.
+    pub cause: Cause,
+    /// The name of the worker or the service that the cause is about, or empty.
+    pub subject: String,
+    /// The longest that the scenario's timeouts and delays can keep a task waiting for no reason.
+    pub bound: Duration,
+    /// True when the promise of progress is broken.
+    pub broken: bool,
+    /// All of this in English.
+    pub sentence: String,
+}
+
+macro_rules! causes {
+    ($($name:ident: $words:literal,)+) => {
+        /// Why tasks are unfinished. Of several, the first is told.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+        #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+        #[serde(rename_all = "snake_case")]
+        #[non_exhaustive]
+        #[allow(missing_docs)]
+        pub enum Cause { $($name,)+ }
+
+        impl Cause {
+            /// Every cause.
+            pub const ALL: &'static [Self] = &[$(Self::$name,)+];
+
+            /// A clause in English, where `{0}` stands for [`Unfinished::subject`].
+            #[must_use]
+            pub fn words(self) -> &'static str {
+                match self { $(Self::$name => $words,)+ }
+            }
+        }
+    };
+}
+
+causes! {
+    NoCommit: "the control plane records nothing, although a majority is up",
+    Unnoticed: "{0} is down, and the failure detector does not notice",
+    FalseAlarm: "workers are up, and the failure detector has declared them down",
+    Idle: "workers have room, and do not run the work",
+    NoQuorum: "no majority of the control nodes is up",
+    LogLost: "a majority of the control nodes has lost its log, which was in memory only",
+    NoPrimary: "the view service is down, or a server without which it cannot change the view",
+    DiskFull: "a control node's disk is full",
+    Partition: "the network is cut or impaired",
+    Unsafe: "a rule of the protocol is broken",
+    TooSlow: "messages, disks or control nodes are too slow for the protocol's timeouts",
+    Undetected: "{0} is down or paused, and there is no failure detector",
+    NoWorker: "no worker that may take the work is up and in service",
+    NoContainer: "no container of {0} is ready",
+    NoShard: "no node that holds the shard is up",
+    NoRoom: "no worker that is up is large enough, or its containers hold the room",
+    GangDeadlock: "gangs each hold a part of the cluster and wait for the rest (deadlock)",
+    GangTooLarge: "a job needs more at once than the workers that are up have, or than its queue may use",
+    Restarted: "work is lost before it ends and starts again, as when workers crash or are falsely suspected",
+    Congested: "the control plane is given more to record than it can commit",
+    Abandoned: "the workers are busy with attempts that their clients have given up",
+    Overload: "work has arrived faster than its workers finish it",
+    InProgress: "the run ended while work was in progress",
+}
+
+impl Unfinished {
+    /// The sentence, with [`Unfinished::since`] written as given.
+    #[must_use]
+    pub fn worded(&self, since: &str) -> String {
+        let Self { tasks, stuck, .. } = *self;
+        let state = match stuck {
+            0 if tasks == 1 => String::new(),
+            0 => "the oldest ".to_owned(),
+            _ if stuck == tasks => "stuck ".to_owned(),
+            _ => format!("{stuck} of them stuck "),
+        };
+        let (noun, why) = (if tasks == 1 { "task is" } else { "tasks are" }, self.cause.words());
+        let why = why.split_once("{0}").map_or_else(|| why.to_owned(), |(a, b)| format!("{a}{}{b}", self.subject));
+        format!("{tasks} {noun} unfinished, {state}since {since}: {why}.")
+    }
+}

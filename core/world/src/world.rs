@@ -1,0 +1,498 @@
+//! The world: one clock, one network, clients, a control plane with its ledger and dispatcher, and workers.
+//!
+//! The world advances by steps. A step handles the earliest of what is pending, or, once nothing more is pending at
+//! this very moment, one decision of a dispatcher or of a worker. Deciding last means that a decision sees everything of
+//! its instant: two tasks that arrive together are both in the queue before the shorter one is chosen.
+//!
+//! Each part adds handlers to [`World`] in a folder of its own:
+//!
+//! | folder | holds |
+//! | --- | --- |
+//! | `setup` | what a scenario comes to before the first step, shared by all clones |
+//! | `timer` | what can be due, and which part handles it |
+//! | `clients` | where tasks come from, and the gateway, by which clients find the leader |
+//! | `network` | links, reliable streams, datagrams |
+//! | `control` | control nodes, the host of their consensus protocol, the way into the ledger |
+//! | `scheduler` | policies, dispatching, placement, failure detection |
+//! | `containers` | services and their controller |
+//! | `workers` | queues, running tasks, containers, reports |
+//! | `faults` | what scripts, people and chance do to a run |
+//! | `resilience` | clients that wait and retry, admission, detectors, healing, alarms, spares |
+//! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
+//! | `batch` | jobs in stages, gangs, queues with guaranteed shares, checkpoints, speculative copies |
+//! | `progress` | what unfinished tasks wait for |
+//! | `view` | what pages and reports read |
+//!
+//! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes
+//! through the log first: `control::host` performs what the protocol wants done, `control::apply` leads from a committed entry to
+//! the ledger, and what follows from a command happens where it is applied.
+
+mod setup;
+mod timer;
+mod clients;
+mod network;
+mod control;
+mod scheduler;
+mod containers;
+mod workers;
+mod faults;
+mod chance;
+mod resilience;
+mod elastic;
+mod batch;
+mod progress;
+mod view;
+
+use crate::clock::Time;
+use crate::consensus::Term;
+use crate::graph::Graph;
+use crate::ids::{NodeId, ReplicaId, Seq};
+use crate::pending::{Pending, Rank};
+use crate::rng::Rng;
+use crate::scenario::{Input, Problem, Scenario, Step};
+use crate::stats::{ClassStats, Flow, Mean, Stopwatch, Tails, Usage};
+use crate::swarm;
+use crate::trace::{AnySink, Candidate, Event, EventKind, Sink, Site, Violation};
+use clients::dependencies::Vertex;
+use clients::keys::KeyBook;
+use clients::source::{SourceState, Tasks};
+use containers::services::Services;
+use control::host::Plane;
+use control::node::ControlNode;
+use network::link::Network;
+use scheduler::dispatch::Dispatcher;
+use scheduler::explain::{Attempt, Funnels};
+use scheduler::policies::{Choice, Regime};
+use setup::Setup;
+use std::sync::Arc;
+use timer::Timer;
+use workers::worker::Worker;
+
+/// Counts that only grow.
+#[derive(Clone, Copy, Debug, Default)]
+struct Counts {
+    arrived: u64,
+    recorded: u64,
+    completed: u64,
+    rejected: u64,
+    requeued: u64,
+    preempted: u64,
+    fenced: u64,
+    moved: u64,
+    offices: u64,
+    /// The last leader with its term, and how often a leader took the same office again.
+    office: Option<(ReplicaId, Term)>,
+    renewals: u64,
+    refused: u64,
+    stale_reads: u64,
+    missed: u64,
+    broken: u64,
+    cancelled: u64,
+    /// The time with a leader that is not paused, and the part of it in which that leader could commit.
+    led: Stopwatch,
+    available: Stopwatch,
+    /// When the last input happened, or the last change of workers or containers.
+    disturbed: Time,
+    /// When a worker last sent a task back.
+    returned_at: Time,
+}
+
+/// A whole simulated system at one moment. A clone goes on exactly like the original.
+#[derive(Clone)]
+pub struct World {
+    setup: Arc<Setup>,
+    now: Time,
+    /// The number of the next event.
+    next: Seq,
+    steps: u64,
+    pending: Pending<Timer>,
+    /// How many of `pending` go on for ever by themselves: heartbeats and watching for them.
+    housekeeping: usize,
+    /// True while somebody outside has more to do than the script says: the world does not fall quiet then.
+    awaits: bool,
+    /// True when it would have fallen quiet, had nobody had more to do.
+    strayed: bool,
+    script: Vec<Step>,
+    sources: Vec<SourceState>,
+    tasks: Tasks,
+    /// How far the tasks are that others wait for; empty when none does.
+    depend: Vec<Vertex>,
+    keys: KeyBook,
+    regime: Regime,
+    /// Policies chosen during the run, by the numbers that the ledger knows them by.
+    choices: Vec<Choice>,
+    /// The nodes of the control plane by their ids; exactly one with the control plane `none`.
+    controls: Vec<ControlNode>,
+    /// What a replicated control plane has besides; `None` with the control plane `none`.
+    plane: Option<Box<Plane>>,
+    /// `None` in a run that uses nothing of `resilience` and `elastic`.
+    resilience: Option<Box<resilience::Resilience>>,
+    /// `None` in a run without jobs. Clones share it until one changes it.
+    batch: Option<Arc<batch::Batch>>,
+    network: Network,
+    services: Services,
+    workers: Vec<Worker>,
+    /// The workers in the order of their names.
+    by_name: Vec<NodeId>,
+    /// Workers that have to decide what to run, in the order in which they came to.
+    undecided: Vec<NodeId>,
+    flow: Flow,
+    usage: Usage,
+    tails: Tails,
+    classes: Vec<ClassStats>,
+    /// By tenant: how many of its tasks are done, and the sum of their slowdowns in thousandths.
+    shares: Vec<(u64, u128)>,
+    /// How far predictions were from the truth.
+    misjudged: Mean,
+    counts: Counts,
+    first_arrival: Option<Time>,
+    last_completion: Time,
+    /// The first promise that was broken.
+    broken: Option<Violation>,
+    /// The event that told of it.
+    broken_at: Option<Seq>,
+    /// What the decision being made weighs; empty between steps.
+    why: Vec<Candidate>,
+    /// What it takes to explain that decision in full, when it was made by the kube-scheduler's rules; empty likewise.
+    attempt: Option<Attempt>,
+    funnels: Funnels,
+}
+
+impl World {
+    /// The world of a scenario at its start.
+    ///
+    /// # Errors
+    /// The first thing that is wrong with the scenario, with its path.
+    pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
+        scenario.check()?;
+        Self::unchecked(scenario)
+    }
+
+    /// The world of a scenario that is known to pass [`Scenario::check`].
+    #[doc(hidden)]
+    pub fn unchecked(scenario: &Scenario) -> Result<Self, Problem> {
+        Self::build(scenario, scenario.seed).map_err(|message| Problem { path: String::new(), message })
+    }
+
+    /// The same with the same tasks, where all other chance falls differently: latencies, elections, ties, faults.
+    ///
+    /// # Errors
+    /// As for [`World::new`].
+    pub fn by_chance(scenario: &Scenario, chance: u64) -> Result<Self, Problem> {
+        scenario.check()?;
+        let other = Scenario { seed: scenario.seed.wrapping_add(chance), ..scenario.clone() };
+        Self::build(&other, scenario.seed).map_err(|message| Problem { path: String::new(), message })
+    }
+
+    /// Lets reports of outdated attempts count from here on. For the test that shows that somebody notices.
+    #[doc(hidden)]
+    pub fn unfence(&mut self) {
+        self.controls.iter_mut().for_each(|control| control.ledger.unfence());
+        if let Some(plane) = &mut self.plane {
+            plane.books.unfence();
+            Arc::make_mut(&mut plane.initial).unfence();
+        }
+    }
+
+    /// `seed` is that of the tasks.
+    fn build(scenario: &Scenario, seed: u64) -> Result<Self, String> {
+        let setup = Setup::new(scenario)?;
+        let mut world = Self {
+            now: Time::ZERO,
+            next: Seq(0),
+            steps: 0,
+            pending: Pending::default(),
+            housekeeping: 0,
+            awaits: false,
+            strayed: false,
+            script: Vec::new(),
+            sources: SourceState::all(&setup, seed)?,
+            tasks: Tasks::default(),
+            depend: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
+            keys: KeyBook::new(&setup.keys),
+            regime: Regime::new(&scenario.policies),
+            choices: Vec::new(),
+            controls: vec![ControlNode::alone(Dispatcher::new(
+                &scenario.policies,
+                setup.outline(),
+                Rng::stream(scenario.seed, "balance"),
+                Rng::stream(scenario.seed, "queue"),
+            ))],
+            plane: None,
+            resilience: None,
+            batch: None,
+            network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
+            services: Services::new(scenario)?,
+            workers: Vec::new(),
+            by_name: Vec::new(),
+            undecided: Vec::new(),
+            flow: Flow::default(),
+            usage: Usage::default(),
+            tails: Tails::default(),
+            classes: vec![ClassStats::default(); setup.classes.len()],
+            shares: vec![(0, 0); setup.tenants.len()],
+            misjudged: Mean::default(),
+            counts: Counts::default(),
+            first_arrival: None,
+            last_completion: Time::ZERO,
+            broken: None,
+            broken_at: None,
+            why: Vec::new(),
+            attempt: None,
+            funnels: Funnels::default(),
+            setup: Arc::new(setup),
+        };
+        for spec in &scenario.nodes {
+            for copy in 0..spec.count {
+                world.add_node(spec, copy)?;
+            }
+        }
+        world.found_services();
+        if scenario.is_elastic() {
+            world.found_elastic(scenario);
+        }
+        if let Some(control) = &scenario.control {
+            world.found(control, scenario);
+        }
+        if scenario.has_clients() || scenario.is_supervised() {
+            world.found_resilience(scenario, seed)?;
+        }
+        if let Some(batch) = &scenario.batch {
+            world.found_batch(batch, seed)?;
+        }
+        world.start_sources();
+        for step in &scenario.script {
+            world.schedule(step.clone());
+        }
+        world.release_swarm(scenario);
+        Ok(world)
+    }
+
+    /// Schedules the faults that chance picks. They count as scripted: nobody did them by hand.
+    fn release_swarm(&mut self, scenario: &Scenario) {
+        let controls: Vec<_> =
+            self.controls.iter().filter_map(|node| Some(node.replica.as_ref()?.name.to_string())).collect();
+        let workers: Vec<_> = self.workers.iter().map(|worker| worker.name.to_string()).collect();
+        for step in swarm::steps(scenario, &controls, &workers) {
+            self.schedule(step);
+        }
+        let scripted = self.script.len();
+        if let Some(setup) = Arc::get_mut(&mut self.setup) {
+            setup.scripted = scripted;
+        }
+    }
+
+    /// The first promise that was broken, if one was.
+    #[must_use]
+    pub fn broken(&self) -> Option<Violation> {
+        self.broken
+    }
+
+    /// The present moment.
+    #[must_use]
+    pub fn now(&self) -> Time {
+        self.now
+    }
+
+    /// The number that the next event will have.
+    #[must_use]
+    pub fn next_seq(&self) -> Seq {
+        self.next
+    }
+
+    /// How many steps were taken.
+    #[must_use]
+    pub fn steps(&self) -> u64 {
+        self.steps
+    }
+
+    /// When the run ends; [`Time::NEVER`] when nobody said.
+    #[must_use]
+    pub fn until(&self) -> Time {
+        self.setup.until
+    }
+
+    /// Lets an input happen at its moment, which must not be in the past.
+    pub fn schedule(&mut self, step: Step) {
+        self.strayed = false;
+        self.pending.push(step.at.max(self.now), Rank::Input, Timer::Script(self.script.len() as u32));
+        self.script.push(step);
+    }
+
+    /// How many inputs were let happen by [`World::schedule`] beyond those of the scenario's script.
+    #[must_use]
+    pub fn scheduled(&self) -> usize {
+        self.script.len() - self.setup.scripted
+    }
+
+    /// Says whether an input is to come that was not let happen yet. A run that is given its inputs one by one is then the
+    /// same as one that has them all in its script.
+    pub fn await_input(&mut self, awaits: bool) {
+        self.awaits = awaits;
+    }
+
+    /// True when nothing is left to happen but heartbeats, unless an input is to come; or when only that an input is to
+    /// come has kept it going. What was seen then means nothing where no input comes.
+    #[must_use]
+    pub fn is_lull(&self) -> bool {
+        self.strayed || (!self.must_decide() && self.rests())
+    }
+
+    /// About how many bytes a copy of it takes: what grows with nodes, tasks and logs.
+    #[must_use]
+    pub fn weight(&self) -> usize {
+        const WORKER: usize = 2_048;
+        const ENTRY: usize = 96;
+        let logs =
+            self.controls.iter().filter_map(|control| control.replica.as_deref()).map(control::node::Replica::entries);
+        let books = (1 + self.controls.len()) * self.tasks.len().min(crate::ledger::RETAINED) * 64;
+        200_000
+            + self.workers.len() * WORKER
+            + self.tasks.len() * size_of::<clients::source::Task>()
+            + books
+            + self.resilience.as_ref().map_or(0, |state| state.weight(self.workers.len()))
+            + self.batch.as_deref().map_or(0, batch::Batch::weight)
+            + logs.sum::<usize>() * ENTRY
+            + self.pending.len() * 48
+    }
+
+    /// The moment of the next step; `None` when nothing is left to happen, or nothing before the end of the run.
+    pub fn next_time(&mut self) -> Option<Time> {
+        if self.must_decide() {
+            return Some(self.now);
+        }
+        let at = self.pending.peek()?;
+        (at <= self.setup.until && !self.is_quiet()).then_some(at)
+    }
+
+    /// Takes one step; false when nothing is left to happen.
+    pub fn step<S: Sink>(&mut self, sink: &mut S) -> bool {
+        self.take_steps(self.setup.until, 1, sink) == 1
+    }
+
+    /// Takes every step due until and at `until`, and moves the clock there.
+    pub fn run<S: Sink>(&mut self, until: Time, sink: &mut S) {
+        self.run_some(until, u64::MAX, sink);
+    }
+
+    /// Like [`World::run`] but takes at most `steps` steps; true when it came to the end of its time.
+    pub fn run_some<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
+        let until = until.min(self.setup.until);
+        if self.take_steps(until, steps, sink) == steps {
+            return false;
+        }
+        if until != Time::NEVER {
+            self.now = self.now.max(until);
+        }
+        true
+    }
+
+    /// How many steps it took, at most `most`.
+    fn take_steps<S: Sink>(&mut self, until: Time, most: u64, sink: &mut S) -> u64 {
+        self.go(until, most, &mut AnySink::new(sink))
+    }
+
+    fn go(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
+        let start = self.steps;
+        while self.steps - start < most && self.step_until(until, sink) {}
+        self.steps - start
+    }
+
+    #[inline]
+    fn step_until(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
+        let next = self.pending.peek();
+        if self.must_decide() && next != Some(self.now) {
+            self.steps += 1;
+            self.decide(sink);
+            return true;
+        }
+        // What is pending at this very moment may be of no interest, but it comes before a decision.
+        if next.is_none_or(|at| at > until) {
+            return false;
+        }
+        if self.rests() && !self.must_decide() {
+            if !self.awaits {
+                return false;
+            }
+            self.strayed = true;
+        }
+        self.steps += 1;
+        let (at, timer) = self.pending.pop_seen();
+        debug_assert!(at >= self.now, "time goes forward");
+        if at >= self.usage.end() {
+            self.read_meters(at);
+        }
+        self.now = at;
+        self.on_timer(timer, sink);
+        true
+    }
+
+    #[inline]
+    fn must_decide(&self) -> bool {
+        !self.undecided.is_empty() || self.undecided_control().is_some()
+    }
+
+    #[inline]
+    fn decide(&mut self, sink: &mut AnySink<'_>) {
+        if let Some(control) = self.undecided_control() {
+            self.controls[control.index()].dispatcher.undecided = false;
+            self.dispatch(control, sink);
+            // Jobs come once the central queue has nothing more to decide.
+            if self.batch.is_some() && !self.controls[control.index()].dispatcher.undecided {
+                self.schedule_jobs(control, sink);
+            }
+            if self.plane.is_some() {
+                self.flush(control, sink);
+            }
+        } else if let Some(node) = self.undecided.pop() {
+            self.workers[node.index()].undecided = false;
+            self.schedule_worker(node, sink);
+        }
+    }
+
+    /// A control node whose dispatcher has something to decide.
+    #[inline]
+    fn undecided_control(&self) -> Option<ReplicaId> {
+        if self.controls[0].dispatcher.undecided {
+            return Some(ReplicaId(0));
+        }
+        self.plane.as_ref()?;
+        let place = self.controls.iter().position(|control| control.dispatcher.undecided);
+        place.map(|place| ReplicaId(place as u8))
+    }
+
+    #[inline]
+    fn is_quiet(&self) -> bool {
+        !self.awaits && self.rests()
+    }
+
+    /// True when only heartbeats are left and nobody is waiting to be found out. Control nodes never rest.
+    #[inline]
+    fn rests(&self) -> bool {
+        self.pending.len() == self.housekeeping && (self.housekeeping == 0 || self.knows_the_truth())
+    }
+
+    /// Tells what happened, and returns the event's number as the cause of what follows.
+    #[inline]
+    fn emit(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Option<Seq> {
+        if !sink.on {
+            return None;
+        }
+        let seq = self.next;
+        self.next.0 += 1;
+        sink.emit(Event { seq, at: self.now, site, cause, kind }, &self.why);
+        self.why.clear();
+        if let Some(attempt) = self.attempt.take() {
+            self.funnels.keep(seq, attempt);
+        }
+        Some(seq)
+    }
+
+    /// Whether an input would be taken now.
+    ///
+    /// # Errors
+    /// Why not, in words.
+    pub fn allows(&self, input: &Input) -> Result<(), String> {
+        self.check_input(input)
+    }
+}

@@ -1,0 +1,64 @@
+//! What a placement costs while tasks wait in the central queue: see [`switchyard_support::growth`]. It is counted in a world, since
+//! finding the tasks that a rule sees is the dispatcher's part of it.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+use switchyard::clock::Time;
+use switchyard::place::{Place, PlacePolicy};
+use switchyard::policy::Family;
+use switchyard::scenario::{Input, Scenario, Step};
+use switchyard::trace::{Candidate, Event, EventKind, Sink};
+use switchyard::world::World;
+use switchyard_support::growth::{Row, assert_no_bend, counted, sizes};
+
+const TURNS: u64 = 3;
+
+/// Counts placements.
+struct Placed(u64);
+
+impl Sink for Placed {
+    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+        self.0 += u64::from(matches!(event.kind, EventKind::TaskAssigned { .. }));
+    }
+}
+
+/// A world in which so many tasks have arrived, and hardly any has ended.
+fn backlog(tasks: u32) -> World {
+    let text = format!(
+        "version: 1
+nodes: [{{count: 3, cpu: 2}}]
+policies: {{binding: late}}
+workload: [{{arrivals: {{poisson: {{rate: 10000}}}}, service: {{uniform: {{low: 100s, high: 200s}}}}, limit: {tasks}}}]"
+    );
+    let mut world = World::new(&Scenario::parse(&text).expect("it is sound")).expect("it is sound");
+    world.run(Time(20_000_000), &mut ());
+    world
+}
+
+fn policies() -> impl Iterator<Item = PlacePolicy> {
+    Place::TABLE.iter().filter_map(|entry| PlacePolicy::new(entry.key))
+}
+
+#[test]
+fn decides() {
+    let worlds: Vec<_> = sizes().iter().map(|size| backlog(*size)).collect();
+    for policy in policies() {
+        for mut world in worlds.iter().cloned() {
+            world.schedule(Step { at: world.now(), input: Input::SetPlace(policy.clone()) });
+            world.run(world.now(), &mut ());
+            let mut placed = Placed(0);
+            counted(TURNS, &mut || {
+                let before = placed.0;
+                while placed.0 == before {
+                    assert!(world.step(&mut placed), "{} places nothing", policy.key());
+                }
+            });
+        }
+    }
+}
+
+#[test]
+fn no_cost_bends_upwards() {
+    let row = |policy: PlacePolicy| Row { policy: policy.key().to_owned(), window: policy.build().window() as u32 };
+    assert_no_bend("place", &policies().map(row).collect::<Vec<_>>(), TURNS);
+}

@@ -1,0 +1,18 @@
+//! The crate through its public interface, a module for each subject.
+
+#![allow(clippy::unwrap_used)]
+
+extern crate switchyard_world as switchyard;
+
+mod cluster;
+mod disciplines;
+mod growth;
+mod labelled;
+mod lying;
+mod predicting;
+mod probes;
+mod random_services;
+mod sessions;
+
+#[cfg(target_arch = "wasm32")]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);
