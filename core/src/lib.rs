@@ -20,41 +20,32 @@
 //!
 //! # The map
 //!
-//! In the order of import: a module uses those above it, never those below.
+//! This crate is a facade, and the command line. The code is in the crates `switchyard-NAME`, in the folders `core/NAME`, so that the
+//! compiler enforces the layers and an edit is tested by its own crate. Each re-exports the crates below it. Only the paths of the
+//! facade are promised to stay; an item with `#[doc(hidden)]` is public only because it crosses a crate.
 //!
-//! | module | what it is |
-//! | --- | --- |
-//! | [`clock`], [`ids`], [`rng`] | time, names by number, chance by named streams |
-//! | [`graph`] | which tasks wait for which |
-//! | [`policy`] | what tables of policies have in common: entries, parameters, a chosen policy |
-//! | [`consensus`] | replicas that agree on one log, without clock, network, chance or disk |
-//! | [`optimize`] | what is best over plain integers, and what rules of thumb reach: packing, assignment, shop schedules |
-//! | [`failure`] | why a request failed |
-//! | [`retry`], [`guard`], [`admit`] | families against overload: when a client tries again, what holds it back, what a server refuses |
-//! | [`detect`], [`heal`], [`standby`] | families against failures: detectors, remedies, spares |
-//! | [`trace`] | the vocabulary of events with their reasons, sinks, the fingerprint |
-//! | [`kube`] | the kube-scheduler's rules, and the horizontal autoscaler's |
-//! | [`queue`], [`balance`], [`place`], [`predict`] | families of scheduling: a trait, a table, and a leaf file for each policy |
-//! | [`scale`], [`partition`], [`batch`] | rules for autoscalers, for shards on nodes, and for gangs, queues of teams and speculative copies |
-//! | [`predicate`] | sentences about one moment that are true or false, for breakpoints and claims |
-//! | [`scenario`] | everything that decides a run, read from YAML with errors that have a place |
-//! | [`import`], [`builtin`] | scenarios from other files, those that come with the program |
-//! | [`dist`], [`swarm`] | draws of service times and arrivals, and of faults |
-//! | [`view`], [`expect`] | one moment as plain data for readers; claims about it |
-//! | [`progress`], [`check`] | what a run has left undone, and why; promises that are looked at after every step |
-//! | [`pending`], [`ledger`], [`stats`] | what is due; what was decided; what was measured |
-//! | [`world`] | one clock, one network, clients, control plane, workers |
-//! | [`session`] | a world that goes forward and back, takes input, and branches |
-//! | [`link`] | shared runs, as text |
-//! | [`cluster`] | a Kubernetes cluster as `kubectl` printed it: why a pod is pending, what if, how much more fits |
-//! | [`causality`] | what led to what: light cones, and why something happened, back to an input |
-//! | [`race`] | the same tasks under several policies, side by side, and at rising load |
-//! | [`cost`] | the same system with more or fewer workers, and what it costs in messages |
-//! | [`exercise`] | what a learner has to bring about, and codes that prove it |
-//! | [`export`] | traces, tasks, bars and races as text; a run as the rows of a database |
-//! | [`jobs`] | a table of jobs on one processor under the textbooks' disciplines |
-//! | [`solve`] | textbook exercises: cases in, answers out |
-//! | [`lab`] | stores with their histories, protocols step by step, and the searches for a run that breaks a promise |
+//! ```text
+//! base ─┬─ consensus ─────────────┐                     ┌─ import ── cluster ──┐
+//!       └─ algorithms ── policies ┴─ trace ── scenario ─┴─ world ─┬─ session ──┼─ playground
+//!                                                                 └─ solve     └─ laboratory (on session alone)
+//! ```
+//!
+//! | crate | modules | what they are | it must not know |
+//! | --- | --- | --- | --- |
+//! | `base` | [`clock`], [`ids`], [`rng`], [`dist`], [`pending`], [`graph`], [`failure`], [`hint`], [`policy`] | time, identifiers, random streams, distributions, the event queue, dependency graphs, YAML with places, tables of policies | any policy, protocol or scenario |
+//! | `consensus` | [`consensus`] | Raft, Paxos, Multi-Paxos, Zab, Viewstamped Replication and primary-backup, as pure state machines | a clock, a network, a disk, the scheduler |
+//! | `algorithms` | [`optimize`], [`kube`] | packing, assignment and shop schedules; the rules of the kube-scheduler and the horizontal autoscaler | policies, the passing of time |
+//! | `policies` | [`queue`], [`balance`], [`place`], [`predict`], [`retry`], [`guard`], [`admit`], [`detect`], [`heal`], [`standby`], [`scale`], [`partition`], [`batch`] | the families: a trait, a table, and a leaf for each policy | traces, scenarios, the world |
+//! | `trace` | [`trace`], [`predicate`], [`check`] | events with their reasons, sinks, the fingerprint; predicates and invariants | scenarios, the world |
+//! | `scenario` | [`scenario`] | everything that decides a run, read from YAML and checked | how it runs, other formats |
+//! | `world` | [`world`], [`ledger`], [`stats`], [`swarm`], [`view`], [`expect`], [`progress`] | the simulation; its replicated state machine, statistics and random faults; one moment as plain data, claims about it, work left undone | built-in scenarios, rewinding, file formats |
+//! | `import` | [`import`] | scenarios from tables, logs, graphs, Compose files and manifests | the world |
+//! | `cluster` | [`cluster`] | a cluster as `kubectl` printed it: why a pod is pending, what if, how much more fits | the world |
+//! | `session` | [`session`], [`builtin`], [`link`], [`causality`], [`race`], [`cost`], [`exercise`], [`export`] | runs that are rewound, branched, shared, explained, raced, graded and exported; the built-in scenarios | importers |
+//! | `solve` | [`solve`] | textbook exercises: cases in, answers out | sessions, importers |
+//! | `laboratory` | [`lab`] | stores with their histories, protocols step by step, searches for counterexamples | importers |
+//! | `playground` | [`jobs`] | a table of jobs on one processor; the page is built on this crate | `solve` and `lab`, so the page does not wait for them |
+//! | `history`, `diagram`, `explore` | their own | checkers of histories, their pictures, a model checker | the simulator |
 //!
 //! A leaf sees its family's trait and plain values, nothing of the world. To add a policy, write one file with an
 //! `ENTRY` and the trait's methods, and add its `mod` line and its place in the family's table; choosers, `switchyard

@@ -1,4 +1,4 @@
-//! Small numbers that stand for things. Names live beside them in [`crate::scenario`] and in the world; the trace
+//! Small numbers that stand for things. Names live beside them in the scenario and in the world; the trace
 //! and the policies only see these.
 
 use serde::{Deserialize, Serialize};

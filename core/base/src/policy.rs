@@ -67,7 +67,7 @@ pub enum Measure {
     Ratio,
     /// A priority: the smaller number goes first.
     Priority,
-    /// A level and a turn on it; [`crate::queue::level_of`] tells the level, 0 is the highest.
+    /// A level and a turn on it; `queue::level_of` tells the level, 0 is the highest.
     Level,
     /// A share, its sign turned so that the largest is the smallest.
     Share,

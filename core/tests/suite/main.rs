@@ -1,7 +1,8 @@
-//! The core through its public interface, a module for each subject: `cargo test -p switchyard --test suite plane::`.
+//! The command line, and what needs several crates side by side, a module for each subject:
+//! `cargo test -p switchyard --features cli --test suite released::`.
 //!
-//! They are one program, because every test program is linked by itself, and in wasm is bound and started in a browser of its
-//! own. `million.rs` stands apart: it counts what its process allocates. In the browser they run in a worker: the
+//! Each crate's tests are one program, because every test program is linked by itself, and in wasm is bound and started in a browser
+//! of its own. `million.rs` stands apart: it counts what its process allocates. In the browser they run in a worker: the
 //! driver gives up on a page whose own thread is busy for 30 s.
 
 #![allow(clippy::unwrap_used)]

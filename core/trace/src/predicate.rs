@@ -144,7 +144,7 @@ impl Predicate {
         self.test.holds(facts, happened)
     }
 
-    /// True when it names a figure of [`crate::expect`], which costs far more to find than anything else.
+    /// True when it names a figure of `expect`, which costs far more to find than anything else.
     #[must_use]
     pub fn has_figure(&self) -> bool {
         self.test.has_figure()

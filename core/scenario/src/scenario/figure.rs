@@ -1,6 +1,6 @@
 //! The names of the figures that a scenario may make claims about.
 //!
-//! They are paths into what a reader sees at the end of a run ([`crate::view`]); which number stands behind a name
+//! They are paths into what a reader sees at the end of a run (`view`); which number stands behind a name
 //! is read there. Here are only the names, so that a scenario can be checked without running it.
 
 use super::{NodeSpec, Scenario};

@@ -16,7 +16,7 @@ pub trait Facts {
     fn gauge(&self, gauge: Gauge, name: &str) -> Option<f64>;
     /// Whether a task is so; `None` when it never arrived.
     fn task(&self, name: &str, state: TaskState) -> Option<bool>;
-    /// A figure by the name that [`crate::expect`] gives it.
+    /// A figure by the name that `expect` gives it.
     fn figure(&self, name: &str) -> Option<f64>;
 }
 

@@ -1,6 +1,6 @@
 //! Safety after every step, and life after peace, whatever happens in between; and what each rule is good for.
 //!
-//! A failure names its seed: `SWITCHYARD_SEED=n cargo test -p switchyard --test suite one_seed -- --nocapture` runs it.
+//! A failure names its seed: `SWITCHYARD_SEED=n cargo test -p switchyard-consensus --test suite one_seed -- --nocapture` runs it.
 
 use crate::raft::chaos::Chaos;
 use std::collections::{BTreeMap, BTreeSet};
