@@ -159,7 +159,8 @@ pub fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
         return shared(source, sets);
     }
     let builtin = builtin::SCENARIOS.iter().find(|(key, _)| *key == source);
-    if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists()) {
+    // Keys such as `playground` are common names of folders, which are still reached as `./playground`.
+    if let Some((_, text)) = builtin.filter(|_| !Path::new(source).exists() || several::is_folder(source)) {
         let scenario = Scenario::parse_with(text, sets).with_context(|| source.to_owned())?;
         return Ok(Found::of(scenario));
     }

@@ -175,3 +175,12 @@ fn a_stored_scenario_of_any_length_runs_again() {
         assert!(String::from_utf8_lossy(&again.stdout).contains(&fingerprint), "{again:?}");
     }
 }
+
+#[test]
+fn a_folder_does_not_hide_the_built_in_scenario_of_its_name() {
+    let folder = Folder::new("namesake");
+    fs::create_dir_all(folder.0.join("convoy-fcfs")).unwrap();
+    folder.write("convoy-fcfs/api.yaml", &deployment("api", "2"));
+    assert!(folder.ok("run convoy-fcfs").starts_with("Convoy effect"));
+    assert!(folder.ok("run ./convoy-fcfs").contains("2 of 2 containers ready"));
+}
