@@ -94,6 +94,13 @@ pub struct Resources {
 }
 
 impl Resources {
+    /// Processors, memory and disk, in a type that can hold sums and differences.
+    #[inline]
+    #[must_use]
+    pub fn amounts<T: From<u32>>(&self) -> [T; 3] {
+        [self.cpu, self.memory, self.disk].map(T::from)
+    }
+
     /// True when `need` can be taken out of `self`.
     #[must_use]
     pub fn fits(&self, need: &Self) -> bool {

@@ -20,6 +20,7 @@
 //! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
 //! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as the textbooks have them |
+//! | `timed` | the event queue and the timers of the next two |
 //! | [`store`] | a replicated store with clients, locks and recipes, in time |
 //! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
@@ -35,6 +36,7 @@ mod replicas;
 mod walk;
 mod schedule;
 mod model;
+mod timed;
 pub mod store;
 pub mod threat;
 mod experiment;

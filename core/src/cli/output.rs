@@ -160,12 +160,17 @@ pub fn is_same(a: &Path, b: &Path) -> bool {
 
 /// Columns, each as wide as its widest cell.
 pub fn table<const N: usize>(head: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
-    let rows: Vec<_> = [head.map(str::to_owned)].into_iter().chain(rows).collect();
-    let widths: [usize; N] =
-        std::array::from_fn(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(200));
-    let line = |row: &[String; N]| {
-        let cells: Vec<_> = row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}")).collect();
-        format!("{}\n", cells.join("  ").trim_end())
+    let rows: Vec<_> = [head.map(str::to_owned)].into_iter().chain(rows).map(Vec::from).collect();
+    columns(&rows, "  ", 200)
+}
+
+/// Rows of equal length as lines, with `gap` between the columns. A cell longer than `widest` does not widen its column.
+pub fn columns(rows: &[Vec<String>], gap: &str, widest: usize) -> String {
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(widest);
+    let widths: Vec<_> = (0..rows.first().map_or(0, Vec::len)).map(width).collect();
+    let line = |row: &Vec<String>| {
+        let cells: Vec<_> = row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect();
+        format!("{}\n", cells.join(gap).trim_end())
     };
     rows.iter().map(line).collect()
 }

@@ -6,13 +6,13 @@
 //!
 //! ```
 //! # use switchyard_world as switchyard;
-//! use switchyard::{builtin, clock::Time, progress::Cause, scenario::Scenario, world::World};
+//! use switchyard::{clock::Time, progress::Cause, scenario::Scenario, world::World};
 //!
-//! let text = builtin::SCENARIOS.iter().find(|(key, _)| *key == "gang-deadlock").unwrap().1;
+//! let text = "{version: 1, nodes: [{name: w1}], workload: [{tasks: [{work: 2s}]}], script: [{at: 1s, crash: w1}]}";
 //! let mut world = World::new(&Scenario::parse(text).unwrap()).unwrap();
 //! world.run(Time::NEVER, &mut ());
 //! let unfinished = world.progress().unfinished.unwrap();
-//! assert_eq!((unfinished.tasks, unfinished.cause, unfinished.broken), (12, Cause::GangDeadlock, false));
+//! assert_eq!((unfinished.tasks, unfinished.cause, unfinished.broken), (1, Cause::Undetected, false));
 //! ```
 //!
 //! Left out: a task that starves while others keep the workers busy breaks no promise, and neither does one that is started again

@@ -18,6 +18,7 @@ pub use trend::Gatherer;
 pub use usage::{Meters, Usage};
 
 use crate::clock::Duration;
+use crate::order::nearest_rank;
 use crate::order::sort;
 use crate::view::{Stat, Summary};
 use histogram::Histogram;
@@ -251,11 +252,6 @@ impl ClassStats {
             max: sums.max[place] as f64 / unit,
         }
     }
-}
-
-/// The position, counted from 1, of the smallest of `count` values such that at least `percent` of all are no larger.
-fn nearest_rank(count: u64, percent: u64) -> u64 {
-    (count * percent).div_ceil(100).max(1)
 }
 
 /// Jain's fairness index of some amounts: (Σx)² / (n Σx²); 1 when all are equal or all zero.

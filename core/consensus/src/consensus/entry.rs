@@ -43,6 +43,14 @@ pub struct Entry<C> {
     pub payload: Payload<C>,
 }
 
+impl<C> Entry<C> {
+    /// The host's command; `None` for an entry of the protocol's own.
+    #[must_use]
+    pub fn command(&self) -> Option<&C> {
+        if let Payload::Command { command, .. } = &self.payload { Some(command) } else { None }
+    }
+}
+
 /// Consecutive entries that logs and messages share: of several, a clone or a cut copies none. A single entry stands
 /// alone and is copied, which for small commands costs less than sharing it; make large commands cheap to clone.
 #[derive(Clone)]

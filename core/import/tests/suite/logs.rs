@@ -1,6 +1,5 @@
 //! Logs of parallel machines as archives have them: what becomes of odd headers, and of jobs that are told in odd ways.
 
-use miniz_oxide::deflate::compress_to_vec;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::TaskId;
 use switchyard::import::{Imported, open};
@@ -142,11 +141,9 @@ fn jobs_that_are_submitted_together_keep_their_order() {
 
 /// A file as gzip makes it, with a name in its header.
 fn packed(text: &str) -> Vec<u8> {
-    let mut file = b"\x1f\x8b\x08\x08\0\0\0\0\0\x03log.swf\0".to_vec();
-    file.extend(compress_to_vec(text.as_bytes(), 6));
-    file.extend(crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(text.as_bytes()).to_le_bytes());
-    file.extend((text.len() as u32).to_le_bytes());
-    file
+    let mut file = flate2::GzBuilder::new().filename("log.swf").write(Vec::new(), flate2::Compression::default());
+    std::io::Write::write_all(&mut file, text.as_bytes()).unwrap();
+    file.finish().unwrap()
 }
 
 #[test]
@@ -162,10 +159,17 @@ fn a_log_is_read_as_the_archive_packs_it() {
     assert_eq!(open("log", &twice).unwrap().scenario.workload[0].tasks.len(), 5_001);
     let scenario = "version: 1\nnodes: [{cpu: 3}]\n";
     assert_eq!(open("s.yaml.gz", &packed(scenario)).unwrap().scenario.nodes[0].cpu, 3.0);
-    let mut damaged = file.clone();
-    damaged[2_000] ^= 1;
-    assert!(open("log.swf.gz", &damaged).is_err());
-    for cut in [1, 5, 12, 100, file.len() - 1] {
-        assert!(open("log.swf.gz", &file[..cut]).is_err(), "{cut}");
+    let refused = |file: &[u8]| open("log.swf.gz", file).unwrap_err().to_string();
+    // The method, the type of the first block, the checksum.
+    for (place, bits, ending) in
+        [(2, 1, "does not know"), (18, 6, "and damaged"), (file.len() - 5, 255, "does not match")]
+    {
+        let mut damaged = file.clone();
+        damaged[place] = if bits == 255 { !damaged[place] } else { damaged[place] | bits };
+        assert!(refused(&damaged).ends_with(ending), "{}", refused(&damaged));
+    }
+    assert!(open("log.swf.gz", &file[..1]).is_err());
+    for cut in [5, 12, 100, file.len() - 1] {
+        assert!(refused(&file[..cut]).ends_with("it was cut"), "{cut}");
     }
 }

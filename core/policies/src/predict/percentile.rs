@@ -8,7 +8,7 @@
 use super::each::{Each, PER};
 use super::{Features, Predictor};
 use crate::clock::{Duration, LONGEST};
-use crate::order::sort;
+use crate::order::{nearest_rank, sort};
 use crate::policy::{Entry, Measure, Param, ParamKind};
 use std::collections::VecDeque;
 
@@ -59,7 +59,7 @@ impl Predictor for Percentile {
         let Some(recent) = self.recent.of(task).filter(|recent| !recent.is_empty()) else { return Some(self.initial) };
         let mut lengths: Vec<u128> = recent.iter().map(|length| length.0.into()).collect();
         sort(&mut lengths);
-        let rank = (lengths.len() as u64 * self.percent).div_ceil(100).max(1);
+        let rank = nearest_rank(lengths.len() as u64, self.percent);
         Some(Duration(lengths[rank as usize - 1] as u64))
     }
 

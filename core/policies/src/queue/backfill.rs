@@ -135,7 +135,7 @@ impl Backfill {
         let gaps = self.plan.gaps(&self.waiting.least().need());
         let place = self.waiting.find(self.front, |least| gaps.node(&least.need(), least.work).is_some())?;
         let item = &self.waiting.get(place)?.item;
-        Some((place, gaps.node(&course::amounts(&item.demand), item.remaining)?))
+        Some((place, gaps.node(&item.demand.amounts(), item.remaining)?))
     }
 
     fn take(&mut self, place: usize) -> Option<Waiting> {

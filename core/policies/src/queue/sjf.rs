@@ -4,10 +4,8 @@
 //! Ties go to the earlier arrival, then to the lower id. The work is taken as known: guessing it from past tasks is
 //! left out.
 
-use super::ordered::Ordered;
-use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::Time;
-use crate::ids::TaskId;
+use super::QueueDiscipline;
+use super::by_key::ByKey;
 use crate::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -17,47 +15,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
     measure: Measure::Duration,
     params: &[],
-    build: |_| Box::<Sjf>::default(),
+    build: |_| ByKey::boxed(|item| item.work.0 as i64, false),
 };
-
-#[derive(Clone, Default)]
-struct Sjf {
-    waiting: Ordered,
-}
-
-impl QueueDiscipline for Sjf {
-    fn enqueue(&mut self, now: Time, item: Item, _entrance: Entrance) {
-        self.waiting.push_by_arrival(self.key(now, &item), item);
-    }
-
-    fn peek(&mut self, _now: Time) -> Option<&Item> {
-        self.waiting.first()
-    }
-
-    fn dequeue(&mut self, _now: Time) -> Option<Item> {
-        self.waiting.pop()
-    }
-
-    fn remove(&mut self, task: TaskId) -> Option<Item> {
-        self.waiting.remove(task)
-    }
-
-    fn len(&self) -> usize {
-        self.waiting.len()
-    }
-
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(|waiting| is(&waiting.item))
-    }
-
-    fn key(&self, _now: Time, item: &Item) -> i64 {
-        item.work.0 as i64
-    }
-
-    fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
-        Box::new(self.clone())
-    }
-}
 
 #[cfg(test)]
 mod tests {

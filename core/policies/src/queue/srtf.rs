@@ -5,10 +5,8 @@
 //! is left of the running task; a preempted task waits in the place that its remaining work gives it. Ties go to the
 //! earlier arrival, then to the lower id. The work is taken as known.
 
-use super::ordered::Ordered;
-use super::{Entrance, Item, QueueDiscipline};
-use crate::clock::Time;
-use crate::ids::TaskId;
+use super::QueueDiscipline;
+use super::by_key::ByKey;
 use crate::policy::{Entry, Measure};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -18,51 +16,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     source: "Schrage: A Proof of the Optimality of the Shortest Remaining Processing Time Discipline (1968)",
     measure: Measure::Duration,
     params: &[],
-    build: |_| Box::<Srtf>::default(),
+    build: |_| ByKey::boxed(|item| item.remaining.0 as i64, true),
 };
-
-#[derive(Clone, Default)]
-struct Srtf {
-    waiting: Ordered,
-}
-
-impl QueueDiscipline for Srtf {
-    fn enqueue(&mut self, now: Time, item: Item, _entrance: Entrance) {
-        self.waiting.push_by_arrival(self.key(now, &item), item);
-    }
-
-    fn peek(&mut self, _now: Time) -> Option<&Item> {
-        self.waiting.first()
-    }
-
-    fn dequeue(&mut self, _now: Time) -> Option<Item> {
-        self.waiting.pop()
-    }
-
-    fn remove(&mut self, task: TaskId) -> Option<Item> {
-        self.waiting.remove(task)
-    }
-
-    fn len(&self) -> usize {
-        self.waiting.len()
-    }
-
-    fn any(&self, is: &mut dyn FnMut(&Item) -> bool) -> bool {
-        self.waiting.iter().any(|waiting| is(&waiting.item))
-    }
-
-    fn key(&self, _now: Time, item: &Item) -> i64 {
-        item.remaining.0 as i64
-    }
-
-    fn preemptive(&self) -> bool {
-        true
-    }
-
-    fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
-        Box::new(self.clone())
-    }
-}
 
 #[cfg(test)]
 mod tests {

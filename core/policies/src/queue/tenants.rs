@@ -185,7 +185,7 @@ impl QueueDiscipline for Tenants {
     fn watch(&mut self, _now: Time, cluster: &Cluster) {
         self.tenants.iter_mut().for_each(|tenant| tenant.held = [0; 3]);
         for held in cluster.held {
-            let amounts = amounts(&held.item.demand);
+            let amounts = held.item.demand.amounts();
             let tenant = self.tenant(&held.item);
             tenant.held = add(&tenant.held, &amounts);
             if tenant.weight == 0 {
@@ -193,7 +193,7 @@ impl QueueDiscipline for Tenants {
             }
         }
         let up = cluster.machines.iter().filter(|machine| machine.up);
-        self.total = up.fold([0; 3], |total, machine| add(&total, &amounts(&machine.capacity)));
+        self.total = up.fold([0; 3], |total, machine| add(&total, &machine.capacity.amounts()));
         self.machines.clear();
         self.machines.extend_from_slice(cluster.machines);
         self.next = self.choose();
@@ -214,10 +214,6 @@ impl QueueDiscipline for Tenants {
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
         Box::new(self.clone())
     }
-}
-
-fn amounts(resources: &crate::ids::Resources) -> Amounts {
-    [resources.cpu, resources.memory, resources.disk].map(u64::from)
 }
 
 fn add(a: &Amounts, b: &Amounts) -> Amounts {

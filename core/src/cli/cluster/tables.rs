@@ -106,16 +106,9 @@ fn joined(sentences: &[Sentence]) -> String {
 
 /// Columns as kubectl prints them, after an empty line; nothing without rows.
 fn table(head: &[&str], mut rows: Vec<Vec<String>>) -> String {
-    /// A longer cell does not widen its column.
-    const WIDTH_MAX: usize = 100;
     if rows.is_empty() {
         return String::new();
     }
     rows.insert(0, head.iter().map(|title| title.to_uppercase()).collect());
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0).min(WIDTH_MAX);
-    let widths: Vec<usize> = (0..head.len()).map(width).collect();
-    let line = |row: &Vec<String>| {
-        row.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}")).collect::<Vec<_>>().join("   ")
-    };
-    rows.iter().fold("\n".to_owned(), |text, row| text + line(row).trim_end() + "\n")
+    format!("\n{}", crate::cli::output::columns(&rows, "   ", 100))
 }

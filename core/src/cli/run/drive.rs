@@ -126,24 +126,12 @@ impl Run {
     /// At most so many steps; true when nothing was left to do until `to`.
     fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
         backlog::check(&self.world)?;
-        let mut sinks = Fingerprinted { fingerprint: &mut self.fingerprint, sink };
+        let mut sinks = self.fingerprint.before(sink);
         let Some(keeper) = &mut self.keeper else { return Ok(self.world.run_some(to, steps, &mut sinks)) };
         let arrived = self.world.run_some(to, steps, &mut (&mut sinks, &mut *keeper));
+        drop(sinks);
         keeper.pause(&self.world, self.fingerprint)?;
         Ok(arrived)
-    }
-}
-
-/// Hashes each event on its way to a sink. A pair of sinks would copy it.
-struct Fingerprinted<'a, S> {
-    fingerprint: &'a mut Fingerprint,
-    sink: &'a mut S,
-}
-
-impl<S: Sink> Sink for Fingerprinted<'_, S> {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.fingerprint.take(&event, candidates);
-        self.sink.emit(event, candidates);
     }
 }
 

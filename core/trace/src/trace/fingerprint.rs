@@ -97,6 +97,20 @@ impl Fingerprint {
             candidate.hash(self);
         }
     }
+
+    /// A sink that hashes each event on its way to `sink`. A pair of sinks would copy it.
+    pub fn before(&mut self, sink: &mut impl Sink) -> impl Sink {
+        Fingerprinted(self, sink)
+    }
+}
+
+struct Fingerprinted<'a, 'b, S>(&'a mut Fingerprint, &'b mut S);
+
+impl<S: Sink> Sink for Fingerprinted<'_, '_, S> {
+    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+        self.0.take(&event, candidates);
+        self.1.emit(event, candidates);
+    }
 }
 
 impl Sink for Fingerprint {

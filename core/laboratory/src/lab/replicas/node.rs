@@ -3,7 +3,7 @@
 use super::Replicas;
 use super::record::Event;
 use crate::consensus::{
-    Alarm, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Named as _, Outbox, Payload, Protocol as _, Request,
+    Alarm, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Named as _, Outbox, Protocol as _, Request,
     RequestId, Response, Role, Status,
 };
 use crate::ids::ReplicaId;
@@ -78,7 +78,7 @@ impl Replicas {
                 Effect::CancelTimer(timer) => node.timers.retain(|set| *set != timer),
                 Effect::Apply { first, entries } => {
                     for (place, entry) in entries.iter().enumerate() {
-                        if let Payload::Command { command, .. } = entry.payload {
+                        if let Some(&command) = entry.command() {
                             self.apply(id, Register { value: command, index: first.plus(place) });
                         }
                     }

@@ -4,6 +4,7 @@ use super::Step;
 use super::network::Link;
 use super::sim::{Event, Sim};
 use crate::clock::{Duration, Time};
+use crate::lab::timed::USUAL;
 use crate::scenario::{ALL, LEADER};
 use switchyard_diagram::{Text, Tone, text};
 
@@ -82,8 +83,8 @@ impl Sim<'_> {
         self.lanes[lane].down = Some(self.now);
         self.lanes[lane].deferred.clear();
         self.mark(lane, Tone::Fault, || text!("crashes", "崩溃"));
-        self.work += self.queue.len() as u64 / 16;
-        self.queue.retain(|_, (own, event)| *own != lane || matches!(event, Event::Step(_) | Event::Deliver { .. }));
+        self.work += self.agenda.len() as u64 / 16;
+        self.agenda.crash(lane, |event| matches!(event, Event::Step(_) | Event::Deliver { .. }));
         self.disconnect(lane);
         match lane.checked_sub(self.first_node()) {
             Some(node) => self.nodes.get_mut(node).into_iter().for_each(|node| node.crash()),
@@ -100,7 +101,7 @@ impl Sim<'_> {
         self.mark(lane, Tone::Plain, || text!("restarts", "重启"));
         match lane.checked_sub(self.first_node()) {
             None => {
-                self.push(self.now.max(Time(self.store.clients.start.0)), 1, lane, Event::Start);
+                self.agenda.push(self.now.max(Time(self.store.clients.start.0)), USUAL, lane, Event::Start);
             }
             Some(_) if self.store.quorum.is_some() => self.on_handoff(lane),
             Some(node) if node < self.nodes.len() => self.boot(lane),

@@ -6,14 +6,15 @@
 use super::machine::{Command, Machine};
 use super::network::Packet;
 use super::serve::Asked;
-use super::sim::{Dice, Due, Event, Sim};
+use super::sim::{Dice, Event, Sim};
 use super::{Store, Style};
 use crate::clock::{Duration, Time};
 use crate::consensus::{
-    Alarm, AnyMessage, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Membership, Named as _, Outbox, Payload,
-    Plan, Protocol, ReplicaSet, Request, Role, Term,
+    Alarm, AnyMessage, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Membership, Named as _, Outbox, Plan,
+    Protocol, ReplicaSet, Request, Role, Term,
 };
 use crate::ids::ReplicaId;
+use crate::lab::timed::USUAL;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use switchyard_diagram::{Tone, text};
@@ -35,7 +36,6 @@ pub(super) struct Node {
     /// None while it is down, and without a protocol.
     pub replica: Option<Replica>,
     storage: AnyStorage<Arc<Proposal>, Arc<Machine>>,
-    timers: BTreeMap<AnyTimer, Due>,
     /// The effects of handlers that wait for the disk, each with whether it was idle, and when the last is due.
     held: VecDeque<(Vec<Effect<Replica>>, bool)>,
     synced: Time,
@@ -53,7 +53,6 @@ impl Node {
         Self {
             replica: None,
             storage: AnyStorage::default(),
-            timers: BTreeMap::new(),
             held: VecDeque::new(),
             synced: Time::ZERO,
             machine: Arc::new(Machine::new(style)),
@@ -65,7 +64,6 @@ impl Node {
 
     pub fn crash(&mut self) {
         (self.replica, self.synced) = (None, Time::ZERO);
-        self.timers.clear();
         self.held.clear();
         self.asked.clear();
     }
@@ -145,8 +143,7 @@ impl Sim<'_> {
 
     pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
         // A timer that was due during a pause may have been set anew by a message that waited before it.
-        if self.node(lane).timers.get(&timer).is_some_and(|due| due.2 == number) {
-            self.node_mut(lane).timers.remove(&timer);
+        if self.agenda.is_current(lane, timer, number) {
             self.step(lane, timer.alarm() != Alarm::Election, |replica, out| replica.on_timer(timer, out));
         }
     }
@@ -171,20 +168,12 @@ impl Sim<'_> {
 
     /// Sets timers at once; the rest waits until what was written before it is durable.
     fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_idle: bool) {
-        let mut effects = out.into_effects();
-        effects.retain(|effect| {
-            match *effect {
-                Effect::SetTimer { timer, min, max } => {
-                    let delay = min.0 + self.dice(Dice::Timer, lane).below(max.0.saturating_sub(min.0) + 1);
-                    self.cancel(lane, timer);
-                    let due = self.after(Duration(delay), lane, Event::Timer(timer, self.scheduled + 1));
-                    self.node_mut(lane).timers.insert(timer, due);
-                }
-                Effect::CancelTimer(timer) => self.cancel(lane, timer),
-                _ => return true,
-            }
-            false
-        });
+        let effects = out.into_effects();
+        for effect in effects.iter().filter(|effect| matches!(effect, Effect::SetTimer { .. } | Effect::CancelTimer(_)))
+        {
+            let rng = self.dice(Dice::Timer, lane);
+            self.agenda.keep_timers((self.now, lane), effect, rng, Event::Timer);
+        }
         let writes = effects.iter().any(|effect| matches!(effect, Effect::Persist(_)));
         let sync = match self.plan {
             Plan::Replicas { sync, .. } if writes => sync,
@@ -197,13 +186,7 @@ impl Sim<'_> {
         node.synced = node.synced.max(now) + sync;
         node.held.push_back((effects, is_idle));
         let due = node.synced;
-        self.push(due, 1, lane, Event::Synced);
-    }
-
-    fn cancel(&mut self, lane: usize, timer: AnyTimer) {
-        if let Some(due) = self.node_mut(lane).timers.remove(&timer) {
-            self.queue.remove(&due);
-        }
+        self.agenda.push(due, USUAL, lane, Event::Synced);
     }
 
     fn carry_out(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_idle: bool) {
@@ -216,9 +199,7 @@ impl Sim<'_> {
                 }
                 Effect::Apply { first, entries } => {
                     for (place, entry) in entries.iter().enumerate() {
-                        let proposal =
-                            if let Payload::Command { command, .. } = &entry.payload { Some(command) } else { None };
-                        self.apply(lane, first.plus(place), proposal);
+                        self.apply(lane, first.plus(place), entry.command());
                     }
                 }
                 Effect::Lead { term } => {

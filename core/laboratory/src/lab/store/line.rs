@@ -16,6 +16,7 @@ use super::network::Packet;
 use super::recipe::{Cue, Phase};
 use super::sim::{Event, Sim};
 use crate::clock::Duration;
+use crate::lab::timed::USUAL;
 use switchyard_diagram::{Tone, text};
 use switchyard_history::{Action, Outcome, Value};
 
@@ -72,7 +73,7 @@ impl Sim<'_> {
                 self.call(client, Command::Renew(session));
             }
             (Cue::Lapse, Phase::Holding) if self.now < lease => {
-                self.push(lease, 1, client, Event::Cue(cue, session));
+                self.agenda.push(lease, USUAL, client, Event::Cue(cue, session));
             }
             (Cue::Lapse, Phase::Holding) => self.lose_lease(client),
             (Cue::Worked, Phase::Holding) if self.recipe().kind == Kind::Lock => {
@@ -169,7 +170,7 @@ impl Sim<'_> {
         self.journal.grants += 1;
         self.after(self.recipe().hold, client, Event::Cue(Cue::Worked, session));
         if self.steps_down() {
-            self.push(lease, 1, client, Event::Cue(Cue::Lapse, session));
+            self.agenda.push(lease, USUAL, client, Event::Cue(Cue::Lapse, session));
         }
         let holders = self.members.iter().zip(self.names.iter()).filter(|(member, _)| {
             member.phase == Phase::Holding && kind != Kind::Lock && (!self.steps_down() || self.now < member.lease)

@@ -7,6 +7,7 @@ use super::quorum::Version;
 use super::sim::{Dice, Event, Sim};
 use crate::clock::{Duration, Time};
 use crate::consensus::Settings as _;
+use crate::lab::timed::USUAL;
 
 #[derive(Clone, Default)]
 pub(super) struct Link {
@@ -125,7 +126,7 @@ impl Sim<'_> {
             arrival = arrival.max(link.last);
             link.last = arrival;
         }
-        self.push(arrival, 1, to, Event::Deliver { from, sent: self.now, line, packet });
+        self.agenda.push(arrival, USUAL, to, Event::Deliver { from, sent: self.now, line, packet });
     }
 
     pub fn on_packet(&mut self, (from, to): (usize, usize), sent: Time, line: Option<usize>, packet: Packet) {

@@ -9,6 +9,7 @@ use super::machine::{Command, Item, Reply, Session, int};
 use super::sim::{Event, Sim};
 use super::{Kind, Recipe};
 use crate::clock::Time;
+use crate::lab::timed::USUAL;
 use switchyard_diagram::{Tone, text};
 use switchyard_history::{Action, Outcome, Value};
 
@@ -87,7 +88,7 @@ impl<'a> Sim<'a> {
         let session = member.session;
         self.members[client].phase = if is_done { Phase::Done } else { Phase::Resting };
         if !is_done {
-            self.push(self.after_thinking(client), 1, client, Event::Cue(Cue::Begin, session));
+            self.agenda.push(self.after_thinking(client), USUAL, client, Event::Cue(Cue::Begin, session));
         }
     }
 

@@ -16,6 +16,7 @@ use super::{Level, Store};
 use crate::clock::{Duration, Time};
 use crate::consensus::{Alarm, AnyTimer, Index, Named as _, Plan};
 use crate::dist::{KeySampler, Sampler};
+use crate::lab::timed::{Agenda, USUAL};
 use crate::rng::Rng;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,9 +28,6 @@ const WORK_MAX: u64 = 120_000;
 const HISTORY_MAX: usize = 2_000;
 /// How long replicas get to catch up after the last operation and the last fault.
 const SETTLE: Duration = Duration::from_secs(3);
-
-/// When, in which rank within the instant, and as which event of the run.
-pub(super) type Due = (Time, u8, u64);
 
 #[derive(Clone)]
 pub(super) enum Event {
@@ -91,9 +89,7 @@ pub(super) struct Sim<'a> {
     pub latency: Sampler,
     pub think: Sampler,
     pub keys: KeySampler,
-    pub queue: BTreeMap<Due, (usize, Event)>,
-    /// How many events were scheduled.
-    pub scheduled: u64,
+    pub agenda: Agenda<Event, AnyTimer>,
     pub work: u64,
     pub lanes: Vec<Lane>,
     /// By sender and receiver.
@@ -153,8 +149,7 @@ impl<'a> Sim<'a> {
             latency: sampler(&store.network.latency),
             think: sampler(&store.clients.think),
             keys: KeySampler::new(&store.clients.keys),
-            queue: BTreeMap::new(),
-            scheduled: 0,
+            agenda: Agenda::new(),
             work: (count * count / 8 + store.script.len()) as u64,
             lanes: vec![Lane::default(); count],
             links: vec![vec![Link::default(); count]; count],
@@ -175,7 +170,7 @@ impl<'a> Sim<'a> {
         };
         for (place, step) in store.script.iter().enumerate() {
             let client = step.client.as_ref().and_then(|name| sim.lane(name));
-            sim.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(place));
+            sim.agenda.push(step.at, client.map_or(0, call_rank), client.unwrap_or(0), Event::Step(place));
         }
         for client in 0..clients {
             sim.after(store.clients.start, client, Event::Start);
@@ -187,13 +182,13 @@ impl<'a> Sim<'a> {
     /// Handles everything before `end`, unless the run ends earlier.
     pub fn run_to(&mut self, end: Time) {
         while self.ended.is_none() {
-            let next = self.queue.first_key_value().map(|(due, _)| due.0);
+            let next = self.agenda.next_time();
             self.ended = self.end(next);
             if self.ended.is_some() || next >= Some(end) {
                 return;
             }
-            let Some((due, (lane, event))) = self.queue.pop_first() else { return };
-            self.now = due.0;
+            let Some((at, lane, event)) = self.agenda.pop() else { return };
+            self.now = at;
             self.work += 1;
             self.handle(lane, event);
             let is_idle = self.steps_left == 0 && (0..self.clients.len()).all(|client| self.is_done(client));
@@ -243,15 +238,8 @@ impl<'a> Sim<'a> {
         }
     }
 
-    pub fn push(&mut self, at: Time, rank: u8, lane: usize, event: Event) -> Due {
-        self.scheduled += 1;
-        let due = (at, rank, self.scheduled);
-        self.queue.insert(due, (lane, event));
-        due
-    }
-
-    pub fn after(&mut self, delay: Duration, lane: usize, event: Event) -> Due {
-        self.push(self.now + delay, 1, lane, event)
+    pub fn after(&mut self, delay: Duration, lane: usize, event: Event) {
+        self.agenda.push(self.now + delay, USUAL, lane, event);
     }
 
     /// The numbers for one decision about `place` in this millisecond.

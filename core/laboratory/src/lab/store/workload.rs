@@ -51,7 +51,7 @@ impl Sim<'_> {
     pub fn think(&mut self, client: usize) {
         if self.undrawn > 0 && self.now.0 >= self.store.clients.start.0 && !self.clients[client].is_thinking {
             self.clients[client].is_thinking = true;
-            self.push(self.after_thinking(client), call_rank(client), client, Event::Draw);
+            self.agenda.push(self.after_thinking(client), call_rank(client), client, Event::Draw);
         }
     }
 

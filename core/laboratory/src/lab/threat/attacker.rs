@@ -83,7 +83,7 @@ impl Sim<'_> {
         match &self.threat.attacker.script[place].tries {
             Attack::Replay(name) => self.replay(self.lane(name)),
             Attack::Forge { of, command } => {
-                let (client, serial) = (self.lane(of), FORGED_SERIALS + self.fresh());
+                let (client, serial) = (self.lane(of), FORGED_SERIALS + self.agenda.fresh());
                 self.forge([client, self.leader()], Body::Command(Command { client, serial, action: command.clone() }));
             }
             Attack::Alter { of, command } => _ = self.intruder.ambushes.insert(self.lane(of), command.clone()),
@@ -154,7 +154,7 @@ impl Sim<'_> {
             *fate = Fate::Refused(refusal);
             return true;
         };
-        let key = Key::Ephemeral(self.fresh());
+        let key = Key::Ephemeral(self.agenda.fresh());
         self.learn(Term::PrivateKey(key));
         let term = self.best_letter(ends, Body::Hello.with([Term::PublicKey(key)]));
         self.inject(Packet {
@@ -222,7 +222,7 @@ impl Sim<'_> {
         if let Some(session) =
             sessions.find(|session| session.peer == from && self.intruder.knowledge.derives(&session.key))
         {
-            term = record(session.key.clone(), from, self.fresh(), term);
+            term = record(session.key.clone(), from, self.agenda.fresh(), term);
         }
         self.inject(Packet { from, to, term, label, origin: Origin::Deed(deed) });
     }

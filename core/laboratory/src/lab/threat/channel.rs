@@ -61,13 +61,13 @@ impl Sim<'_> {
         let label = body.label();
         let mut term = self.letter(from, to, body.content());
         if let Some(key) = key {
-            term = record(key, from, self.fresh(), term);
+            term = record(key, from, self.agenda.fresh(), term);
         }
         self.transmit([from, to], Packet { from, to, term, label, origin });
     }
 
     fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
-        let (now, key) = (self.now, Key::Ephemeral(self.fresh()));
+        let (now, key) = (self.now, Key::Ephemeral(self.agenda.fresh()));
         let opening =
             self.endpoints[from].openings.entry(to).or_insert(Opening { key, hello_sent: None, held: Vec::new() });
         opening.held.push((now, body, origin));
@@ -176,7 +176,7 @@ impl Sim<'_> {
 
     /// The answer goes back the way that the `Hello` came.
     fn on_hello(&mut self, &Packet { from: peer, to: lane, origin, .. }: &Packet, lock: &Term) {
-        let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.fresh() });
+        let key = Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.agenda.fresh() });
         self.leak(lane, key.clone());
         let term = self.letter(lane, peer, Body::Welcome.with([Term::encrypted(lock.clone(), key.clone())]));
         self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });

@@ -5,12 +5,12 @@
 use super::audit::AuditLog;
 use super::letter::{Body, Command, Refusal};
 use super::scheduler::{Order, Scheduler};
-use super::sim::{Due, Event, Origin, Packet, Sim, TIMEOUT};
+use super::sim::{Event, Origin, Packet, Sim, TIMEOUT};
 use super::{Action, Defence};
-use crate::consensus::raft::{self, Params, Raft, Timer};
+use crate::clock::Time;
+use crate::consensus::raft::{self, Params, Raft};
 use crate::consensus::{
-    Boot, Effect, Index, Membership, Outbox, Payload, Proposal, Protocol as _, ReplicaSet, Request, RequestId, Role,
-    Stamp,
+    Boot, Effect, Index, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request, RequestId, Role, Stamp,
 };
 use crate::ids::ReplicaId;
 use crate::order::Gather as _;
@@ -22,7 +22,6 @@ pub(super) type RaftMessage = raft::Message<Order, ()>;
 
 pub(super) struct Node {
     pub raft: Replica,
-    timers: BTreeMap<Timer, Due>,
     pub scheduler: Scheduler,
     pub log: AuditLog,
     /// When each worker's last heartbeat came, or this node took office.
@@ -39,8 +38,7 @@ impl Sim<'_> {
             let mut out = Outbox::without_notes();
             let boot = Boot { id: self.replica_id(lane), params, membership, storage: raft::Storage::default() };
             let (raft, log) = (Replica::start(boot, &mut out), AuditLog::new(self.threat.has(Defence::AuditChain)));
-            let node =
-                Node { raft, timers: BTreeMap::new(), scheduler: Scheduler::default(), log, heard: BTreeMap::new() };
+            let node = Node { raft, scheduler: Scheduler::default(), log, heard: BTreeMap::new() };
             self.nodes.insert(lane, node);
             self.perform(lane, Origin::Honest, out);
         }
@@ -115,7 +113,7 @@ impl Sim<'_> {
     }
 
     fn propose(&mut self, lane: usize, command: Order) {
-        let proposal = Proposal { id: RequestId(self.fresh()), stamp: Stamp::default(), command };
+        let proposal = Proposal { id: RequestId(self.agenda.fresh()), stamp: Stamp::default(), command };
         self.step(lane, Origin::Honest, |raft, out| raft.on_request(Request::Propose(proposal), out));
     }
 
@@ -130,28 +128,25 @@ impl Sim<'_> {
                     };
                     self.send(lane, self.threat.clients.len() + to.index(), Body::Raft(message), origin);
                 }
-                Effect::SetTimer { timer, min, max } => {
-                    self.cancel(lane, timer);
-                    let delay = min.0 + self.timer_rng(lane).below(max.0 - min.0 + 1);
-                    let due = self.after(delay, lane, Event::Timer(timer));
-                    self.node_mut(lane).timers.insert(timer, due);
+                Effect::SetTimer { .. } | Effect::CancelTimer(_) => {
+                    let rng = self.timer_rng(lane);
+                    self.agenda.keep_timers((Time(self.now), lane), &effect, rng, |timer, _| Event::Timer(timer));
                 }
-                Effect::CancelTimer(timer) => self.cancel(lane, timer),
                 Effect::Apply { first, entries } => {
                     for (place, entry) in entries.iter().enumerate() {
-                        if let Payload::Command { command, .. } = &entry.payload {
+                        if let Some(command) = entry.command() {
                             self.apply(lane, first.plus(place), command);
                         }
                     }
                 }
-                _ => {}
+                // There is no disk and no snapshot, and `step` reads roles from the replica.
+                Effect::Persist(_)
+                | Effect::Restore { .. }
+                | Effect::TakeSnapshot { .. }
+                | Effect::Lead { .. }
+                | Effect::Respond(_)
+                | Effect::Note(_) => {}
             }
-        }
-    }
-
-    fn cancel(&mut self, lane: usize, timer: Timer) {
-        if let Some(due) = self.node_mut(lane).timers.remove(&timer) {
-            self.queue.remove(&due);
         }
     }
 

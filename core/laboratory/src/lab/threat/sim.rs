@@ -7,8 +7,9 @@ use super::letter::{Body, Command, Refusal};
 use super::promise::Ledger;
 use super::term::Term;
 use super::{Action, Threat};
-use crate::clock::Duration;
+use crate::clock::{Duration, Time};
 use crate::consensus::{Protocol as _, Request, raft};
+use crate::lab::timed::{Agenda, USUAL};
 use crate::rng::Rng;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_diagram::{Mark, Message, Recording, Scale, Span, Text, Tone, text};
@@ -20,9 +21,6 @@ pub(super) const TIMEOUT: u64 = 300_000;
 /// A run ends early after so many events, and says so.
 const EVENTS_MAX: u64 = 10_000;
 
-/// A time, and a number that orders the events of that time.
-pub(super) type Due = (u64, u64);
-
 pub(super) struct Sim<'a> {
     pub threat: &'a Threat,
     seed: u64,
@@ -30,8 +28,7 @@ pub(super) struct Sim<'a> {
     pub now: u64,
     pub end: u64,
     pub is_cut_short: bool,
-    pub queue: BTreeMap<Due, (usize, Event)>,
-    numbers: u64,
+    pub agenda: Agenda<Event, raft::Timer>,
     /// When each node that is down crashed.
     pub crashed: BTreeMap<usize, u64>,
     /// By lane.
@@ -90,8 +87,7 @@ impl<'a> Sim<'a> {
             now: 0,
             end: threat.until.0,
             is_cut_short: false,
-            queue: BTreeMap::new(),
-            numbers: 0,
+            agenda: Agenda::new(),
             crashed: BTreeMap::new(),
             endpoints,
             nodes: BTreeMap::new(),
@@ -104,7 +100,7 @@ impl<'a> Sim<'a> {
         };
         sim.begin();
         let mut events = 0;
-        while let Some(((at, _), (lane, event))) = sim.queue.pop_first().filter(|((at, _), _)| *at <= sim.end) {
+        while let Some((Time(at), lane, event)) = sim.agenda.pop().filter(|(at, ..)| at.0 <= sim.end) {
             (sim.now, events) = (at, events + 1);
             if events > EVENTS_MAX {
                 (sim.end, sim.is_cut_short) = (at, true);
@@ -221,16 +217,8 @@ impl<'a> Sim<'a> {
         self.after(delay, to, Event::Arrive(packet, drawn));
     }
 
-    pub fn after(&mut self, delay: u64, lane: usize, event: Event) -> Due {
-        let due = (self.now + delay, self.fresh());
-        self.queue.insert(due, (lane, event));
-        due
-    }
-
-    /// A number that was not used before.
-    pub fn fresh(&mut self) -> u64 {
-        self.numbers += 1;
-        self.numbers
+    pub fn after(&mut self, delay: u64, lane: usize, event: Event) {
+        self.agenda.push(Time(self.now + delay), USUAL, lane, event);
     }
 
     pub fn timer_rng(&self, lane: usize) -> Rng {

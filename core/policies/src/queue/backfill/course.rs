@@ -4,7 +4,7 @@
 mod windows;
 
 use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, Resources};
+use crate::ids::NodeId;
 use std::cell::OnceCell;
 use windows::Bounds;
 
@@ -13,10 +13,6 @@ pub(super) type Amounts = [i64; 3];
 
 /// A block is split beyond so many steps, and two neighbours with half as many are merged.
 const BLOCK: usize = 32;
-
-pub(super) fn amounts(of: &Resources) -> Amounts {
-    [of.cpu, of.memory, of.disk].map(i64::from)
-}
 
 #[inline]
 pub(super) fn fits(free: &Amounts, need: &Amounts) -> bool {

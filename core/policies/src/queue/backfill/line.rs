@@ -3,7 +3,7 @@
 //!
 //! A task that leaves leaves its place empty. When most places are, the others move together.
 
-use super::course::{Amounts, amounts};
+use super::course::Amounts;
 use super::plan::Slot;
 use crate::clock::Duration;
 use crate::ids::{Resources, TaskId};
@@ -33,7 +33,7 @@ impl Least {
     }
 
     pub fn need(&self) -> Amounts {
-        amounts(&self.need)
+        self.need.amounts()
     }
 
     fn with(&self, other: &Self) -> Self {

@@ -7,7 +7,7 @@
 //! The plan is kept from one look to the next. A look compares what runs with what ran, and only changes what is not as it
 //! was planned: a task that ends as predicted changes nothing.
 
-use super::course::{Amounts, Course, Room, amounts};
+use super::course::{Amounts, Course, Room};
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, TaskId};
 use crate::queue::{Cluster, Item};
@@ -52,7 +52,7 @@ impl Plan {
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
             let course = self.courses.get(whole.len());
             same &= course.is_some_and(|course| (course.node, course.speed) == (machine.node, machine.speed));
-            whole.push(amounts(&machine.free));
+            whole.push(machine.free.amounts());
         }
         same &= whole.len() == self.courses.len();
         if !same {
@@ -62,7 +62,7 @@ impl Plan {
         let mut held = Vec::with_capacity(cluster.held.len());
         for running in cluster.held {
             let Some(place) = self.place(running.node) else { continue };
-            let need = amounts(&running.item.demand);
+            let need = running.item.demand.amounts();
             (0..3).for_each(|resource| whole[place][resource] += need[resource]);
             let end = running.since + self.courses[place].time_for(running.item.remaining);
             held.push(Held { task: running.item.task, node: running.node, end: end.max(now + Duration(1)), need });
@@ -142,7 +142,7 @@ impl Plan {
     /// The earliest slot for a task; the lowest node on ties, `None` when no machine is large enough. With a slot that it
     /// has, one that comes before that.
     pub fn earliest(&mut self, item: &Item, has: Option<Slot>) -> Option<Slot> {
-        let need = amounts(&item.demand);
+        let need = item.demand.amounts();
         let mut best = has;
         for course in &mut self.courses {
             let latest = best.map_or(Time::NEVER, |best| best.start);
@@ -159,7 +159,7 @@ impl Plan {
     pub fn insert(&mut self, slot: Slot, item: &Item) -> bool {
         let end = self.end(slot, item);
         end.is_some_and(|end| {
-            self.take(slot.node, slot.start, end, &amounts(&item.demand));
+            self.take(slot.node, slot.start, end, &item.demand.amounts());
             true
         })
     }
@@ -167,14 +167,14 @@ impl Plan {
     /// Gives room back that was set aside.
     pub fn remove(&mut self, slot: Slot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
-            self.give(slot.node, slot.start.max(self.now), end, &amounts(&item.demand));
+            self.give(slot.node, slot.start.max(self.now), end, &item.demand.amounts());
         }
     }
 
     /// Moves a task's room forward. Where the two overlap, nothing changes.
     pub fn shift(&mut self, from: Slot, to: Slot, item: &Item) {
         let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else { return };
-        let need = amounts(&item.demand);
+        let need = item.demand.amounts();
         let overlap = from.node == to.node && from.start < new_end;
         let (taken_until, given_from) = if overlap { (from.start, new_end) } else { (new_end, from.start) };
         self.take(to.node, to.start, taken_until, &need);
@@ -184,7 +184,7 @@ impl Plan {
     /// A task begins to run in the room that was set aside for it.
     pub fn start(&mut self, slot: Slot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
-            self.held.push(Held { task: item.task, node: slot.node, end, need: amounts(&item.demand) });
+            self.held.push(Held { task: item.task, node: slot.node, end, need: item.demand.amounts() });
         }
     }
 

@@ -5,14 +5,14 @@
 //! largest share gives first, and of its tasks the one that started last. Then, backwards, each task that need not go stays.
 //! The machine on which the fewest go is chosen; on ties, that of the largest share.
 
-use super::{Amounts, Share, Tenants, add, amounts};
+use super::{Amounts, Share, Tenants, add};
 use crate::queue::{Cluster, Held, Item, Machine};
 
 impl Tenants {
     /// The places in `cluster.held` of the tasks that make way for `head`; `None` when it has no claim to enough.
     pub(super) fn victims(&self, head: &Item, cluster: &Cluster) -> Option<Vec<usize>> {
         let tenant = head.tenant.index();
-        let claim = self.share_with(tenant, &add(&self.tenants[tenant].held, &amounts(&head.demand)));
+        let claim = self.share_with(tenant, &add(&self.tenants[tenant].held, &head.demand.amounts()));
         let share = |held: &Held| self.share(&held.item);
         let mut by_node = vec![Vec::new(); cluster.machines.iter().map(|it| it.node.index() + 1).max()?];
         for (place, held) in cluster.held.iter().enumerate().filter(|(_, held)| claim.is_less_than(&share(held))) {
@@ -75,6 +75,6 @@ impl Tenants {
 }
 
 fn less(held: &Amounts, item: &Item) -> Amounts {
-    let demand = amounts(&item.demand);
+    let demand: Amounts = item.demand.amounts();
     [0, 1, 2].map(|resource| held[resource] - demand[resource])
 }

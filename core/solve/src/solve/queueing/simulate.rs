@@ -254,12 +254,10 @@ impl Meter {
         if part.jobs.is_empty() { (0.0, 0.0) } else { (part.time(), part.wait()) }
     }
 
-    /// Nearest rank: the smallest time such that at least this share is no longer.
-    fn percentile(&self, share: f64) -> f64 {
+    fn percentile(&self, percent: u64) -> f64 {
         let mut times: Vec<u64> = self.jobs.iter().map(|job| job.end.since(job.arrival).0).collect();
         times.sort_unstable();
-        let rank = (share * times.len() as f64).ceil() as usize;
-        Duration(times[rank.clamp(1, times.len()) - 1]).as_secs_f64() / self.scale
+        Duration(times[crate::order::nearest_rank(times.len() as u64, percent) as usize - 1]).as_secs_f64() / self.scale
     }
 }
 
@@ -275,8 +273,8 @@ fn markov_figures(meter: &Meter, single: bool) -> Answer {
         ("P_wait", meter.share_waiting()),
     ];
     if single {
-        let percentiles = [("W_p50", 0.50), ("W_p95", 0.95), ("W_p99", 0.99)];
-        fields.extend(percentiles.map(|(key, share)| (key, meter.percentile(share))));
+        let percentiles = [("W_p50", 50), ("W_p95", 95), ("W_p99", 99)];
+        fields.extend(percentiles.map(|(key, percent)| (key, meter.percentile(percent))));
     }
     numbers(fields)
 }

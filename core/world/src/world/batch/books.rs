@@ -66,10 +66,6 @@ pub(super) struct Claim {
     pub victims: Vec<TaskId>,
 }
 
-pub(super) fn amounts(resources: &Resources) -> Amounts {
-    [resources.cpu, resources.memory, resources.disk].map(i64::from)
-}
-
 impl Given {
     pub fn stop(&mut self, cause: Option<Seq>) {
         self.recall.get_or_insert(Recall { cause, sent: 0, due: Time::ZERO });
@@ -143,7 +139,7 @@ impl World {
             end,
             recall: None,
         });
-        books.used = std::array::from_fn(|resource| books.used[resource] + amounts(&need)[resource]);
+        books.used = std::array::from_fn(|resource| books.used[resource] + need.amounts::<i64>()[resource]);
     }
 
     /// A task left its node.
@@ -153,7 +149,7 @@ impl World {
         let Books { jobs, claim, .. } = self.batch_mut().books_mut(control);
         let books = &mut jobs[member.job];
         if let Some(place) = books.given.iter().position(|given| given.task == task) {
-            let need = amounts(&books.given.remove(place).need);
+            let need: Amounts = books.given.remove(place).need.amounts();
             books.used = std::array::from_fn(|resource| books.used[resource] - need[resource]);
         }
         if let Some(claim) = claim {

@@ -1,6 +1,5 @@
 //! What is counted of jobs and queues, and their view.
 
-use super::books::amounts;
 use crate::batch::hierarchy::{Amounts, Usage};
 use crate::clock::{Duration, Time};
 use crate::ids::ReplicaId;
@@ -108,12 +107,13 @@ impl World {
     /// Counts what the workers run among the jobs, and among the queues.
     fn count_running(&self, jobs: &mut [BatchJobView]) -> Usage<'_> {
         let batch = self.batch();
-        let up = self.workers.iter().filter(|worker| worker.is_reachable()).map(|worker| amounts(&worker.capacity));
+        let up =
+            self.workers.iter().filter(|worker| worker.is_reachable()).map(|worker| worker.capacity.amounts::<i64>());
         let mut usage =
             batch.plan.queues.usage(up.fold([0; 3], |sum: Amounts, it| std::array::from_fn(|at| sum[at] + it[at])));
         for running in self.workers.iter().flat_map(|worker| &worker.running) {
             let Some(member) = batch.member(running.item.task) else { continue };
-            usage.add(batch.plan.queue_of[member.job], amounts(&running.item.demand), 1);
+            usage.add(batch.plan.queue_of[member.job], running.item.demand.amounts(), 1);
             let is_current =
                 self.tasks.get(member.task).is_some_and(|it| it.attempt == running.item.attempt && it.ended.is_none());
             if !is_current || batch.cancellation(member.task).is_some() {

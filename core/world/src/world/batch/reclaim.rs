@@ -3,7 +3,7 @@
 //! The queue that is served last gives first, and of its tasks those that lose the least: copies, then what has done the least
 //! since its last checkpoint. The minimum of a gang goes as one. Then, backwards, whatever need not go stays.
 
-use super::books::{Claim, Given, amounts};
+use super::books::{Claim, Given};
 use super::scheduler::{Ask, Scheduler};
 use crate::clock::Duration;
 use crate::ids::ReplicaId;
@@ -28,7 +28,7 @@ impl Scheduler<'_> {
             })?;
             for given in &victims {
                 fit += room.give(given.node, &given.need, &ask.need);
-                usage.add(queue, amounts(&given.need), -1);
+                usage.add(queue, given.need.amounts(), -1);
             }
             taken.push(victims);
         }

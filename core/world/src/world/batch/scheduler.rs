@@ -7,7 +7,7 @@
 //! Without latency a message is handled within its sending, so [`Scheduler`] decides one step from the books as they are, and
 //! the world takes it before the next is decided.
 
-use super::books::{Books, Claim, amounts};
+use super::books::{Books, Claim};
 use super::plan::Stage;
 use super::{Batch, Member};
 use crate::batch::hierarchy::{Amounts, Usage};
@@ -51,7 +51,7 @@ pub(super) struct Ask {
 
 impl Ask {
     pub fn total(&self) -> Amounts {
-        amounts(&self.need).map(|amount| amount * self.count as i64)
+        self.need.amounts::<i64>().map(|amount| amount * self.count as i64)
     }
 }
 
@@ -81,7 +81,7 @@ impl Dispatcher {
 
 impl<'a> Scheduler<'a> {
     pub fn new(batch: &'a Batch, books: &'a Books, dispatcher: &'a Dispatcher, now: Time) -> Self {
-        let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| amounts(&node.capacity));
+        let up = dispatcher.nodes.iter().filter(|node| node.up).map(|node| node.capacity.amounts::<i64>());
         let total = up.fold([0; 3], |sum: Amounts, node| std::array::from_fn(|it| sum[it] + node[it]));
         let room = dispatcher.room();
         let usage = batch.plan.queues.usage(total);
@@ -278,7 +278,7 @@ impl<'a> Scheduler<'a> {
                 self.node_for((copy.task, &need), &mut among.filter(is_fit), &self.room, reservation)
             };
             let node = on(&mut holders.iter().copied()).or_else(|| on(&mut self.room.nodes()))?;
-            let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], amounts(&need));
+            let is_admitted = self.usage.admits(self.batch.plan.queue_of[copy.job], need.amounts());
             is_admitted.then(|| Step::Place(copy.job, vec![(copy.task, node)]))
         })
     }

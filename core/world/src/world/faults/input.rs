@@ -311,5 +311,5 @@ fn node_name(spec: &NodeSpec, copy: u16) -> Option<String> {
 
 /// What a node holds, as people write it: processors, memory, disk.
 pub(in crate::world) fn amounts(resources: &Resources) -> [f64; 3] {
-    [resources.cpu, resources.memory, resources.disk].map(|amount| f64::from(amount) / 1_000.0)
+    resources.amounts().map(|amount: f64| amount / 1_000.0)
 }
