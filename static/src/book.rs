@@ -20,7 +20,7 @@ use std::fs;
 use std::hash::{DefaultHasher, Hasher as _};
 use std::path::{Path, PathBuf};
 use std::thread;
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
 
 /// A word of the template: its name there, English, Chinese.
 pub type Word = (&'static str, &'static str, &'static str);

@@ -10,12 +10,13 @@ use std::path::PathBuf;
 use switchyard::clock::Time;
 use switchyard::session::Session;
 use switchyard::{builtin, link};
-use switchyard_web::embed::offline::{self, Offline};
-use switchyard_web::embed::{Embed, Wanted};
-use switchyard_web::player::Player;
-use switchyard_web::still::{self, Dress, FRAMES_MAX, Kind, WIDTHS, Wish};
-use switchyard_web::text::Lang;
-use switchyard_web::ui::Theme;
+use switchyard_picture::embed::Wanted;
+use switchyard_picture::embed::offline::{self, Offline};
+use switchyard_picture::player::Player;
+use switchyard_picture::still::{self, Dress, FRAMES_MAX, Kind, Request, WIDTHS};
+use switchyard_picture::text::Lang;
+use switchyard_picture::theme::Theme;
+use switchyard_picture::views::Embed;
 
 #[derive(Args)]
 pub struct Options {
@@ -97,7 +98,7 @@ pub fn figure(options: &Options) -> Result<()> {
         let fragment = link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
         format!("{}#{fragment}", page.split('#').next().unwrap_or_default())
     });
-    let wish = Wish {
+    let request = Request {
         kind,
         lang: Lang::of_tag(&options.language),
         dress,
@@ -106,10 +107,10 @@ pub fn figure(options: &Options) -> Result<()> {
         caption: !options.no_caption,
         link,
     };
-    let svg = still::draw(&mut player, at, &wish);
+    let svg = still::draw(&mut player, at, &request);
     let Some(file) = &options.output else { return Ok(io::stdout().write_all(svg.as_bytes())?) };
     let content = match file.extension().and_then(|ending| ending.to_str()) {
-        Some("html") => alone(options, &mut player, at, &wish, &svg)?.into_bytes(),
+        Some("html") => alone(options, &mut player, at, &request, &svg)?.into_bytes(),
         Some("png") => raster::png(&svg)?,
         _ => svg.into_bytes(),
     };
@@ -117,12 +118,12 @@ pub fn figure(options: &Options) -> Result<()> {
 }
 
 /// The run itself, paused at the moment, with everything that it needs.
-fn alone(options: &Options, player: &mut Player, at: Time, wish: &Wish, svg: &str) -> Result<String> {
+fn alone(options: &Options, player: &mut Player, at: Time, request: &Request, svg: &str) -> Result<String> {
     let file = options.site.join(offline::TEMPLATE);
     let template = fs::read_to_string(&file)
         .with_context(|| format!("{} cannot be read: `cargo xtask build` makes it", file.display()))?;
     player.seek(at);
-    let title = still::title(&player.frame(), wish.lang);
+    let title = still::title(&player.frame(), request.lang);
     let session = player.session().borrow();
     let known = builtin::key_of(session.scenario()).filter(|_| session.inputs().is_empty());
     let hash = session.fingerprint().value();
@@ -131,16 +132,16 @@ fn alone(options: &Options, player: &mut Player, at: Time, wish: &Wish, svg: &st
         None => link::encode(session.scenario(), session.inputs(), session.now(), Some(hash)),
     };
     let wanted = Wanted {
-        embed: Embed::of(wish.kind),
+        embed: Embed::of(request.kind),
         scenario,
         exercise: None,
         at: known.map(|_| session.now()),
         autoplay: false,
-        theme: (wish.dress == Dress::Dark).then_some(Theme::Dark),
-        lang: Some(wish.lang),
+        theme: (request.dress == Dress::Dark).then_some(Theme::Dark),
+        lang: Some(request.lang),
     };
     let page = options.page.as_deref().unwrap_or_default();
     let site = page.split('#').next().and_then(|page| page.strip_suffix("play/")).unwrap_or_default();
-    let offline = Offline { wanted: &wanted, lang: wish.lang, title: &title, svg, site };
+    let offline = Offline { wanted: &wanted, lang: request.lang, title: &title, svg, site };
     offline.fill(&template).map_err(|why| anyhow!(why))
 }

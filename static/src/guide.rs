@@ -9,9 +9,9 @@ use anyhow::{Context as _, Result};
 use mdbook_driver::book::Book as Chapters;
 use std::fs;
 use switchyard::exercise::{EXERCISES, exercise};
-use switchyard_web::action::{ACTIONS, Group};
-use switchyard_web::keyboard::shown;
-use switchyard_web::text::{Lang, Text};
+use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::verbs::shown;
+use switchyard_picture::verbs::{ACTIONS, Group};
 
 /// The guide's book.
 pub const BOOK: Book = Book {

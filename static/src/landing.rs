@@ -17,7 +17,7 @@ use std::path::Path;
 use switchyard::builtin;
 use switchyard::race::LANES;
 use switchyard::session::Session;
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
 
 /// The words of the frame, by the names that stand there in double brackets.
 const WORDS: [(&str, &str, &str); 14] = [

@@ -12,7 +12,7 @@ pub mod book;
 mod csp;
 
 use std::path::{Path, PathBuf};
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
 
 /// Both languages with the names of their folders.
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];

@@ -16,7 +16,7 @@ use anyhow::{Context as _, Result, ensure};
 use lessons::Lessons;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
 use policy::{FAMILIES, Policy};
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
 
 /// The reference's book. Not on one page for printing: it would be a hundred pages of paper, heavier than any other page
 /// by far. Each page has a form for paper, an overview fits on two sheets.

@@ -5,8 +5,8 @@ use std::fs;
 use std::path::Path;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard_web::player::Player;
-use switchyard_web::still::{Wish, draw};
+use switchyard_picture::player::Player;
+use switchyard_picture::still::{Request, draw};
 
 /// The latest moment that is drawn: by then something happens everywhere.
 const LATEST: Time = Time(12_500_000);
@@ -23,7 +23,7 @@ pub fn build(folder: &Path) -> Result<()> {
         let until = player.session().borrow().until();
         let at = Time(until.0 / 2).min(LATEST);
         let file = folder.join(format!("{key}.svg"));
-        let svg = draw(&mut player, at, &Wish::default());
+        let svg = draw(&mut player, at, &Request::default());
         fs::write(&file, svg).with_context(|| format!("{} cannot be written", file.display()))?;
     }
     Ok(())

@@ -11,9 +11,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard_web::player::Player;
-use switchyard_web::still::{Dress, Kind, Wish, draw};
-use switchyard_web::text::Lang;
+use switchyard_picture::player::Player;
+use switchyard_picture::still::{Dress, Kind, Request, draw};
+use switchyard_picture::text::Lang;
 
 /// Runs with their moments in milliseconds, dresses and languages.
 const RUNS: [(&str, u64, Dress, Lang); 6] = [
@@ -25,16 +25,16 @@ const RUNS: [(&str, u64, Dress, Lang); 6] = [
     ("rolling-update", 12_000, Dress::Light, Lang::En),
 ];
 
-fn figure(key: &str, millis: u64, wish: &Wish) -> String {
+fn figure(key: &str, millis: u64, request: &Request) -> String {
     let scenario = builtin::scenario(key).expect("it comes with the program");
-    draw(&mut Player::new(scenario).expect("it runs"), Time(millis * 1_000), wish)
+    draw(&mut Player::new(scenario).expect("it runs"), Time(millis * 1_000), request)
 }
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, dress, lang)| {
         Kind::ALL.into_iter().map(move |kind| {
-            let wish = Wish { kind, dress: *dress, lang: *lang, ..Wish::default() };
-            (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &wish))
+            let request = Request { kind, dress: *dress, lang: *lang, ..Request::default() };
+            (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
         })
     })
 }
@@ -64,10 +64,10 @@ fn figures_are_as_they_were_judged() {
 
 #[test]
 fn the_figure_of_a_comparison_has_every_lane_and_names_a_broken_rule() {
-    let wish = Wish { caption: false, ..Wish::default() };
-    let order = figure("protocols-order", 900, &wish);
+    let request = Request { caption: false, ..Request::default() };
+    let order = figure("protocols-order", 900, &request);
     assert_eq!([">C B D<", ">C D<", ">Ballot 3.3<", ">Epoch 3<"].map(|text| order.matches(text).count()), [1, 2, 1, 1]);
-    assert!(figure("protocols-slow-clock", 100, &wish).contains(">Primary-backup B · A rule is broken on purpose."));
+    assert!(figure("protocols-slow-clock", 100, &request).contains(">Primary-backup B · A rule is broken on purpose."));
 }
 
 /// What a figure may consist of.

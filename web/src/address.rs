@@ -1,8 +1,9 @@
 //! The address bar: its fragment holds the run, so that a copied link opens the same moment.
 
-use crate::page;
-use crate::text::Lang;
+use crate::browser;
 use js_sys::Object;
+use switchyard_picture::embed::Wanted;
+use switchyard_picture::text::Lang;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
 
@@ -34,7 +35,7 @@ pub fn link(fragment: &str) -> String {
 /// or the folder above this page's.
 #[must_use]
 pub fn site() -> String {
-    if let Some(said) = page::root().and_then(|root| root.get_attribute("data-site")) {
+    if let Some(said) = browser::root().and_then(|root| root.get_attribute("data-site")) {
         return said;
     }
     let href = location().and_then(|location| location.href().ok()).unwrap_or_default();
@@ -51,17 +52,18 @@ pub fn playground(fragment: &str) -> String {
 /// anything.
 #[must_use]
 pub fn guide(lang: Lang) -> Option<String> {
-    let window = page::window()?;
+    let window = browser::window()?;
     let parent = window.parent().ok()??;
     let asked = [location()?.search().ok()?, location()?.hash().ok()?].concat();
     let folder = if lang == Lang::Zh { "zh" } else { "en" };
-    let bare = Object::is(&parent, &window) && asked.is_empty() && page::root()?.get_attribute("data-site").is_none();
+    let bare =
+        Object::is(&parent, &window) && asked.is_empty() && browser::root()?.get_attribute("data-site").is_none();
     bare.then(|| format!("{}embed/guide/{folder}/index.html", site()))
 }
 
 /// Writes `fragment` into the address bar without a new entry in the history and without a `hashchange`.
 pub fn write(fragment: &str) {
-    let history = page::window().and_then(|window| window.history().ok());
+    let history = browser::window().and_then(|window| window.history().ok());
     if let Some(history) = history {
         // A browser may refuse too many changes a minute; the next one will get through.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&link(fragment)));
@@ -69,5 +71,29 @@ pub fn write(fragment: &str) {
 }
 
 fn location() -> Option<Location> {
-    Some(page::window()?.location())
+    Some(browser::window()?.location())
+}
+
+/// True when this page is a figure in another.
+#[must_use]
+pub fn is_embedded() -> bool {
+    browser::root().is_some_and(|root| root.has_attribute("data-embed"))
+}
+
+/// What this page was asked for.
+///
+/// # Errors
+/// The first parameter that is not as it should be.
+pub fn wanted() -> Result<Wanted, String> {
+    let location = browser::window().map(|window| window.location());
+    let text = |part: Option<String>| part.unwrap_or_default();
+    let params = |text: &str| UrlSearchParams::new_with_str(text.trim_start_matches(['?', '#'])).ok();
+    let [own, hash, search] = [
+        // A saved figure has its parameters with it.
+        params(&text(browser::root().and_then(|root| root.get_attribute("data-embed")))),
+        params(&text(location.as_ref().and_then(|place| place.hash().ok()))),
+        params(&text(location.as_ref().and_then(|place| place.search().ok()))),
+    ];
+    let value = |key: &str| [&own, &hash, &search].into_iter().flatten().find_map(|params| params.get(key));
+    Wanted::read(value)
 }

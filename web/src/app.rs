@@ -1,28 +1,4 @@
-//! The page's root: owns the player and the person's choices, turns wishes into changes, and changes into one frame.
-//!
-//! What end-to-end tests may hold on to, all as `data-testid`: `stage`, `gateway`, `control`, `worker-{name}` (with
-//! `data-health`), around it `card` with `run` and `slot` for its tasks, `narration`, `inspector`, the inspector's verbs `crash`, `restart`, `freeze`, `resume`, `slow`,
-//! `full-speed`, `remove`, `add-worker`, `submit`, its choosers `queue-policy` and `balance-policy`, cards `why`; the
-//! transport's `start`, `step-back`, `play`, `step`, `end`, `speed`, `scrubber`, `branches`, `time`; on top `scenario`,
-//! `edit`, `open`, `share`, `language`, `theme`, `help`, `open-palette`; `palette` with `palette-words` and `entry`; what is read
-//! aloud, `aloud`; `tab-{queues,gantt,metrics,events}`, `event-filter`, `event`,
-//! `span`; `tally-{arrived,submitting,waiting,running,completed,rejected,requeued,fenced,moved}`; `banner`, `dismiss`, `note`,
-//! `open-race`, `race-view` with `race-lanes`, `race-sweep`, `add-lane`, `close-race`, `race-verdict`, for each lane `lane-{n}`, `lane-{n}-remove`,
-//! `lane-{n}-binding`, `lane-{n}-queue-policy`, `lane-{n}-{figure}`, `parted-{n}`; `sweep-{low,high,points,seeds}`, `sweep-start`,
-//! `sweep-cancel`, `sweep-progress`, `sweep-{mean,p99}`, `crossings-{mean,p99}`, `sweep-problem`, `sweep-failed`;
-//! `protocols` with `protocol-{n}`, `status`, `failover`, `entries`; `protocols-sheet` with `choose-{key}`, `break-{mistake}`, `show-{mistake}`, `run-protocols`; `mistake`, `harm`;
-//! `undo`, `redo`, `twig-{number}`, `open-branches`, `branches-sheet` with `branch-{number}`, `name-{number}`, `show-{number}`, `compare-{number}`, `delete-{number}`, `compare-view` with `parting`, `column-{a,b}`, `figure-differs`; `open-stops`, `stops-sheet` with `stop-sentence`, `stop-add`, `stop-mistake`, `stop-{n}`, `jump-{back,forward}-{kind}`;
-//! `embed`, `embed-sheet` with `embed-{form,panel,stage,from,theme,language,height,autoplay,controls,picture}`, `embed-width-{n}`, `embed-run`, `embed-preview`,
-//! `embed-snippet`, `embed-copy`, `embed-copied`, `embed-{length,address,before,after}`, `save-{picture,run,html}`;
-//! `fingerprint` (of a paused run), of a replicated control plane `ring`, `control-{name}`, `rift`, `cut`, `promises`,
-//! `breach`, `members`, `messages`, `editor`, `editor-text`, `editor-error`, `apply`, `help-sheet`, `crash-box`;
-//! `saved` lays `saved-sheet` with `save-name`, `save-now`, `saved-said`, `saved-list` and `left-list` of `saved-run`, each with `run-name`, `open-run`, `export-run`, `delete-run`,
-//! `exercise` with `goal` (`data-mark`), `task-node`, `do-{input}`, `task-{queue,balance,place}-policy`, `task-apply`, `task-again`, `code`;
-//! `open-cluster` shows `cluster-view`, whose parts all begin with `cluster-`;
-//! `database-sheet` with `database-run-{n}`, `database-sweep-{n}`, `database-result`, `chart-{figure}`, `database-log`; `database-again`;
-//! while a run is presented `said`, `said-more`, `cue-back`, `cue-on`, `room`, `present`, `blank`;
-//! then `restore`, `import-runs`, `export-runs`; `offer` with `take-offer` and `decline-offer`; where there is room for less, `tab-details` and
-//! `tab-stage`. The `.page` element carries `data-playing`.
+//! The page's root: owns the player and the person's choices, turns commands into changes, and changes into one frame.
 
 mod change;
 mod cluster;
@@ -32,57 +8,56 @@ mod jobs;
 mod keeping;
 mod past;
 mod present;
-pub(crate) mod pulse;
 mod racing;
 mod protocols;
 
-pub use change::place_of;
-
-use crate::action::{Action, Command, Situation};
 use crate::background::{Background, News};
-use crate::branches::Branches;
-use crate::cluster::{cluster, leaves_key_to};
-use crate::compare::compare;
-use crate::database::database;
-use crate::editor::Editor;
-use crate::embed::dialog::Dialog;
-use crate::embed::talk::Order;
-use crate::export::Export;
-use crate::files;
-use crate::frame::{Frame, Side};
-use crate::help::help;
-use crate::herald::Herald;
 use crate::inspector::inspector;
-use crate::jobs::jobs;
-use crate::lead::lead;
-use crate::menu::menu;
-use crate::page;
-use crate::palette::Palette;
+use crate::modes::cluster::{cluster, leaves_key_to};
+use crate::modes::compare::compare;
+use crate::modes::exercise;
+use crate::modes::jobs::jobs;
+use crate::modes::present::present;
+use crate::modes::protocols::{Chooser, notice, protocols};
+use crate::modes::race::race;
 use crate::panels::panels;
-use crate::peek::Peek;
-use crate::player::Player;
-use crate::present::present;
-use crate::protocols::{Chooser, notice, protocols};
-use crate::race::race;
-use crate::rules::Rules;
-use crate::saved::offer::offer;
-use crate::saved::sheet::Saved;
-use crate::stage::field::Tiles;
+use crate::sheets::branches::Branches;
+use crate::sheets::database::database;
+use crate::sheets::editor::Editor;
+use crate::sheets::embed::Dialog;
+use crate::sheets::export::Export;
+use crate::sheets::help::help;
+use crate::sheets::menu::menu;
+use crate::sheets::palette::Palette;
+use crate::sheets::saved::Saved;
+use crate::sheets::stops::Stops;
+use crate::shell::announcer::Announcer;
+use crate::shell::headline::headline;
+use crate::shell::offer::offer;
+use crate::shell::peek::Peek;
+use crate::shell::topbar::top_bar;
+use crate::shell::transport::transport;
+use crate::shell::{files, keyboard};
 use crate::stage::paint::Painter;
 use crate::stage::stage;
-use crate::stops::Stops;
-use crate::text::{Lang, Text, pseudo};
-use crate::topbar::top_bar;
-use crate::transport::transport;
-use crate::ui::{Banner, Layout, Pane, Scene, Sheet, Subject, Theme, Ui};
-use crate::{address, crash_box, exercise, keyboard};
+use crate::state::action::Situation;
+use crate::state::tiles::Tiles;
+use crate::state::{Banner, Command, Layout, Pane, Scene, Sheet, Subject, Ui};
+use crate::widgets::pulse::{Pulse, Resizing};
+use crate::widgets::stylesheet::Stylesheet;
+use crate::{address, browser, crash_box};
 use embedding::Embedding;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Timeout;
 use keeping::Keeper;
-use pulse::{Pulse, Resizing};
 use std::rc::Rc;
 use switchyard::clock::Duration;
+use switchyard_picture::embed::talk::Order;
+use switchyard_picture::frame::{Frame, Side};
+use switchyard_picture::player::Player;
+use switchyard_picture::text::{Lang, Text, pseudo};
+use switchyard_picture::theme::Theme;
+use switchyard_picture::verbs::Action;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::{Callback, Component, Context, DragEvent, Html, classes, html};
@@ -98,8 +73,8 @@ const SIMULATING_MS: f64 = 8.0;
 
 /// What reaches the root.
 pub enum Msg {
-    /// A wish from below.
-    Wish(Box<Command>),
+    /// A command from a component.
+    Command(Box<Command>),
     /// A verb from the keyboard.
     Do(&'static Action),
     /// An animation frame, at this time in milliseconds.
@@ -167,7 +142,7 @@ pub struct App {
     forget: Option<Timeout>,
     /// The worker that sweeps, while one does.
     background: Option<Background>,
-    herald: Herald,
+    announcer: Announcer,
     embedding: Embedding,
     /// True when something was done to the run from the inspector: what had the focus there may be gone.
     refocus: bool,
@@ -181,13 +156,13 @@ impl Component for App {
     type Properties = ();
 
     fn create(cx: &Context<Self>) -> Self {
-        let lang = page::stored("lang").unwrap_or_else(page::preferred_language);
+        let lang = browser::stored("lang").unwrap_or_else(browser::preferred_language);
         pseudo::begin(&lang);
-        let theme = Theme::of_key(&page::stored("theme").unwrap_or_default());
+        let theme = Theme::of_key(&browser::stored("theme").unwrap_or_default());
         let mut ui = Ui { lang: Lang::of_tag(&lang), theme, layout: Layout::remembered(), ..Ui::default() };
         let (mut player, embedding) =
             embedding::first(&mut ui).unwrap_or_else(|| (change::first_run(&mut ui), Embedding::default()));
-        if ui.embed.is_none() && page::motion_is_unwelcome() {
+        if ui.embed.is_none() && browser::motion_is_unwelcome() {
             player.set_playing(false);
         }
         player.attune(ui.eased(), ui.calm(), ui.present.is_some());
@@ -197,7 +172,7 @@ impl Component for App {
             frame,
             player,
             ui: Rc::new(ui),
-            emit: cx.link().callback(|command| Msg::Wish(Box::new(command))),
+            emit: cx.link().callback(|command| Msg::Command(Box::new(command))),
             painter: Painter::new(Side::Here),
             painter_there: Painter::new(Side::There),
             lane_painters: Vec::new(),
@@ -216,7 +191,7 @@ impl Component for App {
             written: address::fragment(),
             forget: None,
             background: None,
-            herald: Herald::default(),
+            announcer: Announcer::default(),
             embedding,
             refocus: false,
             keeper: Keeper::default(),
@@ -236,7 +211,7 @@ impl Component for App {
                 self.layout.0 = u32::MAX;
                 self.paint();
                 self.tell(false);
-                let wide = page::is_wide();
+                let wide = browser::is_wide();
                 if wide == self.ui.layout.wide {
                     return false;
                 }
@@ -260,14 +235,15 @@ impl Component for App {
                 self.keep(cx);
                 return false;
             }
-            Msg::Wish(command) => {
+            Msg::Command(command) => {
                 self.refocus = matches!(*command, Command::Act(_))
-                    && page::focused().is_some_and(|focused| focused.matches(".side :focus-visible").unwrap_or(false));
+                    && browser::focused()
+                        .is_some_and(|focused| focused.matches(".side :focus-visible").unwrap_or(false));
                 self.change(cx, *command);
             }
             Msg::Do(action) => {
                 let situation = Situation::of(&self.frame, &self.ui);
-                match (action.rule)(&situation) {
+                match situation.command(action) {
                     Ok(command) => self.change(cx, command),
                     Err(reason) => self.say(cx, reason),
                 }
@@ -285,7 +261,7 @@ impl Component for App {
             Msg::Order(id, order) => self.obey(cx, id, order),
             Msg::News(news) => self.hear(news),
         }
-        self.drawing_ms = page::now_ms();
+        self.drawing_ms = browser::now_ms();
         let branch = self.frame.branch;
         self.player.attune(self.ui.eased(), self.ui.calm(), self.ui.present.is_some());
         self.frame = self.player.frame();
@@ -293,7 +269,7 @@ impl Component for App {
             // Another history: what was picked may be another event there.
             self.ui_mut().forget_event();
         }
-        self.herald.follow(&self.frame, self.ui.lang, self.drawing_ms);
+        self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
         self.grade();
         self.tell(false);
         self.beat();
@@ -323,7 +299,7 @@ impl Component for App {
         if let Some(room) = self.ui.present {
             return html! {
                 <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
-                    <Rules text={self.ui.selection().style()} />
+                    <Stylesheet text={self.ui.selection().style()} />
                     { notice(&scene) }
                     { present(&scene, room) }
                     { sheet }
@@ -339,7 +315,7 @@ impl Component for App {
         html! {
             <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
-                <Rules text={self.ui.selection().style()} />
+                <Stylesheet text={self.ui.selection().style()} />
                 { notice(&scene) }
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
@@ -356,7 +332,7 @@ impl Component for App {
                         { protocols(&scene) }
                         if embed.is_some_and(|embed| embed.panel.is_some()) { { panels(&scene) } }
                     } else {
-                        if embed.is_none() && task.is_none() { { lead(&scene) } }
+                        if embed.is_none() && task.is_none() { { headline(&scene) } }
                         if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
                         if let Some(task) = task { { exercise::beside(&scene, task) } }
                         if embed.is_none() && (closer || self.ui.subject != Subject::System) { { inspector(&scene) } }
@@ -365,7 +341,7 @@ impl Component for App {
                 </main>
                 if self.ui.jobs.is_none() && self.ui.cluster.is_none() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
                 if embed.is_some() { { embedding::foot(&scene) } }
-                <p class="unseen" role="status" data-testid="aloud">{ &self.herald.said }</p>
+                <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.said }</p>
                 <Peek ..scene.clone() />
                 { sheet }
                 { banner(&scene) }
@@ -400,7 +376,7 @@ impl Component for App {
             self.resizing = (stages != Stages::None).then(|| Resizing::watch("yard", resized())).flatten();
             self.layout.0 = u32::MAX;
         }
-        if let Some(document) = page::document() {
+        if let Some(document) = browser::document() {
             // The lanes of protocols stand in the yard, and have painters of their own.
             if stages == Stages::Protocols {
                 self.collect_lanes(&document)
@@ -412,10 +388,10 @@ impl Component for App {
             }
         }
         self.paint();
-        if std::mem::take(&mut self.refocus) && page::focused().is_none() {
-            page::focus("subject");
+        if std::mem::take(&mut self.refocus) && browser::focused().is_none() {
+            browser::focus("subject");
         }
-        let cost = page::now_ms() - self.drawing_ms;
+        let cost = browser::now_ms() - self.drawing_ms;
         self.resting_ms = (cost * PANELS_SHARE).clamp(PANELS_EVERY_MS, PANELS_SLOWEST_MS);
     }
 }
@@ -423,8 +399,8 @@ impl Component for App {
 impl App {
     /// One animation frame. True when the panels are due.
     fn tick(&mut self, cx: &Context<Self>, ms: f64) -> bool {
-        let began = page::now_ms();
-        let enough = || page::now_ms() - began > SIMULATING_MS;
+        let began = browser::now_ms();
+        let enough = || browser::now_ms() - began > SIMULATING_MS;
         if !self.player.playing() {
             self.last_us = None;
             // Lanes that come nearer are shown when they are there.
@@ -439,7 +415,7 @@ impl App {
         let elapsed = now_us.saturating_sub(self.last_us.unwrap_or(now_us));
         self.last_us = Some(now_us);
         self.player.pass(Duration(elapsed), enough);
-        if let Some(document) = page::document() {
+        if let Some(document) = browser::document() {
             let session = self.player.session().borrow();
             self.painter.paint(&document, session.world(), self.frame.reach, &self.tiles);
             if let Some(world) = session.beside_world() {
@@ -453,9 +429,9 @@ impl App {
         let due = ms - self.panels_ms >= self.resting_ms || !self.player.playing();
         if due {
             self.panels_ms = ms;
-            self.drawing_ms = page::now_ms();
+            self.drawing_ms = browser::now_ms();
             self.frame = self.player.frame();
-            self.herald.follow(&self.frame, self.ui.lang, self.drawing_ms);
+            self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
         }
         if !self.player.playing() {
             self.tell_hit(cx);
@@ -479,7 +455,7 @@ impl App {
 
     /// Paints the moment of the frame, and measures first where the layout may be another.
     fn paint(&mut self) {
-        let Some(document) = page::document() else { return };
+        let Some(document) = browser::document() else { return };
         let view = &self.frame.view;
         let Ui { pane, lang, .. } = *self.ui;
         let theme = self.ui.dress();
@@ -504,7 +480,7 @@ impl App {
 
     /// Language and theme, where style sheets and screen readers look for them.
     fn dress(&self) {
-        let Some(root) = page::root() else { return };
+        let Some(root) = browser::root() else { return };
         // Well-formed names and values, which is all that the browser objects to.
         let _ = root.set_attribute("lang", self.ui.lang.tag());
         let _ = match self.ui.dress() {
@@ -516,7 +492,7 @@ impl App {
 }
 
 fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
-    let (Some(window), Some(document)) = (page::window(), page::document()) else { return Vec::new() };
+    let (Some(window), Some(document)) = (browser::window(), browser::document()) else { return Vec::new() };
     let link = cx.link().clone();
     let keys = EventListener::new_with_options(
         &document,

@@ -7,16 +7,18 @@
 //! ended at any moment: so there is nothing to be tidied up, and cancelling never waits. That, and hearing of it when the worker cannot be loaded, is why this stands on
 //! the browser's own interface and not on `gloo-worker`.
 
-use crate::cluster::line::{self, Question};
-use crate::lanes::{Choice, settings};
-use crate::page;
-use crate::still::Order;
+pub mod cluster;
+
+use crate::browser;
+use cluster::Question;
 use js_sys::Array;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{Scenario, from_text};
+use switchyard_picture::race::{Choice, settings};
+use switchyard_picture::still::Order;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
@@ -147,7 +149,7 @@ impl Background {
     fn new(tell: &Callback<News>) -> Result<Self, String> {
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let jobs = Rc::clone(&waiting);
-        let worker = Worker::new(&page::worker_address()).map_err(|error| said(&error))?;
+        let worker = Worker::new(&browser::worker_address()).map_err(|error| said(&error))?;
         let (heard, line) = (tell.clone(), worker.clone());
         let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
             let Some(text) = event.data().as_string() else {
@@ -279,7 +281,7 @@ fn post(message: &JsValue) {
 /// Answers a question about a cluster, which files may follow.
 async fn answer(message: Array) {
     let files = message.iter().skip(1).map(JsCast::unchecked_into).collect();
-    match line::reply(&message.get(0).as_string().unwrap_or_default(), files).await {
+    match cluster::reply(&message.get(0).as_string().unwrap_or_default(), files).await {
         Ok(answer) => post(&Array::of1(&answer.into())),
         Err(why) => tell(&News::Failed(why)),
     }
@@ -311,7 +313,7 @@ fn sweep(scenario: &Scenario, settings: &[Setting], rhos: Vec<f64>, seeds: u32) 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::library;
+    use switchyard_picture::library;
 
     #[test]
     fn a_job_and_its_curves_survive_the_line() {

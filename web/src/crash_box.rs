@@ -3,11 +3,11 @@
 //! The box is made without Yew, which may be what broke. The page's state lies in ruins after a panic, so nothing but a
 //! fresh start is offered.
 
-use crate::page;
-use crate::text::{Lang, Text};
+use crate::{address, browser};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::panic::PanicHookInfo;
+use switchyard_picture::text::{Lang, Text};
 use wasm_bindgen::prelude::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlTextAreaElement};
@@ -54,17 +54,17 @@ pub fn show(info: &PanicHookInfo<'_>) {
         "Switchyard {}\n{info}\nseed: {}\naddress: {}\nlast actions:\n  {}\n",
         env!("CARGO_PKG_VERSION"),
         SEED.get(),
-        crate::address::link(&crate::address::fragment()),
+        address::link(&address::fragment()),
         actions.unwrap_or_default().join("\n  "),
     );
-    if let Some(document) = page::document() {
+    if let Some(document) = browser::document() {
         // Without a body there is nowhere to show anything.
         let _ = build(&document, &report);
     }
 }
 
 fn build(document: &Document, report: &str) -> Result<(), JsValue> {
-    let lang = Lang::of_tag(&page::root().and_then(|root| root.get_attribute("lang")).unwrap_or_default());
+    let lang = Lang::of_tag(&browser::root().and_then(|root| root.get_attribute("lang")).unwrap_or_default());
     let make = |tag: &str, class: &str, text: &str| -> Result<Element, JsValue> {
         let element = document.create_element(tag)?;
         element.set_class_name(class);
@@ -84,14 +84,14 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     let on_copy = Closure::<dyn Fn()>::new(move || {
         text.select();
         // The text is selected, so that it can be copied by hand where this is refused.
-        let _ = page::copy(&text.value());
+        let _ = browser::copy(&text.value());
     });
     copy.add_event_listener_with_callback("click", on_copy.as_ref().unchecked_ref())?;
     on_copy.forget();
     area.append_child(&copy)?;
     let reload = make("button", "plain", lang.say(Text::Reload))?;
     let on_reload = Closure::<dyn Fn()>::new(|| {
-        if let Some(window) = page::window() {
+        if let Some(window) = browser::window() {
             let _ = window.location().reload();
         }
     });

@@ -1,30 +1,24 @@
 //! The panels under the stage, behind one strip of tabs. On a phone the strip also leads to the stage and the inspector.
 
-pub(crate) mod batch;
-pub(crate) mod elastic;
 mod events;
-pub(crate) mod gantt;
+pub mod gantt;
 mod graph;
-pub(crate) mod lanes;
-mod layers;
-pub(crate) mod log;
-pub(crate) mod metrics;
+mod log;
+mod metrics;
 mod queues;
 mod services;
 mod splitter;
 mod terms;
+mod resilience;
+mod space_time;
 
-pub use gantt::Window;
 pub use services::{Standing, condition_text};
 
-use crate::action::Command;
-use crate::figures::decimal;
-use crate::icons::icon;
-use crate::text::Text;
-use crate::ticks;
-use crate::ui::{Pane, Scene, Tab};
-use switchyard::clock::Time;
-use switchyard::session::Session;
+use crate::browser;
+use crate::state::{Command, Pane, Scene};
+use crate::widgets::icons::icon;
+use switchyard_picture::panel::Tab;
+use switchyard_picture::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// The panels.
@@ -63,11 +57,11 @@ pub fn panels(scene: &Scene) -> Html {
 /// What a panel shows.
 fn body(scene: &Scene, tab: Tab) -> Html {
     match tab {
-        Tab::Resilience => crate::resilience::panel(scene),
+        Tab::Resilience => resilience::panel(scene),
         Tab::Log => log::log(scene),
         Tab::Terms => terms::terms(scene),
         Tab::Services => services::services(scene),
-        Tab::Lanes => html! { <lanes::Lanes key="lanes" ..scene.clone() /> },
+        Tab::Lanes => html! { <space_time::SpaceTime key="lanes" ..scene.clone() /> },
         Tab::Graph => html! { <graph::Graph key="graph" ..scene.clone() /> },
         Tab::Queues => queues::queues(scene),
         Tab::Gantt => html! { <gantt::Gantt key="gantt" ..scene.clone() /> },
@@ -88,7 +82,7 @@ fn pin(scene: &Scene) -> Html {
         let onchange = {
             let emit = scene.emit.clone();
             move |event| {
-                let key = crate::page::choice(&event);
+                let key = browser::choice(&event);
                 let chosen = key.and_then(|key| Tab::ALL.into_iter().find(|tab| tab.key() == key));
                 emit.emit(Command::Pin(chosen));
             }
@@ -117,48 +111,6 @@ fn pin(scene: &Scene) -> Html {
         <span class="pin">
             <button class="plain boxed" data-testid="pin" title={scene.say(Text::PinHint)} {onclick}>{ icon("pin") }{ scene.say(Text::Pin) }</button>
         </span>
-    }
-}
-
-/// A time axis under a chart that reaches from `from` to `to` over its whole width.
-pub fn axis(from: Time, to: Time, most: u64) -> Html {
-    let width = to.since(from).0.max(1) as f64;
-    let tick = |(at, label): (Time, String)| {
-        let share = at.since(from).0 as f64 / width;
-        let class = if share < 0.01 {
-            Some("left")
-        } else if share > 0.97 {
-            Some("right")
-        } else {
-            None
-        };
-        html! { <span {class} ~style={format!("left:{}%", decimal(share * 100.0, 2))}>{ label }</span> }
-    };
-    html! { <div class="axis" aria-hidden="true">{ for ticks::times(from, to, most).into_iter().map(tick) }</div> }
-}
-
-/// The tab to open a run with: the one that is open, unless it has nothing to show or the run is about something else.
-#[must_use]
-pub fn fitting(open: Tab, session: &Session) -> Tab {
-    let view = session.view();
-    // A lesson on consensus alone has nothing to show in a chart of tasks, and a run without a replicated control plane
-    // nothing in a log.
-    let [replicated, working] = [!view.control.is_empty(), !view.workers.is_empty()];
-    let hosting = !view.services.is_empty();
-    let tab = match open {
-        Tab::Events => Tab::Events,
-        _ if view.metrics.resilience.is_some() => Tab::Resilience,
-        _ if view.metrics.elastic.is_some() => Tab::Metrics,
-        _ if hosting && view.classes.is_empty() => Tab::Services,
-        _ if session.has_graph() => Tab::Graph,
-        Tab::Services if !hosting => Tab::Gantt,
-        Tab::Graph | Tab::Resilience => Tab::Gantt,
-        Tab::Log | Tab::Terms if !replicated => Tab::Gantt,
-        tab => tab,
-    };
-    match tab {
-        Tab::Queues | Tab::Gantt | Tab::Metrics if replicated && !working => Tab::Log,
-        tab => tab,
     }
 }
 
@@ -197,7 +149,7 @@ fn tab_button(scene: &Scene, tab: Tab) -> Html {
             _ => return,
         };
         event.prevent_default();
-        crate::page::focus(&format!("tab-{}", all[next].key()));
+        browser::focus(&format!("tab-{}", all[next].key()));
         emit.emit(Command::Show(all[next]));
     };
     html! {

@@ -4,48 +4,35 @@
 //! the two drawings above and below the cards. The middle belongs to the control plane: one calm disc, or a [`ring`] of
 //! nodes where its ledger is replicated.
 
-pub(crate) mod cuts;
 pub mod caption;
 mod look;
-pub(crate) mod dot;
+mod dot;
 mod batch;
 mod swarm;
 pub mod field;
-pub mod geometry;
-pub(crate) mod plan;
 pub mod paint;
-pub(crate) mod ring;
+pub mod ring;
 pub mod rove;
-pub(crate) mod worker_card;
+mod worker_card;
+mod parts;
 
-pub(crate) use ring::middle_said;
-pub use ring::{role_text, term_class};
-pub use worker_card::crate_class;
-pub(crate) use worker_card::{Chip, Face, Room};
-
-use crate::action::Command;
-use crate::figures;
-use crate::page;
-use crate::resilience;
-use crate::text::{Lang, Text, policy_name};
-use crate::ui::{Scene, Subject, about};
-use crate::wording;
+use crate::boards::batch::board;
+use crate::boards::{elastic, resilience};
+use crate::state::{Command, Scene, Subject, about};
 use caption::Caption;
-use switchyard::balance::{Balance, BalancePolicy};
+use parts::{cut_mark, inspect};
 use switchyard::clock::SECOND;
-use switchyard::place::{Place, PlacePolicy};
-use switchyard::queue::{Queue, QueuePolicy};
 use switchyard::scenario::Binding;
 use switchyard::trace::{Event, EventKind, Site};
-use switchyard::view::{ContainerStatus, Health, QueueView, View};
+use switchyard::view::{ContainerStatus, Health, QueueView};
+use switchyard_picture::layout::card::{Chip, Face, Room, crate_class};
+use switchyard_picture::layout::ring::recorded;
+use switchyard_picture::layout::stage::{self, CENTRAL, FEW, MANY, policies_said, side_by_side};
+use switchyard_picture::layout::{cuts, message};
+use switchyard_picture::text::Text;
+use switchyard_picture::{numbers, wording};
 use worker_card::WorkerCard;
-use yew::{Callback, Html, MouseEvent, classes, html};
-
-/// More workers than this are drawn as small cards, fewer than that as large ones.
-pub(crate) const MANY: usize = 24;
-pub(crate) const FEW: usize = 4;
-/// Waiting tasks drawn at the central queue.
-pub(crate) const CENTRAL: usize = 24;
+use yew::{Html, classes, html};
 
 /// The stage.
 pub fn stage(scene: &Scene) -> Html {
@@ -53,8 +40,8 @@ pub fn stage(scene: &Scene) -> Html {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
             { yard(scene) }
             { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
-            if scene.frame.view.metrics.elastic.is_some() { { crate::panels::elastic::board(scene) } }
-            if scene.frame.view.metrics.batch.is_some() { { crate::panels::batch::board(scene) } }
+            if scene.frame.view.metrics.elastic.is_some() { { elastic::board(scene) } }
+            if scene.frame.view.metrics.batch.is_some() { { board(scene) } }
             <Caption ..scene.clone() />
             if scene.ui.closer() || scene.ui.embed.is_some() { { legend(scene) } }
         </section>
@@ -66,7 +53,7 @@ pub fn yard(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
     let shown = view.workers.iter().filter(|worker| worker.health != Health::Removed);
-    let mapped = shown.clone().count() > field::CARDS;
+    let mapped = shown.clone().count() > stage::CARDS;
     let (size, mut room) = match shown.clone().count() {
         0..FEW => (Some("few"), Room::LARGE),
         FEW..=MANY => (None, Room::SMALL),
@@ -86,7 +73,7 @@ pub fn yard(scene: &Scene) -> Html {
     let hosting = !view.services.is_empty();
     let stop = rove::stop(&scene.ui, shown.clone().map(|worker| Subject::Worker(worker.id)), None);
     html! {
-        <div ~style={mapped.then(|| format!("--weight:{}px", figures::decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
+        <div ~style={mapped.then(|| format!("--weight:{}px", numbers::decimal(weight(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), bare.then_some("bare"), hosting.then_some("hosting"), (hosting && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
                 <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
                 <section class="sources">
                     <h2>{ scene.say(Text::Arrivals) }</h2>
@@ -144,52 +131,18 @@ fn columns(workers: usize) -> String {
     format!("--columns:{wide};--fewer:{narrow}")
 }
 
-/// How many cards stand side by side, so that as few places as can be stay empty; and how many where four have no room.
-pub(crate) fn side_by_side(workers: usize) -> (usize, usize) {
-    let holes = |columns: usize| workers.next_multiple_of(columns) - workers;
-    match workers {
-        4 => (2, 2),
-        _ if holes(3) < holes(4) => (3, 3),
-        _ => (4, 2),
-    }
-}
-
-/// What chooses a node, and what orders a queue.
-pub(crate) fn policies_said(view: &View, lang: Lang) -> [&'static str; 2] {
-    let balancer = match PlacePolicy::new(view.place_policy.key) {
-        Some(place) if place.index() > 0 => policy_name::<Place>(lang, place.entry()),
-        _ => BalancePolicy::new(view.balance_policy.key).map_or("", |p| policy_name::<Balance>(lang, p.entry())),
-    };
-    [balancer, QueuePolicy::new(view.queue_policy.key).map_or("", |p| policy_name::<Queue>(lang, p.entry()))]
-}
-
 fn gateway(scene: &Scene, cut: Option<String>) -> Html {
     let view = &scene.frame.view;
     let [balancer, queue] = policies_said(view, scene.ui.lang);
     let chosen = scene.ui.subject == Subject::Gateway;
     html! {
         <button class={classes!("post", chosen.then_some("chosen"))} id={scene.frame.side.id("at-gateway")} data-site="gateway" data-about="gateway" data-testid="gateway"
-            aria-pressed={chosen.to_string()} onclick={look(&scene.emit, Subject::Gateway)}>
+            aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Subject::Gateway)}>
             <strong>{ scene.say(Text::Gateway) }{ cut_mark(cut.as_deref()) }</strong>
             <span>{ balancer }</span>
             <span>{ queue }</span>
-            <span class="rate">{ scene.fill(Text::RateDone, &[&figures::rate(view.metrics.throughput)]) }</span>
+            <span class="rate">{ scene.fill(Text::RateDone, &[&numbers::rate(view.metrics.throughput)]) }</span>
         </button>
-    }
-}
-
-/// The mark of whoever does not reach every control node.
-fn cut_mark(cut: Option<&str>) -> Html {
-    let Some(said) = cut else { return html! {} };
-    html! { <span class="cut-mark" role="img" aria-label={said.to_owned()} title={said.to_owned()} data-testid="cut">{ "✂" }</span> }
-}
-
-/// What stands in the ledger: a figure, and of what.
-pub(crate) fn recorded(view: &View) -> (String, Text) {
-    let tally = &view.container_tally;
-    match view.classes.is_empty() && !view.services.is_empty() {
-        true => (format!("{}/{}", tally.ready + tally.completed, tally.desired), Text::ContainersReady),
-        false => ((view.tally.arrived - view.tally.submitting).to_string(), Text::RecordedShort),
     }
 }
 
@@ -200,7 +153,7 @@ fn control(scene: &Scene) -> Html {
     let (big, small) = recorded(view);
     html! {
         <button class={classes!("disc", chosen.then_some("chosen"))} id={scene.frame.side.id("at-ledger")} data-site="hub" data-about="ledger" data-testid="control"
-            aria-pressed={chosen.to_string()} onclick={look(&scene.emit, Subject::Control)}>
+            aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Subject::Control)}>
             <strong>{ scene.say(Text::Ledger) }</strong>
             <span class={classes!("big", (big.chars().count() > 7).then_some("long"))}>{ big }</span>
             <span class="small">{ scene.say(small) }</span>
@@ -235,17 +188,6 @@ fn central(scene: &Scene, queue: &QueueView) -> Html {
             <span class="small">{ said }</span>
         </div>
     }
-}
-
-/// Looks at something on the stage. Whoever does so by a key goes on in the inspector, and comes back with Escape.
-fn look(emit: &Callback<Command>, subject: Subject) -> Callback<MouseEvent> {
-    emit.reform(move |event: MouseEvent| {
-        // A click that no pointer made.
-        if event.detail() == 0 {
-            page::focus_soon("subject".to_owned());
-        }
-        Command::Look(subject)
-    })
 }
 
 /// What the boxes on the cards mean.
@@ -288,8 +230,8 @@ fn legend(scene: &Scene) -> Html {
             { mark("reply", "4.5", Text::Reply) }
             { mark("heartbeat", "2.5", Text::Heartbeat) }
             if !view.control.is_empty() {
-                { sign(dot::PLUS, Text::Granted) }
-                { sign(dot::MINUS, Text::Refused) }
+                { sign(message::PLUS, Text::Granted) }
+                { sign(message::MINUS, Text::Refused) }
             }
             if !view.control.is_empty() { { ring::legend(scene) } }
             { for view.classes.iter().take(8).map(|class| html! {
@@ -299,7 +241,7 @@ fn legend(scene: &Scene) -> Html {
                 <li class="rare"><span class="chip c-0 age-2"></span>{ scene.say(Text::WaitsLong) }</li>
             }
             if view.metrics.clients().is_some() { <li><span class="chip c-0 age-3"></span>{ scene.say(Text::Abandoned) }</li> }
-            if view.workers.len() > field::CARDS { { field::legend(scene) } }
+            if view.workers.len() > stage::CARDS { { field::legend(scene) } }
             { health("crashed", Text::Crashed) }
             { health("paused", Text::Paused) }
             { health("slow", Text::Slow) }

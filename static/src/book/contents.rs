@@ -3,7 +3,7 @@
 use super::{BOOKS, Book, folder_of};
 use crate::learn::element::escaped;
 use mdbook_driver::book::{BookItem, Chapter};
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
 
 /// The link to everything on one page.
 pub const PRINT: &str = "<a class=\"wide sign\" href=\"print.html\" title=\"[[print]]\" aria-label=\"[[print]]\"><svg viewBox=\"0 0 16 16\" \

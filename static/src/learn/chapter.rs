@@ -6,7 +6,7 @@ use super::question::Question;
 use super::runs::Runs;
 use super::{figure, history, marker};
 use anyhow::Result;
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
 
 /// The name of the element that is a figure.
 pub const FIGURE: &str = "switchyard-figure";

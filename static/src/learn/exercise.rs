@@ -8,8 +8,8 @@ use serde::Deserialize;
 use switchyard::clock::Time;
 use switchyard::exercise::{Exercise, exercise};
 use switchyard::session::Session;
-use switchyard_web::exercise::{label, words};
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
+use switchyard_picture::wording::exercise::{self as words, label};
 
 /// An exercise as chapters write it.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

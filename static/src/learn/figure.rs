@@ -15,11 +15,11 @@ use anyhow::{Context as _, Result, bail, ensure};
 use switchyard::clock::Time;
 use switchyard::link;
 use switchyard::session::Session;
-use switchyard_web::figures::stamp;
-use switchyard_web::player::Player;
-use switchyard_web::still::{Kind, Wish, draw};
-use switchyard_web::text::Lang;
-use switchyard_web::wording;
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::player::Player;
+use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_picture::text::Lang;
+use switchyard_picture::wording;
 
 /// What a figure may say.
 const ATTRIBUTES: [&str; 11] =
@@ -52,7 +52,7 @@ pub fn stills(session: Session, at: Time, views: &str, broad: u32, lang: Lang) -
             Kind::ALL.into_iter().find(|kind| kind.key() == view).or((view == "resilience").then_some(Kind::Charts));
         let kind = kind.with_context(|| format!("there is no view {view:?}"))?;
         for (width, screen) in [(broad, "broad"), (NARROW, "narrow")] {
-            let svg = draw(&mut player, at, &Wish { kind, lang, width, caption: false, ..Wish::default() });
+            let svg = draw(&mut player, at, &Request { kind, lang, width, caption: false, ..Request::default() });
             // A blank line would end the HTML in Markdown.
             let svg = svg.replace('\n', " ");
             out += &format!("<div class=\"still {screen}\">{svg}</div>");

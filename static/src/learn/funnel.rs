@@ -3,10 +3,10 @@
 use super::element::escaped;
 use switchyard::kube::Outcome;
 use switchyard::view::FunnelView;
-use switchyard_web::frame::Frame;
-use switchyard_web::inspector::funnel::{filter_text, reason_text};
-use switchyard_web::text::{Lang, Text};
-use switchyard_web::wording;
+use switchyard_picture::frame::Frame;
+use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::wording;
+use switchyard_picture::wording::funnel::{filter_text, reason_text};
 
 /// The funnel as HTML; nothing when nothing was placed yet.
 #[must_use]

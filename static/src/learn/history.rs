@@ -13,7 +13,7 @@ use std::fs;
 use switchyard::lab::Subject;
 use switchyard_diagram::{Judged, Language, Options};
 use switchyard_history::Consistency;
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
 
 /// The name of the element.
 pub const ELEMENT: &str = "history-figure";

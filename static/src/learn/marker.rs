@@ -8,8 +8,8 @@
 
 use super::runs::{Run, Runs, moment};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
-use switchyard_web::figures::{decimal, percent, seconds, short};
-use switchyard_web::text::Lang;
+use switchyard_picture::numbers::{decimal, percent, seconds, short};
+use switchyard_picture::text::Lang;
 
 /// `text` with every marker replaced, outside of code.
 ///

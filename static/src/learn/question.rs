@@ -19,12 +19,12 @@ use switchyard::clock::Time;
 use switchyard::link::Link;
 use switchyard::scenario::from_text;
 use switchyard::session::{Advanced, Session, Watch};
-use switchyard_web::figures::stamp;
-use switchyard_web::player::Player;
-use switchyard_web::share::{STOP_MAX, until};
-use switchyard_web::speed::Speed;
-use switchyard_web::text::Lang;
-use switchyard_web::wording;
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::player::Player;
+use switchyard_picture::share::{STOP_MAX, until};
+use switchyard_picture::speed::Speed;
+use switchyard_picture::text::Lang;
+use switchyard_picture::wording;
 
 /// A question as chapters write it.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

@@ -4,7 +4,7 @@ use switchyard::balance::Balance;
 use switchyard::place::Place;
 use switchyard::policy::Family;
 use switchyard::queue::Queue;
-use switchyard_web::text::{Lang, policy_name};
+use switchyard_picture::text::{Lang, policy_name};
 
 /// A string of figures, questions and exercises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

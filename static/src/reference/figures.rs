@@ -3,8 +3,8 @@
 use crate::book::Word;
 use crate::in_lang;
 use switchyard::scenario::Bounds;
-use switchyard_web::figures::{seconds, short};
-use switchyard_web::text::Lang;
+use switchyard_picture::numbers::{seconds, short};
+use switchyard_picture::text::Lang;
 
 /// The last part of a figure's name, or the last two, in both languages; and whether it is in seconds.
 const NAMES: &[(&str, &str, &str, bool)] = &[

@@ -12,7 +12,7 @@ use mdbook_driver::book::Chapter;
 use switchyard::builtin;
 use switchyard::builtin::shown::Slot as _;
 use switchyard::consensus::Consensus;
-use switchyard_web::text::Lang;
+use switchyard_picture::text::Lang;
 
 /// A lesson, as far as the reference needs it.
 pub struct Lesson {

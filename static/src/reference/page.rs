@@ -19,7 +19,7 @@ use switchyard::policy::{Param, ParamKind};
 use switchyard::race::{self, Setting};
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
-use switchyard_web::text::{Lang, param_help, param_name, scenario_summary, scenario_title};
+use switchyard_picture::text::{Lang, param_help, param_name, scenario_summary, scenario_title};
 
 /// What stands above a policy.
 pub struct Above<'a> {

@@ -18,7 +18,7 @@ use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
 use switchyard::standby::Standby;
-use switchyard_web::text::{Lang, policy_name, policy_summary};
+use switchyard_picture::text::{Lang, policy_name, policy_summary};
 
 /// A family of policies.
 pub struct Family {

@@ -8,7 +8,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::{BrokenRule, ROSETTA, profile};
 use switchyard::link;
 use switchyard::scenario::Scenario;
-use switchyard_web::text::{Lang, Text, phrase};
+use switchyard_picture::text::{Lang, Text, phrase};
 
 /// The sections as Markdown; none for a key that is no protocol's.
 ///

@@ -1,24 +1,25 @@
-//! What each wish changes: the run through the player, or the person's choices.
+//! What each command changes: the run through the player, or the person's choices.
 
 use super::{App, Msg};
-use crate::action::Command;
-use crate::cluster::Dump;
-use crate::exercise::Task;
-use crate::jobs::{Jobs, JobsWish};
-use crate::library::{self, Refusal};
-use crate::player::Player;
-use crate::present::PresentWish;
-use crate::saved::file;
-use crate::saved::offer::{Keep, Offer};
-use crate::share::Shared;
-use crate::text::{Lang, Text};
-use crate::ui::{Banner, Pane, Sheet, Subject, Tab, Ui, about};
-use crate::{address, crash_box, page, panels, share};
+use crate::state::cluster::Dump;
+use crate::state::exercise::Task;
+use crate::state::jobs::{Jobs, JobsRequest};
+use crate::state::offer::{Keep, Offer};
+use crate::state::present::PresentRequest;
+use crate::state::saved::file;
+use crate::state::share::{self, Shared};
+use crate::state::{Banner, Command, Pane, Sheet, Subject, Ui, about};
+use crate::{address, browser, crash_box};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::{cost, hint, link};
+use switchyard_picture::library::{self, Refusal, describe_refusal};
+use switchyard_picture::panel::{self, Tab};
+use switchyard_picture::player::Player;
+use switchyard_picture::share::LONGEST;
+use switchyard_picture::text::{Lang, Text};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Context;
 
@@ -77,7 +78,7 @@ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     };
     let mut player = Player::new(task.scenario().clone()).ok()?;
     player.set_playing(false);
-    ui.tab = panels::fitting(ui.tab, &player.session().borrow());
+    ui.tab = panel::fitting(ui.tab, &player.session().borrow());
     ui.task = Some(Rc::new(task));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
@@ -94,7 +95,7 @@ fn taken(ui: &mut Ui, shared: Shared) -> Player {
 }
 
 impl App {
-    /// Does what `command` wishes.
+    /// Does what `command` asks for.
     pub(super) fn change(&mut self, cx: &Context<Self>, command: Command) {
         crash_box::remember(told(&command));
         self.notice(&command);
@@ -181,7 +182,7 @@ impl App {
                 self.follow_link(&library::link_in(&bytes).unwrap_or_default());
             }
             Command::Open(name, bytes) if file::is_list(&bytes) => self.change_kept(cx, Keep::Bring(name, bytes)),
-            Command::Keep(wish) => self.change_kept(cx, wish),
+            Command::Keep(request) => self.change_kept(cx, request),
             Command::Open(name, bytes) => {
                 let (opened, ignored) = match library::open(&name, &bytes) {
                     Ok((scenario, ignored)) => (Ok(scenario), ignored),
@@ -201,7 +202,7 @@ impl App {
                 self.ui_mut().banner = Some(Banner::error(title, detail));
             }
             Command::Cluster(dump) => self.change_cluster(cx, dump),
-            Command::Database(wish) => self.change_database(cx, wish),
+            Command::Database(request) => self.change_database(cx, request),
             Command::Share if self.ui.cluster.is_some() => self.ui_mut().sheet = Sheet::Cluster,
             Command::Share => self.share(),
             Command::Reset => self.begin_again(),
@@ -212,15 +213,15 @@ impl App {
             Command::Tell(said) => self.say(cx, said.to_owned()),
             Command::Shared(true) => self.say(cx, self.ui.lang.say(Text::Copied).to_owned()),
             Command::Shared(false) => self.say(cx, self.ui.lang.say(Text::CopyFailed).to_owned()),
-            Command::Jobs(wish) => self.change_jobs(cx, wish),
-            Command::Present(wish) => self.change_present(cx, wish),
+            Command::Jobs(request) => self.change_jobs(cx, request),
+            Command::Present(request) => self.change_present(cx, request),
             Command::Back if self.ui.present.is_some() && self.ui.sheet == Sheet::None && self.ui.banner.is_none() => {
-                self.change_present(cx, PresentWish::End);
+                self.change_present(cx, PresentRequest::End);
             }
             Command::Race(open) => self.open_race(open),
             Command::RaceTruth => self.race_truth(),
-            Command::Lanes(wish) => self.change_lanes(wish),
-            Command::Sweep(wish) => self.change_sweep(cx, wish),
+            Command::Lanes(request) => self.change_lanes(request),
+            Command::Sweep(request) => self.change_sweep(cx, request),
             Command::Back
                 if self.frame.beside.is_some() && self.ui.sheet == Sheet::None && self.ui.banner.is_none() =>
             {
@@ -231,7 +232,7 @@ impl App {
                 self.open_race(false);
             }
             Command::Back if self.ui.jobs.is_some() && self.ui.sheet == Sheet::None && self.ui.banner.is_none() => {
-                self.change_jobs(cx, JobsWish::Close);
+                self.change_jobs(cx, JobsRequest::Close);
             }
             other => self.choose(other),
         }
@@ -239,7 +240,7 @@ impl App {
         self.keep_later(cx);
     }
 
-    /// The wishes that leave the run alone.
+    /// The commands that leave the run alone.
     fn choose(&mut self, command: Command) {
         let ui = self.ui_mut();
         match command {
@@ -270,14 +271,14 @@ impl App {
             Command::Lay(sheet) => ui.sheet = if ui.sheet == sheet { Sheet::None } else { sheet },
             Command::Translate => {
                 ui.lang = ui.lang.other();
-                page::store("lang", ui.lang.tag());
+                browser::store("lang", ui.lang.tag());
                 self.dress();
             }
             Command::Hold(subject) => ui.held[usize::from(matches!(subject, Subject::Worker(_)))] = Some(subject),
-            Command::Browse => page::click("open-file"),
+            Command::Browse => browser::click("open-file"),
             Command::Dress(theme) => {
                 ui.theme = theme;
-                page::store("theme", ui.theme.key());
+                browser::store("theme", ui.theme.key());
                 self.dress();
             }
             Command::Aim(kind) => ui.aim = kind,
@@ -290,7 +291,7 @@ impl App {
                 }
                 ui.pane = Pane::Panel;
                 // The filter is there after the next drawing.
-                Timeout::new(0, || page::focus("event-filter")).forget();
+                Timeout::new(0, || browser::focus("event-filter")).forget();
             }
             Command::Back => back(ui),
             Command::Watch(tab) => {
@@ -311,7 +312,7 @@ impl App {
     pub(super) fn say(&mut self, cx: &Context<Self>, note: String) {
         self.ui_mut().note = Some(note);
         let link = cx.link().clone();
-        self.forget = Some(Timeout::new(NOTE_MS, move || link.send_message(Msg::Wish(Box::new(Command::Forget)))));
+        self.forget = Some(Timeout::new(NOTE_MS, move || link.send_message(Msg::Command(Box::new(Command::Forget)))));
     }
 
     /// Begins another scenario, or says why not. True when it began.
@@ -329,7 +330,7 @@ impl App {
             Err(refusal) => {
                 let title =
                     lang.fill(Text::FileFailed, &[if name.is_empty() { lang.say(Text::Scenario) } else { name }]);
-                self.ui_mut().banner = Some(Banner::error(title, place_of(lang, &refusal)));
+                self.ui_mut().banner = Some(Banner::error(title, describe_refusal(lang, &refusal)));
                 false
             }
         }
@@ -338,7 +339,7 @@ impl App {
     /// After another scenario has taken the place of the one that ran: shows what there is to see in it.
     pub(super) fn settle(&mut self) {
         let (builtin, scale) = known(&self.player);
-        let tab = panels::fitting(self.ui.tab, &self.player.session().borrow());
+        let tab = panel::fitting(self.ui.tab, &self.player.session().borrow());
         let task = Task::of_scenario(self.player.session().borrow().scenario()).map(Rc::new);
         let ui = self.ui_mut();
         ui.task = task;
@@ -357,13 +358,13 @@ impl App {
         let fragment = match self.write_address() {
             Ok(fragment) => fragment,
             Err(length) => {
-                let why = self.ui.lang.fill(Text::LinkTooLong, &[&length.to_string(), &share::LONGEST.to_string()]);
+                let why = self.ui.lang.fill(Text::LinkTooLong, &[&length.to_string(), &LONGEST.to_string()]);
                 self.ui_mut().offer = Some(Offer::File(why));
                 return;
             }
         };
         let emit = self.emit.clone();
-        match page::copy(&address::link(&fragment)) {
+        match browser::copy(&address::link(&fragment)) {
             Some(written) => {
                 spawn_local(async move { emit.emit(Command::Shared(JsFuture::from(written).await.is_ok())) })
             }
@@ -382,7 +383,7 @@ impl App {
     pub(super) fn write_address(&mut self) -> Result<String, usize> {
         let fragment =
             self.ui.cluster.as_ref().map_or_else(|| share::fragment_of(&self.player, &self.ui), Dump::fragment);
-        let fragment = if fragment.len() > share::LONGEST { Err(fragment.len()) } else { Ok(fragment) };
+        let fragment = if fragment.len() > LONGEST { Err(fragment.len()) } else { Ok(fragment) };
         // The address of a figure is its author's.
         if self.ui.embed.is_none() {
             address::write(fragment.as_deref().unwrap_or_default());
@@ -402,7 +403,7 @@ impl App {
             return;
         }
         if fragment == JOBS {
-            self.change_jobs(cx, JobsWish::Open);
+            self.change_jobs(cx, JobsRequest::Open);
         } else if !self.follow_link(&fragment) {
             self.address_later(cx);
         }
@@ -464,25 +465,14 @@ fn back(ui: &mut Ui) {
 
 /// Keys that were at work in the inspector go back to where its subject stands on the stage.
 fn leave(subject: Subject) {
-    if let Some(word) = about(subject).filter(|_| page::focus_is_in(".side")) {
-        let place = if page::is_drawn("field") && word.starts_with("worker") {
+    if let Some(word) = about(subject).filter(|_| browser::focus_is_in(".side")) {
+        let place = if browser::is_drawn("field") && word.starts_with("worker") {
             "field".to_owned()
         } else {
             format!("at-{word}")
         };
-        page::focus_soon(place);
+        browser::focus_soon(place);
     }
-}
-
-/// An error with its place, in words.
-#[must_use]
-pub fn place_of(lang: Lang, refusal: &Refusal) -> String {
-    let place = match refusal.place {
-        Some((line, column)) => lang.fill(Text::AtPlace, &[&line.to_string(), &column.to_string()]),
-        None => String::new(),
-    };
-    let parts = [place, refusal.path.clone(), lang.told(&refusal.message)];
-    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ")
 }
 
 /// What the crash box says was done, in a few words: no texts, no files.

@@ -1,11 +1,11 @@
-//! What wishes change while a cluster is shown. The run stays behind it, paused.
+//! What commands change while a cluster is shown. The run stays behind it, paused.
 
 use super::App;
-use crate::action::Command;
-use crate::cluster::Dump;
-use crate::present::PresentWish;
-use crate::ui::Sheet;
-use crate::{files, page};
+use crate::browser;
+use crate::shell::files;
+use crate::state::cluster::Dump;
+use crate::state::present::PresentRequest;
+use crate::state::{Command, Sheet};
 use yew::Context;
 
 impl App {
@@ -19,16 +19,16 @@ impl App {
                 .filter_map(Dump::only_file)
                 .for_each(|file| files::read(file.clone(), self.emit.clone()));
         }
-        self.change_present(cx, PresentWish::End);
+        self.change_present(cx, PresentRequest::End);
         self.open_race(false);
         self.player.compare(None);
         self.player.set_playing(false);
         let ui = self.ui_mut();
         (ui.cluster, ui.jobs, ui.banner, ui.sheet) = (dump, None, None, Sheet::None);
-        page::focus_soon("stage".to_owned());
+        browser::focus_soon("stage".to_owned());
     }
 
-    /// A wish about the run brings the run back. What opens another run does so when it succeeds.
+    /// A command about the run brings the run back. What opens another run does so when it succeeds.
     #[inline(never)]
     pub(super) fn leave_cluster_for(&mut self, command: &Command) {
         let stays = matches!(

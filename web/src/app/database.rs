@@ -1,25 +1,26 @@
-//! What wishes about a database change.
+//! What requests about a database change.
 
 use super::App;
-use crate::database::{Wish, clipped};
-use crate::library;
-use crate::text::Text;
-use crate::ui::{Banner, Sheet};
+use crate::sheets::database::clipped;
+use crate::state::database::Request;
+use crate::state::{Banner, Sheet};
 use switchyard_database::Replay;
+use switchyard_picture::library;
+use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
     #[inline(never)]
-    pub(super) fn change_database(&mut self, cx: &Context<Self>, wish: Wish) {
+    pub(super) fn change_database(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         // A banner would lie under the sheet.
         (ui.sheet, ui.banner) = (Sheet::None, None);
-        match wish {
-            Wish::Show(opened) => (ui.database, ui.sheet) = (Some(opened), Sheet::Database),
-            Wish::Refuse(name, refusal) => {
+        match request {
+            Request::Show(opened) => (ui.database, ui.sheet) = (Some(opened), Sheet::Database),
+            Request::Refuse(name, refusal) => {
                 ui.banner = Some(Banner::error(ui.lang.fill(Text::FileFailed, &[&name]), refusal.told(ui.lang, &name)));
             }
-            Wish::Run(number) => self.begin_kept(cx, number),
+            Request::Run(number) => self.begin_kept(cx, number),
         }
     }
 

@@ -3,18 +3,19 @@
 
 use super::change::known;
 use super::{App, Msg};
-use crate::action::Command;
-use crate::embed::talk::{self, Order};
-use crate::embed::{self, Wanted};
-use crate::exercise::Task;
-use crate::player::Player;
-use crate::text::{Lang, Text};
-use crate::topbar::title;
-use crate::ui::{Banner, Scene, Ui};
-use crate::{address, crash_box, page, share};
+use crate::shell::talk;
+use crate::shell::topbar::title;
+use crate::state::exercise::Task;
+use crate::state::{Banner, Command, Scene, Ui, share};
+use crate::{address, browser, crash_box};
 use gloo_events::EventListener;
 use std::rc::Rc;
 use switchyard::ids::Seq;
+use switchyard_picture::embed::Wanted;
+use switchyard_picture::embed::talk::{Order, events};
+use switchyard_picture::player::Player;
+use switchyard_picture::share::Shown;
+use switchyard_picture::text::{Lang, Text};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
 use yew::{Context, Html, MouseEvent, TargetCast, html};
@@ -32,12 +33,12 @@ pub struct Embedding {
 
 /// What an embedded page opens on; `None` when it is not embedded.
 pub fn first(ui: &mut Ui) -> Option<(Player, Embedding)> {
-    embed::is_embedded().then(|| begun(ui))
+    address::is_embedded().then(|| begun(ui))
 }
 
 #[inline(never)]
 fn begun(ui: &mut Ui) -> (Player, Embedding) {
-    let wanted = embed::wanted();
+    let wanted = address::wanted();
     let opened = wanted.and_then(|wanted| wanted.open().map(|opened| (opened, wanted)));
     let ((player, shown), wanted) = match opened {
         Ok(opened) => opened,
@@ -54,7 +55,8 @@ fn begun(ui: &mut Ui) -> (Player, Embedding) {
 }
 
 /// Shows what was asked for, in the language and theme that were asked for.
-fn take(ui: &mut Ui, shown: Ui, player: &Player, wanted: &Wanted) {
+fn take(ui: &mut Ui, shown: Shown, player: &Player, wanted: &Wanted) {
+    let shown = share::showing(shown, player);
     let (builtin, scale) = known(player);
     *ui = Ui {
         builtin,
@@ -71,7 +73,7 @@ fn take(ui: &mut Ui, shown: Ui, player: &Player, wanted: &Wanted) {
 /// Hears the page around this one.
 pub fn listener(cx: &Context<App>) -> Option<EventListener> {
     let link = cx.link().clone();
-    let window = page::window()?;
+    let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
         match talk::heard(event) {
@@ -98,7 +100,7 @@ impl App {
             Order::State => {}
             Order::Act(input) => done = self.player.act(*input).map(drop).map_err(|rejected| rejected.0),
         }
-        let state = talk::state(&self.player.session().borrow(), self.player.playing());
+        let state = switchyard_picture::embed::talk::state(&self.player.session().borrow(), self.player.playing());
         talk::answer(id, done.map(|()| state));
     }
 
@@ -129,18 +131,21 @@ impl App {
     #[inline(never)]
     fn tell_all(&mut self, first: bool) {
         let (Some(_), Some(wanted)) = (self.ui.embed, &self.embedding.wanted) else { return };
-        let height = wanted.height(page::width(), page::height_of(".task"));
+        let height = wanted.height(browser::width(), browser::height_of(".task"));
         if height != self.embedding.height {
             self.embedding.height = height;
             talk::say(&[("event", "height".into()), ("height", height.into())]);
         }
         let session = self.player.session().borrow();
         if first {
-            talk::say(&[("event", "ready".into()), ("state", talk::state(&session, self.player.playing()).into())]);
+            talk::say(&[
+                ("event", "ready".into()),
+                ("state", switchyard_picture::embed::talk::state(&session, self.player.playing()).into()),
+            ]);
         }
         let (edition, next) = self.embedding.told;
         let from = if edition == session.edition() { next } else { next.min(session.world().next_seq()) };
-        let (lines, next) = talk::events(&session, from);
+        let (lines, next) = events(&session, from);
         self.embedding.told = (session.edition(), next.max(from));
         if !lines.is_empty() {
             talk::say(&[("event", "event".into()), ("lines", lines.into())]);

@@ -1,34 +1,35 @@
-//! What wishes about the table of jobs change: the run of the page is always the run of what stands in it.
+//! What requests about the table of jobs change: the run of the page is always the run of what stands in it.
 
 use super::{App, change};
-use crate::jobs::{Jobs, JobsWish, copied};
-use crate::page;
-use crate::player::Player;
-use crate::text::Text;
-use crate::ui::Subject;
+use crate::browser;
+use crate::modes::jobs::copied;
+use crate::state::Subject;
+use crate::state::jobs::{Jobs, JobsRequest};
+use switchyard_picture::player::Player;
+use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
-    pub(super) fn change_jobs(&mut self, cx: &Context<Self>, wish: JobsWish) {
-        match wish {
-            JobsWish::Open => {
+    pub(super) fn change_jobs(&mut self, cx: &Context<Self>, request: JobsRequest) {
+        match request {
+            JobsRequest::Open => {
                 let own = Jobs::of_scenario(self.player.session().borrow().scenario(), "");
                 self.lay_out(own.unwrap_or_else(Jobs::example));
-                page::focus_soon("stage".to_owned());
+                browser::focus_soon("stage".to_owned());
             }
-            JobsWish::Close => {
+            JobsRequest::Close => {
                 self.ui_mut().jobs = None;
                 self.player.seek(switchyard::clock::Time::ZERO);
                 self.player.set_playing(true);
             }
-            JobsWish::Copy => {
+            JobsRequest::Copy => {
                 let text = self.ui.jobs.as_ref().and_then(|jobs| copied(self.ui.lang, jobs));
-                let taken = text.is_some_and(|text| page::copy(&text).is_some());
+                let taken = text.is_some_and(|text| browser::copy(&text).is_some());
                 self.say(cx, self.ui.lang.say(if taken { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned());
             }
-            wish => {
+            request => {
                 let Some(mut jobs) = self.ui.jobs.clone() else { return };
-                jobs.change(wish);
+                jobs.change(request);
                 self.lay_out(jobs);
             }
         }

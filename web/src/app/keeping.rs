@@ -1,20 +1,18 @@
 //! What the page does about kept runs: saves them, keeps its own state in case the tab is lost, and offers what another
-//! tab left. The rules are in [`crate::saved`].
+//! tab left. The rules are in [`crate::state::saved`].
 
 use super::{App, Msg};
-use crate::action::{Command, LaneWish};
-use crate::export::save;
-use crate::page;
-use crate::saved::offer::{Keep, Offer};
-use crate::saved::store;
-use crate::saved::{Entry, Found, Left, alive, file, import, is_worth_keeping, left_behind};
-use crate::share;
-use crate::text::Text;
-use crate::ui::{Banner, Sheet};
+use crate::browser;
+use crate::browser::save;
+use crate::state::offer::{Keep, Offer};
+use crate::state::race::LaneRequest;
+use crate::state::saved::{Entry, Found, Left, alive, file, import, is_worth_keeping, left_behind, store};
+use crate::state::{Banner, Command, Sheet, share};
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
 use switchyard::link::{LINK_LIMIT, Link};
+use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
 
@@ -44,7 +42,7 @@ pub struct Keeper {
     refused: Rc<Cell<bool>>,
 }
 
-/// True for a wish that does something to the run that is to be had nowhere else.
+/// True for a command that does something to the run that is to be had nowhere else.
 fn touches(command: &Command) -> bool {
     matches!(
         command,
@@ -54,11 +52,11 @@ fn touches(command: &Command) -> bool {
             | Command::Delete(_)
             | Command::Undo
             | Command::Redo
-            | Command::Lanes(LaneWish::Set(..) | LaneWish::Bind(..))
+            | Command::Lanes(LaneRequest::Set(..) | LaneRequest::Bind(..))
     )
 }
 
-/// True for what a person wishes; notes that go by themselves and the like are none of it.
+/// True for what the reader asks for; notes that go by themselves and the like are none of it.
 fn is_an_act(command: &Command) -> bool {
     !matches!(
         command,
@@ -73,7 +71,7 @@ fn is_an_act(command: &Command) -> bool {
 }
 
 impl App {
-    /// Sees what a wish means for the state that is kept.
+    /// Sees what a command means for the state that is kept.
     pub(super) fn notice(&mut self, command: &Command) {
         if self.ui.embed.is_some() {
             return;
@@ -116,7 +114,7 @@ impl App {
 
     #[inline(never)]
     fn keep_now(&mut self, cx: &Context<Self>) {
-        let began = page::now_ms();
+        let began = browser::now_ms();
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let text = if is_worth_keeping(&link) { link.encode() } else { String::new() };
         if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.keeper.kept {
@@ -129,14 +127,14 @@ impl App {
             let left = Left { address: self.written.clone(), whole: self.written == text, declined: false };
             let entry = Entry { left: Some(left), ..Entry::of(&link, id.clone(), &name, store::now_ms()) };
             self.keeper.kept.clone_from(&text);
-            page::store(FLAG, "1");
+            browser::store(FLAG, "1");
             let refused = Rc::clone(&self.keeper.refused);
             spawn_local(async move {
                 refused.set(store::put(&[(entry, Some(&text))]).await.is_err());
             });
         }
         if self.player.playing() {
-            let pause = ((page::now_ms() - began) * SHARE).max(AGAIN_MS);
+            let pause = ((browser::now_ms() - began) * SHARE).max(AGAIN_MS);
             self.keep_in(cx, pause as u32);
         }
     }
@@ -152,7 +150,7 @@ impl App {
 
     /// Looks for what a tab that is gone left, if the browser remembers that one may have.
     pub(super) fn look_back(&self) {
-        if self.ui.embed.is_none() && page::stored(FLAG).is_some() {
+        if self.ui.embed.is_none() && browser::stored(FLAG).is_some() {
             self.find_left();
         }
     }
@@ -168,7 +166,7 @@ impl App {
             let _ = store::delete(&old).await;
             let some = listing.entries.iter().any(|entry| entry.left.is_some() && !old.contains(&entry.id));
             if !some {
-                page::forget(FLAG);
+                browser::forget(FLAG);
             }
             match found {
                 Found::Offer(entry) => emit.emit(Command::Keep(Keep::Offer(Offer::Continue(Box::new(entry))))),
@@ -187,11 +185,11 @@ impl App {
         spawn_local(async move { drop(store::put(&[(Entry { left, ..*entry }, None)]).await) });
     }
 
-    /// Does what is wished about kept runs.
+    /// Does what is requested about kept runs.
     #[inline(never)]
-    pub(super) fn change_kept(&mut self, cx: &Context<Self>, wish: Keep) {
+    pub(super) fn change_kept(&mut self, cx: &Context<Self>, request: Keep) {
         let lang = self.ui.lang;
-        match wish {
+        match request {
             Keep::Save => self.save_run(),
             Keep::Saved(Ok(name)) => {
                 self.let_go();

@@ -1,16 +1,15 @@
 //! What is done about the past: undo and redo, branches, jumps, stops.
 
 use super::App;
-use crate::action::{Command, Way};
-use crate::branches::deed_words;
-use crate::page;
-use crate::stops::happening_text;
-use crate::text::Text;
-use crate::ui::{Banner, Sheet, Subject};
-use crate::wording;
+use crate::browser;
+use crate::sheets::branches::deed_words;
+use crate::sheets::stops::happening_text;
+use crate::state::{Banner, Command, Direction, Sheet, Subject};
 use switchyard::ids::Seq;
 use switchyard::session::Rejected;
 use switchyard::trace::Site;
+use switchyard_picture::text::Text;
+use switchyard_picture::{timeline, wording};
 use yew::Context;
 
 /// How long a jump may look for its event, in milliseconds.
@@ -42,8 +41,9 @@ impl App {
                 self.ui_mut().sheet = Sheet::None;
             }
             Command::Jump(kind, way) => {
-                let began = page::now_ms();
-                let found = self.player.jump(kind, way == Way::Forward, || page::now_ms() - began > LOOKING_MS);
+                let began = browser::now_ms();
+                let found =
+                    self.player.jump(kind, way == Direction::Forward, || browser::now_ms() - began > LOOKING_MS);
                 match found {
                     Some(seq) => self.look_at(seq),
                     None => {
@@ -91,7 +91,7 @@ impl App {
         let Some(event) = event else { return };
         let container = event.kind.container();
         let service = wording::container::service_of(&event.kind);
-        let subject = match (event.kind.task(), wording::node_of(&event)) {
+        let subject = match (event.kind.task(), timeline::node_of(&event)) {
             (Some(task), _) => Subject::Task(task),
             _ if container.is_some() => Subject::Container(container.unwrap_or_default()),
             _ if service.is_some() => Subject::Service(service.unwrap_or_default()),

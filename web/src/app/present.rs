@@ -1,13 +1,13 @@
-//! What wishes about the presenting mode change. It has the whole screen, as far as the browser gives it, and ends with it.
+//! What requests about the presenting mode change. It has the whole screen, as far as the browser gives it, and ends with it.
 
 use super::{App, Msg};
-use crate::action::{Command, Way};
-use crate::page;
-use crate::present::{Present, PresentWish};
-use crate::text::Text;
-use crate::ui::{Pane, Sheet, Theme};
+use crate::browser;
+use crate::state::present::{Present, PresentRequest};
+use crate::state::{Command, Direction, Pane, Sheet};
 use gloo_events::EventListener;
 use switchyard::clock::Time;
+use switchyard_picture::text::Text;
+use switchyard_picture::theme::Theme;
 use yew::Context;
 
 /// How long a cue may be looked for, in milliseconds.
@@ -15,12 +15,12 @@ const LOOKING_MS: f64 = 2_000.0;
 
 impl App {
     #[inline(never)]
-    pub(super) fn change_present(&mut self, cx: &Context<Self>, wish: PresentWish) {
+    pub(super) fn change_present(&mut self, cx: &Context<Self>, request: PresentRequest) {
         let shown = self.ui.present;
-        match (wish, shown) {
-            (PresentWish::Begin, _) => {
+        match (request, shown) {
+            (PresentRequest::Begin, _) => {
                 let dark = match self.ui.theme {
-                    Theme::Auto => page::is_dark(),
+                    Theme::Auto => browser::is_dark(),
                     theme => theme == Theme::Dark,
                 };
                 self.open_race(false);
@@ -33,14 +33,16 @@ impl App {
                 (ui.jobs, ui.sheet, ui.banner, ui.pane) = (None, Sheet::None, None, Pane::Stage);
                 ui.present = Some(Present { dark, blank: false });
             }
-            (PresentWish::End, Some(_)) => {
+            (PresentRequest::End, Some(_)) => {
                 self.ui_mut().present = None;
                 self.screen = None;
-                page::fill_screen(false);
+                browser::fill_screen(false);
             }
-            (PresentWish::Room, Some(shown)) => self.ui_mut().present = Some(Present { dark: !shown.dark, ..shown }),
-            (PresentWish::Blank, Some(shown)) => self.ui_mut().present = Some(Present { blank: !shown.blank, ..shown }),
-            (PresentWish::Cue(way), Some(shown)) => {
+            (PresentRequest::Room, Some(shown)) => self.ui_mut().present = Some(Present { dark: !shown.dark, ..shown }),
+            (PresentRequest::Blank, Some(shown)) => {
+                self.ui_mut().present = Some(Present { blank: !shown.blank, ..shown })
+            }
+            (PresentRequest::Cue(way), Some(shown)) => {
                 self.ui_mut().present = Some(Present { blank: false, ..shown });
                 self.cue(cx, way);
             }
@@ -50,17 +52,17 @@ impl App {
         if self.ui.present.is_some() && self.screen.is_none() {
             // A link opens without the whole screen: a browser gives it for a key or a click alone.
             self.screen = screen(cx);
-            page::fill_screen(true);
+            browser::fill_screen(true);
         }
     }
 
-    fn cue(&mut self, cx: &Context<Self>, way: Way) {
-        let began = page::now_ms();
+    fn cue(&mut self, cx: &Context<Self>, way: Direction) {
+        let began = browser::now_ms();
         match way {
-            Way::Back => self.player.go_back(),
-            Way::Forward => {
-                let still = page::motion_is_unwelcome();
-                if !self.player.go_on(still, || page::now_ms() - began > LOOKING_MS) {
+            Direction::Back => self.player.go_back(),
+            Direction::Forward => {
+                let still = browser::motion_is_unwelcome();
+                if !self.player.go_on(still, || browser::now_ms() - began > LOOKING_MS) {
                     self.say(cx, self.ui.lang.say(Text::NothingLeft).to_owned());
                 }
             }
@@ -71,9 +73,9 @@ impl App {
 /// Ends the mode when the browser takes the whole screen back, as it does with Escape.
 fn screen(cx: &Context<App>) -> Option<EventListener> {
     let link = cx.link().clone();
-    Some(EventListener::new(&page::document()?.into(), "fullscreenchange", move |_| {
-        if !page::fills_screen() {
-            link.send_message(Msg::Wish(Box::new(Command::Present(PresentWish::End))));
+    Some(EventListener::new(&browser::document()?.into(), "fullscreenchange", move |_| {
+        if !browser::fills_screen() {
+            link.send_message(Msg::Command(Box::new(Command::Present(PresentRequest::End))));
         }
     }))
 }

@@ -1,17 +1,17 @@
-//! What wishes about the race change: its lanes through the player, its sweep through the background worker.
+//! What requests about the race change: its lanes through the player, its sweep through the background worker.
 
 use super::{App, Msg};
-use crate::action::{LaneWish, SweepWish};
 use crate::background::{Background, Job, News, Sweep};
-use crate::lanes::{Choice, LEAST, MOST};
-use crate::library;
-use crate::text::Text;
-use crate::ui::{Banner, Race, Subject};
+use crate::state::race::{LaneRequest, Race, SweepRequest};
+use crate::state::{Banner, Subject};
 use std::rc::Rc;
 use switchyard::policy::{Family, Policy};
 use switchyard::queue::Queue;
 use switchyard::race::Curves;
 use switchyard::scenario::{Binding, Policies, Scenario};
+use switchyard_picture::library;
+use switchyard_picture::race::{Choice, LEAST, MOST};
+use switchyard_picture::text::Text;
 use yew::Context;
 
 /// Lanes that say something about a built-in scenario: its key, and the policies that each lane sets.
@@ -112,16 +112,16 @@ impl App {
         false
     }
 
-    pub(super) fn change_lanes(&mut self, wish: LaneWish) {
+    pub(super) fn change_lanes(&mut self, request: LaneRequest) {
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         let before = race.clone();
-        match wish {
-            LaneWish::Add if race.choices.len() < MOST => race.choices.push(another(&race.choices)),
-            LaneWish::Remove(place) if race.choices.len() > LEAST && place < race.choices.len() => {
+        match request {
+            LaneRequest::Add if race.choices.len() < MOST => race.choices.push(another(&race.choices)),
+            LaneRequest::Remove(place) if race.choices.len() > LEAST && place < race.choices.len() => {
                 race.choices.remove(place);
             }
-            LaneWish::Bind(place, binding) => {
+            LaneRequest::Bind(place, binding) => {
                 if let Some(Choice { policies, .. }) = race.choices.get_mut(place) {
                     policies.binding = binding;
                     if binding == Binding::Early {
@@ -130,12 +130,12 @@ impl App {
                     }
                 }
             }
-            LaneWish::Set(place, input) => {
+            LaneRequest::Set(place, input) => {
                 if let Some(choice) = race.choices.get_mut(place) {
                     choice.policies.set(&input);
                 }
             }
-            LaneWish::Add | LaneWish::Remove(_) => return,
+            LaneRequest::Add | LaneRequest::Remove(_) => return,
         }
         // What was swept was another race.
         race.sweep = Sweep::Idle;
@@ -145,18 +145,18 @@ impl App {
         }
     }
 
-    pub(super) fn change_sweep(&mut self, cx: &Context<Self>, wish: SweepWish) {
+    pub(super) fn change_sweep(&mut self, cx: &Context<Self>, request: SweepRequest) {
         let scenario = self.player.session().borrow().to_scenario();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
-        match wish {
-            SweepWish::Plan(plan) => race.plan = plan,
-            SweepWish::Cancel => {
+        match request {
+            SweepRequest::Plan(plan) => race.plan = plan,
+            SweepRequest::Cancel => {
                 let known = race.sweep.curves().filter(|curves| !curves.points.is_empty()).cloned();
                 race.sweep = known.map_or(Sweep::Idle, Sweep::Done);
                 self.background = None;
             }
-            SweepWish::Start => {
+            SweepRequest::Start => {
                 let tell = cx.link().callback(Msg::News);
                 let job = Job::new(scenario, &race.choices, &race.plan);
                 match job.and_then(|job| Background::start(&job, &tell)) {
@@ -192,8 +192,8 @@ impl App {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lanes::Lanes;
     use switchyard::builtin::{self, SCENARIOS};
+    use switchyard_picture::race::Lanes;
 
     #[test]
     fn every_scenario_with_tasks_can_be_raced_and_no_two_lanes_are_alike() {

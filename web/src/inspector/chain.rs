@@ -3,13 +3,12 @@
 //! The thread stays while a reader walks along it: a step moves the moment and the selection, not the question.
 
 use super::why;
-use crate::action::Command;
-use crate::figures::stamp;
-use crate::text::{Lang, Text};
-use crate::ui::Scene;
-use crate::wording;
+use crate::state::{Command, Scene};
 use switchyard::causality::{Chain, How, Link, Origin, chain};
 use switchyard::ids::Seq;
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::wording;
 use yew::{Html, Properties, classes, component, html, use_memo};
 
 /// So many steps are shown at the beginning and at the end of a long thread; the others unfold.
@@ -98,10 +97,10 @@ fn line(scene: &Scene, how: How, seq: Seq, beside: bool) -> Html {
     let session = scene.frame.session();
     let Some(event) = session.trace().get(seq) else { return html! {} };
     let here = scene.ui.event == Some(seq);
-    let wish = if beside { Command::Visit(seq) } else { Command::Walk(seq) };
+    let request = if beside { Command::Visit(seq) } else { Command::Walk(seq) };
     html! {
         <li key={format!("{}{beside}", seq.0)} class={classes!(beside.then_some("beside"), here.then_some("picked"))} data-testid={if beside { "cause-beside" } else { "cause" }}>
-            <button onclick={scene.on(wish)} aria-current={here.then_some("step")}>
+            <button onclick={scene.on(request)} aria-current={here.then_some("step")}>
                 if how != How::Cause { <small>{ how_text(scene.ui.lang, how) }</small> }
                 <span><time>{ stamp(event.at) }</time>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
             </button>

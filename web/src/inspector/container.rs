@@ -1,15 +1,15 @@
 //! A container: how far it is, where, why it waits, what was decided about it and what happened to it.
 
+use super::parts::{fact, heading, verdict_words};
 use super::task::{history, reasons};
-use super::{fact, heading};
-use crate::action::Command;
-use crate::figures::{length, short, stamp};
-use crate::scan::Scan;
-use crate::text::Text;
-use crate::ui::{Scene, Subject};
-use crate::wording::container::{status_text, stop_text, verdict_words};
+use crate::state::{Command, Scene, Subject};
 use switchyard::ids::{ContainerId, Seq};
 use switchyard::view::ContainerView;
+use switchyard_picture::layout::card;
+use switchyard_picture::numbers::{length, short, stamp};
+use switchyard_picture::scan::Scan;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::container::{status_text, stop_text};
 use yew::{Html, Properties, component, html, use_mut_ref};
 
 /// Containers listed at once.
@@ -95,7 +95,7 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
 /// How a container is drawn: its class in style sheets.
 #[must_use]
 pub fn state_class(container: &ContainerView) -> &'static str {
-    crate::stage::crate_class(container.status)
+    card::crate_class(container.status)
 }
 
 /// Containers in rows, each of which can be looked at.

@@ -1,13 +1,10 @@
 //! The policies in force, to be changed while the run goes on: a chooser for each family and a control for each
 //! parameter, made from the core's tables. A new policy is here without a line of this file.
 
-use super::verbs;
-use crate::action::Command;
-use crate::draft::Draft;
-use crate::figures::short;
-use crate::page;
-use crate::text::{Lang, Text, param_help, param_name, policy_name, policy_summary};
-use crate::ui::{Scene, when};
+use super::parts::verbs;
+use crate::browser;
+use crate::state::{Command, Scene, when};
+use crate::widgets::draft::Draft;
 use std::str::FromStr;
 use switchyard::balance::Balance;
 use switchyard::clock::Duration;
@@ -18,6 +15,8 @@ use switchyard::queue::Queue;
 use switchyard::scenario::{Binding, Input};
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
+use switchyard_picture::numbers::short;
+use switchyard_picture::text::{Lang, Text, param_help, param_name, policy_name, policy_summary};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
@@ -142,7 +141,7 @@ pub fn Chooser(props: &Props) -> Html {
     let Some(offer) = Offer::of(*of, *lang, policy.key) else { return html! {} };
     let Offer { label, id, table, choose, adjust } = offer;
     let id = format!("{}{id}", prefix.as_deref().unwrap_or_default());
-    let onchange = when(emit, move |event: Event| choose(&page::choice(&event)?));
+    let onchange = when(emit, move |event: Event| choose(&browser::choice(&event)?));
     let fields = table.params.iter().filter_map(|param| {
         let value = policy.params.iter().find(|(key, _)| *key == param.key)?.1.clone();
         let (changed, emit) = (policy.clone(), emit.clone());
@@ -217,7 +216,7 @@ fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) 
     let mut lengths: Vec<_> = lengths.chain([now]).collect();
     lengths.sort_unstable();
     lengths.dedup();
-    let onchange = when(set, |event: Event| page::choice(&event)?.parse().ok().map(Value::Duration));
+    let onchange = when(set, |event: Event| browser::choice(&event)?.parse().ok().map(Value::Duration));
     html! {
         <select data-testid={format!("{id}-{}", param.key)} {onchange}>
             { for lengths.into_iter().map(|length| html! {
@@ -232,7 +231,7 @@ pub(crate) fn control(id: &str, param: &'static Param, value: Value, set: &Callb
     let testid = format!("{id}-{}", param.key);
     let kind = param.kind;
     if let (ParamKind::Choice { options, .. }, &Value::Choice(chosen)) = (kind, &value) {
-        let onchange = when(set, |event: Event| Some(Value::Choice(page::choice(&event)?.parse().ok()?)));
+        let onchange = when(set, |event: Event| Some(Value::Choice(browser::choice(&event)?.parse().ok()?)));
         return html! {
             <select data-testid={testid} {onchange}>
                 { for options.iter().enumerate().map(|(place, option)| html! {

@@ -1,14 +1,15 @@
 //! A control node: what it keeps on disk, what it holds in memory, what it decided last and why, and what can be done.
 
-use super::{fact, heading, verbs, why};
-use crate::figures::length;
-use crate::text::Text;
-use crate::ui::Scene;
-use crate::wording::vocabulary::datum;
+use super::parts::{fact, heading, verbs};
+use super::why;
+use crate::state::Scene;
 use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{EventKind, Site};
 use switchyard::view::{ControlView, Health};
+use switchyard_picture::numbers::length;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::vocabulary::datum;
 use yew::{Html, html};
 
 /// How far back the last decisions are looked for, in events.

@@ -1,15 +1,14 @@
 //! The size of the default scenario: one slider from 5 to 5,000 workers, and what each size costs in messages.
 
-use crate::action::Command;
-use crate::draft::Draft;
-use crate::figures::{decimal, rate};
-use crate::library;
-use crate::text::Text;
-use crate::ui::Scene;
+use crate::state::{Command, Scene};
+use crate::widgets::draft::Draft;
 use gloo_timers::callback::Timeout;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::cost::{self, MessageCost};
 use switchyard::scenario::Scenario;
+use switchyard_picture::library;
+use switchyard_picture::numbers::{decimal, rate};
+use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
 

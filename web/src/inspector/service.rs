@@ -1,16 +1,14 @@
 //! A service: how far it is, what it waits for, its containers, and what can be done to it.
 
 use super::container::container_rows;
-use super::{fact, heading, verbs};
-use crate::action::Command;
-use crate::figures::short;
+use super::parts::{fact, heading, verbs, verdict_words};
 use crate::panels::{Standing, condition_text};
-use crate::text::Text;
-use crate::ui::{Scene, Subject};
-use crate::wording::container::verdict_words;
+use crate::state::{Command, Scene, Subject};
 use switchyard::ids::ServiceId;
 use switchyard::scenario::ServiceKind;
 use switchyard::view::ServiceView;
+use switchyard_picture::numbers::short;
+use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
 /// The service with this id.

@@ -1,8 +1,8 @@
 //! Tasks by hand: a class, how many, and how much work each is.
 
-use crate::action::Command;
-use crate::text::{Lang, Text};
+use crate::state::Command;
 use switchyard::scenario::{Input, Submit};
+use switchyard_picture::text::{Lang, Text};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{Callback, Html, NodeRef, Properties, SubmitEvent, component, html, use_node_ref};
 

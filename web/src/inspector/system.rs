@@ -1,22 +1,22 @@
 //! The system as a whole, its gateway, and its control plane.
 
+use super::parts::{heading, verbs};
 use super::policies::policies;
+use super::resilience;
 use super::scale::Scale;
 use super::submit::SubmitForm;
-use super::{heading, verbs};
-use crate::action::Command;
-use crate::lead::whole_summary;
-use crate::library;
-use crate::term::term;
-use crate::text::{Text, scenario_title};
-use crate::ui::Scene;
-use crate::wording::vocabulary::profile;
-use crate::wording::{breach, excuses, message_name, promise_text, site};
+use crate::state::{Command, Scene};
+use crate::widgets::glossary::term;
+use crate::widgets::headline::whole_summary;
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
 use switchyard::scenario::Input;
 use switchyard::trace::{Invariant, Site};
 use switchyard::view::{ClassView, MessageView};
+use switchyard_picture::text::{Text, scenario_title};
+use switchyard_picture::wording::vocabulary::profile;
+use switchyard_picture::wording::{breach, excuses, message_name, promise_text, site};
+use switchyard_picture::{library, numbers};
 use yew::{Html, html};
 
 /// Nothing is selected: the scenario, where tasks stand, the policies, and what can be done.
@@ -36,7 +36,7 @@ pub(super) fn system(scene: &Scene) -> Html {
             if works { { tally(scene) } }
             { promises(scene) }
             { messages(scene) }
-            if works { { policies(scene) }{ crate::resilience::policies::section(scene) } }
+            if works { { policies(scene) }{ resilience::section(scene) } }
             { actions(scene) }
             if let Some(workers) = scene.ui.scale { <Scale scene={scene.clone()} {workers} /> }
             { fingerprint(scene) }
@@ -265,7 +265,7 @@ fn tally(scene: &Scene) -> Html {
                     <div key={key}><dt>{ scene.say(name) }</dt><dd data-testid={format!("tally-{key}")}>{ count }</dd></div>
                 }) }
                 if !scene.frame.view.control.is_empty() {
-                    <div><dt>{ scene.say(Text::Unavailable) }</dt><dd data-testid="unavailable">{ crate::figures::length(unavailable) }</dd></div>
+                    <div><dt>{ scene.say(Text::Unavailable) }</dt><dd data-testid="unavailable">{ numbers::length(unavailable) }</dd></div>
                 }
             </dl>
         </section>

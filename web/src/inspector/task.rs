@@ -1,16 +1,16 @@
 //! A task: where it stands, why it was treated so, and everything that happened to it.
 
 use super::funnel::prospect;
-use super::{fact, heading, why};
-use crate::action::Command;
-use crate::figures::{length, short, stamp};
-use crate::scan::Scan;
-use crate::text::Text;
-use crate::ui::Scene;
-use crate::wording;
+use super::parts::{fact, heading};
+use super::why;
+use crate::state::{Command, Scene};
 use switchyard::clock::Time;
 use switchyard::ids::{Seq, TaskId};
 use switchyard::view::{TaskDetail, TaskStatus};
+use switchyard_picture::numbers::{length, short, stamp};
+use switchyard_picture::scan::Scan;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording;
 use yew::{Html, Properties, classes, component, html, use_mut_ref};
 
 /// The most decisions shown, and the most lines of history.

@@ -1,13 +1,7 @@
 //! Why something was decided: the rule, what it compared, and how each candidate fared. The same card for every decision.
 
 use super::funnel::FunnelCard;
-use crate::action::Command;
-use crate::figures::{length, short, stamp};
-use crate::frame::Frame;
-use crate::text::{Lang, Text, policy_name};
-use crate::ui::Scene;
-use crate::wording::container::verdict_text;
-use crate::wording::{incident, raft, sentence};
+use crate::state::{Command, Scene};
 use switchyard::balance::Balance;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
@@ -15,6 +9,11 @@ use switchyard::place::Place;
 use switchyard::policy::{Family, Measure};
 use switchyard::queue::{Queue, level_of};
 use switchyard::trace::{Candidate, Event, EventKind, Rule, Verdict, Who, Why};
+use switchyard_picture::frame::Frame;
+use switchyard_picture::numbers::{length, short, stamp};
+use switchyard_picture::text::{Lang, Text, policy_name};
+use switchyard_picture::wording::container::verdict_text;
+use switchyard_picture::wording::{incident, raft, sentence};
 use yew::{Html, classes, html};
 
 /// The most candidates a card shows.

@@ -1,13 +1,14 @@
 //! A worker: how it is, what can be done to it, what runs and waits there, and its last decisions.
 
 use super::container::container_rows;
-use super::{fact, heading, tasks, verbs, why};
-use crate::figures::{percent, short};
-use crate::text::Text;
-use crate::ui::Scene;
+use super::parts::{fact, heading, tasks, verbs};
+use super::why;
+use crate::state::Scene;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::EventKind;
 use switchyard::view::{Health, TaskView, WorkerView};
+use switchyard_picture::numbers::{percent, short};
+use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// How far back the last decisions are looked for, in events.

@@ -2,16 +2,15 @@
 //!
 //! While time passes, the list follows it; a reader who scrolls away is left in peace until they come back to now.
 
-use crate::action::Command;
-use crate::figures::stamp;
-use crate::page;
-use crate::scan::Scan;
-use crate::text::Text;
-use crate::ui::{Scene, Selection, about_event};
-use crate::wording;
-use crate::wording::container::service_of;
+use crate::browser;
+use crate::state::{Command, Scene, Selection, about_event};
 use switchyard::ids::Seq;
 use switchyard::trace::{Adjustment, DiskEvent, Event, EventKind, Incident, Site};
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::scan::Scan;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::container::service_of;
+use switchyard_picture::{timeline, wording};
 use web_sys::{Element, HtmlInputElement};
 use yew::{Component, Context, Html, InputEvent, NodeRef, TargetCast, classes, html};
 
@@ -120,7 +119,7 @@ impl Place {
         match self {
             Self::Anywhere => true,
             Self::Selected(selection) => selection.touches(&about_event(event)),
-            Self::At(Site::Worker(node)) => wording::node_of(event) == Some(node),
+            Self::At(Site::Worker(node)) => timeline::node_of(event) == Some(node),
             Self::At(site) => event.site == site,
         }
     }
@@ -183,7 +182,7 @@ impl Component for Events {
 
     fn create(cx: &Context<Self>) -> Self {
         let (filter, scan, list) = <(Filter, Scan, NodeRef)>::default();
-        let line = LINES[usize::from(page::is_touched())];
+        let line = LINES[usize::from(browser::is_touched())];
         let mut events = Self { filter, scan, list, line, sight: (0, 16), follows: true, followed: -1 };
         events.find(cx);
         events
@@ -281,9 +280,9 @@ impl Events {
         let oninput = link.callback(|event: InputEvent| {
             Msg::Words(event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value()))
         });
-        let chosen = |event: &yew::Event| page::choice(event)?.parse().ok();
+        let chosen = |event: &yew::Event| browser::choice(event)?.parse().ok();
         let onkind = link.callback(move |event| Msg::Kind(chosen(&event).unwrap_or(0)));
-        let onplace = link.callback(move |event| Msg::Place(page::choice(&event).unwrap_or_default()));
+        let onplace = link.callback(move |event| Msg::Place(browser::choice(&event).unwrap_or_default()));
         html! {
             <div class="filters">
                 <input type="search" id="event-filter" data-testid="event-filter" placeholder={scene.say(Text::FilterHint)}

@@ -14,63 +14,27 @@
 
 mod bars;
 
-use crate::action::Command;
-use crate::figures::{decimal, stamp};
-use crate::frame::Frame;
-use crate::keyboard::Way;
-use crate::page;
-use crate::text::Text;
-use crate::ticks;
-use crate::ui::{Scene, Subject, Tab, about, when};
+use crate::browser;
+use crate::state::{Command, Scene, Subject, about, when};
+use crate::widgets::arrows::Way;
+use crate::widgets::plot;
 use bars::{Bar, bars, drawn, names, subjects};
-pub(crate) use bars::{Row, rows};
 use std::cmp::Reverse;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::view::{Span, Stretch};
+use switchyard_picture::layout::gantt::{Row, Window, rows, shown};
+use switchyard_picture::numbers::{decimal, stamp};
+use switchyard_picture::panel::Tab;
+use switchyard_picture::text::Text;
+use switchyard_picture::ticks;
 use web_sys::Element;
 use yew::virtual_dom::Key;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, MouseEvent, TargetCast, classes, html};
 
-/// More bars than this in one window and the window becomes shorter: bars would be too short to read and point at.
-const BARS: usize = 400;
 /// Lanes share this height in pixels, and each gets at least and at most so much of it.
 const CHART: u32 = 176;
 const LANE: [u32; 2] = [9, 30];
-/// More workers than this and only those with bars have a row, so many at most.
-const ROWS: usize = 120;
-/// The most lanes of one row for tasks that run, and for tasks that do I/O.
-const LANES: u32 = 16;
-
-/// The stretch of time that the chart shows.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Window {
-    /// Its left end.
-    pub from: Time,
-    /// Its right end.
-    pub to: Time,
-}
-
-impl Window {
-    /// The whole timeline, or as much around now as holds a readable number of bars.
-    #[must_use]
-    pub fn of(now: Time, reach: Time, bars: usize) -> Self {
-        if bars <= BARS {
-            return Self { from: Time::ZERO, to: reach };
-        }
-        let wanted = reach.0 as f64 * BARS as f64 / bars as f64;
-        let step = ticks::time_step(switchyard::clock::Duration(wanted as u64), 5).0;
-        let last = (now.0 / step + 1) * step;
-        Self { from: Time(last.saturating_sub(5 * step)), to: Time(last.max(5 * step)) }
-    }
-
-    /// A moment's place, in percent of the chart's width.
-    #[must_use]
-    pub fn percent(&self, at: Time) -> f64 {
-        let at = at.max(self.from).min(self.to);
-        at.since(self.from).0 as f64 / self.to.since(self.from).0.max(1) as f64 * 100.0
-    }
-}
 
 /// The id of the bar that the tab key leads to.
 const STOP: &str = "gantt-stop";
@@ -175,7 +139,7 @@ impl Component for Gantt {
                         </svg>
                         <span class="gantt-now" aria-hidden="true" data-from={window.from.0.to_string()} data-to={window.to.0.to_string()}></span>
                     </div>
-                    { super::axis(window.from, window.to, 8) }
+                    { plot::axis(window.from, window.to, 8) }
                 </div>
             </div>
         }
@@ -183,7 +147,7 @@ impl Component for Gantt {
 
     fn rendered(&mut self, _cx: &Context<Self>, _first: bool) {
         if std::mem::take(&mut self.moved) {
-            page::focus(STOP);
+            browser::focus(STOP);
         }
     }
 }
@@ -233,21 +197,13 @@ fn width(scene: &Scene) -> f64 {
     }
     // The inspector or an exercise beside it; the panel's padding and the names of the rows.
     let side =
-        if page::width() >= 1_024.0 && (scene.ui.embed.is_none() || scene.ui.task.is_some()) { 352.0 } else { 0.0 };
+        if browser::width() >= 1_024.0 && (scene.ui.embed.is_none() || scene.ui.task.is_some()) { 352.0 } else { 0.0 };
     let split = match scene.ui.layout.beside(scene.ui.tab) {
         Some(Tab::Gantt) => 1.0 - f64::from(scene.ui.layout.split) / 1_000.0,
         Some(_) => f64::from(scene.ui.layout.split) / 1_000.0,
         None => 1.0,
     };
-    (page::width() - side) * split - 104.0
-}
-
-/// The stretch of time to show, and the bars in it.
-pub(crate) fn shown<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a Span>) {
-    let reach = ticks::reach(frame.known_until).min(frame.reach);
-    let window = Window::of(frame.view.now, reach, spans.len());
-    let within = |span: &&Span| span.start < window.to && span.end.is_none_or(|end| end > window.from);
-    (window, spans.iter().filter(within).collect())
+    (browser::width() - side) * split - 104.0
 }
 
 fn grid(window: &Window) -> Vec<Html> {
@@ -314,6 +270,7 @@ mod tests {
     use super::*;
     use switchyard::ids::NodeId;
     use switchyard::view::Outcome;
+    use switchyard_picture::layout::gantt::BARS;
 
     #[test]
     fn a_short_run_is_shown_whole() {

@@ -7,19 +7,18 @@
 mod boxes;
 mod squares;
 
-use super::layers::{Item, Layers};
-use crate::action::Command;
-use crate::figures::length;
-use crate::page;
-use crate::rules::Rules;
-use crate::text::{Lang, Text};
-use crate::ui::{Scene, Subject};
+use crate::browser;
+use crate::state::{Command, Scene, Subject};
+use crate::widgets::stylesheet::Stylesheet;
 use boxes::Boxes;
 use squares::Squares;
 use std::rc::Rc;
 use switchyard::clock::Duration;
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::view::{TaskStatus, VertexProgress, VertexView};
+use switchyard_picture::layout::layers::{Item, Layers};
+use switchyard_picture::numbers::length;
+use switchyard_picture::text::{Lang, Text};
 use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 
 /// The most tasks, and the most boxes and lanes, of a graph that is drawn with its lines.
@@ -122,7 +121,7 @@ pub fn Graph(scene: &Scene) -> Html {
     let known = use_mut_ref(|| Known::None);
     let mut known = known.borrow_mut();
     let session = scene.frame.session();
-    let (run, narrow) = (scene.frame.run, page::is_narrow());
+    let (run, narrow) = (scene.frame.run, browser::is_narrow());
     if known.as_ref().is_none_or(|(of, room, _)| (*of, *room) != (run, narrow)) {
         *known = Some((run, narrow, Rc::new(Plan::new(session.graph(), narrow))));
     }
@@ -136,7 +135,7 @@ pub fn Graph(scene: &Scene) -> Html {
     };
     html! {
         <div class="graph" data-testid="graph">
-            <Rules text={include_str!("../../../static/graph.css")} />
+            <Stylesheet text={include_str!("../../../static/graph.css")} />
             <p class="graph-says" data-testid="graph-says">{ summary(scene, plan, &marks) }</p>
             <Picture plan={plan.clone()} {marks} {nodes} {chosen} lang={scene.ui.lang} emit={scene.emit.clone()} />
         </div>

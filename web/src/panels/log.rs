@@ -6,13 +6,12 @@
 //!
 //! Cells have no keys: in another part of a long log they show other entries, and are not made anew.
 
-use crate::action::Command;
-use crate::stage::term_class;
-use crate::text::Text;
-use crate::ui::{Scene, Subject, about, about_entry, subject_of, when};
-use crate::wording::vocabulary::Vocabulary;
-use switchyard::consensus::{Index, Term};
+use crate::state::{Command, Scene, Subject, about, about_entry, subject_of, when};
 use switchyard::view::{ControlView, Health};
+use switchyard_picture::layout::log::{Shown, entry};
+use switchyard_picture::layout::ring::term_class;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::vocabulary::Vocabulary;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
 
@@ -96,44 +95,5 @@ fn cell(node: &ControlView, words: Vocabulary, index: u64, matched: bool, next: 
         Shown::Nothing => {
             html! { <td class={classes!("cell", if next { "next" } else { "gap" })}>{ if next { "↑" } else { "" } }</td> }
         }
-    }
-}
-
-/// What stands at a place of a log.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Shown {
-    /// With its letter, or else its period. It is open until it is known to be decided.
-    Entry {
-        term: u64,
-        text: String,
-        open: bool,
-    },
-    /// Empty, before an entry.
-    Hole,
-    Snapshot {
-        term: u64,
-    },
-    Nothing,
-}
-
-pub(crate) fn entry(node: &ControlView, words: Vocabulary, index: u64) -> Shown {
-    let replica = &node.replica;
-    let shown = replica.log_terms.len() as u64;
-    let last = replica.last_index.0;
-    if index <= last && index + shown > last {
-        let place = index + shown - last - 1;
-        let term = replica.log_terms[place as usize];
-        if term == Term(0) {
-            return Shown::Hole;
-        }
-        let letter = node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
-        let is_chosen = node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
-        let (text, open) =
-            (letter.map_or_else(|| words.label(term), String::from), index > replica.commit_index.0 && !is_chosen);
-        return Shown::Entry { term: words.ordinal(term), text, open };
-    }
-    match replica.snapshot {
-        Some((until, term)) if index <= until.0 => Shown::Snapshot { term: words.ordinal(term) },
-        _ => Shown::Nothing,
     }
 }

@@ -3,24 +3,21 @@
 //! The charts show all that was seen of this branch: after going back, what is known to come is veiled.
 
 mod bars;
-pub(crate) mod chart;
 
-use crate::action::Command;
-use crate::figures::{decimal, percent, rate, seconds, short};
-use crate::term::term;
-use crate::text::Text;
-use crate::ticks;
-use crate::ui::Scene;
-use chart::{Chart, Line, plain};
+use crate::boards::{batch, elastic};
+use crate::state::{Command, Scene};
+use crate::widgets::glossary::term;
+use crate::widgets::plot::plot;
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::session::BranchId;
 use switchyard::view::{Health, Series, Summary};
+use switchyard_picture::layout::chart::metrics_charts;
+use switchyard_picture::numbers::{decimal, percent, rate, seconds};
+use switchyard_picture::text::Text;
+use switchyard_picture::ticks;
 use yew::{Component, Context, Html, html};
 
-/// The most buckets that a chart draws: of levels, and of rates, which say little in short buckets.
-const LEVELS: f64 = 96.0;
-const RATES: f64 = 32.0;
 /// The most nodes that have a bar of their own.
 const NODES: usize = 96;
 
@@ -63,8 +60,8 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let reserves = scene.frame.session().scenario().reserves_cpu();
     html! {
         <div class="metrics" tabindex="0">
-            { super::batch::section(scene) }
-            { super::elastic::section(scene) }
+            { batch::section(scene) }
+            { elastic::section(scene) }
             <dl class="bigs">
                 { big(Text::Throughput, rate(metrics.throughput)) }
                 { big(Text::Turnaround, seconds(metrics.all.turnaround.mean)) }
@@ -88,7 +85,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
                 </p>
             }
             <div class="charts">
-                { for charts(series, reach).iter().map(|chart| chart.draw(scene)) }
+                { for metrics_charts(series, reach).iter().map(|chart| plot(scene, chart)) }
                 { bars::bars(scene, &metrics.series.latency.bars, &metrics.all.turnaround) }
                 { nodes(scene) }
             </div>
@@ -96,37 +93,6 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
             <p class="soft">{ scene.say(Text::PercentileNote) }</p>
         </div>
     }
-}
-
-/// The charts over time.
-pub(crate) fn charts(series: &Series, reach: Time) -> [Chart; 4] {
-    let floats = |values: &[f32]| values.iter().map(|value| f64::from(*value)).collect::<Vec<_>>();
-    let seconds_each = series.width.as_secs_f64().max(1e-9);
-    let done = series.completed.iter().map(|count| f64::from(*count) / seconds_each);
-    let latency = &series.latency;
-    let tail = |class, name, values: &[f32]| {
-        let values = values.iter().map(|value| (*value > 0.0).then_some(f64::from(*value))).collect();
-        Line { class, name: Some(name), values }
-    };
-    let chart =
-        |title, lines, told, columns| Chart { title, lines, width: series.width, reach, top: None, told, columns };
-    let waiting = Line::of("waiting", Some(Text::Waiting), floats(&series.waiting));
-    let running = Line::of("running", Some(Text::Running), floats(&series.running));
-    let busy = Line::of("busy-share", None, floats(&series.busy));
-    let tails = vec![
-        tail("p50", Text::Median, &latency.p50),
-        tail("p95", Text::P95, &latency.p95),
-        tail("p99", Text::P99, &latency.p99),
-    ];
-    [
-        chart(Text::OverTime, vec![waiting, running], plain, LEVELS),
-        Chart { width: latency.width, ..chart(Text::LatencyOverTime, tails, seconds, LEVELS) },
-        Chart {
-            top: Some(1.0),
-            ..chart(Text::UseOverTime, vec![busy], |share| format!("{} %", percent(share)), LEVELS)
-        },
-        chart(Text::DoneOverTime, vec![Line::of("done", None, done)], |value| short(value, 2), RATES),
-    ]
 }
 
 /// Seconds that may be negative.

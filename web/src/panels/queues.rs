@@ -1,12 +1,11 @@
 //! Who waits where, in the order in which they would run.
 
-use crate::action::Command;
-use crate::figures::length;
-use crate::stage::Chip;
-use crate::text::Text;
-use crate::ui::{Scene, Subject, about};
+use crate::state::{Command, Scene, Subject, about};
 use switchyard::scenario::Binding;
 use switchyard::view::{Health, QueueView};
+use switchyard_picture::layout::card::Chip;
+use switchyard_picture::numbers::length;
+use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// The most rows.

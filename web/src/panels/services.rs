@@ -3,15 +3,14 @@
 //!
 //! All boxes together are one stop of the tab key. Arrows go from box to box, Enter looks closer.
 
-use super::layers::{Item, Layers, Line, Place, Sizes, fitted};
-use crate::action::Command;
-use crate::page;
-use crate::stage::crate_class;
-use crate::text::Text;
-use crate::ui::{Scene, Subject};
+use crate::browser;
+use crate::state::{Command, Scene, Subject};
 use switchyard::ids::ServiceId;
 use switchyard::scenario::{Condition, ServiceKind};
 use switchyard::view::{ContainerStatus, ServiceView};
+use switchyard_picture::layout::card::crate_class;
+use switchyard_picture::layout::layers::{Item, Layers, Line, Place, Sizes, fitted};
+use switchyard_picture::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// The width and height of a box.
@@ -92,7 +91,7 @@ pub fn services(scene: &Scene) -> Html {
     };
     let items: Vec<Item> = all.iter().map(item).collect();
     let joined = items.iter().any(|item| !item.needs.is_empty());
-    let sizes = match (joined, page::is_narrow()) {
+    let sizes = match (joined, browser::is_narrow()) {
         (true, false) => JOINED,
         (true, true) => JOINED_BELOW,
         (false, false) => LOOSE,
@@ -174,7 +173,7 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, chosen: Se
         event.prevent_default();
         event.stop_propagation();
         if let Some(other) = way {
-            page::focus(&box_id(ServiceId(other as u16)));
+            browser::focus(&box_id(ServiceId(other as u16)));
         }
     };
     html! {

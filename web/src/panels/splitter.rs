@@ -1,9 +1,8 @@
 //! The edges between parts of the page that can be moved: by pointer, and by arrows. Twice pressed, they go back.
 
-use crate::action::Command;
-use crate::page;
-use crate::text::Text;
-use crate::ui::{Layout, Scene};
+use crate::browser;
+use crate::state::{Command, Layout, Scene};
+use switchyard_picture::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{Html, KeyboardEvent, MouseEvent, PointerEvent, html};
@@ -16,7 +15,7 @@ pub fn upper(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
         let bottom = edge_of(event)?.get_bounding_client_rect().bottom();
-        Some(layout.with_height(bottom - f64::from(event.client_y()), page::height()))
+        Some(layout.with_height(bottom - f64::from(event.client_y()), browser::height()))
     };
     let step = move |event: &KeyboardEvent| {
         let way = match event.key().as_str() {
@@ -26,14 +25,14 @@ pub fn upper(scene: &Scene) -> Html {
         };
         let target: Element = event.target()?.dyn_into().ok()?;
         let now = target.parent_element()?.get_bounding_client_rect().height();
-        Some(layout.with_height(now + way * STEP.0, page::height()))
+        Some(layout.with_height(now + way * STEP.0, browser::height()))
     };
     let default = Layout { height: None, ..layout };
     splitter(
         scene,
         "upper",
         Text::PanelsHeight,
-        layout.height.map_or(29, |height| (f64::from(height) / page::height() * 100.0) as u32),
+        layout.height.map_or(29, |height| (f64::from(height) / browser::height() * 100.0) as u32),
         move_to,
         step,
         default,

@@ -1,16 +1,17 @@
 //! Terms over time: a lane for each control node, coloured by term; elections are striped, reigns are full, and who is
 //! down is dotted. A click goes to where the stretch began.
 
-use crate::action::Command;
-use crate::figures::{decimal, stamp};
-use crate::reigns::Reign;
-use crate::stage::{role_text, term_class};
-use crate::text::Text;
-use crate::ticks;
-use crate::ui::{Scene, Subject, about};
+use crate::state::{Command, Scene, Subject, about};
+use crate::widgets::plot;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::view::ControlView;
+use switchyard_picture::layout::ring::term_class;
+use switchyard_picture::numbers::{decimal, stamp};
+use switchyard_picture::term_history::Reign;
+use switchyard_picture::text::Text;
+use switchyard_picture::ticks;
+use switchyard_picture::wording::vocabulary::role_text;
 use yew::{Html, classes, html};
 
 /// The panel.
@@ -21,7 +22,7 @@ pub fn terms(scene: &Scene) -> Html {
     html! {
         <div class="lanes" data-testid="terms">
             { for frame.view.control.iter().map(|node| lane(scene, node, reach)) }
-            <div class="lane"><span></span>{ super::axis(Time::ZERO, reach, 8) }</div>
+            <div class="lane"><span></span>{ plot::axis(Time::ZERO, reach, 8) }</div>
             <div class="lane-now" ~style={format!("--lanes:{}", frame.view.control.len())} aria-hidden="true">
                 <span class="gantt-now" data-from="0" data-to={reach.0.to_string()}></span>
             </div>

@@ -2,12 +2,11 @@
 //!
 //! While time passes, a sentence stays until it can have been read; what happens meanwhile is in the list of events.
 
-use crate::action::Command;
-use crate::icons::icon;
-use crate::page;
-use crate::text::Text;
-use crate::ui::{Layout, Scene};
-use crate::wording::story::{Story, told};
+use crate::browser;
+use crate::state::{Command, Layout, Scene};
+use crate::widgets::icons::icon;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::story::{Story, told};
 use yew::{Component, Context, Html, html};
 
 /// How long a sentence stays at least while time passes, in milliseconds.
@@ -26,13 +25,13 @@ impl Component for Caption {
 
     fn create(cx: &Context<Self>) -> Self {
         let scene = cx.props();
-        Self { story: told(&scene.frame, scene.ui.lang), since_ms: page::now_ms() }
+        Self { story: told(&scene.frame, scene.ui.lang), since_ms: browser::now_ms() }
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         let scene = cx.props();
         let story = told(&scene.frame, scene.ui.lang);
-        let now = page::now_ms();
+        let now = browser::now_ms();
         let same = scene.frame.run == old.frame.run && scene.ui.lang == old.ui.lang;
         let waits = scene.frame.playing && same && story.said != self.story.said && now - self.since_ms < READ_MS;
         if waits {

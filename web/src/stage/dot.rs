@@ -1,20 +1,12 @@
 //! The mark of one message: a circle whose shape and colour say what it is, with a sign inside an answer.
 
-use super::geometry::Point;
 use super::look::Look;
-use crate::figures;
-use crate::wording::vocabulary::ordinal;
-use switchyard::consensus::Purpose;
-use switchyard::trace::{MessageKind, ResilienceMessage, Site};
-use switchyard::view::{MessageView, View};
+use switchyard_picture::layout::geometry::Point;
+use switchyard_picture::layout::message::{MINUS, PLUS};
+use switchyard_picture::numbers;
 use web_sys::{Document, Element};
 
 const SVG: &str = "http://www.w3.org/2000/svg";
-
-/// What stands inside a reply that grants.
-pub const PLUS: &str = "M-2.3 0h4.6M0 -2.3v4.6";
-/// What stands inside one that refuses.
-pub const MINUS: &str = "M-2.3 0h4.6";
 
 /// A circle that stands for one message at a time.
 pub(super) struct Dot {
@@ -88,60 +80,6 @@ impl Dot {
     }
 }
 
-/// What a message's colour stands for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Hue {
-    /// The term of its sender, between control nodes.
-    Term(u64),
-    /// The class of its task.
-    Class(u16),
-    /// Nothing.
-    None,
-}
-
-/// The shape of a kind of message, as a class.
-pub(crate) fn shape_of(what: MessageKind) -> &'static str {
-    match what {
-        MessageKind::Submit
-        | MessageKind::Order
-        | MessageKind::Recall
-        | MessageKind::Resilience(ResilienceMessage::Cancel)
-        | MessageKind::Announce
-        | MessageKind::Operate => "request",
-        MessageKind::Reply | MessageKind::Report | MessageKind::Returned => "reply",
-        MessageKind::Ack | MessageKind::Redirect | MessageKind::Expired => "reply small",
-        MessageKind::Heartbeat | MessageKind::LeaderBeat | MessageKind::Resilience(_) => "heartbeat",
-        MessageKind::PreVote | MessageKind::RequestVote | MessageKind::TimeoutNow => "request vote",
-        MessageKind::Vote => "reply vote",
-        MessageKind::Append | MessageKind::Snapshot | MessageKind::ReadIndex | MessageKind::Repair(_) => {
-            "request append"
-        }
-        MessageKind::AppendReply | MessageKind::SnapshotReply | MessageKind::ReadIndexReply => "reply append small",
-        MessageKind::Protocol(name) => match name.purpose() {
-            Purpose::Ask => "request vote",
-            Purpose::Vote => "reply vote",
-            Purpose::Beat => "heartbeat",
-            Purpose::Replicate | Purpose::State | Purpose::Read => "request append",
-            Purpose::Acknowledge | Purpose::StateReply | Purpose::ReadReply => "reply append small",
-        },
-    }
-}
-
-/// What gives a message its colour: what control nodes say to each other has that of the sender's term.
-pub(crate) fn hue_of(message: &MessageView, view: &View) -> Hue {
-    let term = match (message.from, message.to) {
-        (Site::Control(from), Site::Control(_)) => {
-            view.control.get(from.index()).map(|node| ordinal(view, node.replica.current_term))
-        }
-        _ => None,
-    };
-    match (message.task, term) {
-        (_, Some(term)) => Hue::Term(term),
-        (Some((_, class)), _) => Hue::Class(class.0 % 8),
-        _ => Hue::None,
-    }
-}
-
 pub(super) fn write(element: &Element, name: &str, value: &str) {
     // These names and values are always well formed, which is all that the browser objects to.
     let _ = element.set_attribute(name, value);
@@ -149,7 +87,7 @@ pub(super) fn write(element: &Element, name: &str, value: &str) {
 
 /// A coordinate with the minus that browsers read; people read another.
 pub(crate) fn coordinate(value: f64, places: u32) -> String {
-    let text = figures::decimal(value, places);
+    let text = numbers::decimal(value, places);
     text.strip_prefix('−').map_or_else(|| text.clone(), |digits| format!("-{digits}"))
 }
 

@@ -3,29 +3,22 @@
 //! Up to some hundreds a tile shows its worker's processors and queue; beyond, it is a spot of heat. The map is painted on
 //! a canvas when the moment is another, and only those tiles that look different. It can be made larger by buttons, by a
 //! pinch and by the wheel, and is moved by scrolling. It is one stop of the tab key: arrows go from tile to tile. Where the
-//! tiles stand is written on [`Tiles`], for the painter of what moves above them.
-
-pub(crate) mod plan;
-mod tiles;
-
-pub use tiles::Tiles;
+//! tiles stand is written on [`Tiles`](crate::state::tiles::Tiles), for the painter of what moves above them.
 
 use super::batch::{self, Batch};
-use crate::action::Command;
-use crate::app::pulse::Resizing;
-use crate::ink::Ink;
-use crate::text::{Lang, Text};
-use crate::ui::{Scene, Subject, Theme};
+use crate::state::{Command, Scene, Subject};
+use crate::widgets::ink::Ink;
+use crate::widgets::pulse::Resizing;
 use js_sys::Array;
-use plan::{Heat, Plan, Tile};
 use switchyard::ids::{NodeId, RegionId};
 use switchyard::view::{Health, WorkerView};
+use switchyard_picture::layout::map::{Heat, Plan};
+use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::theme::Theme;
 use wasm_bindgen::JsValue;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement};
 use yew::{Component, Context, Html, KeyboardEvent, NodeRef, PointerEvent, WheelEvent, html};
 
-/// More workers than this are a map.
-pub const CARDS: usize = 50;
 /// More than this are a map of heat.
 pub const TILES: usize = 500;
 /// How much larger the map can be made than it fits.
@@ -403,7 +396,7 @@ const BAR: usize = HEAT + Heat::ALL.len();
 /// How rectangles look, as `static/painter.js` wants it.
 fn looks(ink: &Ink) -> Array {
     let wipe = [("", 1.0)].into_iter();
-    let all = wipe.chain(Heat::ALL.iter().map(|heat| heat.look(ink))).chain([(ink.ink.as_str(), 0.75)]);
+    let all = wipe.chain(Heat::ALL.iter().map(|heat| heat_look(*heat, ink))).chain([(ink.ink.as_str(), 0.75)]);
     all.map(|(colour, opacity)| Array::of2(&JsValue::from_str(colour), &JsValue::from_f64(opacity))).collect()
 }
 
@@ -422,9 +415,13 @@ pub fn legend(scene: &Scene) -> Html {
     html! { <>{ for shades.into_iter().map(item) }</> }
 }
 
-impl Tile {
-    /// The side of its square; what is between two is left out.
-    pub(crate) fn side(&self) -> f64 {
-        (self.size - if self.size > 6.0 { 2.0 } else { 0.5 }).max(1.0)
+/// Its colour and opacity.
+fn heat_look(heat: Heat, ink: &Ink) -> (&str, f64) {
+    match heat {
+        Heat::Down => (&ink.bad, 0.85),
+        Heat::Idle => (&ink.soft, 0.18),
+        Heat::Busy => (&ink.accent, 0.42),
+        Heat::Warm => (ink.class(1), 0.75),
+        Heat::Hot => (ink.class(1), 1.0),
     }
 }

@@ -1,10 +1,11 @@
 //! How a message looks: its shape says what it is, its colour whose it is.
 
-use crate::ink::Ink;
+use crate::widgets::ink::Ink;
 use switchyard::consensus::Purpose;
 use switchyard::trace::{MessageKind, ResilienceMessage, Site};
 use switchyard::view::MessageView;
 use switchyard::world::World;
+use switchyard_picture::layout::ring;
 
 /// Colours of classes, of terms, and the one of everything else.
 const CLASSES: usize = 8;
@@ -87,7 +88,7 @@ impl Look {
         match usize::from(self.tint) {
             class @ 0..CLASSES => format!("{shape}{fate} c-{class}"),
             term @ CLASSES.. if term < CLASSES + TERMS => {
-                format!("{shape}{fate} of-term {}", super::term_class((term - CLASSES) as u64))
+                format!("{shape}{fate} of-term {}", ring::term_class((term - CLASSES) as u64))
             }
             _ => format!("{shape}{fate}"),
         }

@@ -6,13 +6,10 @@
 //! much. A paused page is not painted.
 
 use super::dot::{Dot, write};
-use super::field::Tiles;
-use super::geometry::{self, Point, Rect, Track};
 use super::look::Look;
-use super::plan::Plan;
 use super::swarm::Swarm;
-use crate::figures;
-use crate::frame::Side;
+use crate::browser;
+use crate::state::tiles::Tiles;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use switchyard::clock::Time;
@@ -20,6 +17,10 @@ use switchyard::ids::{NodeId, ReplicaId, TaskId};
 use switchyard::trace::Site;
 use switchyard::view::MessageView;
 use switchyard::world::World;
+use switchyard_picture::frame::Side;
+use switchyard_picture::layout::geometry::{self, Point, Rect, Track};
+use switchyard_picture::layout::tracks::Plan;
+use switchyard_picture::numbers;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
 
@@ -126,7 +127,7 @@ impl Painter {
 
     /// Measures where things stand, and lays the tracks. To be called when the layout may have changed.
     pub fn measure(&mut self, document: &Document) {
-        self.still = crate::page::motion_is_unwelcome();
+        self.still = browser::motion_is_unwelcome();
         self.tracks.clear();
         self.swarm = None;
         self.plan = Plan::default();
@@ -171,7 +172,7 @@ impl Painter {
         let share = now.0 as f64 / reach.0.max(1) as f64;
         slide(document.get_element_by_id("playhead"), share);
         if let Some(clock) = document.get_element_by_id("clock") {
-            let text = figures::stamp(now);
+            let text = numbers::stamp(now);
             if clock.text_content().as_deref() != Some(&text) {
                 clock.set_text_content(Some(&text));
             }
@@ -193,7 +194,7 @@ impl Painter {
             let done = settled((done.clamp(0.0, 1.0) * STEPS) as u32, STEPS as u32, self.still);
             if run.done != Some(done) {
                 run.done = Some(done);
-                let transform = format!("scaleX({})", figures::decimal(f64::from(done) / STEPS, 3));
+                let transform = format!("scaleX({})", numbers::decimal(f64::from(done) / STEPS, 3));
                 // A style that the browser does not take is drawn as the sheet has it.
                 let _ = run.bar.style().set_property("transform", &transform);
             }
@@ -288,7 +289,7 @@ fn settled(value: u32, most: u32, still: bool) -> u32 {
 /// Moves a marker to a share of the box it stands in.
 fn slide(marker: Option<Element>, share: f64) {
     let Some(marker) = marker.and_then(|marker| marker.dyn_into::<HtmlElement>().ok()) else { return };
-    let left = format!("{}%", figures::decimal(share.clamp(0.0, 1.0) * 100.0, 3));
+    let left = format!("{}%", numbers::decimal(share.clamp(0.0, 1.0) * 100.0, 3));
     if marker.get_attribute("data-at").as_deref() != Some(&left) {
         // A browser writes percentages its own way, so what was written is remembered beside it.
         write(&marker, "data-at", &left);

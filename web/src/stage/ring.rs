@@ -5,132 +5,21 @@
 //! candidate stand its votes, each where its voter stands. A leader whom a newer term has overtaken wears its crown
 //! hollow.
 
-use super::cuts;
 use super::dot::coordinate;
-use super::{look, rove};
-use crate::action::Command;
-use crate::figures;
-use crate::frame::{Frame, Side};
-use crate::peek::TERM;
-use crate::text::{Lang, Text};
-use crate::ui::{Scene, Subject, about};
-use crate::wording::vocabulary::Vocabulary;
-use std::f64::consts::TAU;
-use switchyard::consensus::{ReplicaSet, Role};
-use switchyard::ids::ReplicaId;
+use super::parts::inspect;
+use super::rove;
+use crate::state::{Command, Scene, Subject, about};
+use crate::widgets::glossary::TERM;
+use switchyard::consensus::Role;
 use switchyard::trace::Site;
-use switchyard::view::{ControlView, Health, View};
+use switchyard::view::{Health, View};
+use switchyard_picture::frame::Side;
+use switchyard_picture::layout::cuts;
+use switchyard_picture::layout::ring::{Ballot, CROWN, Seat, ballot_at, middle_said, seat_at, side_of, term_class};
+use switchyard_picture::numbers;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::vocabulary::Vocabulary;
 use yew::{Callback, Html, Properties, classes, component, html};
-
-/// How far the discs are from the middle, in percent of the ring's width.
-const RADIUS: f64 = 36.0;
-/// The colours that terms go through.
-const TERM_COLOURS: u64 = 6;
-
-/// A leader's crown, in the glyph's box of 80 by 80.
-pub(crate) const CROWN: &str = "M29 13l2.2 9h17.6l2.2-9-6 4.6L40 9.5l-5 8.1z";
-
-/// The class that gives a term its colour.
-#[must_use]
-pub fn term_class(term: u64) -> String {
-    match term {
-        0 => "t-none".to_owned(),
-        term => format!("t-{}", (term - 1) % TERM_COLOURS),
-    }
-}
-
-/// What a role is called.
-#[must_use]
-pub fn role_text(role: Role, learner: bool) -> Text {
-    match role {
-        Role::Follower if learner => Text::Learner,
-        Role::Follower => Text::Follower,
-        Role::PreCandidate => Text::PreCandidate,
-        Role::Candidate => Text::Candidate,
-        Role::Leader => Text::Leader,
-    }
-}
-
-/// A vote of a campaign, and where its voter sits.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Ballot {
-    pub place: usize,
-    pub kind: &'static str,
-}
-
-/// What can be seen of a control node.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Seat {
-    pub(crate) id: ReplicaId,
-    pub(crate) name: String,
-    pub(crate) role: Role,
-    pub(crate) learner: bool,
-    pub(crate) outside: bool,
-    /// Its period: as it gives a colour, and as it is written.
-    pub(crate) term: u64,
-    pub(crate) period: String,
-    /// What its role is called.
-    pub(crate) part: &'static str,
-    pub(crate) leased: bool,
-    pub(crate) stale: bool,
-    pub(crate) timed: bool,
-    pub(crate) health: Health,
-    pub(crate) ballots: Vec<Ballot>,
-}
-
-impl Seat {
-    pub(crate) fn of(node: &ControlView, all: &[ControlView], words: Vocabulary) -> Self {
-        let replica = &node.replica;
-        let place = |id: ReplicaId| all.iter().position(|other| other.id == id);
-        let campaign = matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
-        let ballots = |set: ReplicaSet, kind| {
-            let peers = set.iter().filter(|id| *id != node.id && campaign).filter_map(place).collect::<Vec<_>>();
-            peers.into_iter().map(move |place| Ballot { place, kind })
-        };
-        let votes = &replica.votes;
-        Self {
-            id: node.id,
-            name: node.name.clone(),
-            role: replica.role,
-            learner: replica.membership.learners.contains(node.id),
-            outside: !replica.membership.everybody().contains(node.id),
-            term: words.ordinal(replica.current_term),
-            period: words.label(replica.current_term),
-            part: words.role(node),
-            leased: node.lease.is_some(),
-            stale: node.stale,
-            timed: node.election.is_some() && replica.role != Role::Leader || node.lease.is_some(),
-            health: node.health,
-            ballots: ballots(votes.granted, "granted")
-                .chain(ballots(votes.refused, "refused"))
-                .chain(ballots(votes.pending, "pending"))
-                .collect(),
-        }
-    }
-
-    /// Its health as a class, and in words unless it is well.
-    pub(crate) fn condition(&self) -> (&'static str, Option<Text>) {
-        match self.health {
-            Health::Crashed => ("crashed", Some(Text::Crashed)),
-            Health::Removed => ("removed", Some(Text::Removed)),
-            Health::Paused => ("paused", Some(Text::Paused)),
-            Health::Slow => ("slow", Some(Text::Slow)),
-            Health::Up => ("up", None),
-        }
-    }
-
-    pub(crate) fn shape(&self) -> &'static str {
-        match self.role {
-            _ if self.health == Health::Crashed => "follower",
-            Role::Leader if self.stale => "leader stale",
-            Role::Leader => "leader",
-            Role::Candidate => "candidate",
-            Role::PreCandidate => "candidate asking",
-            Role::Follower if self.learner || self.outside => "learner",
-            Role::Follower => "follower",
-        }
-    }
-}
 
 /// The ring, with what it is about in its middle.
 pub fn ring(scene: &Scene) -> Html {
@@ -198,64 +87,6 @@ fn mesh(view: &View) -> Html {
     }
 }
 
-/// Where a node sits, in percent of the ring's box; the first is on top, the others follow clockwise.
-pub(crate) fn seat_at(place: usize, count: usize) -> [f64; 2] {
-    if count <= 1 {
-        return [50.0, 50.0];
-    }
-    let (sin, cos) = libm::sincos(TAU * place as f64 / count as f64);
-    [50.0 + RADIUS * sin, 50.0 - RADIUS * cos]
-}
-
-/// On which side of its disc a node's name stands: outside the ring, so that no message runs over it.
-pub(crate) fn side_of([x, y]: [f64; 2]) -> &'static str {
-    match (x, y) {
-        (x, _) if x < 49.0 => "west",
-        (x, _) if x > 51.0 => "east",
-        (_, y) if y < 50.0 => "north",
-        _ => "south",
-    }
-}
-
-/// Where in a glyph's box a vote stands, at the angle at which its voter sits.
-pub(crate) fn ballot_at(ballot: &Ballot, place: usize, count: usize) -> [f64; 2] {
-    let ([x0, y0], [x1, y1]) = (seat_at(place, count), seat_at(ballot.place, count));
-    let (dx, dy) = (x1 - x0, y1 - y0);
-    let far = (dx * dx + dy * dy).sqrt().max(1e-9);
-    [40.0 + 21.0 * dx / far, 40.0 + 21.0 * dy / far]
-}
-
-/// Who leads, in which term, with how many votes or entries; nothing where the ring has no room for it.
-pub(crate) fn middle_said(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
-    let nodes = &frame.view.control;
-    if nodes.len() < 3 {
-        return None;
-    }
-    let alive = || nodes.iter().filter(|node| node.health != Health::Crashed);
-    let words = Vocabulary::of(&frame.view, lang);
-    let term = alive().map(|node| node.replica.current_term).max().unwrap_or_default();
-    let leader = frame.leader().filter(|leader| !leader.stale);
-    let candidate =
-        alive().filter(|node| node.replica.role == Role::Candidate).max_by_key(|node| node.replica.current_term);
-    let committed = nodes.iter().map(|node| node.replica.commit_index.0).max().unwrap_or(0);
-    let said = match (leader, candidate) {
-        (Some(leader), _) => lang.fill(Text::RingLeads, &[&leader.name]),
-        (None, Some(candidate)) if candidate.details.is_some() => lang.fill(Text::RingAsks, &[&candidate.name]),
-        (None, Some(candidate)) => {
-            let votes = &candidate.replica.votes;
-            let granted = votes.granted.len();
-            let needed = candidate.replica.membership.voters.len() / 2 + 1;
-            lang.fill(Text::RingVotes, &[&candidate.name, &granted.to_string(), &needed.to_string()])
-        }
-        (None, None) => lang.say(Text::RingNobody).to_owned(),
-    };
-    Some([
-        words.fill(Text::TermNumber, &[&words.label(term)]),
-        said,
-        lang.count(committed, Text::RingCommittedOne, Text::RingCommitted),
-    ])
-}
-
 fn middle(scene: &Scene) -> Html {
     let Some([term, said, committed]) = middle_said(&scene.frame, scene.ui.lang) else { return html! {} };
     html! { <><strong data-about={TERM}>{ term }</strong><span>{ said }</span><span>{ committed }</span></> }
@@ -291,10 +122,10 @@ fn Glyph(props: &Props) -> Html {
     let side = side_of([x, y]);
     html! {
         <button class={classes!("seat", side, seat.shape(), health, term_class(seat.term), seat.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
-            ~style={format!("left:{}%;top:{}%", figures::decimal(x, 2), figures::decimal(y, 2))}
+            ~style={format!("left:{}%;top:{}%", numbers::decimal(x, 2), numbers::decimal(y, 2))}
             data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", seat.name)} data-role={seat.shape()}
             data-health={health} data-term={seat.period.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about(subject)}
-            tabindex={rove::tabindex(*stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={look(emit, subject)}>
+            tabindex={rove::tabindex(*stop)} onfocus={hold} aria-pressed={chosen.to_string()} onclick={inspect(emit, subject)}>
             <svg viewBox="0 0 80 80" aria-hidden="true">
                 <circle class="rim" cx="40" cy="40" r="36" />
                 if seat.timed {
@@ -348,29 +179,11 @@ fn body(seat: &Seat) -> Html {
 /// A vote inside a candidate.
 fn dot(ballot: &Ballot, place: usize, count: usize) -> Html {
     let [x, y] = ballot_at(ballot, place, count);
-    let transform = format!("translate({} {})", figures::decimal(x, 1), figures::decimal(y, 1));
+    let transform = format!("translate({} {})", numbers::decimal(x, 1), numbers::decimal(y, 1));
     html! {
         <g class={classes!("ballot", ballot.kind)} {transform}>
             <circle r="4.2" />
             if ballot.kind == "refused" { <path d="M-2 -2l4 4M2 -2l-4 4" /> }
         </g>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn seats_stand_on_a_circle_clockwise_from_the_top() {
-        assert_eq!(seat_at(0, 5), [50.0, 50.0 - RADIUS]);
-        let [x, y] = seat_at(1, 4);
-        assert!((x - 50.0 - RADIUS).abs() < 1e-9 && (y - 50.0).abs() < 1e-9);
-        assert_eq!(seat_at(0, 1), [50.0, 50.0]);
-    }
-
-    #[test]
-    fn terms_cycle_through_their_colours() {
-        assert_eq!([0, 1, 6, 7].map(term_class), ["t-none", "t-0", "t-5", "t-0"]);
     }
 }

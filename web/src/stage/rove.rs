@@ -3,9 +3,8 @@
 //! The ring is one stop of the tab key, and so are the cards. Inside, an arrow goes to the nearest node that lies that way,
 //! Home and End to the first and the last. Only where keys brought the focus: after a click the arrows are the page's.
 
-use crate::action::Command;
-use crate::keyboard::Way;
-use crate::ui::{Subject, Ui};
+use crate::state::{Command, Subject, Ui};
+use crate::widgets::arrows::Way;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, FocusEvent, KeyboardEvent, TargetCast};

@@ -1,10 +1,10 @@
 //! Messages by the thousand: small marks on a canvas over the map, painted anew with every frame by one call.
 
 use super::batch::{self, Batch};
-use super::geometry::{Point, Rect};
 use super::look::Look;
-use crate::ink::Ink;
+use crate::widgets::ink::Ink;
 use js_sys::Array;
+use switchyard_picture::layout::geometry::{Point, Rect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement};
 

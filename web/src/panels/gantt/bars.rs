@@ -1,69 +1,12 @@
 //! The bars: where each stands, and the elements that draw them. A bar that leaves gives its element to one that comes.
 
-use super::{LANES, ROWS, Window};
-use crate::figures::decimal;
-use crate::frame::Frame;
-use crate::still::width_of;
-use switchyard::ids::NodeId;
-use switchyard::view::{Health, Outcome, Span, Stretch};
+use switchyard::view::{Outcome, Span, Stretch};
+use switchyard_picture::frame::Frame;
+use switchyard_picture::layout::gantt::{Row, Window};
+use switchyard_picture::numbers::decimal;
+use switchyard_picture::still::width_of;
 use yew::virtual_dom::Key;
 use yew::{Html, html};
-
-/// A node's row: its first lane, counted over all rows, and how many it has, those of I/O last.
-pub(crate) struct Row {
-    pub node: NodeId,
-    pub name: String,
-    pub top: u32,
-    pub lanes: u32,
-    runs: u32,
-}
-
-impl Row {
-    /// Which of its lanes a bar is in.
-    pub(crate) fn lane(&self, span: &Span) -> u32 {
-        let lane = u32::from(span.lane).min(LANES - 1);
-        match span.stretch {
-            Stretch::Run => lane,
-            Stretch::Io => self.runs + lane,
-        }
-    }
-}
-
-/// How many lanes the bars of each node take, those that run and those of I/O.
-fn lanes(shown: &[&Span]) -> Vec<[u32; 2]> {
-    let mut lanes = Vec::new();
-    for span in shown {
-        if lanes.len() <= span.node.index() {
-            lanes.resize(span.node.index() + 1, [0; 2]);
-        }
-        let most = &mut lanes[span.node.index()][usize::from(span.stretch == Stretch::Io)];
-        *most = (u32::from(span.lane) + 1).min(LANES).max(*most);
-    }
-    lanes
-}
-
-/// The rows of the nodes, in order.
-pub(crate) fn rows(frame: &Frame, shown: &[&Span]) -> Vec<Row> {
-    let mut top = 0;
-    let taken = lanes(shown);
-    let workers = frame.view.workers.iter();
-    // Of very many, those that have something to show.
-    let many = workers.len() > ROWS;
-    workers
-        .filter_map(|worker| {
-            let [runs, blocked] = taken.get(worker.id.index()).copied().unwrap_or_default();
-            if runs == 0 && (many || worker.health == Health::Removed) {
-                return None;
-            }
-            let runs = runs.max(1);
-            let lanes = runs + blocked;
-            let row = Row { node: worker.id, name: worker.name.clone(), top, lanes, runs };
-            top += lanes;
-            Some(row)
-        })
-        .take(ROWS)
-        .collect()
-}
 
 /// The bars that have a width, and where.
 pub(super) fn drawn<'a>(

@@ -1,9 +1,10 @@
 //! A graph with its lines: a box for each task, with its name where there is room for names.
 
 use super::{Mark, Props, State, fitted, room};
-use crate::page;
-use crate::panels::layers::{Item, Layers, Place, Sizes};
+use crate::browser;
 use switchyard::view::VertexView;
+use switchyard_picture::layout::layers::{Item, Layers, Place, Sizes};
+use switchyard_picture::text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// A box with a name in it.
@@ -50,7 +51,7 @@ impl Boxes {
     pub fn draw(&self, props: &Props) -> Html {
         let aim = props.chosen.unwrap_or(0);
         html! {
-            <div class="graph-picture" role="group" aria-label={props.lang.say(crate::text::Text::GraphHint)}>
+            <div class="graph-picture" role="group" aria-label={props.lang.say(text::Text::GraphHint)}>
                 <svg width={self.layers.width.to_string()} height={self.layers.height.to_string()}>
                     { for [(false, false), (false, true), (true, false), (true, true)].map(|kind| self.ties(props, kind)) }
                     { for (0..props.marks.len()).map(|place| self.vertex(props, place, aim)) }
@@ -134,7 +135,7 @@ impl Boxes {
             event.prevent_default();
             event.stop_propagation();
             if let Some(other) = way {
-                page::focus(&vertex_id(other));
+                browser::focus(&vertex_id(other));
             }
         }
     }

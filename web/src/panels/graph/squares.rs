@@ -2,12 +2,11 @@
 //! for several tasks of a level, and shows one that runs, or else the one that is least far.
 
 use super::{Mark, Props, State, room};
-use crate::action::Command;
-use crate::text::Text;
-use crate::ui::Subject;
+use crate::state::{Command, Subject};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard::view::VertexView;
+use switchyard_picture::text::Text;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::{Html, MouseEvent, classes, html};

@@ -1,9 +1,9 @@
 //! How the turnarounds of all completed tasks are distributed: a bar for each range, two ranges to the doubling.
 
-use crate::figures::{decimal, seconds};
-use crate::text::Text;
-use crate::ui::Scene;
+use crate::state::Scene;
 use switchyard::view::Stat;
+use switchyard_picture::numbers::{decimal, seconds};
+use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Draws the bars with their median and their 99th percentile.

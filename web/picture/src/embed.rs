@@ -1,0 +1,238 @@
+//! The playground as a figure in somebody else's page: what the address asks for, and the page around it as a partner.
+//!
+//! The address of `embed/` carries what is wanted as parameters, in its query or, where they are long or not for the
+//! server's eyes, after its `#`. The page around it gives orders and hears what happens ([`talk`]). Both come from
+//! strangers: they choose among what a visitor could do anyway, within bounds, and nothing of them becomes markup.
+
+pub mod talk;
+pub mod snippet;
+pub mod offline;
+
+use crate::panel::Tab;
+use crate::player::Player;
+use crate::share::{self, Shown};
+use crate::text::Lang;
+use crate::theme::Theme;
+use crate::views::Embed;
+use switchyard::clock::{Duration, Time};
+use switchyard::link::{self, Link};
+use switchyard::scenario::Scenario;
+use switchyard::{builtin, exercise, hint};
+
+/// The longest value of a parameter, in bytes.
+pub const LONGEST: usize = 200_000;
+
+/// From this width on an exercise stands beside its figure, in CSS pixels.
+const BESIDE: f64 = 1024.0;
+
+/// What an address asks for.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Wanted {
+    /// What is shown.
+    pub embed: Embed,
+    /// What runs: a key, a scenario's text, or a link's; the default scenario when empty.
+    pub scenario: String,
+    /// The exercise that it is for.
+    pub exercise: Option<String>,
+    /// The moment that it begins with.
+    pub at: Option<Time>,
+    /// Whether time passes from the start.
+    pub autoplay: bool,
+    /// Instead of the reader's own.
+    pub theme: Option<Theme>,
+    /// Instead of the reader's own.
+    pub lang: Option<Lang>,
+}
+
+impl Wanted {
+    /// Reads the parameters.
+    ///
+    /// # Errors
+    /// The first that is not as it should be.
+    pub fn read(value: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
+        let value = |key: &str| match value(key) {
+            Some(text) if text.len() > LONGEST => Err(format!("{key} has more than {LONGEST} bytes")),
+            other => Ok(other),
+        };
+        let is = |key: &str, usual: bool| match value(key)?.as_deref() {
+            None => Ok(usual),
+            Some("" | "true" | "1" | "yes") => Ok(true),
+            Some("false" | "0" | "no" | "none") => Ok(false),
+            Some(other) => Err(format!("{key} is {:?}: expected true or false", hint::short(other))),
+        };
+        let one_of = |key: &str, known: &[&str]| match value(key)? {
+            None => Ok(None),
+            Some(text) => match known.iter().position(|known| *known == text) {
+                Some(place) => Ok(Some(place)),
+                None => Err(format!("{key} is {:?}: expected one of {}", hint::short(&text), known.join(", "))),
+            },
+        };
+        let mut embed = Embed { stage: false, panel: None, controls: is("controls", true)? };
+        for view in value("views")?.as_deref().unwrap_or("stage").split([',', ' ']).filter(|view| !view.is_empty()) {
+            let tab = Tab::ALL.into_iter().find(|tab| tab.key() == view);
+            match tab {
+                Some(tab) if embed.panel.is_none() => embed.panel = Some(tab),
+                Some(_) => return Err(format!("views has more than one panel: {}", hint::short(view))),
+                None if view == "stage" => embed.stage = true,
+                None => {
+                    let tabs = Tab::ALL.map(Tab::key).join(", ");
+                    return Err(format!("views names {:?}: expected stage, {tabs}", hint::short(view)));
+                }
+            }
+        }
+        if !embed.stage && embed.panel.is_none() {
+            return Err("views is empty".to_owned());
+        }
+        let at = match value("at")? {
+            None => None,
+            Some(text) => {
+                let at = text.parse::<Duration>().map_err(|error| format!("at: {error}"))?;
+                Some(Time(at.0))
+            }
+        };
+        let theme = one_of("theme", &["light", "dark"])?.map(|place| [Theme::Light, Theme::Dark][place]);
+        let lang = one_of("language", &["en", "zh", "zh-CN"])?.map(|place| [Lang::En, Lang::Zh, Lang::Zh][place]);
+        Ok(Self {
+            embed,
+            scenario: value("scenario")?.unwrap_or_default(),
+            exercise: value("exercise")?,
+            at,
+            autoplay: is("autoplay", false)?,
+            theme,
+            lang,
+        })
+    }
+
+    /// The parameters that ask for this, without those that say what is usual anyway: [`Wanted::read`] gives the same.
+    #[must_use]
+    pub fn asked(&self) -> Vec<(&'static str, String)> {
+        let views: Vec<_> =
+            self.embed.stage.then_some("stage").into_iter().chain(self.embed.panel.map(Tab::key)).collect();
+        let views = views.join(",");
+        let all = [
+            ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
+            ("exercise", self.exercise.clone()),
+            ("views", (views != "stage").then_some(views)),
+            ("at", self.at.map(|at| at.to_string())),
+            ("autoplay", self.autoplay.then(|| "true".to_owned())),
+            ("controls", (!self.embed.controls).then(|| "false".to_owned())),
+            ("theme", self.theme.map(|theme| theme.key().to_owned())),
+            ("language", self.lang.map(|lang| lang.tag().to_owned())),
+        ];
+        all.into_iter().filter_map(|(key, value)| Some((key, value?))).collect()
+    }
+
+    /// How high the figure wants to be where it is so wide, in CSS pixels. Below a width an exercise stands under its figure;
+    /// its own height is known where it is drawn.
+    #[must_use]
+    pub fn height(&self, width: f64, drawn: Option<u32>) -> u32 {
+        let usual = if width < 640.0 { 420 } else { 260 };
+        let below = self.exercise.is_some() && width < BESIDE;
+        let task = if below { drawn.unwrap_or(usual) } else { 0 };
+        // The timeline has a line of its own there; a phone gives it one anyway.
+        let line = if below && width >= 640.0 { 32 } else { 0 };
+        self.embed.height(width) + task + line
+    }
+
+    /// The same as the query of an address.
+    #[must_use]
+    pub fn query(&self) -> String {
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(self.asked()).finish()
+    }
+
+    /// What is asked for, running or paused, and what is shown of it.
+    ///
+    /// # Errors
+    /// Why there is no such run.
+    pub fn open(&self) -> Result<(Player, Shown), String> {
+        let (mut player, shown) = if link::is_link(&self.scenario) {
+            let followed = share::read(&self.scenario)?;
+            (followed.player, followed.shown)
+        } else {
+            let at = self.at.unwrap_or(Time::ZERO);
+            let link = Link { at, ..Link::to(self.scenario()?) };
+            let (session, _) = link.open().map_err(|problem| problem.to_string())?;
+            (Player::with(session), Shown::default())
+        };
+        player.set_playing(self.autoplay);
+        Ok((player, Shown { embed: Some(self.embed), ..shown }))
+    }
+
+    fn scenario(&self) -> Result<Scenario, String> {
+        if let Some(key) = &self.exercise {
+            let exercise = exercise::exercise(key);
+            return exercise
+                .map(|exercise| exercise.scenario)
+                .ok_or_else(|| format!("there is no exercise {:?}", hint::short(key)));
+        }
+        let text = self.scenario.trim();
+        let key = if text.is_empty() { builtin::TITLES[0].0 } else { text };
+        if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+            let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
+            let near = hint::hint(key, &keys);
+            return builtin::scenario(key)
+                .ok_or_else(|| format!("there is no built-in scenario {:?}{near}", hint::short(key)));
+        }
+        Scenario::parse(text).map_err(|error| error.to_string())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::still::Kind;
+
+    fn read(pairs: &[(&str, &str)]) -> Result<Wanted, String> {
+        Wanted::read(|key| pairs.iter().find(|pair| pair.0 == key).map(|pair| pair.1.to_owned()))
+    }
+
+    #[test]
+    fn an_address_says_what_is_wanted() {
+        let plain = read(&[]).unwrap();
+        assert_eq!(plain.embed, Embed { stage: true, panel: None, controls: true });
+        assert_eq!(
+            plain.open().unwrap().0.session().borrow().scenario().title,
+            builtin::scenario("playground").unwrap().title
+        );
+        let pairs = [
+            ("scenario", "leader-crash"),
+            ("views", "stage,lanes"),
+            ("controls", "no"),
+            ("at", "2500ms"),
+            ("autoplay", ""),
+            ("theme", "dark"),
+            ("language", "zh"),
+        ];
+        let wanted = read(&pairs).unwrap();
+        assert_eq!((wanted.theme, wanted.lang, wanted.autoplay), (Some(Theme::Dark), Some(Lang::Zh), true));
+        let (player, shown) = wanted.open().unwrap();
+        assert_eq!(shown.embed, Some(Embed { stage: true, panel: Some(Tab::Lanes), controls: false }));
+        assert_eq!((player.session().borrow().now(), player.playing()), (Time(2_500_000), true));
+        let own = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
+        assert_eq!(own.open().unwrap().0.view().workers.len(), 3);
+    }
+
+    #[test]
+    fn a_still_figure_and_a_live_one_show_the_same() {
+        for kind in Kind::ALL {
+            let shown = Embed::of(kind).kind();
+            assert!(shown == kind || (kind == Kind::Storyboard && shown == Kind::Stage), "{kind:?}: {shown:?}");
+        }
+    }
+
+    #[test]
+    fn what_cannot_be_done_is_said_in_words() {
+        let refused = |pairs: &[(&str, &str)]| read(pairs).and_then(|wanted| wanted.open().map(drop)).unwrap_err();
+        assert_eq!(
+            refused(&[("views", "stage,stag")]),
+            "views names \"stag\": expected stage, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
+        );
+        assert_eq!(refused(&[("views", "gantt,log")]), "views has more than one panel: log");
+        assert_eq!(refused(&[("theme", "pink")]), "theme is \"pink\": expected one of light, dark");
+        assert_eq!(refused(&[("controls", "maybe")]), "controls is \"maybe\": expected true or false");
+        assert!(refused(&[("scenario", "leader-crush")]).contains("leader-crash"));
+        assert!(refused(&[("scenario", "version: 1\nnodes: 3\n")]).contains("line 2"));
+        assert!(refused(&[("scenario", "v2.9.abc")]).contains("cut"));
+        assert!(refused(&[("at", "soon")]).starts_with("at: "));
+    }
+}

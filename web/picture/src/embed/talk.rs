@@ -1,0 +1,108 @@
+//! What a figure and the page around it say to each other, as messages between windows.
+//!
+//! Orders come as `{switchyard: 1, id, do, with}`: `play`, `pause`, `reset`, `state`, `seek` with a moment such as `12.5s`,
+//! `act` with an input such as `crash: w1`. Each is answered with `{switchyard: 1, id, ok}` and the state as JSON, or with
+//! `error`. By itself a figure tells `ready`, `height`, `event` with lines of NDJSON, `solved` with a code, and `error`.
+//! Anybody may be the page around a figure, and may do what its visitors can; nothing here is a secret.
+
+use switchyard::clock::{Duration, Time};
+use switchyard::export::ndjson::Lines;
+use switchyard::ids::Seq;
+use switchyard::scenario::{Input, from_text};
+use switchyard::session::Session;
+use switchyard::trace::Sink;
+
+/// The longest text of an order, in bytes.
+const LONGEST: usize = 20_000;
+/// The most events that are told at once.
+const TOLD: u64 = 200;
+
+/// What the page around a figure may order.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Order {
+    /// Time passes.
+    Play,
+    /// It does not.
+    Pause,
+    /// As it was at first.
+    Reset,
+    /// How things are.
+    State,
+    /// Another moment.
+    Seek(Time),
+    /// Something is done to the run.
+    Act(Box<Input>),
+}
+
+/// Reads an order.
+///
+/// # Errors
+/// What is wrong with it.
+pub fn order(verb: &str, with: &str) -> Result<Order, String> {
+    if with.len() > LONGEST {
+        return Err(format!("with: more than {LONGEST} bytes"));
+    }
+    match verb {
+        "play" => Ok(Order::Play),
+        "pause" => Ok(Order::Pause),
+        "reset" => Ok(Order::Reset),
+        "state" => Ok(Order::State),
+        "seek" => with.parse::<Duration>().map(|at| Order::Seek(Time(at.0))).map_err(|error| format!("seek: {error}")),
+        "act" => from_text(with).map(|input| Order::Act(Box::new(input))).map_err(|error| format!("act: {error}")),
+        other => Err(format!(
+            "there is no order {:?}: expected play, pause, reset, state, seek or act",
+            switchyard::hint::short(other)
+        )),
+    }
+}
+
+/// How things are, as JSON.
+#[must_use]
+pub fn state(session: &Session, playing: bool) -> String {
+    let view = serde_json::to_value(session.view()).unwrap_or_default();
+    serde_json::json!({
+        "playing": playing,
+        "over": session.is_over(),
+        "fingerprint": session.fingerprint().to_string(),
+        "view": view,
+    })
+    .to_string()
+}
+
+/// The lines of the events from `from` on that have happened, the newest of them where there are too many; and the number
+/// of the next.
+#[must_use]
+pub fn events(session: &Session, from: Seq) -> (String, Seq) {
+    let next = session.world().next_seq();
+    let first = Seq(from.0.max(next.0.saturating_sub(TOLD)));
+    let mut lines = Vec::new();
+    let mut writer = Lines::new(&mut lines);
+    for event in session.trace().since(first).take_while(|event| event.seq < next) {
+        writer.emit(event.clone(), &[]);
+    }
+    (String::from_utf8(lines).unwrap_or_default(), next)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn orders_are_read() {
+        assert_eq!(order("seek", "12.5s"), Ok(Order::Seek(Time(12_500_000))));
+        assert_eq!(order("act", "crash: w1"), Ok(Order::Act(Box::new(Input::Crash("w1".to_owned())))));
+        assert_eq!(order("act", "{\"crash\": \"w1\"}"), order("act", "crash: w1"));
+        assert!(order("act", "smash: w1").unwrap_err().starts_with("act: "));
+        assert!(order("fly", "").unwrap_err().contains("expected play, pause"));
+        assert_eq!(order("act", &"x".repeat(30_000)), Err("with: more than 20000 bytes".to_owned()));
+    }
+
+    #[test]
+    fn events_are_told_once_and_never_too_many() {
+        let mut session = Session::new(switchyard::builtin::scenario("playground").unwrap()).unwrap();
+        session.seek(Time(500_000));
+        let (lines, next) = events(&session, Seq(0));
+        assert!(lines.lines().count() as u64 <= TOLD && lines.starts_with('{'), "{lines}");
+        assert_eq!((next, events(&session, next).0.as_str()), (session.view().next, ""));
+    }
+}

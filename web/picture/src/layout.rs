@@ -1,0 +1,18 @@
+//! Layouts: where things stand and what they say, as plain data. The live page and the stills draw from the same ones.
+
+#![allow(missing_docs, reason = "on plain data, a comment on every field would repeat its name")]
+
+pub mod stage;
+pub mod ring;
+pub mod card;
+pub mod message;
+pub mod gantt;
+pub mod chart;
+pub mod log;
+pub mod space_time;
+pub mod geometry;
+pub mod tracks;
+pub mod cuts;
+pub mod map;
+pub mod layers;
+pub mod protocols;

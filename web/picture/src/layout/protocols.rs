@@ -1,0 +1,302 @@
+//! What is said about protocols side by side, as plain text.
+
+use crate::frame::Frame;
+use crate::numbers::{self, decimal, length};
+use crate::race::letter;
+use crate::text::{Lang, Text, param_name, phrase, policy_name};
+use crate::wording::promise_text;
+use crate::wording::vocabulary::{Vocabulary, profile};
+use switchyard::clock::Duration;
+use switchyard::consensus::{Consensus, Milestone, ROSETTA, Role};
+use switchyard::policy::{Family as _, Value};
+use switchyard::view::{ControlView, EntryKind, EntryView, Failover, Health, ProbeFigures};
+
+// Rows of [`ROSETTA`].
+const PERIOD: usize = 0;
+const LEADS: usize = 1;
+const ASKS: usize = 4;
+const LEFT_OPEN: usize = 6;
+const REPLICATES: usize = 7;
+const COMMITTED: usize = 8;
+const MESSAGES: usize = 9;
+const ROUND_TRIPS: usize = 10;
+const DISK_WRITES: usize = 11;
+/// Those that follow the run.
+const LIVE: [usize; 6] = [PERIOD, LEADS, ASKS, LEFT_OPEN, REPLICATES, COMMITTED];
+
+/// For how long a commit counts as just now.
+const RECENT: Duration = Duration::from_millis(20);
+
+pub struct Row {
+    pub label: &'static str,
+    /// One for each lane.
+    pub cells: Vec<Cell>,
+}
+
+#[derive(Default)]
+pub struct Cell {
+    pub text: String,
+    pub aside: String,
+    /// True for what has just happened.
+    pub is_current: bool,
+    pub is_bad: bool,
+}
+
+/// A part of the way from a fault to the next answer.
+pub struct Stretch {
+    pub name: &'static str,
+    /// 0 for the silence, then the phases of [`Failover`].
+    pub phase: usize,
+    pub length: Duration,
+}
+
+/// A time in whole milliseconds, or in seconds, that stays on one line.
+pub fn seconds(value: f64) -> String {
+    let said = if value < 1.0 { format!("{} ms", decimal(value * 1_000.0, 0)) } else { numbers::seconds(value) };
+    said.replace(' ', "\u{a0}")
+}
+
+fn plain(text: impl Into<String>) -> Cell {
+    Cell { text: text.into(), ..Cell::default() }
+}
+
+fn probe(lane: &Frame) -> ProbeFigures {
+    lane.view.metrics.probe.unwrap_or_default()
+}
+
+/// What the lanes are called. Lanes with the same protocol have a letter too.
+pub fn names(lanes: &[Frame], lang: Lang) -> Vec<String> {
+    let key = |lane: &Frame| lane.view.protocol.map_or("", |protocol| protocol.key);
+    let name = |(place, lane)| {
+        let entry = Consensus::TABLE.iter().find(|entry| entry.key == key(lane));
+        let name = entry.map_or("", |entry| policy_name::<Consensus>(lang, entry));
+        match lanes.iter().filter(|other| key(other) == key(lane)).count() {
+            1 => name.to_owned(),
+            _ => format!("{name} {}", letter(place)),
+        }
+    };
+    lanes.iter().enumerate().map(name).collect()
+}
+
+/// How long a lane has not answered since its leader's fault; `None` once it does.
+fn waiting(lane: &Frame) -> Option<Duration> {
+    probe(lane).failover.filter(|it| it.answered.is_none()).map(|it| lane.view.now.since(it.fault))
+}
+
+/// How the lanes compare, once something has happened to them.
+pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
+    let names = names(lanes, lang);
+    if let Some((name, broken)) = names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?))) {
+        return Some(lang.fill(Text::LaneBroke, &[name, lang.say(promise_text(broken.invariant))]));
+    }
+    lanes.iter().find_map(|lane| probe(lane).failover)?;
+    let those = |is: &dyn Fn(&Frame) -> bool| {
+        let chosen = names.iter().zip(lanes).filter(|(_, lane)| is(lane));
+        lang.list(&chosen.map(|(name, _)| name.clone()).collect::<Vec<_>>())
+    };
+    let is_out = |lane: &Frame| waiting(lane).is_some() || probe(lane).unavailable;
+    let (back, out) = (those(&|lane| !is_out(lane)), those(&is_out));
+    let outages = || lanes.iter().map(|lane| probe(lane).last_outage);
+    let [least, most] = [outages().reduce(f64::min)?, outages().reduce(f64::max)?].map(seconds);
+    let after = |time: &str| those(&|lane| seconds(probe(lane).last_outage) == time);
+    Some(match () {
+        () if back.is_empty() => lang.say(Text::LanesWho).to_owned(),
+        () if !out.is_empty() => lang.fill(Text::LanesSome, &[&back, &out]),
+        () if least == most => lang.fill(Text::LanesAlike, &[&least]),
+        () => lang.fill(Text::LanesAll, &[&after(&least), &least, &after(&most), &most]),
+    })
+}
+
+/// Whether a lane answers.
+pub fn status(lane: &Frame, lang: Lang) -> Cell {
+    let probe = probe(lane);
+    let bad = |text, value: &str| Cell { is_bad: true, ..plain(format!("× {}", lang.fill(text, &[value]))) };
+    let outage = seconds(probe.last_outage);
+    match (lane.view.broken, waiting(lane)) {
+        (Some(broken), _) => bad(Text::LaneBroken, lang.say(promise_text(broken.invariant))),
+        _ if probe.unavailable => bad(Text::LaneSilent, &outage),
+        (_, Some(waited)) => bad(Text::LaneSilent, &seconds(waited.as_secs_f64())),
+        _ if !has_probe(lane) => Cell::default(),
+        _ if probe.answered == 0 => plain(lang.say(Text::LaneStarts)),
+        _ if probe.failover.is_some() => plain(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage]))),
+        _ => plain(format!("✓ {}", lang.say(Text::LaneAnswers))),
+    }
+}
+
+fn has_probe(lane: &Frame) -> bool {
+    lane.session().scenario().compare.as_ref().is_some_and(|compare| !compare.probe.is_zero())
+}
+
+/// What a lane has been busy with since its leader's last fault.
+pub fn failover(lane: &Frame, lang: Lang) -> Vec<Stretch> {
+    let Some((Failover { fault, phases, answered }, profile)) = probe(lane).failover.zip(profile(&lane.view)) else {
+        return Vec::new();
+    };
+    let later =
+        (1..).zip(phases).filter_map(|(phase, at)| Some((phase, phrase(lang, profile.failover[phase - 1]), at?)));
+    let begins: Vec<_> = [(0, lang.say(Text::Silence), fault)].into_iter().chain(later).collect();
+    let ends = begins.iter().skip(1).map(|(.., at)| *at).chain([answered.unwrap_or(lane.view.now)]);
+    begins.iter().zip(ends).map(|(&(phase, name, at), end)| Stretch { name, phase, length: end.since(at) }).collect()
+}
+
+/// A length that holds the failover of every lane. It doubles, so that bars grow and do not shrink with every frame.
+pub fn scale(lanes: &[Frame]) -> Duration {
+    const LEAST: u64 = 400_000;
+    let taken = |lane: &Frame| probe(lane).failover.map(|it| it.answered.unwrap_or(lane.view.now).since(it.fault).0);
+    Duration(lanes.iter().filter_map(taken).max().unwrap_or(0).div_ceil(LEAST).next_power_of_two() * LEAST)
+}
+
+/// The leader, or else the node that is furthest ahead.
+pub fn foremost(lane: &Frame) -> Option<&ControlView> {
+    let up = lane.view.control.iter().filter(|node| node.health != Health::Crashed);
+    lane.leader().or(up.max_by_key(|node| (node.replica.current_term, node.replica.last_index)))
+}
+
+pub fn last_entries(node: &ControlView) -> &[EntryView] {
+    &node.log[node.log.len().saturating_sub(6)..]
+}
+
+/// The letter that a script wrote, or a dash for a no-op.
+pub fn sign(entry: &EntryView) -> Option<char> {
+    entry.letter.or((entry.what == EntryKind::Noop).then_some('–'))
+}
+
+/// The row of what a lane has just done.
+fn current(lane: &Frame) -> Option<usize> {
+    let asks = |node: &ControlView| {
+        node.health != Health::Crashed && matches!(node.replica.role, Role::PreCandidate | Role::Candidate)
+    };
+    let trace = lane.trace();
+    let mut recent = trace.until(lane.view.next).rev().take_while(|event| lane.view.now.since(event.at) <= RECENT);
+    match lane.leader() {
+        _ if recent.any(|event| event.kind.milestone() == Some(Milestone::Committed)) => Some(COMMITTED),
+        Some(leader) if !leader.serving => Some(LEFT_OPEN),
+        _ if lane.view.control.iter().any(asks) => Some(ASKS),
+        Some(leader) => (leader.replica.last_index > leader.replica.commit_index).then_some(REPLICATES),
+        None => Some(LEADS),
+    }
+}
+
+fn word(lane: &Frame, lang: Lang, row: usize) -> &'static str {
+    profile(&lane.view).map_or("", |profile| phrase(lang, profile.rosetta[row]))
+}
+
+/// The rows of the Rosetta table that follow the run.
+pub fn rosetta(lanes: &[Frame], lang: Lang) -> Vec<Row> {
+    let currents: Vec<_> = lanes.iter().map(current).collect();
+    let cell = |lane: &Frame, row, is_current| {
+        let (word, nodes) = (word(lane, lang, row), lane.view.control.iter().map(|node| &node.replica));
+        let text = match row {
+            PERIOD => {
+                let latest = nodes.map(|node| node.current_term).max().unwrap_or_default();
+                format!("{word} {}", Vocabulary::of(&lane.view, lang).label(latest))
+            }
+            LEADS => {
+                lane.leader().map_or_else(|| lang.say(Text::NobodyYet).to_owned(), |it| format!("{word} {}", it.name))
+            }
+            COMMITTED => format!("{word} {}", nodes.map(|node| node.commit_index.0).max().unwrap_or(0)),
+            _ => word.to_owned(),
+        };
+        let aside = if is_current { lang.say(Text::JustNow) } else { "" };
+        Cell { is_current, aside: aside.to_owned(), ..plain(text) }
+    };
+    let cells =
+        |row| lanes.iter().zip(&currents).map(|(lane, current)| cell(lane, row, *current == Some(row))).collect();
+    LIVE.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).into()
+}
+
+/// What the probe has measured, beside what the protocols' rules say; nothing without a probe.
+pub fn costs(lanes: &[Frame], lang: Lang) -> Vec<Row> {
+    if !lanes.iter().any(has_probe) {
+        return Vec::new();
+    }
+    let found = |label, cell: fn(ProbeFigures) -> Cell| Row {
+        label: lang.say(label),
+        cells: lanes.iter().map(probe).map(cell).collect(),
+    };
+    let ruled = |row: usize, read: fn(&Frame) -> f64| {
+        let cell =
+            |lane| Cell { aside: lang.fill(Text::ByRule, &[word(lane, lang, row)]), ..plain(decimal(read(lane), 1)) };
+        Row { label: phrase(lang, ROSETTA[row]), cells: lanes.iter().map(cell).collect() }
+    };
+    vec![
+        found(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(seconds(it.longest_outage)) }),
+        found(Text::AllOutages, |it| plain(seconds(it.total_outage))),
+        ruled(MESSAGES, |lane| probe(lane).messages),
+        ruled(ROUND_TRIPS, |lane| probe(lane).round_trips),
+        ruled(DISK_WRITES, |lane| probe(lane).disk_writes / lane.view.control.len() as f64),
+        found(Text::LostWrites, |it| Cell { is_bad: it.lost > 0, ..plain(it.lost.to_string()) }),
+    ]
+}
+
+/// The other rows of the Rosetta table.
+pub fn more(lanes: &[Frame], lang: Lang) -> Vec<Row> {
+    let is_measured = |row| (MESSAGES..=DISK_WRITES).contains(&row) && lanes.iter().any(has_probe);
+    let rows = (0..ROSETTA.len()).filter(|row| !LIVE.contains(row) && !is_measured(*row));
+    let cells = |row| lanes.iter().map(|lane| plain(word(lane, lang, row))).collect();
+    rows.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).collect()
+}
+
+/// The network, the client, and the timers and disks of the lanes.
+pub fn conditions(run: &Frame, lang: Lang) -> String {
+    let session = run.session();
+    let scenario = session.scenario();
+    let latency = scenario.network.latency.as_ref().map_or(Duration::from_millis(1), |latency| latency.mean());
+    let mut said = vec![lang.fill(Text::SameForAll, &[&length(latency)])];
+    let probed = scenario.compare.iter().filter(|compare| !compare.probe.is_zero());
+    said.extend(probed.map(|compare| lang.fill(Text::ProbeSaid, &[&length(compare.probe), &length(compare.timeout)])));
+    let mut times: Vec<(String, Vec<String>)> = Vec::new();
+    for (control, name) in scenario.compared().iter().zip(names(&run.protocols, lang)) {
+        for (param, value) in control.entry().params.iter().zip(&control.values().0) {
+            let Value::Duration(time) = value else { continue };
+            let time = format!("{} {}", param_name(lang, control.key(), param), length(*time));
+            match times.iter_mut().find(|(known, _)| *known == time) {
+                Some((_, lanes)) => lanes.push(name.clone()),
+                None => times.push((time, vec![name.clone()])),
+            }
+        }
+    }
+    let told = |(time, lanes): (String, Vec<_>)| match lanes.len() == run.protocols.len() {
+        true => time,
+        false => format!("{time} ({})", lang.list(&lanes)),
+    };
+    said.push(
+        lang.fill(Text::Timers, &[&times.into_iter().map(told).collect::<Vec<_>>().join(lang.say(Text::ListComma))]),
+    );
+    said.join(if lang == Lang::Zh { "" } else { " " })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::player::Player;
+    use switchyard::builtin;
+    use switchyard::clock::Time;
+
+    fn lanes_at(key: &str, millis: u64) -> Vec<Frame> {
+        let mut player = Player::new(builtin::scenario(key).expect("it is built in")).expect("it is sound");
+        player.seek(Time(millis * 1_000));
+        player.settled_frame().protocols.clone()
+    }
+
+    #[test]
+    fn the_headline_and_the_marked_cells_follow_a_failover() {
+        let told = |millis| {
+            let lanes = lanes_at("protocols-crash", millis);
+            (headline(&lanes, Lang::En).unwrap_or_default(), lanes.iter().filter_map(current).collect::<Vec<_>>())
+        };
+        assert_eq!(told(500), (String::new(), vec![COMMITTED; 3]));
+        assert_eq!(told(700), ("The leader is gone. Which lane answers first?".to_owned(), vec![LEADS; 3]));
+        let some = "Answering again: Raft and Multi-Paxos. Not yet: Zab.";
+        assert_eq!(told(850), (some.to_owned(), vec![COMMITTED, COMMITTED, ASKS]));
+        assert!(told(1_200).0.starts_with("All answer again: Raft and Multi-Paxos after 209"));
+    }
+
+    #[test]
+    fn a_broken_promise_is_told_of_the_lane_that_broke_it() {
+        let lanes = lanes_at("protocols-slow-clock", 1_400);
+        let said = "Primary-backup B has broken a promise: one lease at a time.";
+        assert_eq!(headline(&lanes, Lang::En).as_deref(), Some(said));
+        assert_eq!(lanes.iter().map(|lane| status(lane, Lang::En).is_bad).collect::<Vec<_>>(), [false, true]);
+    }
+}

@@ -1,0 +1,192 @@
+//! The control plane as a ring: the seats of its nodes, their ballots, and what stands in the middle.
+
+use crate::frame::Frame;
+use crate::text::{Lang, Text};
+use crate::wording::vocabulary::Vocabulary;
+use std::f64::consts::TAU;
+use switchyard::consensus::{ReplicaSet, Role};
+use switchyard::ids::ReplicaId;
+use switchyard::view::{ControlView, Health, View};
+
+/// How far the discs are from the middle, in percent of the ring's width.
+const RADIUS: f64 = 36.0;
+/// The colours that terms go through.
+const TERM_COLOURS: u64 = 6;
+
+/// A leader's crown, in the glyph's box of 80 by 80.
+pub const CROWN: &str = "M29 13l2.2 9h17.6l2.2-9-6 4.6L40 9.5l-5 8.1z";
+
+/// The class that gives a term its colour.
+#[must_use]
+pub fn term_class(term: u64) -> String {
+    match term {
+        0 => "t-none".to_owned(),
+        term => format!("t-{}", (term - 1) % TERM_COLOURS),
+    }
+}
+
+/// A vote of a campaign, and where its voter sits.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Ballot {
+    pub place: usize,
+    pub kind: &'static str,
+}
+
+/// What can be seen of a control node.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Seat {
+    pub id: ReplicaId,
+    pub name: String,
+    pub role: Role,
+    pub learner: bool,
+    pub outside: bool,
+    /// Its period: as it gives a colour, and as it is written.
+    pub term: u64,
+    pub period: String,
+    /// What its role is called.
+    pub part: &'static str,
+    pub leased: bool,
+    pub stale: bool,
+    pub timed: bool,
+    pub health: Health,
+    pub ballots: Vec<Ballot>,
+}
+
+impl Seat {
+    pub fn of(node: &ControlView, all: &[ControlView], words: Vocabulary) -> Self {
+        let replica = &node.replica;
+        let place = |id: ReplicaId| all.iter().position(|other| other.id == id);
+        let campaign = matches!(replica.role, Role::Candidate | Role::PreCandidate) && node.health != Health::Crashed;
+        let ballots = |set: ReplicaSet, kind| {
+            let peers = set.iter().filter(|id| *id != node.id && campaign).filter_map(place).collect::<Vec<_>>();
+            peers.into_iter().map(move |place| Ballot { place, kind })
+        };
+        let votes = &replica.votes;
+        Self {
+            id: node.id,
+            name: node.name.clone(),
+            role: replica.role,
+            learner: replica.membership.learners.contains(node.id),
+            outside: !replica.membership.everybody().contains(node.id),
+            term: words.ordinal(replica.current_term),
+            period: words.label(replica.current_term),
+            part: words.role(node),
+            leased: node.lease.is_some(),
+            stale: node.stale,
+            timed: node.election.is_some() && replica.role != Role::Leader || node.lease.is_some(),
+            health: node.health,
+            ballots: ballots(votes.granted, "granted")
+                .chain(ballots(votes.refused, "refused"))
+                .chain(ballots(votes.pending, "pending"))
+                .collect(),
+        }
+    }
+
+    /// Its health as a class, and in words unless it is well.
+    pub fn condition(&self) -> (&'static str, Option<Text>) {
+        match self.health {
+            Health::Crashed => ("crashed", Some(Text::Crashed)),
+            Health::Removed => ("removed", Some(Text::Removed)),
+            Health::Paused => ("paused", Some(Text::Paused)),
+            Health::Slow => ("slow", Some(Text::Slow)),
+            Health::Up => ("up", None),
+        }
+    }
+
+    pub fn shape(&self) -> &'static str {
+        match self.role {
+            _ if self.health == Health::Crashed => "follower",
+            Role::Leader if self.stale => "leader stale",
+            Role::Leader => "leader",
+            Role::Candidate => "candidate",
+            Role::PreCandidate => "candidate asking",
+            Role::Follower if self.learner || self.outside => "learner",
+            Role::Follower => "follower",
+        }
+    }
+}
+
+/// Where a node sits, in percent of the ring's box; the first is on top, the others follow clockwise.
+pub fn seat_at(place: usize, count: usize) -> [f64; 2] {
+    if count <= 1 {
+        return [50.0, 50.0];
+    }
+    let (sin, cos) = libm::sincos(TAU * place as f64 / count as f64);
+    [50.0 + RADIUS * sin, 50.0 - RADIUS * cos]
+}
+
+/// On which side of its disc a node's name stands: outside the ring, so that no message runs over it.
+pub fn side_of([x, y]: [f64; 2]) -> &'static str {
+    match (x, y) {
+        (x, _) if x < 49.0 => "west",
+        (x, _) if x > 51.0 => "east",
+        (_, y) if y < 50.0 => "north",
+        _ => "south",
+    }
+}
+
+/// Where in a glyph's box a vote stands, at the angle at which its voter sits.
+pub fn ballot_at(ballot: &Ballot, place: usize, count: usize) -> [f64; 2] {
+    let ([x0, y0], [x1, y1]) = (seat_at(place, count), seat_at(ballot.place, count));
+    let (dx, dy) = (x1 - x0, y1 - y0);
+    let far = (dx * dx + dy * dy).sqrt().max(1e-9);
+    [40.0 + 21.0 * dx / far, 40.0 + 21.0 * dy / far]
+}
+
+/// Who leads, in which term, with how many votes or entries; nothing where the ring has no room for it.
+pub fn middle_said(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
+    let nodes = &frame.view.control;
+    if nodes.len() < 3 {
+        return None;
+    }
+    let alive = || nodes.iter().filter(|node| node.health != Health::Crashed);
+    let words = Vocabulary::of(&frame.view, lang);
+    let term = alive().map(|node| node.replica.current_term).max().unwrap_or_default();
+    let leader = frame.leader().filter(|leader| !leader.stale);
+    let candidate =
+        alive().filter(|node| node.replica.role == Role::Candidate).max_by_key(|node| node.replica.current_term);
+    let committed = nodes.iter().map(|node| node.replica.commit_index.0).max().unwrap_or(0);
+    let said = match (leader, candidate) {
+        (Some(leader), _) => lang.fill(Text::RingLeads, &[&leader.name]),
+        (None, Some(candidate)) if candidate.details.is_some() => lang.fill(Text::RingAsks, &[&candidate.name]),
+        (None, Some(candidate)) => {
+            let votes = &candidate.replica.votes;
+            let granted = votes.granted.len();
+            let needed = candidate.replica.membership.voters.len() / 2 + 1;
+            lang.fill(Text::RingVotes, &[&candidate.name, &granted.to_string(), &needed.to_string()])
+        }
+        (None, None) => lang.say(Text::RingNobody).to_owned(),
+    };
+    Some([
+        words.fill(Text::TermNumber, &[&words.label(term)]),
+        said,
+        lang.count(committed, Text::RingCommittedOne, Text::RingCommitted),
+    ])
+}
+
+/// What stands in the ledger: a figure, and of what.
+pub fn recorded(view: &View) -> (String, Text) {
+    let tally = &view.container_tally;
+    match view.classes.is_empty() && !view.services.is_empty() {
+        true => (format!("{}/{}", tally.ready + tally.completed, tally.desired), Text::ContainersReady),
+        false => ((view.tally.arrived - view.tally.submitting).to_string(), Text::RecordedShort),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn seats_stand_on_a_circle_clockwise_from_the_top() {
+        assert_eq!(seat_at(0, 5), [50.0, 50.0 - RADIUS]);
+        let [x, y] = seat_at(1, 4);
+        assert!((x - 50.0 - RADIUS).abs() < 1e-9 && (y - 50.0).abs() < 1e-9);
+        assert_eq!(seat_at(0, 1), [50.0, 50.0]);
+    }
+
+    #[test]
+    fn terms_cycle_through_their_colours() {
+        assert_eq!([0, 1, 6, 7].map(term_class), ["t-none", "t-0", "t-5", "t-0"]);
+    }
+}

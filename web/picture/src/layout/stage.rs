@@ -1,0 +1,35 @@
+//! The stage as a whole: how many cards it takes, in how many columns, and what the gateway says.
+
+use crate::text::{Lang, policy_name};
+use switchyard::balance::{Balance, BalancePolicy};
+use switchyard::place::{Place, PlacePolicy};
+use switchyard::queue::{Queue, QueuePolicy};
+use switchyard::view::View;
+
+/// More workers than this are drawn as small cards, fewer than that as large ones.
+pub const MANY: usize = 24;
+pub const FEW: usize = 4;
+/// Waiting tasks drawn at the central queue.
+pub const CENTRAL: usize = 24;
+
+/// More workers than this are a map.
+pub const CARDS: usize = 50;
+
+/// How many cards stand side by side, so that as few places as can be stay empty; and how many where four have no room.
+pub fn side_by_side(workers: usize) -> (usize, usize) {
+    let holes = |columns: usize| workers.next_multiple_of(columns) - workers;
+    match workers {
+        4 => (2, 2),
+        _ if holes(3) < holes(4) => (3, 3),
+        _ => (4, 2),
+    }
+}
+
+/// What chooses a node, and what orders a queue.
+pub fn policies_said(view: &View, lang: Lang) -> [&'static str; 2] {
+    let balancer = match PlacePolicy::new(view.place_policy.key) {
+        Some(place) if place.index() > 0 => policy_name::<Place>(lang, place.entry()),
+        _ => BalancePolicy::new(view.balance_policy.key).map_or("", |p| policy_name::<Balance>(lang, p.entry())),
+    };
+    [balancer, QueuePolicy::new(view.queue_policy.key).map_or("", |p| policy_name::<Queue>(lang, p.entry()))]
+}

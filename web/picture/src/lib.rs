@@ -1,0 +1,41 @@
+//! What the playground shows, as plain data: words, numbers, frames, layouts and still figures.
+//!
+//! This crate must not know Yew or a browser. A picture is laid out here once; the live page draws the layout as components,
+//! and [`still`] writes it as SVG for embeds, lessons and tests.
+//!
+//! # The map
+//!
+//! A module uses only those before it; `web/tests/layers.rs` holds that.
+//!
+//! | modules | what they are |
+//! | --- | --- |
+//! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
+//! | [`theme`], [`verbs`], [`library`] | colour themes; the table of verbs with their keys; where scenarios come from |
+//! | [`speed`], [`term_history`], [`timeline`], [`cue`], [`race`] | the pace of a run; what is read from a trace as it grows; the runs of a race |
+//! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
+//! | [`wording`] | events and states as sentences |
+//! | [`layout`] | where things stand: stage, ring, cards, Gantt chart, space-time diagram, charts |
+//! | [`still`] | figures as SVG |
+//! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; figures in other pages |
+
+pub mod numbers;
+pub mod text;
+pub mod ticks;
+pub mod theme;
+pub mod verbs;
+pub mod library;
+pub mod speed;
+pub mod term_history;
+pub mod timeline;
+pub mod cue;
+pub mod race;
+pub mod frame;
+pub mod scan;
+pub mod player;
+pub mod wording;
+pub mod layout;
+pub mod still;
+pub mod panel;
+pub mod views;
+pub mod share;
+pub mod embed;

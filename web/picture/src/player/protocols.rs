@@ -1,0 +1,65 @@
+//! The lanes of a scenario that compares protocols. They follow from the scenario and the inputs, so no command opens them.
+
+use super::Player;
+use crate::frame::{Frame, Moment, Side};
+use crate::race::{LaneMoment, Lanes};
+use crate::timeline::Timeline;
+use std::rc::Rc;
+use switchyard::consensus::ControlPolicy;
+use switchyard::race::of_protocols;
+use switchyard::scenario::{Input, Step};
+use switchyard::session::Rejected;
+
+pub(super) struct Protocols {
+    pub lanes: Lanes,
+    /// The run and the inputs that the lanes were made from.
+    run: u32,
+    inputs: Vec<Step>,
+}
+
+impl Player {
+    /// Makes the lanes anew when the scenario or the inputs are others.
+    #[inline(never)]
+    pub(super) fn follow_protocols(&mut self) {
+        let session = self.session.borrow();
+        let known = self.protocols.as_ref().filter(|known| known.run == self.run);
+        if known.is_some_and(|known| known.inputs == session.inputs()) {
+            return;
+        }
+        let settings = of_protocols(session.scenario());
+        let lanes = if settings.is_empty() { None } else { Lanes::of(&session.to_scenario(), &settings).ok() };
+        self.protocols = lanes.map(|lanes| Protocols {
+            lanes: match known {
+                Some(known) => lanes.after(&known.lanes),
+                None => lanes,
+            },
+            run: self.run,
+            inputs: session.inputs().to_vec(),
+        });
+    }
+
+    /// An input goes to every lane or to none.
+    #[inline(never)]
+    pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
+        let compared = self.session.borrow().scenario().compared();
+        let mut all = compared.iter().filter_map(ControlPolicy::abilities);
+        all.try_for_each(|abilities| input.is_supported(abilities)).map_err(|why| Rejected(why.to_owned()))
+    }
+}
+
+impl Protocols {
+    /// Each lane as a frame of its own, so that what draws a run draws a lane.
+    #[inline(never)]
+    pub fn frames(&self, run: &Moment) -> Vec<Frame> {
+        let frame = |(place, lane): (u8, &LaneMoment)| {
+            let branch = lane.session().branch();
+            let moment = run.beside(Side::Lane(place), lane.view.clone(), Timeline::new(0));
+            Frame(Rc::new(Moment { branch, session: Rc::clone(&lane.session), ..moment }))
+        };
+        (0..).zip(self.lanes.shown().iter()).map(frame).collect()
+    }
+
+    pub fn is_broken(&self) -> bool {
+        self.lanes.shown().iter().any(|lane| lane.view.broken.is_some())
+    }
+}

@@ -1,0 +1,86 @@
+//! Links as the page writes and reads them: a run, its stops, its speed, and words about what was shown.
+
+use crate::player::Player;
+use crate::race::Choice;
+use crate::speed::Speed;
+use crate::views::Embed;
+use std::collections::BTreeMap;
+use switchyard::link::{self, Link};
+use switchyard::session::Departure;
+
+/// The longest fragment that the address bar is given; longer ones are not for people to pass on.
+pub const LONGEST: usize = 32_000;
+
+/// The word of a link about the speed, what the words about stops begin with, and the most words.
+const SPEED: &str = "speed";
+const STOP: &str = "stop";
+const WORDS_MAX: usize = 16;
+/// The longest sentence that fits into a word, in bytes.
+pub const STOP_MAX: usize = 64;
+
+/// The words of a link that runs on at this speed until the sentence is true.
+#[must_use]
+pub fn until(sentence: &str, speed: Speed) -> BTreeMap<String, String> {
+    [(format!("{STOP}0"), sentence.to_owned()), (SPEED.to_owned(), speed.label())].into()
+}
+
+/// The fragment of a link, with the player's stops and speed.
+#[must_use]
+pub fn encode(mut link: Link, player: &Player) -> String {
+    // A sentence that is too long for a link's words stays with its reader.
+    let stops = player.stops().filter(|text| text.len() <= STOP_MAX).enumerate();
+    link.view.extend(stops.map(|(place, text)| (format!("{STOP}{place}"), text.to_owned())));
+    // Where there are as many words as a link may have, the speed is what it can do without.
+    let speed = player.own_speed().filter(|_| link.view.len() < WORDS_MAX);
+    link.view.extend(speed.map(|speed| (SPEED.to_owned(), speed.label())));
+    link.encode()
+}
+
+/// A link that was opened.
+pub struct Followed {
+    /// The run, paused at its moment.
+    pub player: Player,
+    /// Where it did not come out as it was shared, and the engine that shared it.
+    pub departed: Option<(Departure, String)>,
+    /// What was shown of it.
+    pub shown: Shown,
+}
+
+/// The view of a run that a link or the address of a figure asks for.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Shown {
+    /// The link's words about panel, selection and mode.
+    pub words: BTreeMap<String, String>,
+    /// The lanes of its race.
+    pub lanes: Option<Vec<Choice>>,
+    /// The parts of a figure; `None` on the playground.
+    pub embed: Option<Embed>,
+}
+
+/// Opens the run that a fragment describes, with its race, its stops and its speed.
+///
+/// # Errors
+/// Why the link cannot be opened, in words.
+pub fn read(fragment: &str) -> Result<Followed, String> {
+    let mut link = link::decode(fragment).map_err(|error| error.to_string())?;
+    let words = std::mem::take(&mut link.view);
+    let (lanes, mut sets) = (std::mem::take(&mut link.lanes), std::mem::take(&mut link.lane_sets).into_iter());
+    let engine = switchyard::hint::short(&link.engine);
+    let (session, departure) = link.open().map_err(|problem| problem.to_string())?;
+    let mut player = Player::with(session);
+    player.set_playing(false);
+    let choice = |policies| Choice::new(policies, sets.next().unwrap_or_default());
+    let lanes: Option<Vec<_>> = (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
+    if let Some(lanes) = &lanes {
+        player.race(lanes).map_err(|refused| refused.to_string())?;
+    }
+    for sentence in words.iter().filter(|(key, _)| key.starts_with(STOP)).map(|(_, sentence)| sentence) {
+        // One that this version does not understand stops nothing.
+        let _ = player.stop_when(sentence);
+    }
+    if let Some(speed) = words.get(SPEED).and_then(|word| Speed::named(word)) {
+        player.set_speed(speed);
+    }
+    let departed = departure.map(|departure| (departure, engine));
+    Ok(Followed { player, departed, shown: Shown { words, lanes, embed: None } })
+}

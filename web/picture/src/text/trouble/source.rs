@@ -1,0 +1,162 @@
+//! Finds the messages in the source of the core, and of the page where it reads what others wrote, that have no Chinese.
+
+use super::{PLACES, file, parts, run};
+use crate::text::protocol::PHRASES;
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+/// Files and folders of the core whose texts are for the command line, the laboratory, tables, or the library alone.
+const ELSEWHERE: [&str; 20] = [
+    "balance",
+    "cli",
+    "cluster/sentence.rs",
+    "consensus/effect.rs",
+    "expect.rs",
+    "export",
+    "kube/funnel.rs",
+    "lab",
+    "kube/hpa",
+    "kube/scheduler.rs",
+    "main.rs",
+    "optimize",
+    "place",
+    "policy/growth.rs",
+    "predicate/happening.rs",
+    "queue",
+    "race/figure.rs",
+    "race/table.rs",
+    "scenario/schema.rs",
+    "solve",
+];
+/// What stands around names and messages, and says nothing itself.
+const AROUND: [&str; 7] = [
+    "at: {error}",
+    "character {}: {}",
+    "control network",
+    "equal for {} events",
+    "equal for {} events and not after event {}",
+    "on {}",
+    "{name} (built)",
+];
+/// What is told when the program itself is wrong.
+const PANICS: [&str; 8] =
+    ["expect", "panic!", "assert!", "assert_eq!", "assert_ne!", "debug_assert!", "debug_assert_eq!", "unreachable!"];
+
+/// The texts in quotes outside of comments, tests, panics and citations.
+fn texts(source: &str) -> Vec<String> {
+    let source = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
+    let (mut found, mut open, mut at) = (Vec::new(), Vec::new(), 0);
+    while let Some(letter) = source[at..].chars().next() {
+        let rest = &source[at..];
+        at += match letter {
+            '/' if rest.starts_with("//") => rest.find('\n').unwrap_or(rest.len()),
+            '\'' if rest.starts_with("'\\") => 3 + rest[3..].find('\'').map_or(0, |end| end + 1),
+            '\'' => match rest.char_indices().nth(2) {
+                Some((end, '\'')) => end + 1,
+                _ => 1,
+            },
+            '"' => {
+                let (text, length) = quoted(rest);
+                if !open.contains(&true) && !source[..at].ends_with("source: ") {
+                    found.push(text);
+                }
+                length
+            }
+            '(' => {
+                open.push(PANICS.iter().any(|name| source[..at].ends_with(name)));
+                1
+            }
+            ')' => {
+                open.pop();
+                1
+            }
+            _ => letter.len_utf8(),
+        };
+    }
+    found
+}
+
+/// The text that begins here with its quotation mark, and how long it is in the source.
+fn quoted(source: &str) -> (String, usize) {
+    let (mut text, mut letters) = (String::new(), source.char_indices().skip(1).peekable());
+    while let Some((place, letter)) = letters.next() {
+        match letter {
+            '"' => return (text, place + 1),
+            '\\' => match letters.next().map(|(_, escaped)| escaped) {
+                Some('n') => text.push('\n'),
+                Some('\n') => while letters.next_if(|(_, letter)| letter.is_whitespace()).is_some() {},
+                Some(escaped) => text.push(escaped),
+                None => {}
+            },
+            _ => text.push(letter),
+        }
+    }
+    (text, source.len())
+}
+
+/// Messages begin small and have no full stop; what helps in tables has both, and keys are one word.
+fn is_message(text: &str) -> bool {
+    let own = shape(text).replace("{:?}", "").replace("{}", "");
+    let words = own.as_bytes().windows(2).any(|two| two.iter().all(u8::is_ascii_lowercase));
+    words && text.trim().contains(' ') && !text.starts_with(char::is_uppercase) && !text.ends_with('.')
+}
+
+/// The same for templates that fit the same messages.
+fn shape(template: &str) -> String {
+    let (holes, end) = parts(template);
+    let holes = holes.into_iter().map(|(text, name)| text + if name.ends_with(":?") { "{:?}" } else { "{}" });
+    holes.collect::<String>() + &end
+}
+
+fn files(folder: &Path, found: &mut Vec<PathBuf>) {
+    for entry in fs::read_dir(folder).expect("the core lies beside the page") {
+        let path = entry.expect("a listed file").path();
+        match path.is_dir() {
+            true => files(&path, found),
+            false => found.push(path),
+        }
+    }
+}
+
+#[test]
+fn every_message_of_the_core_speaks_chinese() {
+    let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/src");
+    let known: BTreeSet<_> =
+        [PLACES, run::LINES, file::LINES, PHRASES].into_iter().flatten().map(|(english, _)| shape(english)).collect();
+    let mut all = Vec::new();
+    files(&core, &mut all);
+    all.extend(
+        ["src/embed.rs", "../src/state/saved/file.rs"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).join(name)),
+    );
+    let (mut missing, mut seen) = (BTreeSet::new(), 0);
+    for path in all {
+        let name = path.strip_prefix(&core).unwrap_or(&path).to_string_lossy().replace('\\', "/");
+        // The profiles of protocols and the causes of undone work have tables and tests of their own.
+        if name.ends_with("tests.rs")
+            || name == "progress.rs"
+            || (name.starts_with("consensus/") && name.ends_with("/profile.rs"))
+            || ELSEWHERE.iter().any(|other| name.starts_with(other))
+        {
+            continue;
+        }
+        for text in texts(&fs::read_to_string(&path).expect("source in UTF-8")) {
+            if is_message(&text) && !text.starts_with(" (did you mean") && !AROUND.contains(&text.as_str()) {
+                seen += 1;
+                if !known.contains(&shape(&text)) {
+                    missing.insert(format!("    {text:?}, \"\"; // {name}"));
+                }
+            }
+        }
+    }
+    assert!(seen > 400, "{seen} messages");
+    let missing: Vec<_> = missing.into_iter().collect();
+    assert!(missing.is_empty(), "lines for run.rs or file.rs that want Chinese:\n{}", missing.join("\n"));
+}
+
+#[test]
+fn texts_are_found_where_they_are_shown() {
+    let source =
+        "// \"no\"\nlet a = '\"'; f(\"one {b:?} \\\"two\\\" \\\n    three\").expect(\"not this\"); g::<'a>(\"four\")";
+    assert_eq!(texts(source), ["one {b:?} \"two\" three", "four"]);
+}

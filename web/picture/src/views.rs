@@ -1,0 +1,64 @@
+//! The parts that an embedded figure shows, and the height that they need.
+
+use crate::panel::Tab;
+use crate::still::Kind;
+
+/// What a figure shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Embed {
+    /// Whether the stage is there.
+    pub stage: bool,
+    /// The panel below it.
+    pub panel: Option<Tab>,
+    /// Whether there is a transport.
+    pub controls: bool,
+}
+
+impl Embed {
+    /// How the `data-embed` attribute spells what is there.
+    #[must_use]
+    pub fn parts(self) -> String {
+        let parts = [("stage", self.stage), ("panel", self.panel.is_some()), ("controls", self.controls)];
+        parts.iter().filter(|(_, there)| *there).map(|(part, _)| *part).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The still figure of what is there.
+    #[must_use]
+    pub fn kind(self) -> Kind {
+        match (self.stage, self.panel) {
+            (false, Some(Tab::Lanes)) => Kind::Lanes,
+            (false, Some(Tab::Gantt)) => Kind::Gantt,
+            (false, Some(Tab::Log)) => Kind::Log,
+            (false, Some(Tab::Metrics | Tab::Resilience)) => Kind::Charts,
+            _ => Kind::Stage,
+        }
+    }
+
+    /// What shows the same as a still figure.
+    #[must_use]
+    pub fn of(kind: Kind) -> Self {
+        let alone = |panel: Tab| Self { stage: false, panel: Some(panel), controls: true };
+        let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && alone(*panel).kind() == kind);
+        panel.map_or(Self { stage: true, panel: None, controls: true }, alone)
+    }
+
+    /// How high it wants to be where it is so wide, in CSS pixels.
+    #[must_use]
+    pub fn height(self, width: f64) -> u32 {
+        let stage = match width {
+            _ if !self.stage => 0,
+            ..640.0 => 600,
+            ..1024.0 => 540,
+            _ => 440,
+        };
+        let panel = if self.panel.is_some() { 264 } else { 0 };
+        // One line, two, or three.
+        let controls = match width {
+            _ if !self.controls => 0,
+            ..480.0 => 142,
+            ..640.0 => 108,
+            _ => 76,
+        };
+        stage + panel + controls + 44
+    }
+}

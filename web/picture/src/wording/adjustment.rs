@@ -1,0 +1,64 @@
+//! Events about autoscalers and data as sentences, and their marks on the timeline.
+
+use super::filled;
+use crate::frame::Frame;
+use crate::text::{Lang, Text};
+use switchyard::trace::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
+
+/// `here` is the name of the event's site.
+#[inline(never)]
+pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjustment) -> String {
+    let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
+    let name = |node| frame.node_name(node);
+    let pool_name = |pool: u8| {
+        frame.session().scenario().pools().get(usize::from(pool)).map(|pool| pool.name.clone()).unwrap_or_default()
+    };
+    match adjustment {
+        Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit } => {
+            let reason = match basis {
+                ScaleBasis::Metric => fill(Text::ByMetric, &[&load, &recommended]),
+                ScaleBasis::Forecast => fill(Text::ByForecast, &[&recommended]),
+                ScaleBasis::Schedule => fill(Text::BySchedule, &[&recommended]),
+            };
+            let held = match limit {
+                Some(ScaleLimit::Window) => lang.say(Text::HeldByWindow),
+                Some(ScaleLimit::Policy) => lang.say(Text::HeldByPolicy),
+                Some(ScaleLimit::Bounds) => lang.say(Text::HeldByBounds),
+                None => "",
+            };
+            match from == to {
+                true => fill(Text::EvReplicasHeld, &[&frame.service_name(service), &to, &reason, &held]),
+                false => fill(Text::EvReplicasChanged, &[&frame.service_name(service), &from, &to, &reason, &held]),
+            }
+        }
+        Adjustment::NodesOrdered { pool, nodes, pending } => fill(
+            if pending == 0 { Text::EvNodesMinimum } else { Text::EvNodesOrdered },
+            &[&nodes, &pool_name(pool), &pending],
+        ),
+        Adjustment::ReplacementOrdered { pool, replaces } => {
+            fill(Text::EvReplacementOrdered, &[&replaces, &pool_name(pool)])
+        }
+        Adjustment::NodeRetiring { node, reason } => {
+            let text = match reason {
+                Retirement::Unneeded => Text::EvNodeUnneeded,
+                Retirement::Replaced => Text::EvNodeReplaced,
+                Retirement::SpotNotice => Text::EvSpotNotice,
+            };
+            fill(text, &[&name(node)])
+        }
+        Adjustment::NodeKept { node } => fill(Text::EvNodeKept, &[&name(node)]),
+        Adjustment::RebalancePlanned { nodes, copies } => fill(Text::EvRebalance, &[&nodes, &copies]),
+        Adjustment::ShardCopying { shard, from, to } => fill(Text::EvShardCopying, &[&shard, &name(from), &name(to)]),
+        Adjustment::ShardCopyAborted { shard, from, to } => {
+            fill(Text::EvShardAborted, &[&shard, &name(from), &name(to)])
+        }
+        Adjustment::ShardMoved { shard, from: Some(from), to } => {
+            fill(Text::EvShardMoved, &[&shard, &name(from), &name(to)])
+        }
+        Adjustment::ShardMoved { shard, from: None, to } => fill(Text::EvShardRestored, &[&shard, &name(to)]),
+        Adjustment::ShardsLost { node, shards } => fill(Text::EvShardsLost, &[&name(node), &shards]),
+        Adjustment::ReadMisdirected { task, shard } => {
+            fill(Text::EvMisdirected, &[&frame.task_name(task), &shard, &here])
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! The names of a placement's filters, score plugins and reasons.
+
+use crate::numbers::short;
+use crate::text::{Lang, Text};
+use switchyard::kube::{Filter, Plugin, Reason};
+
+/// What a plugin is called.
+#[must_use]
+pub fn plugin_text(plugin: Plugin) -> Text {
+    match plugin {
+        Plugin::TaintToleration => Text::FilterTaints,
+        Plugin::NodeAffinity => Text::FilterLabels,
+        Plugin::NodeResourcesFit => Text::FilterRoom,
+        Plugin::NodeResourcesBalancedAllocation => Text::PluginBalance,
+        Plugin::PodTopologySpread => Text::FilterSpread,
+        Plugin::InterPodAffinity => Text::FilterNeighbours,
+        Plugin::ImageLocality => Text::PluginImage,
+    }
+}
+
+/// What a filter is called.
+#[must_use]
+pub fn filter_text(filter: Filter) -> Text {
+    match filter {
+        Filter::NodeUnschedulable => Text::FilterUnschedulable,
+        Filter::NodeName => Text::FilterName,
+        Filter::TaintToleration => Text::FilterTaints,
+        Filter::NodeAffinity => Text::FilterLabels,
+        Filter::NodeResourcesFit => Text::FilterRoom,
+        Filter::PodTopologySpread => Text::FilterSpread,
+        Filter::InterPodAffinity => Text::FilterNeighbours,
+    }
+}
+
+/// What was compared, in words.
+#[must_use]
+pub fn reason_text(lang: Lang, reason: &Reason) -> String {
+    let amount = |thousandths: i64| short(thousandths as f64 / 1_000.0, 3);
+    match reason {
+        Reason::Unschedulable => lang.say(Text::ReasonUnschedulable).to_owned(),
+        Reason::OtherNode { wanted } => lang.fill(Text::ReasonOtherNode, &[wanted]),
+        Reason::Untolerated { key, value, effect } => {
+            let taint = if value.is_empty() { key.clone() } else { format!("{key}={value}") };
+            lang.fill(Text::ReasonUntolerated, &[&format!("{taint}:{effect:?}")])
+        }
+        Reason::OtherLabel { key, wanted, found: None } => lang.fill(Text::ReasonNoLabel, &[key, wanted]),
+        Reason::OtherLabel { key, wanted, found: Some(found) } => {
+            lang.fill(Text::ReasonOtherLabel, &[key, found, wanted])
+        }
+        Reason::NoTermMet => lang.say(Text::ReasonNoTerm).to_owned(),
+        Reason::TooManyPods { pods, max } => lang.fill(Text::ReasonPods, &[&pods.to_string(), &max.to_string()]),
+        Reason::Insufficient { resource, asked, free, allocatable } => {
+            lang.fill(Text::ReasonRoom, &[resource, &amount(*asked), &amount(*free), &amount(*allocatable)])
+        }
+        Reason::NoTopology { key } => lang.fill(Text::ReasonNoTopology, &[key]),
+        Reason::Skew { domain, count, own, least, max_skew, .. } => {
+            let numbers = [count + own, *least, i64::from(*max_skew)].map(|number| number.to_string());
+            lang.fill(Text::ReasonSkew, &[domain, &numbers[0], &numbers[1], &numbers[2]])
+        }
+        Reason::NotMet { key, domain } => lang.fill(Text::ReasonNotMet, &[key, domain]),
+        Reason::Refused { key, domain } => lang.fill(Text::ReasonRefused, &[key, domain]),
+        Reason::RefusedByOthers { key, domain } => lang.fill(Text::ReasonRefusedByOthers, &[key, domain]),
+    }
+}

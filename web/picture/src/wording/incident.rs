@@ -1,0 +1,153 @@
+//! Events about resilience as sentences, with the rule behind each and its mark on the timeline.
+
+use super::{adjustment, filled, job, site};
+use crate::frame::Frame;
+use crate::numbers::{length, short};
+use crate::text::{Lang, Text, policy_name};
+use switchyard::admit::Admit;
+use switchyard::failure::Failure;
+use switchyard::guard::{Circuit, Guard};
+use switchyard::heal::{Heal, Remedy};
+use switchyard::policy::Family;
+use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
+
+/// What happened at a site.
+#[inline(never)]
+#[must_use]
+pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> String {
+    let (here, why) = (site(frame, lang, at), |reason| lang.say(failure_texts(reason)[1]));
+    let alarm_name = |place: u16| {
+        frame.session().scenario().alarms.get(usize::from(place)).map(|alarm| alarm.name.clone()).unwrap_or_default()
+    };
+    let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
+    match incident {
+        Incident::RequestStarted { request, .. } => fill(Text::EvRequest, &[&request, &here]),
+        Incident::RequestHeld { request, .. } => fill(Text::EvRequestHeld, &[&request]),
+        Incident::RequestRetried { request, attempt, hedged } => {
+            fill(if hedged { Text::EvHedged } else { Text::EvRetried }, &[&request, &attempt])
+        }
+        Incident::AttemptFailed { request, reason, .. } => fill(Text::EvAttemptFailed, &[&request, &why(reason)]),
+        Incident::RequestAnswered { request, latency, .. } => fill(Text::EvAnswered, &[&request, &length(latency)]),
+        Incident::RequestFailed { request, reason, .. } => fill(Text::EvRequestFailed, &[&request, &why(reason)]),
+        Incident::WorkWasted { task, work } => fill(Text::EvWasted, &[&frame.task_name(task), &length(work)]),
+        Incident::TaskDropped { task, reason, queue, .. } => {
+            fill(Text::EvTaskDropped, &[&frame.task_name(task), &queue, &why(reason)])
+        }
+        Incident::CircuitChanged { state, .. } => fill(Text::EvCircuit, &[&here, &lang.say(circuit_text(state))]),
+        Incident::NodeSuspected { node } => fill(Text::EvSuspected, &[&here, &frame.node_name(node)]),
+        Incident::SuspicionRefuted { incarnation } => fill(Text::EvRefuted, &[&here, &incarnation]),
+        Incident::FailurePredicted { after, .. } => fill(Text::EvPredicted, &[&here, &length(after)]),
+        Incident::Healed { remedy, .. } => remedy_sentence(frame, lang, remedy),
+        Incident::AlarmFired { alarm, value } => {
+            fill(Text::EvAlarm, &[&alarm_name(alarm), &short(f64::from(value) / 1e3, 3)])
+        }
+        Incident::AlarmResolved { alarm } => fill(Text::EvAlarmOver, &[&alarm_name(alarm)]),
+        Incident::CommonFailure { units } => fill(Text::EvCommonFailure, &[&units]),
+        Incident::TookOver { lost, .. } => {
+            fill(if lost.is_zero() { Text::EvTookOver } else { Text::EvTookOverLost }, &[&here, &length(lost)])
+        }
+        Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
+        Incident::OutageEnded { length: span } => fill(Text::EvOutageOver, &[&length(span)]),
+        Incident::Reconfigured { part } => fill(Text::EvReconfigured, &[&lang.say(part_text(part))]),
+        Incident::Batch(what) => job::sentence(frame, lang, &here, what),
+        Incident::Elastic(what) => adjustment::sentence(frame, lang, &here, what),
+    }
+}
+
+fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
+    let about = |text, node, detail: &dyn ToString| filled(lang, text, &[&frame.node_name(node), detail]);
+    match remedy {
+        Remedy::Restart { node, after } => about(Text::EvHealRestart, node, &length(after)),
+        Remedy::Replace { node } => about(Text::EvHealReplace, node, &""),
+        Remedy::Migrate { node, tasks } => about(Text::EvHealMigrate, node, &tasks),
+        Remedy::Eject { node, length: span } => about(Text::EvHealEject, node, &length(span)),
+        Remedy::Return { node } | Remedy::Uncordon { node } => about(Text::EvHealReturn, node, &""),
+        Remedy::Drain { node } => about(Text::EvHealDrain, node, &""),
+        Remedy::Withheld { node } => about(Text::EvHealWithheld, node, &""),
+        Remedy::Quarantine { task, times } => filled(lang, Text::EvHealQuarantine, &[&frame.task_name(task), &times]),
+        Remedy::Trial { percent } => filled(lang, Text::EvHealTrial, &[&percent]),
+        Remedy::Promote { canary, baseline } => lang.fill(Text::EvHealPromote, &[&length(canary), &length(baseline)]),
+        Remedy::RollBack { canary, baseline } => lang.fill(Text::EvHealRollBack, &[&length(canary), &length(baseline)]),
+    }
+}
+
+/// The name and the source of the policy that decided it, if one did.
+#[must_use]
+pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
+    fn of<F: Family>(lang: Lang, place: u8) -> Option<[&'static str; 2]> {
+        F::TABLE.get(usize::from(place)).map(|entry| [policy_name::<F>(lang, entry), entry.source])
+    }
+    match incident {
+        Incident::RequestHeld { guard, .. } | Incident::RequestFailed { guard: Some(guard), .. } => {
+            of::<Guard>(lang, guard)
+        }
+        Incident::TaskDropped { admit, .. } => of::<Admit>(lang, admit?),
+        Incident::Healed { heal, .. } => of::<Heal>(lang, heal),
+        _ => None,
+    }
+}
+
+/// A reason in a word or two, and in full.
+#[must_use]
+pub fn failure_texts(reason: Failure) -> [Text; 2] {
+    match reason {
+        Failure::BreakerOpen => [Text::FailBreakerOpen, Text::WhyBreakerOpen],
+        Failure::BudgetSpent => [Text::FailBudgetSpent, Text::WhyBudgetSpent],
+        Failure::ConcurrencyLimit => [Text::FailConcurrencyLimit, Text::WhyConcurrencyLimit],
+        Failure::Unreachable => [Text::FailUnreachable, Text::WhyUnreachable],
+        Failure::Ejected => [Text::FailEjected, Text::WhyEjected],
+        Failure::Timeout => [Text::FailTimeout, Text::WhyTimeout],
+        Failure::Shed => [Text::FailShed, Text::WhyShed],
+        Failure::RateLimited => [Text::FailRateLimited, Text::WhyRateLimited],
+        Failure::Deadline => [Text::FailDeadline, Text::WhyDeadline],
+        Failure::Error => [Text::FailError, Text::WhyError],
+        Failure::Downstream => [Text::FailDownstream, Text::WhyDownstream],
+        Failure::Quarantined => [Text::FailQuarantined, Text::WhyQuarantined],
+        Failure::Cancelled => [Text::FailCancelled, Text::WhyCancelled],
+    }
+}
+
+/// The state of a breaker.
+#[must_use]
+pub fn circuit_text(state: Circuit) -> Text {
+    match state {
+        Circuit::Closed => Text::CircuitClosed,
+        Circuit::HalfOpen => Text::CircuitHalfOpen,
+        Circuit::Open => Text::CircuitOpen,
+    }
+}
+
+pub(super) fn message_text(message: ResilienceMessage) -> Text {
+    match message {
+        ResilienceMessage::Cancel => Text::MsgCancel,
+        ResilienceMessage::Probe => Text::MsgProbe,
+        ResilienceMessage::ProbeRequest => Text::MsgProbeRequest,
+        ResilienceMessage::ProbeAck => Text::MsgProbeAck,
+        ResilienceMessage::Gossip => Text::MsgGossip,
+    }
+}
+
+fn part_text(part: Part) -> Text {
+    match part {
+        Part::Client => Text::OneClient,
+        Part::Retry => Text::RetryFamily,
+        Part::Guard => Text::GuardFamily,
+        Part::Admit => Text::AdmitFamily,
+        Part::Errors => Text::ErrorRate,
+        Part::Detect => Text::DetectFamily,
+        Part::Heal => Text::Healing,
+        Part::Standby => Text::StandbyFamily,
+    }
+}
+
+/// What the caption says of a run with clients or spares while there is no news.
+#[inline(never)]
+#[must_use]
+pub fn clients_story(frame: &Frame, lang: Lang) -> Option<String> {
+    let Some(figures) = frame.view.metrics.clients() else {
+        let up = frame.view.metrics.availability()?.up;
+        return Some(lang.say(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());
+    };
+    let text = if figures.abandoned.is_empty() { Text::ClientsStory } else { Text::ClientsStoryWasted };
+    Some(lang.say(text).to_owned())
+}

@@ -1,0 +1,47 @@
+//! Events about batch jobs as sentences, and their marks on the timeline.
+
+use super::filled;
+use crate::frame::Frame;
+use crate::numbers::length;
+use crate::text::{Lang, Text, class_name};
+use switchyard::trace::JobEvent;
+
+/// `here` is the name of the event's site.
+#[inline(never)]
+pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: JobEvent) -> String {
+    let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
+    let session = frame.session();
+    let (scenario, task_name) = (session.scenario(), |task| frame.task_name(task));
+    let spec = |job: u16| scenario.batch.as_ref()?.jobs.get(usize::from(job));
+    let name = |job| spec(job).map_or("", |job| class_name(lang, &scenario.title, &job.name));
+    match event {
+        JobEvent::StageBegan { job, stage: 0, tasks } => fill(Text::EvJobArrived, &[&name(job), &tasks]),
+        JobEvent::StageBegan { job, stage, tasks } => {
+            let class = spec(job).and_then(|job| job.stages.get(usize::from(stage))?.name.as_deref());
+            let stage =
+                class.map_or((stage + 1).to_string(), |class| class_name(lang, &scenario.title, class).to_owned());
+            fill(Text::EvStageBegan, &[&name(job), &stage, &tasks])
+        }
+        JobEvent::GangAdmitted { job, members } => fill(Text::EvGangAdmitted, &[&name(job), &members]),
+        JobEvent::GangHolding { job, held, needed } => fill(Text::EvGangHolding, &[&name(job), &held, &needed]),
+        JobEvent::GangStopped { job, members } => fill(Text::EvGangStopped, &[&name(job), &members]),
+        JobEvent::ShareReclaimed { job, tasks } => fill(Text::EvShareReclaimed, &[&name(job), &tasks]),
+        JobEvent::WorkLost { task, lost, kept } if kept.is_zero() => {
+            fill(Text::EvWorkLost, &[&task_name(task), &length(lost)])
+        }
+        JobEvent::WorkLost { task, lost, kept } => {
+            fill(Text::EvWorkKept, &[&task_name(task), &length(lost), &length(kept)])
+        }
+        JobEvent::InputFetching { task, shuffle, time } => {
+            fill(if shuffle { Text::EvShuffle } else { Text::EvBlockFetch }, &[&task_name(task), &here, &length(time)])
+        }
+        JobEvent::CopyLaunched { task, progress } => fill(Text::EvCopyLaunched, &[&task_name(task), &progress]),
+        JobEvent::TaskCancelled { task, winner: Some(winner) } => {
+            fill(Text::EvOvertaken, &[&task_name(task), &task_name(winner)])
+        }
+        JobEvent::TaskCancelled { task, winner: None } => fill(Text::EvTaskOfFailedJob, &[&task_name(task)]),
+        JobEvent::JobEnded { job, turnaround, failed } => {
+            fill(if failed { Text::EvBatchJobFailed } else { Text::EvBatchJobDone }, &[&name(job), &length(turnaround)])
+        }
+    }
+}

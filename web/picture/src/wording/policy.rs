@@ -1,0 +1,30 @@
+//! The name of the policy that an input sets.
+
+use crate::text::{Lang, Text, policy_name};
+use switchyard::policy::{Family, Policy};
+use switchyard::scenario::Input;
+
+/// What the policy is called that an input sets.
+#[must_use]
+pub fn name_of(lang: Lang, input: &Input) -> String {
+    fn names<F: Family>(lang: Lang, policies: &[Policy<F>]) -> Vec<String> {
+        policies.iter().map(|policy| policy_name::<F>(lang, policy.entry()).to_owned()).collect()
+    }
+    let names = match input.clone() {
+        Input::SetQueue(policy) => names(lang, &[policy]),
+        Input::SetBalance(policy) => names(lang, &[policy]),
+        Input::SetPlace(policy) => names(lang, &[policy]),
+        Input::SetPredict(policy) => names(lang, &[policy]),
+        Input::SetRetry(policy) => names(lang, &[policy]),
+        Input::SetDetect(policy) => names(lang, &[policy]),
+        Input::SetStandby(policy) => names(lang, &[policy]),
+        Input::SetGuard(stack) => names(lang, &stack.0),
+        Input::SetAdmit(stack) => names(lang, &stack.0),
+        Input::SetHeal(stack) => names(lang, &stack.0),
+        Input::SetClient(client) => {
+            vec![lang.say(if client.propagate { Text::Propagate } else { Text::NotPropagated }).to_owned()]
+        }
+        _ => Vec::new(),
+    };
+    if names.is_empty() { lang.say(Text::NoPolicy).to_owned() } else { lang.list(&names) }
+}

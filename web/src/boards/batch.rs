@@ -1,0 +1,130 @@
+//! How far batch jobs are, and what their queues hold: under the stage, and at the top of the figures.
+
+use super::resilience;
+use crate::state::Scene;
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard::view::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
+use switchyard_picture::numbers::{decimal, percent, seconds};
+use switchyard_picture::text::{self, Text};
+use yew::{Html, html};
+
+/// Its styles come with its code, so a first view fetches neither.
+const SHEET: &str = include_str!("../../../static/batch.css");
+
+/// The most jobs that are listed. Where there are more, those that are under way.
+const JOBS: usize = 12;
+
+/// Under the stage while the panels are closed, unless another board stands there.
+#[inline(never)]
+pub(crate) fn board(scene: &Scene) -> Html {
+    let metrics = &scene.frame.view.metrics;
+    html! {
+        if !scene.ui.closer() && scene.ui.embed.is_none() && metrics.resilience.is_none() && metrics.elastic.is_none() {
+            { resilience::styles() }
+            <div class="board" role="group" aria-label={scene.say(Text::GroupBatch)} tabindex="0">{ section(scene) }</div>
+        }
+    }
+}
+
+/// The jobs, the queues and the figures; nothing in a run without jobs.
+#[inline(never)]
+pub(crate) fn section(scene: &Scene) -> Html {
+    let Some(view) = scene.frame.view.metrics.batch.as_deref() else { return html! {} };
+    let is_listed = |job: &&BatchJobView| {
+        view.jobs.len() <= JOBS || matches!(job.status, BatchStatus::Waiting | BatchStatus::Running)
+    };
+    let big = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ scene.say(label) }</dt><dd data-testid={id}>{ value }</dd></div> };
+    html! {
+        <div class="batch" data-testid="batch">
+            <Stylesheet text={SHEET} />
+            <ul class="batch-jobs">{ for view.jobs.iter().filter(is_listed).take(JOBS).map(|it| job(scene, it)) }</ul>
+            if !view.queues.is_empty() {
+                <ul class="batch-queues">{ for view.queues.iter().map(|it| queue(scene, it)) }</ul>
+            }
+            <dl class="bigs">{ for figures(scene, view).into_iter().map(big) }</dl>
+        </div>
+    }
+}
+
+fn figures(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, String)> {
+    let of = |part: u32, whole: usize| format!("{part} / {whole}");
+    let mut figures = vec![("batch-done", Text::BatchDone, of(view.done, view.jobs.len()))];
+    if !view.queues.is_empty() {
+        figures.push(("batch-preempted", Text::BatchPreempted, view.preempted.to_string()));
+    }
+    let session = scene.frame.session();
+    let Some(spec) = &session.scenario().batch else { return figures };
+    if spec.speculate {
+        figures.push(("batch-copies", Text::BatchCopies, of(view.copies_won, view.copies as usize)));
+    }
+    if spec.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some()) {
+        let local = view.locality.map_or("–".to_owned(), |share| format!("{} %", percent(share)));
+        figures.push(("batch-local", Text::BatchLocal, local));
+    }
+    figures.push(("batch-wasted", Text::BatchWasted, seconds(view.wasted)));
+    figures
+}
+
+fn job(scene: &Scene, job: &BatchJobView) -> Html {
+    let status = match job.status {
+        BatchStatus::Expected => scene.say(Text::JobExpected).to_owned(),
+        BatchStatus::Waiting if job.held > 0 => scene.fill(Text::JobHolds, &[&job.held.to_string()]),
+        BatchStatus::Waiting => scene.say(Text::JobWaits).to_owned(),
+        BatchStatus::Running => scene.say(Text::JobRuns).to_owned(),
+        BatchStatus::Done => scene.fill(Text::JobDone, &[&seconds(job.turnaround.unwrap_or(0.0))]),
+        BatchStatus::Failed => scene.say(Text::JobFailed).to_owned(),
+    };
+    let open = job.stages.iter().position(|stage| stage.done < stage.tasks);
+    let stages = job.stages.iter().enumerate();
+    html! {
+        <li data-testid="batch-job">
+            <b>{ name(scene, &job.name) }</b>
+            <div class="batch-stages">
+                { for stages.map(|(place, it)| stage(scene, it, job.stages.len() > 1, if Some(place) == open { job.held } else { 0 })) }
+            </div>
+            <span>{ status }</span>
+        </li>
+    }
+}
+
+/// Built-in scenarios have their names in both languages.
+fn name(scene: &Scene, name: &str) -> String {
+    text::class_name(scene.ui.lang, &scene.frame.session().scenario().title, name).to_owned()
+}
+
+fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
+    let BatchStageView { class, tasks, done, running, fetching, copies } = *stage;
+    let part = |kind: &'static str, count: u32| {
+        html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
+    };
+    let mut told = vec![scene.fill(Text::StageDone, &[&done.to_string(), &tasks.to_string()])];
+    for (text, count) in [(Text::StageRunning, running), (Text::StageFetching, fetching), (Text::StageCopies, copies)] {
+        told.extend((count > 0).then(|| scene.fill(text, &[&count.to_string()])));
+    }
+    html! {
+        <div class={format!("c-{}", class.0 % 8)} data-testid="batch-stage">
+            <div class="batch-bar" aria-hidden="true">
+                { part("done", done) }{ part("running", running) }{ part("fetching", fetching) }{ part("held", held) }
+            </div>
+            <small>
+                if is_named { <b>{ name(scene, &scene.frame.view.classes[class.index()].name) }</b>{ " " } }
+                { told.join(" · ") }
+            </small>
+        </div>
+    }
+}
+
+fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
+    let at = |share: f64| decimal(share * 100.0, 2);
+    html! {
+        <li data-testid="batch-queue">
+            <b ~style={format!("padding-left:{}px", queue.depth.min(4) * 12)}>{ name(scene, &queue.name) }</b>
+            <div class="batch-bar" aria-hidden="true">
+                <i class="done" ~style={format!("width:{}%", at(queue.share.min(queue.guaranteed)))}></i>
+                <i class="fetching" ~style={format!("width:{}%", at((queue.share - queue.guaranteed).max(0.0)))}></i>
+                <u ~style={format!("left:{}%", at(queue.guaranteed))}></u>
+            </div>
+            <span>{ scene.fill(Text::QueueShare, &[&percent(queue.share), &percent(queue.guaranteed)]) }</span>
+        </li>
+    }
+}

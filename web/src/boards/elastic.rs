@@ -1,0 +1,93 @@
+//! The size of the cluster, its bill and its data over time: under the stage, and at the top of the figures.
+
+use super::resilience;
+use crate::state::Scene;
+use crate::widgets::plot::plot;
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard::clock::Time;
+use switchyard::view::{ElasticView, Health};
+use switchyard_picture::layout::chart::{Chart, Line, plain};
+use switchyard_picture::numbers::{decimal, percent, seconds};
+use switchyard_picture::text::Text;
+use switchyard_picture::ticks;
+use yew::{Html, html};
+
+/// Its styles come with its code, so a first view fetches neither.
+const SHEET: &str = include_str!("../../../static/elastic.css");
+
+/// Under the stage while the panels are closed, unless the board of resilience stands there.
+#[inline(never)]
+pub(crate) fn board(scene: &Scene) -> Html {
+    html! {
+        if !scene.ui.closer() && scene.ui.embed.is_none() && scene.frame.view.metrics.resilience.is_none() {
+            { resilience::styles() }
+            <div class="board" role="group" aria-label={scene.say(Text::ScalingBoard)} tabindex="0">{ section(scene) }</div>
+        }
+    }
+}
+
+/// The figures and the charts; nothing in a run without autoscalers and data.
+#[inline(never)]
+pub(crate) fn section(scene: &Scene) -> Html {
+    let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
+    let reach = ticks::reach(scene.frame.view.now.max(Time(15_000_000))).min(scene.frame.view.until);
+    let big = |(label, value): (Text, String)| html! { <div><dt>{ scene.say(label) }</dt><dd>{ value }</dd></div> };
+    html! {
+        <div class="elastic" data-testid="elastic">
+            <Stylesheet text={SHEET} />
+            <dl class="bigs">{ for figures(scene, view).into_iter().map(big) }</dl>
+            <div class="charts">{ for charts(view, reach).iter().map(|chart| plot(scene, chart)) }</div>
+        </div>
+    }
+}
+
+fn figures(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
+    let (all, mut figures) = (&scene.frame.view, Vec::new());
+    if let [first, others @ ..] = &view.autoscalers[..] {
+        let replicas: u32 = view.autoscalers.iter().map(|scaler| u32::from(scaler.replicas)).sum();
+        let reversals: u32 = view.autoscalers.iter().map(|scaler| scaler.reversals).sum();
+        figures
+            .extend([(Text::ScalingReplicas, replicas.to_string()), (Text::ScalingReversals, reversals.to_string())]);
+        if others.is_empty() {
+            figures.push((Text::ScalingAdvice, first.cpu.map_or("–".to_owned(), |cpu| decimal(cpu.target, 2))));
+        }
+    }
+    let nodes = all.workers.iter().filter(|worker| worker.health != Health::Removed).count();
+    figures.extend([(Text::ScalingNodes, nodes.to_string()), (Text::ScalingBill, decimal(view.bill.total, 2))]);
+    if !all.classes.is_empty() {
+        figures.push((Text::ScalingP99, all.metrics.p99().map_or("–".to_owned(), seconds)));
+    }
+    if let Some(data) = view.data {
+        figures.push((Text::ScalingMoved, format!("{} %", percent(data.moved_share))));
+        figures.extend([
+            (Text::ScalingLost, data.lost.to_string()),
+            (Text::ScalingFailedReads, data.failed_reads.to_string()),
+        ]);
+    }
+    figures
+}
+
+/// The charts of the parts that the run has.
+fn charts(view: &ElasticView, reach: Time) -> Vec<Chart> {
+    let line =
+        |place: usize, class, name| Line::of(class, name, view.trend.lines[place].iter().copied().map(f64::from));
+    let chart =
+        |title, lines| Chart { title, lines, width: view.trend.width, reach, top: None, told: plain, columns: 240.0 };
+    let mut charts = Vec::new();
+    if !view.autoscalers.is_empty() {
+        let lines = vec![line(0, "waiting", Some(Text::ChartWanted)), line(1, "running", Some(Text::ChartReady))];
+        charts.push(chart(Text::ChartContainers, lines));
+    }
+    for (is_shown, title, place) in [
+        (view.pools.is_some() || view.data.is_some(), Text::ChartNodes, 2),
+        (view.pools.is_some(), Text::ChartBill, 3),
+        (view.data.is_some(), Text::ChartMoved, 4),
+        (view.data.is_some(), Text::ChartCopies, 5),
+    ] {
+        if is_shown {
+            let top = view.trend.lines[place].iter().all(|value| *value == 0.0).then_some(1.0);
+            charts.push(Chart { top, ..chart(title, vec![line(place, "running", None)]) });
+        }
+    }
+    charts
+}

@@ -1,0 +1,134 @@
+//! Causing an outage and curing it. The cures are the lanes of the scenario's race, put in force in the one run.
+
+use super::clients::recent;
+use crate::state::action::doing;
+use crate::state::{Command, Scene};
+use crate::widgets::headline::{self, summary};
+use switchyard::clock::Duration;
+use switchyard::scenario::{Input, Scenario, Spell};
+use switchyard::view::Health;
+use switchyard_picture::numbers::{length, seconds};
+use switchyard_picture::race::Choice;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::policy::name_of;
+use web_sys::HtmlInputElement;
+use yew::{Html, InputEvent, TargetCast, component, html, use_memo, use_state};
+
+/// An input that makes the run like a lane, and the one that takes it back.
+#[derive(PartialEq)]
+struct Cure {
+    apply: Input,
+    undo: Input,
+}
+
+/// The lanes that differ from the scenario in one policy, if the scenario itself is the first lane.
+fn cures(scenario: &Scenario) -> Vec<Cure> {
+    let (own, lanes) = (&scenario.policies, Choice::named(scenario));
+    let cure = |Choice { policies: lane, .. }: &Choice| {
+        let [apply] = lane.inputs().filter(|input| own.is_changed_by(input)).collect::<Vec<_>>().try_into().ok()?;
+        Some(Cure { apply, undo: own.inputs().find(|input| lane.is_changed_by(input))? })
+    };
+    lanes.iter().filter(|_| lanes[0].policies == *own).filter_map(cure).collect()
+}
+
+/// Stalls the last worker that is in service, which in a chain is the innermost.
+fn stall(scene: &Scene, span: Duration) -> Option<(String, Option<Command>)> {
+    let node = scene.frame.view.workers.iter().rfind(|worker| worker.health != Health::Removed)?.name.clone();
+    let label = scene.fill(Text::StallFor, &[&node, &length(span)]);
+    Some((label, doing(&scene.frame, scene.ui.lang, Input::Stall(Spell { node, length: span })).ok()))
+}
+
+/// The slider and the cures.
+#[component]
+pub(super) fn Controls(scene: &Scene) -> Html {
+    let cures = use_memo(scene.frame.run, |_| cures(scene.frame.session().scenario()));
+    let millis = use_state(|| 1_000);
+    let (span, setter) = (Duration::from_millis(*millis), millis.setter());
+    let (Some(view), Some((label, command))) = (&scene.frame.view.metrics.resilience, stall(scene, span)) else {
+        return html! {};
+    };
+    let oninput = move |event: InputEvent| {
+        setter.set(event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(1_000))
+    };
+    let switch = |cure: &Cure| {
+        let on = !view.policies.is_changed_by(&cure.apply);
+        let onclick = scene.on(Command::Act(if on { &cure.undo } else { &cure.apply }.clone()));
+        html! { <button class="plain boxed" data-testid="cure" aria-pressed={on.to_string()} {onclick}>{ name_of(scene.ui.lang, &cure.apply) }</button> }
+    };
+    html! {
+        <div class="levers">
+            <p class="row stall">
+                <input type="range" min="100" max="3000" step="100" value={millis.to_string()} data-testid="stall-length"
+                    aria-label={scene.say(Text::StallLength)} aria-valuetext={length(span)} {oninput} />
+                <button class="plain boxed" data-testid="stall" aria-disabled={command.is_none().to_string()} onclick={command.map(|command| scene.on(command))}>{ label }</button>
+            </p>
+            if !cures.is_empty() { <p class="row"><b>{ scene.say(Text::TryCure) }</b>{ for cures.iter().map(switch) }</p> }
+        </div>
+    }
+}
+
+/// The sentence above the stage of a run about resilience, and the one thing worth doing next.
+#[inline(never)]
+pub fn headline(scene: &Scene) -> Html {
+    html! { <Headline ..scene.clone() /> }
+}
+
+#[component]
+fn Headline(scene: &Scene) -> Html {
+    let cures = use_memo(scene.frame.run, |_| cures(scene.frame.session().scenario()));
+    let (said, offer) = of_outage(scene, &cures).unwrap_or_else(|| (summary(scene), None));
+    let run = (!scene.frame.playing && !scene.frame.at_end())
+        .then(|| (scene.say(Text::LeadRun).to_owned(), Some(Command::Play(true))));
+    headline::line(scene, said, run.or(offer).or_else(|| headline::race(scene)))
+}
+
+type Said = (String, Option<(String, Option<Command>)>);
+
+/// The story of a stall, for scenarios whose clients time out and that have cures.
+fn of_outage(scene: &Scene, cures: &[Cure]) -> Option<Said> {
+    let (frame, view) = (&scene.frame, scene.frame.view.metrics.resilience.as_ref()?);
+    let (clients, last, _) = (view.clients.as_ref()?, cures.last()?, view.policies.client?.timeout?);
+    let offer = doing(frame, scene.ui.lang, last.apply.clone()).ok();
+    let cure =
+        offer.map(|command| (scene.fill(Text::CureWith, &[&name_of(scene.ui.lang, &last.apply)]), Some(command)));
+    let [asked, attempts, served, answered] = recent(&clients.trend);
+    if let Some(worker) = frame.view.workers.iter().find(|worker| worker.health != Health::Up) {
+        return (worker.health == Health::Paused)
+            .then(|| (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND)));
+    }
+    let failing = if clients.outage > 0.0 { clients.calm < 1.0 } else { clients.abandoned.len() as f64 > asked / 4.0 };
+    Some(match () {
+        () if failing && attempts > 1.3 * asked && served > 2.0 * answered => {
+            (scene.say(Text::LeadStorm).to_owned(), cure)
+        }
+        () if failing => (scene.say(Text::LeadFailing).to_owned(), cure),
+        () if clients.outage > 0.0 => {
+            (scene.fill(Text::LeadCured, &[&seconds(clients.outage).replace(' ', "\u{a0}")]), None)
+        }
+        () => (
+            summary(scene),
+            stall(scene, Duration::SECOND).filter(|_| frame.session().scenario().script.is_empty() && !frame.at_end()),
+        ),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_picture::text::Lang;
+
+    #[test]
+    fn each_lane_of_the_storm_is_a_cure_that_can_be_taken_back() {
+        let scenario = switchyard::builtin::scenario("retry-storm").unwrap();
+        let names: Vec<_> = cures(&scenario).iter().map(|cure| name_of(Lang::En, &cure.apply)).collect();
+        assert_eq!(
+            names,
+            ["Full jitter", "Retry budget (Finagle)", "Circuit breaker", "Short queue", "Last in, first out"]
+        );
+        for Cure { apply, undo } in cures(&scenario) {
+            let mut policies = scenario.policies.clone();
+            assert!(policies.set(&apply) && policies != scenario.policies);
+            assert!(policies.set(&undo) && policies == scenario.policies);
+        }
+    }
+}

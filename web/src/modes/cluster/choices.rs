@@ -1,0 +1,143 @@
+//! What the reader has chosen in the view of a cluster, and the question that follows from it.
+
+use crate::background::cluster::Question;
+use switchyard::cluster::{Change, Names, Overview};
+use switchyard_picture::text::Text;
+
+/// How many rows a long list shows at first.
+pub const ROWS: usize = 20;
+/// The most rows that it shows: the command line prints all.
+pub const ROWS_MAX: usize = 1_280;
+
+/// What stands in the field for a pod of the reader's own.
+const MANIFEST: &str = "\
+kind: Pod
+metadata: {name: new}
+spec:
+  containers:
+  - resources:
+      requests: {cpu: 500m, memory: 1Gi}
+";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Tab {
+    Why,
+    WhatIf,
+    Fits,
+    Repack,
+}
+
+/// Each tab with its id and its label.
+pub const TABS: [(Tab, &str, Text); 4] = [
+    (Tab::Why, "cluster-why", Text::ClusterWhy),
+    (Tab::WhatIf, "cluster-what-if", Text::ClusterWhatIf),
+    (Tab::Fits, "cluster-fits", Text::ClusterFits),
+    (Tab::Repack, "cluster-repack", Text::ClusterRepack),
+];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Verb {
+    Drain,
+    Lose,
+    Upgrade,
+    Scale,
+}
+
+/// Each kind of change with its value in the chooser and its label.
+pub const VERBS: [(Verb, &str, Text); 4] = [
+    (Verb::Drain, "drain", Text::ClusterDrain),
+    (Verb::Lose, "lose", Text::ClusterLose),
+    (Verb::Upgrade, "upgrade", Text::ClusterUpgrade),
+    (Verb::Scale, "scale", Text::ClusterScale),
+];
+
+pub struct Choices {
+    pub tab: Tab,
+    /// A pending pod or a workload; empty in a cluster that has neither.
+    pub pod: String,
+    /// The remedy whose node is marked.
+    pub remedy: usize,
+    pub verb: Verb,
+    /// A node, `zone=NAME` or `pool=NAME`.
+    pub nodes: String,
+    pub workload: String,
+    /// `None` for twice as many.
+    pub replicas: Option<u32>,
+    /// The workload of which more are to fit; empty for the pod of the manifest.
+    pub like: String,
+    pub manifest: String,
+    pub names: Names,
+    pub rows: usize,
+}
+
+/// A change of one choice.
+pub enum Choice {
+    Tab(Tab),
+    Pod(String),
+    Remedy(usize),
+    Verb(Verb),
+    Nodes(String),
+    Workload(String),
+    Replicas(Option<u32>),
+    Like(String),
+    Manifest(String),
+    Names(Names),
+    MoreRows,
+}
+
+impl Choices {
+    /// The first pending pod, the node with the most pods, the workload with the most replicas.
+    pub fn first(overview: &Overview) -> Self {
+        let [nodes, workload] = [&overview.nodes, &overview.workloads]
+            .map(|all| all.iter().rev().max_by_key(|it| it.count).map(|it| it.name.clone()).unwrap_or_default());
+        Self {
+            tab: if overview.pending.is_empty() { Tab::WhatIf } else { Tab::Why },
+            pod: overview.pending.first().map_or(&workload, |pending| &pending.pod).clone(),
+            remedy: 0,
+            verb: Verb::Drain,
+            nodes,
+            like: workload.clone(),
+            workload,
+            replicas: None,
+            manifest: MANIFEST.to_owned(),
+            names: Names::Anonymous,
+            rows: ROWS,
+        }
+    }
+
+    pub fn change(&mut self, choice: Choice) {
+        if !matches!(choice, Choice::MoreRows) {
+            (self.rows, self.remedy) = (ROWS, 0);
+        }
+        match choice {
+            Choice::Tab(tab) => self.tab = tab,
+            Choice::Pod(pod) => self.pod = pod,
+            Choice::Remedy(place) => self.remedy = place,
+            Choice::Verb(verb) => self.verb = verb,
+            Choice::Nodes(nodes) => self.nodes = nodes,
+            Choice::Workload(workload) => (self.workload, self.replicas) = (workload, None),
+            Choice::Replicas(replicas) => self.replicas = replicas,
+            Choice::Like(like) => self.like = like,
+            Choice::Manifest(text) => self.manifest = text,
+            Choice::Names(names) => self.names = names,
+            Choice::MoreRows => self.rows = (self.rows * 4).min(ROWS_MAX),
+        }
+    }
+
+    /// What the tab asks; `None` when there is nothing to ask about.
+    pub fn question(&self) -> Option<Question> {
+        Some(match self.tab {
+            Tab::Why if self.pod.is_empty() => return None,
+            Tab::Why => Question::Why(self.pod.clone()),
+            Tab::WhatIf => Question::WhatIf(match self.verb {
+                Verb::Drain => Change::Drain(self.nodes.clone()),
+                Verb::Lose => Change::Lose(self.nodes.clone()),
+                Verb::Upgrade => Change::Upgrade(self.nodes.clone()),
+                Verb::Scale => Change::Scale(self.workload.clone(), self.replicas),
+            }),
+            Tab::Fits if self.like.is_empty() => Question::Fits(self.manifest.clone()),
+            Tab::Fits => Question::FitsLike(self.like.clone()),
+            Tab::Repack => Question::Repack,
+        })
+    }
+}

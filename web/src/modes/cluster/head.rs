@@ -1,0 +1,92 @@
+//! What stands around the answers: the tabs, the ways to another cluster and back to the run, the notes on the files.
+
+use super::choices::{Choice, TABS};
+use super::parts::Board;
+use crate::browser;
+use crate::shell::files;
+use crate::state::cluster::{Dump, Source};
+use crate::state::{Command, Scene, when};
+use crate::widgets::arrows::Way;
+use crate::widgets::icons::icon;
+use switchyard_picture::text::Text;
+use yew::{Event, Html, KeyboardEvent, classes, html};
+
+/// What prints all that is read.
+const KUBECTL: &str = "kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc -A -o yaml > dump.yaml";
+
+pub fn tabs(board: &Board) -> Html {
+    let tab = |place: usize| {
+        let (tab, id, label) = TABS[place];
+        let is_current = tab == board.choices.tab;
+        let onkeydown = when(board.choose, move |event: KeyboardEvent| {
+            let to = match Way::of_key(&event.key())? {
+                Way::Left => place + TABS.len() - 1,
+                Way::Right => place + 1,
+                Way::First => 0,
+                Way::Last => TABS.len() - 1,
+                Way::Up | Way::Down => return None,
+            };
+            let (tab, id, _) = TABS[to % TABS.len()];
+            event.prevent_default();
+            browser::focus(id);
+            Some(Choice::Tab(tab))
+        });
+        html! {
+            <button class={classes!("kube-tab", is_current.then_some("current"))} role="tab" {id} data-testid={id} aria-controls="cluster-panel"
+                aria-selected={is_current.to_string()} tabindex={if is_current { "0" } else { "-1" }}
+                onclick={board.choose.reform(move |_| Choice::Tab(tab))} {onkeydown}>{ board.say(label) }</button>
+        }
+    };
+    html! { <div class="kube-tabs" role="tablist" aria-label={board.say(Text::ClusterTitle)}>{ for (0..TABS.len()).map(tab) }</div> }
+}
+
+/// The size of the cluster.
+pub fn size(board: &Board) -> String {
+    let overview = board.overview;
+    let pending: usize = overview.pending.iter().map(|it| 1 + it.alike.len()).sum();
+    let nodes = board.count(overview.nodes.len(), Text::ClusterOneNode, Text::ClusterNodes);
+    let pods = board.count(overview.pods, Text::ClusterOnePod, Text::ClusterPods);
+    board.scene.fill(Text::ClusterSize, &[&nodes, &pods, &pending.to_string()])
+}
+
+pub fn buttons(scene: &Scene, dump: &Dump) -> Html {
+    let emit = scene.emit.clone();
+    let onchange = move |event: Event| files::open_folder(files::picked(&event), &emit);
+    let simulate = dump.only_file().cloned().map(|file| {
+        let emit = scene.emit.clone();
+        html! {
+            <button class="plain" data-testid="cluster-simulate" onclick={move |_| files::read(file.clone(), emit.clone())}>
+                { icon("play") }{ scene.say(Text::ClusterSimulate) }
+            </button>
+        }
+    });
+    html! {
+        <div class="kube-buttons">
+            <button class="plain" onclick={scene.on(Command::Browse)}>{ icon("open") }{ scene.say(Text::ClusterOpenFiles) }</button>
+            <button class="plain" onclick={|_| browser::click("cluster-folder")}>{ scene.say(Text::ClusterOpenFolder) }</button>
+            <input type="file" id="cluster-folder" data-testid="cluster-folder" hidden=true webkitdirectory=true {onchange} />
+            { for simulate }
+            <button class="plain" data-testid="cluster-close" onclick={scene.on(Command::Cluster(None))}>{ icon("close") }{ scene.say(Text::Close) }</button>
+        </div>
+    }
+}
+
+/// Where the cluster comes from, and that it stays here.
+pub fn origin(scene: &Scene, dump: &Dump) -> &'static str {
+    scene.say(match *dump.0 {
+        Source::Example => Text::ClusterExample,
+        Source::Link(_) => Text::ClusterFromLink,
+        Source::Files(_) => Text::ClusterPrivate,
+    })
+}
+
+/// `notes` say what the files lack.
+pub fn foot(scene: &Scene, notes: Vec<String>) -> Html {
+    html! {
+        <div class="kube-foot">
+            { for notes.into_iter().map(|note| html! { <p>{ note }</p> }) }
+            <p>{ scene.say(Text::ClusterHowTo) }</p>
+            <code>{ KUBECTL }</code>
+        </div>
+    }
+}

@@ -1,0 +1,261 @@
+//! The component of a cluster: it owns the worker and the reader's choices, and asks what has no answer yet.
+//!
+//! One question is under way at a time. Choices made meanwhile are not queued: the next question is that of the latest.
+
+use super::choices::{Choice, Choices, TABS, Tab};
+use super::parts::{Board, refused, short};
+use super::share::{self, Request};
+use super::{head, room, what_if, why};
+use crate::background::cluster::{Answer, Question};
+use crate::background::{Background, News};
+use crate::browser;
+use crate::browser::save;
+use crate::shell::files;
+use crate::state::cluster::{Dump, Source};
+use crate::state::{Command, Scene, Sheet};
+use crate::widgets::stylesheet::Stylesheet;
+use std::collections::VecDeque;
+use switchyard::cluster::{Overview, Phrase, Refusal, Sentence};
+use switchyard_picture::text::Text;
+use wasm_bindgen_futures::JsFuture;
+use yew::{Component, Context, Html, Properties, html};
+
+/// How many answers are remembered.
+const ANSWERS_MAX: usize = 16;
+/// What a shared cluster is saved as.
+const SAVED: &str = "cluster.json";
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub scene: Scene,
+    pub dump: Dump,
+}
+
+pub enum Msg {
+    Choose(Choice),
+    Share(Request),
+    Copied(bool),
+    News(News),
+}
+
+enum State {
+    Reading,
+    Read(Box<(Overview, Choices)>),
+    Refused(Refusal),
+    /// The worker did not start or has ended, in the browser's words.
+    Failed(String),
+}
+
+pub struct View {
+    state: State,
+    worker: Option<Background>,
+    asked: Option<Question>,
+    /// The latest last.
+    answers: VecDeque<(Question, Answer)>,
+    wants_file: bool,
+    /// What became of the last request on the sheet.
+    told: String,
+}
+
+impl Component for View {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(cx: &Context<Self>) -> Self {
+        let (state, answers) = (State::Reading, VecDeque::new());
+        let mut view = Self { state, worker: None, asked: None, answers, wants_file: false, told: String::new() };
+        match &*cx.props().dump.0 {
+            Source::Example => view.ask(cx, Question::ReadExample, &[]),
+            Source::Link(link) => view.ask(cx, Question::ReadLink(link.clone()), &[]),
+            Source::Files(files) => view.ask(cx, Question::ReadFiles, files),
+        }
+        view
+    }
+
+    fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
+        if old.dump != cx.props().dump {
+            *self = Self::create(cx);
+        }
+        if old.scene.ui.sheet != cx.props().scene.ui.sheet {
+            self.told.clear();
+        }
+        self.ask_next(cx);
+        true
+    }
+
+    fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
+        let scene = &cx.props().scene;
+        match (msg, &mut self.state) {
+            (Msg::Choose(choice), State::Read(read)) => {
+                read.1.change(choice);
+                self.told.clear();
+            }
+            (Msg::Choose(_), _) => return false,
+            (Msg::Share(Request::Save), _) => {
+                (self.wants_file, self.told) = (true, scene.say(Text::ClusterWorking).to_owned())
+            }
+            (Msg::Share(Request::Copy(link)), _) => match browser::copy(&link) {
+                Some(written) => cx.link().send_future(async { Msg::Copied(JsFuture::from(written).await.is_ok()) }),
+                None => cx.link().send_message(Msg::Copied(false)),
+            },
+            (Msg::Copied(is_copied), _) => {
+                self.told = scene.say(if is_copied { Text::Copied } else { Text::QuoteNotCopied }).to_owned();
+            }
+            (Msg::News(News::Written(text)), _) => match serde_json::from_str(&text) {
+                Ok(answer) => self.on_answer(cx, answer),
+                Err(error) => self.state = State::Failed(error.to_string()),
+            },
+            // A panic is followed by the browser's own error, which says less.
+            (Msg::News(News::Failed(_)), State::Failed(_)) => return false,
+            (Msg::News(News::Failed(why)), _) => self.state = State::Failed(why),
+            (Msg::News(_), _) => return false,
+        }
+        self.ask_next(cx);
+        true
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let Props { scene, dump } = cx.props();
+        let choose = cx.link().callback(Msg::Choose);
+        let board = match &self.state {
+            State::Read(read) => Some(Board { scene, overview: &read.0, choices: &read.1, choose: &choose }),
+            _ => None,
+        };
+        let notes = board.iter().flat_map(|board| board.overview.notes.iter().map(|note| board.said(note)));
+        let failed = |detail: String| {
+            html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.say(Text::ClusterUnread) }</h2><p class="bad">{ detail }</p></div> }
+        };
+        html! {
+            <section class="kube" id="stage" data-testid="cluster-view" aria-label={scene.say(Text::ClusterTitle)} tabindex="-1">
+                <Stylesheet text={include_str!("../../../../static/cluster.css")} />
+                <div class="kube-head" id="cluster">
+                    <p data-testid="cluster-origin">
+                        if let Some(board) = &board { <strong>{ head::size(board) }</strong> }
+                        <span>{ head::origin(scene, dump) }</span>
+                    </p>
+                    { head::buttons(scene, dump) }
+                </div>
+                { match (&self.state, &board) {
+                    (_, Some(board)) => self.answers(cx, board),
+                    (State::Refused(refusal), _) => failed(refused(scene.ui.lang, refusal)),
+                    (State::Failed(why), _) => failed(why.clone()),
+                    _ => html! { <div class="kube-lead" role="status"><h2 class="soft">{ scene.say(Text::ClusterReading) }</h2></div> },
+                } }
+                { head::foot(scene, notes.collect()) }
+            </section>
+        }
+    }
+}
+
+impl View {
+    fn ask(&mut self, cx: &Context<Self>, question: Question, files: &[web_sys::File]) {
+        match Background::ask_about_cluster(&mut self.worker, &question, files, &cx.link().callback(Msg::News)) {
+            Ok(()) => self.asked = Some(question),
+            Err(why) => self.state = State::Failed(why),
+        }
+    }
+
+    fn ask_next(&mut self, cx: &Context<Self>) {
+        let (State::Read(read), None) = (&self.state, &self.asked) else { return };
+        let (choices, is_sharing) = (&read.1, cx.props().scene.ui.sheet == Sheet::Cluster);
+        let list = std::mem::take(&mut self.wants_file).then_some(Question::List(choices.names));
+        let mut wanted =
+            [list, is_sharing.then_some(Question::Link(choices.names)), choices.question()].into_iter().flatten();
+        if let Some(question) = wanted.find(|question| self.answer(question).is_none()) {
+            self.ask(cx, question, &[]);
+        }
+    }
+
+    fn answer(&self, question: &Question) -> Option<&Answer> {
+        self.answers.iter().find(|(known, _)| known == question).map(|(_, answer)| answer)
+    }
+
+    fn on_answer(&mut self, cx: &Context<Self>, answer: Answer) {
+        let Props { scene, dump } = cx.props();
+        let Some(question) = self.asked.take() else { return };
+        if let Some(file) = dump.only_file().filter(|_| question == Question::ReadFiles && is_manifest(&answer)) {
+            scene.send(Command::Cluster(None));
+            return files::read(file.clone(), scene.emit.clone());
+        }
+        match answer {
+            Answer::Read(overview) => {
+                let choices = Choices::first(&overview);
+                self.state = State::Read(Box::new((overview, choices)));
+            }
+            Answer::Refused(refusal) if matches!(self.state, State::Reading) => self.state = State::Refused(refusal),
+            Answer::List(text) => {
+                self.told = match save::text(&text, SAVED) {
+                    Ok(()) => scene.fill(Text::FileSaved, &[SAVED]),
+                    Err(why) => scene.fill(Text::ExportFailed, &[&why]),
+                }
+            }
+            answer => {
+                if self.answers.len() == ANSWERS_MAX {
+                    self.answers.pop_front();
+                }
+                self.answers.push_back((question, answer));
+            }
+        }
+    }
+
+    fn answers(&self, cx: &Context<Self>, board: &Board) -> Html {
+        let (tab, question) = (board.choices.tab, board.choices.question());
+        let answer = question.as_ref().and_then(|question| self.answer(question));
+        let controls = match tab {
+            Tab::Why => why::controls(board),
+            Tab::WhatIf => what_if::controls(board),
+            Tab::Fits => room::controls(board),
+            Tab::Repack => html! {},
+        };
+        let (above, headline, body): (Html, Html, Html) = match answer {
+            Some(Answer::Why(it)) => {
+                (about(&it.pod, board.paragraph(&it.about)), board.said(&it.cause).into(), why::body(board, it))
+            }
+            Some(Answer::WhatIf(it)) => (html! {}, lines(board, &it.summary), what_if::body(board, it)),
+            Some(Answer::Fits(it)) => {
+                (about(&it.pod, it.requests.join(", ")), board.said(&it.summary).into(), room::fits(board, it))
+            }
+            Some(Answer::Repack(it)) => {
+                (board.say(Text::ClusterRepackHow).into(), board.said(&it.summary).into(), room::repack(board, it))
+            }
+            Some(Answer::Refused(it)) => {
+                let problem = html! { <p class="bad" role="alert">{ refused(board.scene.ui.lang, it) }</p> };
+                (html! {}, board.say(Text::ClusterNoAnswer).into(), problem)
+            }
+            _ if question.is_none() => (html! {}, board.say(Text::ClusterNonePending).into(), html! {}),
+            _ => (html! {}, board.say(Text::ClusterWorking).into(), html! {}),
+        };
+        let id = TABS.iter().find(|(own, ..)| *own == tab).map(|(_, id, _)| *id);
+        html! {
+            <>
+                { head::tabs(board) }
+                <div class="kube-panel" id="cluster-panel" role="tabpanel" aria-labelledby={id} data-waiting={(answer.is_none() && question.is_some()).then_some("")}>
+                    <div class="kube-controls">{ controls }</div>
+                    <div class="kube-lead" role="status"><p>{ above }</p><h2 data-testid="cluster-answer">{ headline }</h2></div>
+                    { body }
+                </div>
+                if board.scene.ui.sheet == Sheet::Cluster {
+                    { share::sheet(board, self.answer(&Question::Link(board.choices.names)), &self.told, &cx.link().callback(Msg::Share)) }
+                }
+            </>
+        }
+    }
+}
+
+fn about(pod: &str, told: String) -> Html {
+    html! { <><strong>{ short(pod) }</strong>if !told.is_empty() { { " · " }{ told } }</> }
+}
+
+/// Sentences between which a line breaks rather than within one.
+fn lines(board: &Board, sentences: &[Sentence]) -> Html {
+    sentences.iter().map(|it| html! { <><span>{ board.said(it) }</span>{ " " }</> }).collect()
+}
+
+/// True for what was read of a file without nodes, or with workloads that have no pods yet. Such a file is to be run.
+fn is_manifest(answer: &Answer) -> bool {
+    match answer {
+        Answer::Read(overview) => overview.pods == 0 && overview.pending.is_empty() && !overview.workloads.is_empty(),
+        Answer::Refused(Refusal::Question(sentence)) => sentence.phrase == Phrase::NoNodes,
+        _ => false,
+    }
+}

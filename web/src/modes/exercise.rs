@@ -1,0 +1,92 @@
+//! An exercise beside its figure: the task, what may be done, the goals as far as the run has come, and the code at last.
+//!
+//! What is done is graded when it is done, to the end of the run (`Exercise::grade`), and each goal is ticked when the
+//! moment at which it is reached has come. Where everything is reached, nothing is held back: all goals are ticked with
+//! their moments, and the completion code is there.
+
+mod deeds;
+
+use crate::browser;
+use crate::state::exercise::{Mark, Task};
+use crate::state::{Command, Scene};
+use switchyard::exercise::Foul;
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::exercise::{self, label};
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::{Html, classes, html};
+
+/// The exercise beside the figure.
+#[inline(never)]
+pub fn beside(scene: &Scene, task: &Task) -> Html {
+    let Some(words) = exercise::of(task.exercise.key) else { return html! {} };
+    let lang = scene.ui.lang;
+    let frame = &scene.frame;
+    let goals = task.goals(frame.view.now, frame.at_end());
+    let foul = match &task.outcome {
+        Some(Err(Foul::TooMany(most))) => Some(scene.fill(Text::TaskTooMany, &[&most.to_string()])),
+        Some(Err(Foul::MayNot(name))) => {
+            Some(scene.fill(Text::TaskMayNot, &[label(name).map_or(name, |text| scene.say(text))]))
+        }
+        Some(Err(Foul::Wrong(problem))) => Some(problem.to_string()),
+        _ => None,
+    };
+    html! {
+        <section class="task" data-testid="exercise" aria-label={scene.say(Text::TaskTitle)}>
+            <header>
+                <h2>{ scene.say(Text::TaskTitle) }</h2>
+                <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.say(Text::TaskAgain) }</button>
+            </header>
+            <p>{ words.task(lang) }</p>
+            <ol class="goals">
+                { for goals.iter().zip(words.goals(lang)).map(|(mark, words)| goal(scene, *mark, words)) }
+            </ol>
+            if let Some(code) = task.code() {
+                { solved(scene, code) }
+            } else {
+                if let Some(foul) = foul { <p class="bad" role="status" data-testid="task-foul">{ foul }</p> }
+                { deeds::deeds(scene, &task.exercise, task.inputs.len()) }
+            }
+        </section>
+    }
+}
+
+fn goal(scene: &Scene, mark: Mark, words: &'static str) -> Html {
+    let (class, said) = match mark {
+        Mark::Open => ("open", Text::GoalOpen),
+        Mark::Reached(_) => ("reached", Text::GoalReached),
+        Mark::Missed => ("missed", Text::GoalMissed),
+    };
+    let at = match mark {
+        Mark::Reached(Some(at)) => Some(stamp(at)),
+        _ => None,
+    };
+    html! {
+        <li class={classes!(class)} data-testid="goal" data-mark={class}>
+            <span class="unseen">{ scene.say(said) }{ ": " }</span>{ words }
+            if let Some(at) = at { <time>{ at }</time> }
+        </li>
+    }
+}
+
+fn solved(scene: &Scene, code: &str) -> Html {
+    let copy = {
+        let (emit, code, said) = (scene.emit.clone(), code.to_owned(), scene.say(Text::QuoteCopied));
+        move |_| {
+            let Some(written) = browser::copy(&code) else { return };
+            let emit = emit.clone();
+            spawn_local(async move {
+                if JsFuture::from(written).await.is_ok() {
+                    emit.emit(Command::Tell(said));
+                }
+            });
+        }
+    };
+    html! {
+        <div class="solved" role="status">
+            <p><strong>{ scene.say(Text::Solved) }</strong></p>
+            <code data-testid="code">{ code }</code>
+            <button class="plain boxed" data-testid="copy-code" onclick={copy}>{ scene.say(Text::TaskCopy) }</button>
+        </div>
+    }
+}

@@ -1,0 +1,152 @@
+//! What an exercise allows, as buttons and choosers: a node is selected in the figure, and what may be done to it is
+//! pressed here. Nothing has to be typed, and a rule with its values counts as one action.
+
+use crate::inspector::policies::{Chooser, viewed};
+use crate::state::action::{Situation, doing};
+use crate::state::{Command, Scene, Subject};
+use switchyard::exercise::Exercise;
+use switchyard::scenario::{All, Input};
+use switchyard::trace::PolicyFamily;
+use switchyard::view::PolicyView;
+use switchyard_picture::text::Text;
+use switchyard_picture::verbs;
+use switchyard_picture::wording::exercise::label;
+use yew::{Callback, Component, Context, Html, Properties, html};
+
+/// What is done to the selected node.
+fn to_node(name: &str) -> Option<fn(String) -> Input> {
+    Some(match name {
+        "crash" => Input::Crash,
+        "restart" => Input::Restart,
+        "pause" => Input::Pause,
+        "resume" => Input::Resume,
+        "timeout" => Input::Timeout,
+        "isolate" => Input::Isolate,
+        "remove_node" => Input::RemoveNode,
+        _ => return None,
+    })
+}
+
+/// The family whose policy is chosen.
+fn family(name: &str) -> Option<PolicyFamily> {
+    Some(match name {
+        "set_queue" => PolicyFamily::Queue,
+        "set_balance" => PolicyFamily::Balance,
+        "set_place" => PolicyFamily::Place,
+        _ => return None,
+    })
+}
+
+/// What may be done, and how much of it is left.
+pub fn deeds(scene: &Scene, exercise: &Exercise, done: usize) -> Html {
+    let left = exercise.inputs_max.saturating_sub(done);
+    let node = match scene.ui.subject {
+        Subject::Worker(id) => scene.frame.worker(id).map(|worker| worker.name.clone()),
+        Subject::Replica(id) => scene.frame.replica(id).map(|node| node.name.clone()),
+        _ => None,
+    };
+    let may = exercise.may.iter().map(String::as_str);
+    let wants_node = may.clone().any(|name| to_node(name).is_some());
+    let chosen = match (&node, wants_node) {
+        (_, false) => None,
+        (Some(name), _) => Some(scene.fill(Text::TaskNode, &[name])),
+        (None, _) => Some(scene.say(Text::TaskSelect).to_owned()),
+    };
+    let buttons = may.clone().filter(|name| family(name).is_none()).filter_map(|name| {
+        let text = scene.say(label(name)?);
+        let wished = if left == 0 { Err(scene.say(Text::TaskNoneLeft).to_owned()) } else { request(scene, name, node.as_ref()) };
+        let disabled = wished.is_err();
+        let title = wished.as_ref().err().cloned();
+        let onclick = wished.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+        Some(html! {
+            <button key={name.to_owned()} class="plain boxed" data-testid={format!("do-{name}")} {title} aria-disabled={disabled.to_string()} {onclick}>{ text }</button>
+        })
+    });
+    html! {
+        <div class="deeds">
+            <h3>{ scene.fill(Text::TaskLeft, &[&left.to_string(), &exercise.inputs_max.to_string()]) }</h3>
+            if let Some(chosen) = chosen { <p data-testid="task-node">{ chosen }</p> }
+            <div class="verbs">{ for buttons }</div>
+            { for may.filter_map(family).map(|of| html! { <Rule key={format!("{of:?}")} scene={scene.clone()} {of} over={left == 0} /> }) }
+        </div>
+    }
+}
+
+/// The command of a button, or why there is none.
+fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, String> {
+    let input = match (to_node(name), node) {
+        (Some(make), Some(node)) => make(node.clone()),
+        (Some(_), None) => return Err(scene.say(Text::TaskSelect).to_owned()),
+        _ if name == "heal" => Input::Heal(All::All),
+        _ => {
+            let halves = verbs::action("halves").map(|action| Situation::of(&scene.frame, &scene.ui).command(action));
+            return halves.unwrap_or_else(|| Err(String::new()));
+        }
+    };
+    doing(&scene.frame, scene.ui.lang, input)
+}
+
+/// A rule that is put together first and then put in force: one action, whatever values it has.
+struct Rule {
+    /// What is chosen so far, as the input that puts it in force.
+    chosen: Option<(PolicyView, Input)>,
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    scene: Scene,
+    of: PolicyFamily,
+    /// Nothing may be done any more.
+    over: bool,
+}
+
+impl Component for Rule {
+    type Message = Input;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        Self { chosen: None }
+    }
+
+    fn update(&mut self, _: &Context<Self>, input: Input) -> bool {
+        self.chosen = viewed(&input).map(|view| (view, input));
+        true
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let Props { scene, of, over } = cx.props();
+        let view = &scene.frame.view;
+        let in_force = match of {
+            PolicyFamily::Queue => &view.queue_policy,
+            PolicyFamily::Balance => &view.balance_policy,
+            _ => &view.place_policy,
+        };
+        let policy = self.chosen.as_ref().map_or(in_force, |(view, _)| view).clone();
+        let wished = self.chosen.as_ref().filter(|(view, _)| !over && view != in_force).map(|(_, input)| input.clone());
+        let disabled = wished.is_none();
+        let onclick = wished.map_or_else(Callback::noop, |input| scene.on(Command::Act(input)));
+        html! {
+            <div class="rule">
+                <Chooser of={*of} {policy} lang={scene.ui.lang} prefix="task-" picked=true emit={cx.link().callback(|input| input)} />
+                <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.say(Text::TaskApply) }</button>
+            </div>
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard::exercise::{EXERCISES, exercise};
+
+    #[test]
+    fn everything_that_an_exercise_allows_can_be_done_here() {
+        for (key, _) in EXERCISES {
+            for name in exercise(key).unwrap().may {
+                let there =
+                    to_node(&name).is_some() || family(&name).is_some() || ["heal", "partition"].contains(&&*name);
+                assert!(there && label(&name).is_some(), "{key}: {name}");
+            }
+        }
+    }
+}

@@ -1,0 +1,195 @@
+//! The presenting mode: the stage fills the screen, one sentence above it can be read from the last row, and a remote's keys
+//! lead from cue to cue.
+//!
+//! What is decided is asked first: the question stands until the run has answered it. Both follow from the moment alone.
+
+use super::protocols::rings;
+use crate::browser;
+use crate::inspector::why;
+use crate::panels::gantt::{Gantt, PRESENTED};
+use crate::shell::topbar::title;
+use crate::shell::transport::{merged, sign};
+use crate::stage::yard;
+use crate::state::action::Situation;
+use crate::state::present::{Present, PresentRequest};
+use crate::state::{Command, Scene};
+use crate::widgets::headline::summary;
+use crate::widgets::icons::icon;
+use crate::widgets::stylesheet::Stylesheet;
+use std::collections::BTreeSet;
+use switchyard::clock::Time;
+use switchyard::ids::Seq;
+use switchyard::trace::{Event, EventKind, Who};
+use switchyard_picture::cue::About;
+use switchyard_picture::frame::Frame;
+use switchyard_picture::layout::protocols;
+use switchyard_picture::layout::ring::term_class;
+use switchyard_picture::layout::stage::FEW;
+use switchyard_picture::numbers::decimal;
+use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::verbs::{self, shown};
+use switchyard_picture::wording;
+use switchyard_picture::wording::story::{Story, story, told, voters_for};
+use yew::{Callback, Html, html};
+
+/// Sizes that only this mode has: fetched when it begins.
+const SHEET: &str = include_str!("../../../static/present.css");
+/// Marks that are nearer than this part of the course become one.
+const NEAR: f64 = 0.025;
+
+/// The page in this mode.
+#[inline(never)]
+pub fn present(scene: &Scene, present: Present) -> Html {
+    let Story { said, more } = words(scene);
+    let view = &scene.frame.view;
+    html! {
+        <>
+            <Stylesheet text={SHEET} />
+            <main class="parts">
+                <div class="said" aria-live="polite"><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></div>
+                <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
+                    if scene.frame.protocols.is_empty() { { yard(scene) } } else { { rings(scene) } }
+                    if view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW {
+                        // Who runs when is what such a run is about.
+                        <div class="chart-wide" ~style={format!("zoom:{}", decimal(browser::width() / PRESENTED, 3))}><Gantt ..scene.clone() /></div>
+                    }
+                </section>
+            </main>
+            { foot(scene) }
+            if present.blank { <button class="blank" data-testid="blank" aria-label={scene.say(Text::PresentBlank)} onclick={scene.on(Command::Present(PresentRequest::Blank))}></button> }
+        </>
+    }
+}
+
+/// The question that is open, or what was decided last.
+fn words(scene: &Scene) -> Story {
+    let (frame, lang) = (&scene.frame, scene.ui.lang);
+    if !frame.protocols.is_empty() {
+        let said = protocols::headline(&frame.protocols, lang).unwrap_or_else(|| title(scene));
+        return Story { said, more: String::new() };
+    }
+    let trace = frame.trace();
+    let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now));
+    // What happens on the way to the answer stands below the question.
+    let ask = |said: String| {
+        let since = cue.map_or(Time::ZERO, |cue| cue.at);
+        let more = if frame.view.now > since { on_the_way(frame, lang) } else { String::new() };
+        Story { said, more }
+    };
+    let name = |seq: Seq| trace.get(seq).map_or_else(String::new, |event| wording::site(frame, lang, event.site));
+    let kind = |seq: Seq| trace.get(seq).map(|event| &event.kind);
+    match cue.map(|cue| &cue.about) {
+        Some(About::Leader(seq)) => ask(lang
+            .say(match kind(*seq) {
+                Some(EventKind::NetworkCut { .. }) => Text::AskCut,
+                Some(EventKind::ReplicaPaused) => Text::AskFrozen,
+                _ => Text::LeadWho,
+            })
+            .to_owned()),
+        Some(About::Vote(seq)) => ask(lang.fill(Text::AskVote, &[&name(*seq)])),
+        Some(About::Tasks(seq)) => {
+            let frozen = matches!(kind(*seq), Some(EventKind::NodePaused { .. }));
+            ask(lang.fill(if frozen { Text::AskTasksFrozen } else { Text::AskTasks }, &[&name(*seq)]))
+        }
+        Some(About::Next(seq)) => {
+            let waiting = trace.candidates(*seq).filter_map(|candidate| match candidate.who {
+                Who::Task(task) => Some(task),
+                _ => None,
+            });
+            // By number: the order of the candidates would tell.
+            let waiting: BTreeSet<_> = waiting.collect();
+            let names: Vec<_> = waiting.into_iter().map(|task| frame.task_name(task)).collect();
+            Story { said: lang.fill(Text::AskNext, &[&names.join(lang.say(Text::ListComma))]), more: String::new() }
+        }
+        Some(About::Promises) => ask(lang.say(Text::AskPromises).to_owned()),
+        Some(About::Stop(sentence)) => ask(lang.fill(Text::AskStop, &[sentence])),
+        Some(About::Came(sentence, seq)) => {
+            let more = trace.get(*seq).map_or_else(String::new, |event| wording::headline(frame, lang, event));
+            Story { said: lang.fill(Text::CameStop, &[sentence]), more }
+        }
+        Some(About::Event(seq)) => trace.get(*seq).map_or_else(|| told(frame, lang), |event| decided(scene, event)),
+        None if frame.view.control.len() > 1 && frame.leader().is_none() => ask(lang.say(Text::AskFirst).to_owned()),
+        None if frame.view.control.len() > 1 || frame.view.over => told(frame, lang),
+        // Where nothing is decided, it is about the whole.
+        None => Story { said: title(scene), more: summary(scene) },
+    }
+}
+
+/// What happened to the leadership since it was asked about.
+fn on_the_way(frame: &Frame, lang: Lang) -> String {
+    let Some(Story { said, more }) = story(frame, lang) else { return told(frame, lang).said };
+    // The crash itself is in the question: what it means is not.
+    let crashed = frame.view.control.iter().any(|node| said == lang.fill(Text::StoryCrashed, &[&node.name]));
+    if crashed { more } else { said }
+}
+
+/// An event that decides something: what, and how it came about or how things are.
+fn decided(scene: &Scene, event: &Event) -> Story {
+    let (frame, lang) = (&scene.frame, scene.ui.lang);
+    let name = wording::site(frame, lang, event.site);
+    match &event.kind {
+        EventKind::Consensus { .. } | EventKind::Protocol { .. } => Story {
+            said: lang.fill(Text::StoryLeadsAlone, &[&name]),
+            more: match voters_for(frame, lang, event) {
+                voters if voters.is_empty() => wording::counts(frame, lang),
+                voters => lang.fill(Text::StoryWon, &[&voters]),
+            },
+        },
+        EventKind::TaskStarted { task, .. } => Story {
+            said: lang.fill(Text::ToldNext, &[&frame.task_name(*task)]),
+            more: why::brief(scene, event.seq).map_or_else(String::new, |(_, rule)| rule),
+        },
+        EventKind::ReplicaCrashed { .. } => {
+            let more = lang.say(Text::StoryCrashedFollower).to_owned();
+            Story { said: lang.fill(Text::StoryCrashed, &[&name]), more }
+        }
+        _ => Story { said: wording::headline(frame, lang, event), more: wording::counts(frame, lang) },
+    }
+}
+
+/// The time, how far the run is, and what a pointer may press.
+fn foot(scene: &Scene) -> Html {
+    let frame = &scene.frame;
+    let reach = frame.reach.0.max(1) as f64;
+    let share = |at: Time| (at.0 as f64 / reach * 100.0).clamp(0.0, 100.0);
+    // What comes is not told before it is asked.
+    let past = frame.timeline.notable().partition_point(|notable| notable.seq < frame.view.next);
+    let now = frame.view.now;
+    let reigns = frame.timeline.reigns().leaders().into_iter().filter(|(_, from, _)| *from <= now);
+    html! {
+        <footer class="cues" aria-label={scene.say(Text::Transport)}>
+            <output class="clock" id="clock" data-testid="time" aria-label={scene.say(Text::Time)}></output>
+            <span class="pace" data-testid="speed">{ frame.speed.label() }</span>
+            <div class="cue-course" aria-hidden="true">
+                { for reigns.rev().map(|(term, from, end)| {
+                    let end = end.unwrap_or(now).min(now);
+                    html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", share(from), share(end) - share(from))}></i> }
+                }) }
+                { for merged(&frame.timeline.notable()[..past], reach * NEAR).map(|group| {
+                    let (class, sign) = sign(group);
+                    html! { <span {class} ~style={format!("left:{:.2}%", share(group[0].at))}>{ sign }</span> }
+                }) }
+                <span class="playhead" id="playhead"></span>
+            </div>
+            { for ["cue-back", "cue-on", "room", "present"].map(|key| button(scene, key)) }
+        </footer>
+    }
+}
+
+fn button(scene: &Scene, key: &'static str) -> Html {
+    let Some(action) = verbs::action(key) else { return html! {} };
+    let command = Situation::of(&scene.frame, &scene.ui).command(action);
+    let sign = match key {
+        "cue-back" => "step-back",
+        "cue-on" => "step",
+        "room" => "theme",
+        _ => "close",
+    };
+    let label = if key == "present" { Text::PresentEnd } else { action.label };
+    let keys = if key == "present" { Some("Escape") } else { action.keys.first().copied() };
+    let title = format!("{}{}", scene.say(label), keys.map_or(String::new(), |key| format!(" ({})", shown(key))));
+    let onclick = command.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+    html! {
+        <button key={key} class="round" data-testid={key} {title} aria-label={scene.say(label)} {onclick}>{ icon(sign) }</button>
+    }
+}

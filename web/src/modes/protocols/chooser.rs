@@ -1,0 +1,113 @@
+//! The sheet on which protocols are chosen, and a rule of each can be broken.
+
+use crate::state::{Command, Scene};
+use crate::widgets::sheet::Leaf;
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard::consensus::{BrokenRule, Consensus, ControlPolicy, MISTAKE, Plan, profile};
+use switchyard::policy::{Entry, Family as _, Value};
+use switchyard::scenario::Scenario;
+use switchyard_picture::race::MOST;
+use switchyard_picture::text::{Lang, Text, phrase, policy_name, policy_summary};
+use yew::{Component, Context, Html, html};
+
+/// The sheet.
+pub struct Chooser {
+    chosen: Vec<ControlPolicy>,
+}
+
+/// A switch of the sheet.
+pub enum Toggle {
+    /// A protocol, by its key.
+    Protocol(&'static str),
+    /// One of its mistakes, counted from 1; 0 for none.
+    Mistake(&'static str, usize),
+}
+
+impl Component for Chooser {
+    type Message = Toggle;
+    type Properties = Scene;
+
+    fn create(cx: &Context<Self>) -> Self {
+        let session = cx.props().frame.session();
+        let mut chosen: Vec<ControlPolicy> = Vec::new();
+        for control in session.scenario().control.clone().into_iter().chain(session.scenario().compared()) {
+            if profile(control.key()).is_some() && chosen.iter().all(|known| known.key() != control.key()) {
+                chosen.push(control);
+            }
+        }
+        Self { chosen }
+    }
+
+    fn update(&mut self, _cx: &Context<Self>, toggle: Toggle) -> bool {
+        let (Toggle::Protocol(key) | Toggle::Mistake(key, _)) = toggle;
+        let broken = |control: ControlPolicy, rule| control.with(MISTAKE, Value::Choice(rule));
+        match (toggle, self.chosen.iter().position(|control| control.key() == key)) {
+            (Toggle::Protocol(_), Some(place)) => drop(self.chosen.remove(place)),
+            (Toggle::Protocol(_), None) => self.chosen.extend(ControlPolicy::new(key)),
+            (Toggle::Mistake(_, rule), Some(place)) => self.chosen[place] = broken(self.chosen[place].clone(), rule),
+            (Toggle::Mistake(_, rule), None) => self.chosen.extend(ControlPolicy::new(key).map(|it| broken(it, rule))),
+        }
+        true
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let (frame, lang, chosen) = (scene.frame.clone(), scene.ui.lang, self.chosen.clone());
+        let run = scene.emit.reform(move |_| {
+            let scenario = frame.session().scenario().under(&chosen);
+            Command::Begin(Box::new(Scenario { title: title(&chosen, lang), ..scenario }), None)
+        });
+        let count = self.chosen.len();
+        html! {
+            <Leaf scene={scene.clone()} title={Text::Protocols} name="protocols-sheet">
+                <Stylesheet text={super::SHEET} />
+                <p>{ scene.say(Text::ProtocolsHint) }</p>
+                <ul class="protocol-list">{ for Consensus::TABLE.iter().filter_map(|entry| self.line(cx, entry)) }</ul>
+                <footer>
+                    <button class="plain main" data-testid="run-protocols" disabled={!(1..=MOST).contains(&count)} onclick={run}>
+                        { lang.count(count.max(1) as u64, Text::ProtocolsRun, Text::ProtocolsCompare) }</button>
+                </footer>
+            </Leaf>
+        }
+    }
+}
+
+impl Chooser {
+    fn line(&self, cx: &Context<Self>, entry: &'static Entry<Plan>) -> Option<Html> {
+        let (scene, key, rules) = (cx.props(), entry.key, profile(entry.key)?.mistakes);
+        let lang = scene.ui.lang;
+        let own = self.chosen.iter().find(|control| control.key() == key);
+        let mistake = own.and_then(ControlPolicy::mistake);
+        let rule = |(number, rule): (usize, &'static BrokenRule)| {
+            let checked = mistake == Some(rule.key);
+            let onchange = cx.link().callback(move |_| Toggle::Mistake(key, if checked { 0 } else { number }));
+            html! {
+                <li>
+                    <label><input type="checkbox" data-testid={format!("break-{}", rule.key)} {checked} {onchange} />{ phrase(lang, rule.question) }</label>
+                    <button class="link" data-testid={format!("show-{}", rule.key)} onclick={scene.on(Command::Apply(rule.example.to_owned()))}>
+                        { scene.say(Text::ShowHarm) }</button>
+                </li>
+            }
+        };
+        Some(html! {
+            <li>
+                <label>
+                    <input type="checkbox" data-testid={format!("choose-{key}")} checked={own.is_some()} onchange={cx.link().callback(move |_| Toggle::Protocol(key))} />
+                    <span><b>{ policy_name::<Consensus>(lang, entry) }</b>{ " " }{ policy_summary::<Consensus>(lang, entry) }</span>
+                </label>
+                if !rules.is_empty() {
+                    <details>
+                        <summary data-testid={format!("rules-{key}")}>{ scene.say(Text::BreakRule) }if mistake.is_some() { { " ✓" } }</summary>
+                        <ul>{ for (1..).zip(rules).map(rule) }</ul>
+                    </details>
+                }
+            </li>
+        })
+    }
+}
+
+fn title(chosen: &[ControlPolicy], lang: Lang) -> String {
+    lang.list(
+        &chosen.iter().map(|control| policy_name::<Consensus>(lang, control.entry()).to_owned()).collect::<Vec<_>>(),
+    )
+}

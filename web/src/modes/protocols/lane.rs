@@ -1,0 +1,84 @@
+//! One protocol among others: its ring, its way to a new leader, and the end of its log.
+
+use crate::stage::ring::ring;
+use crate::state::{Command, Scene};
+use switchyard::scenario::{Compare, Scenario};
+use switchyard::view::{ControlView, EntryView};
+use switchyard_picture::frame::Frame;
+use switchyard_picture::layout::protocols::{self, Stretch};
+use switchyard_picture::layout::ring::term_class;
+use switchyard_picture::numbers::decimal;
+use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::wording::vocabulary::{Vocabulary, mistake};
+use yew::{Html, classes, html};
+
+pub(super) fn card(scene: &Scene, place: usize, lane: &Frame, name: String) -> Html {
+    let lang = scene.ui.lang;
+    let status = protocols::status(lane, lang);
+    let open = {
+        let (lane, name) = (lane.clone(), name.clone());
+        scene.emit.reform(move |_| alone(&lane, &name))
+    };
+    html! {
+        <article class={classes!("protocol", status.is_bad.then_some("bad"))} data-testid={format!("protocol-{place}")}
+            data-lane={place.to_string()}>
+            <header>
+                <h2>if scene.ui.embed.is_some() { { &name } } else {
+                    <button class="link" title={scene.fill(Text::LaneAlone, &[&name])} onclick={open}>{ &name }</button>
+                }</h2>
+                <p data-testid="status">{ status.text }</p>
+            </header>
+            <div class="protocol-yard" id={lane.side.id("yard")}>
+                <i data-site="gateway" hidden=true></i>
+                { ring(&Scene { frame: lane.clone(), ..scene.clone() }) }
+                <svg class="layer above" aria-hidden="true"><g class="marks" id={lane.side.id("marks")}></g></svg>
+            </div>
+            { failover(scene, lane) }
+            if let Some(question) = mistake(&lane.view, lang) {
+                <p class="breach" data-testid="mistake"><b>{ scene.say(Text::RuleBroken) }</b>{ " " }{ question }</p>
+            }
+        </article>
+    }
+}
+
+/// Opens the lane by itself, at its moment. The probe stays, so it is the same run.
+pub(super) fn alone(lane: &Frame, name: &str) -> Command {
+    let scenario = lane.session().to_scenario();
+    let compare = scenario.compare.clone().map(|compare| Compare { with: Vec::new(), ..compare });
+    let scenario =
+        Scenario { title: name.to_owned(), summary: String::new(), compare, expect: Default::default(), ..scenario };
+    Command::Begin(Box::new(scenario), Some(lane.view.now))
+}
+
+/// From the leader's fault to the next answer, on a scale that all lanes share.
+fn failover(scene: &Scene, lane: &Frame) -> Html {
+    let (stretches, scale) = (protocols::failover(lane, scene.ui.lang), protocols::scale(&scene.frame.protocols));
+    let bar = |stretch: &Stretch| {
+        let style = format!("width:{}%", decimal(stretch.length.0 as f64 / scale.0 as f64 * 100.0, 2));
+        html! { <i class={format!("phase-{}", stretch.phase)} ~style={style}></i> }
+    };
+    let said = |stretch: &Stretch| {
+        html! { <li><i class={format!("phase-{}", stretch.phase)}></i>{ stretch.name }{ " " }{ protocols::seconds(stretch.length.as_secs_f64()) }</li> }
+    };
+    html! {
+        <div class="failover" data-testid="failover">
+            <div>{ for stretches.iter().map(bar) }</div>
+            <ol>{ for stretches.iter().map(said) }</ol>
+        </div>
+    }
+}
+
+/// The last entries of a node's log, as a cell of the table.
+pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html {
+    let Some(node) = node else { return html! { <td></td> } };
+    let words = Vocabulary::of(&lane.view, lang);
+    let entry = |entry: &EntryView| {
+        let open = (entry.index > node.replica.commit_index).then_some("open");
+        html! {
+            <li class={classes!(term_class(words.ordinal(entry.term)), open)}>
+                if let Some(sign) = protocols::sign(entry) { <b>{ sign }</b>{ " " } }{ words.label(entry.term) }
+            </li>
+        }
+    };
+    html! { <td><ol class="log-end" data-testid="entries">{ for protocols::last_entries(node).iter().map(entry) }</ol></td> }
+}

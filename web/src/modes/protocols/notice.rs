@@ -1,0 +1,28 @@
+//! The line above every view of a run that breaks a rule on purpose. It cannot be dismissed.
+
+use crate::state::{Command, Scene};
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::promise_text;
+use switchyard_picture::wording::vocabulary::mistake;
+use yew::{Html, html};
+
+/// The notice; nothing where all rules are kept.
+pub fn notice(scene: &Scene) -> Html {
+    mistake(&scene.frame.view, scene.ui.lang).map(|question| line(scene, question)).unwrap_or_default()
+}
+
+#[inline(never)]
+fn line(scene: &Scene, question: &str) -> Html {
+    let view = &scene.frame.view;
+    let harm = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {
+        let at = stamp(scene.frame.trace().get(seq)?.at);
+        let said = scene.fill(Text::BrokenAt, &[scene.say(promise_text(violation.invariant)), &at]);
+        Some(html! { <button class="link" data-testid="harm" onclick={scene.on(Command::Visit(seq))}>{ "✕ " }{ said }</button> })
+    });
+    html! {
+        <aside class="broken-rule" data-testid="mistake" aria-label={scene.say(Text::RuleBroken)}>
+            <p><b>{ scene.say(Text::RuleBroken) }</b>{ " " }{ question }</p>{ harm }
+        </aside>
+    }
+}

@@ -1,0 +1,71 @@
+//! The bill of each lane against its p99, and the frontier: the lanes that no other beats in both.
+
+use super::lane::letter_class;
+use crate::state::Scene;
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard::race::{Work, frontier_without};
+use switchyard_picture::numbers::{decimal, seconds, short};
+use switchyard_picture::race::{LaneMoment, letter};
+use switchyard_picture::text::Text;
+use yew::{Html, classes, html};
+
+const SHEET: &str = include_str!("../../../../static/elastic.css");
+
+/// The ends of an axis: those of the values, with a margin.
+fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
+    let high = values.clone().fold(0.0, f64::max);
+    let low = values.fold(high, f64::min);
+    let margin = ((high - low) * 0.15).max(high * 0.02).max(0.001);
+    [(low - margin).max(0.0), high + margin]
+}
+
+/// The verdict and its chart; `None` in a race without node pools.
+#[inline(never)]
+pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Work>]) -> Option<Html> {
+    lanes.iter().find_map(|lane| lane.view.metrics.elastic.as_ref()?.pools)?;
+    let points: Vec<_> = lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();
+    let is_on = frontier_without(shortfalls, &points);
+    let [bills, tails] = [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
+    let share = |value: f64, [low, high]: [f64; 2]| (value - low) / (high - low) * 100.0;
+    let at = |[bill, tail]: [f64; 2]| [decimal(share(bill, bills), 2), decimal(100.0 - share(tail, tails), 2)];
+    let winners = || (0..lanes.len()).filter(|place| is_on[*place]);
+    // There are six lanes at most: each goes to its place by price.
+    let mut steps: Vec<[f64; 2]> = Vec::new();
+    for point in winners().filter_map(|place| points[place]) {
+        steps.insert(steps.partition_point(|other| other[0] < point[0]), point);
+    }
+    let step = |(place, point): (usize, [f64; 2])| {
+        let [x, y] = at(point);
+        if place == 0 { format!("M{x} 0V{y}") } else { format!("H{x}V{y}") }
+    };
+    let line: String =
+        steps.iter().copied().enumerate().map(step).chain(steps.first().map(|_| "H100".to_owned())).collect();
+    let dot = |(place, point): (usize, &Option<[f64; 2]>)| {
+        let [x, y] = at((*point)?);
+        let class = classes!(letter_class(place), (!is_on[place]).then_some("beaten"));
+        Some(html! { <span {class} ~style={format!("left:{x}%;top:{y}%")}>{ letter(place) }</span> })
+    };
+    let verdict = match steps.is_empty() {
+        false => Text::VerdictFrontier,
+        true if shortfalls.iter().all(Option::is_some) => Text::VerdictAllUndone,
+        true => Text::VerdictNone,
+    };
+    Some(html! {
+        <>
+            <Stylesheet text={SHEET} />
+            <p class="verdict" data-testid="race-verdict">
+                { for winners().map(|place| html! { <span class={letter_class(place)}>{ letter(place) }</span> }) }
+                { scene.say(verdict) }
+            </p>
+            // The figures of the lanes say the same.
+            <div class="frontier" data-testid="frontier" aria-hidden="true">
+                <small class="frontier-y"><span>{ seconds(tails[1]) }</span><span>{ scene.say(Text::P99) }</span><span>{ seconds(tails[0]) }</span></small>
+                <div>
+                    <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path d={line} /></svg>
+                    { for points.iter().enumerate().filter_map(dot) }
+                </div>
+                <small class="frontier-x"><span>{ short(bills[0], 3) }</span><span>{ scene.say(Text::ScalingBill) }</span><span>{ short(bills[1], 3) }</span></small>
+            </div>
+        </>
+    })
+}

@@ -1,0 +1,159 @@
+//! One lane: its policies to be chosen, its chart, and where it parts from the first.
+
+use super::{Course, bars};
+use crate::browser;
+use crate::inspector::policies::{Chooser, chosen};
+use crate::inspector::resilience::Form;
+use crate::state::race::LaneRequest;
+use crate::state::{Command, Scene, when};
+use crate::widgets::icons::icon;
+use switchyard::clock::Time;
+use switchyard::race::{Doing, Move, Work};
+use switchyard::scenario::{Binding, Input};
+use switchyard::trace::PolicyFamily;
+use switchyard::view::PolicyView;
+use switchyard_picture::numbers::{decimal, stamp};
+use switchyard_picture::race::{Choice, LaneMoment, letter};
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::policy::name_of;
+use web_sys::Element;
+use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
+
+/// The lane's letter and its policies.
+pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool) -> Html {
+    let lang = scene.ui.lang;
+    let emit: Callback<Input> =
+        scene.emit.reform(move |input| Command::Lanes(LaneRequest::Set(place, Box::new(input))));
+    let prefix = format!("lane-{place}-");
+    let binding = when(&scene.emit, move |event: Event| {
+        let late = browser::choice(&event)? == "late";
+        Some(Command::Lanes(LaneRequest::Bind(place, if late { Binding::Late } else { Binding::Early })))
+    });
+    let policies = &choices[place].policies;
+    let resilience = scene.frame.view.metrics.resilience.as_ref();
+    let late = policies.binding == Binding::Late;
+    let chooser = |of: PolicyFamily, policy: PolicyView| {
+        html! { <Chooser {of} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
+    };
+    let name = scene.fill(Text::LaneName, &[&letter(place).to_string()]);
+    let remove = scene.fill(Text::RemoveLane, &[&letter(place).to_string()]);
+    let scheduling = html! {
+        <>
+            { chooser(PolicyFamily::Queue, chosen(&policies.queue)) }
+            { chooser(PolicyFamily::Balance, chosen(&policies.balance)) }
+            <label class="field">
+                <span>{ scene.say(Text::BindingChoice) }</span>
+                <select data-testid={format!("{prefix}binding")} onchange={binding}>
+                    <option value="early" selected={!late}>{ scene.say(Text::BindingEarlyShort) }</option>
+                    <option value="late" selected={late}>{ scene.say(Text::BindingLateShort) }</option>
+                </select>
+            </label>
+            <details class="params"><summary>{ scene.say(Text::MorePolicies) }</summary>
+                if late { { chooser(PolicyFamily::Place, chosen(&policies.place)) } }
+                { chooser(PolicyFamily::Predict, chosen(&policies.predict)) }
+            </details>
+        </>
+    };
+    html! {
+        <div class="racer-head" role="group" aria-label={name}>
+            <span class={letter_class(place)} aria-hidden="true">{ letter(place) }</span>
+            if resilience.is_some() || choices.iter().any(|choice| !choice.sets.is_empty()) {
+                <strong class="racer-name" data-testid={format!("{prefix}name")}>{ distinction(scene, place, choices) }</strong>
+                <details class="params"><summary>{ scene.say(Text::ChangePolicies) }</summary>
+                    { resilience.map(|view| Form { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some())) }
+                    { scheduling }
+                </details>
+            } else {
+                { scheduling }
+            }
+            if may_go {
+                <button class="plain square racer-go" data-testid={format!("lane-{place}-remove")} title={remove.clone()} aria-label={remove}
+                    onclick={scene.on(Command::Lanes(LaneRequest::Remove(place)))}>{ icon("close") }</button>
+            }
+        </div>
+    }
+}
+
+/// The classes of a lane's letter.
+pub(super) fn letter_class(place: usize) -> String {
+    format!("letter r-{place}")
+}
+
+/// What ran when, and how many wait. A click leads to its moment.
+pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &Course) -> Html {
+    let tally = &lane.view.tally;
+    let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
+    let label = scene.fill(Text::LaneChart, &[&letter(place).to_string(), &counts[0], &counts[1], &counts[2]]);
+    let at = |at: Time| format!("left:{}%", decimal(course.window.percent(at), 2));
+    let onclick = {
+        let (emit, window) = (scene.emit.clone(), course.window);
+        Callback::from(move |event: MouseEvent| {
+            let chart =
+                event.target_dyn_into::<Element>().and_then(|target| target.closest(".racer-chart").ok().flatten());
+            let Some(chart) = chart else { return };
+            let rect = chart.get_bounding_client_rect();
+            let share = ((f64::from(event.client_x()) - rect.x()) / rect.width().max(1.0)).clamp(0.0, 1.0);
+            let length = window.to.since(window.from).0 as f64;
+            emit.emit(Command::Seek(Time(window.from.0 + (share * length) as u64)));
+        })
+    };
+    html! {
+        <div class="racer-chart" role="img" aria-label={label} {onclick}>
+            { bars::bars(lane, course) }
+            { bars::queue(lane, course) }
+            if let Some(parted) = lane.parted.filter(|parted| parted.at >= course.window.from) {
+                <span class="parted-line" ~style={at(parted.at)} aria-hidden="true"></span>
+            }
+            <span class="racer-now" ~style={at(course.now)} aria-hidden="true"></span>
+        </div>
+    }
+}
+
+/// How much a lane that falls short leaves undone.
+pub(super) fn undone(scene: &Scene, place: usize, lane: &LaneMoment, work: Work) -> Html {
+    let text = if lane.view.metrics.clients().is_some() { Text::LaneUndoneRequests } else { Text::LaneUndoneTasks };
+    let [undone, offered] = [work.undone, work.offered].map(|count| decimal(count, 0));
+    html! { <p class="racer-undone bad" data-testid={format!("undone-{place}")}>{ scene.fill(text, &[&undone, &offered]) }</p> }
+}
+
+/// The first difference from lane A, in words; a click leads there.
+pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneMoment]) -> Html {
+    let (Some(first), Some(lane)) = (lanes.first(), lanes.get(place)) else { return html! {} };
+    if place == 0 {
+        return html! { <p class="parted soft">{ scene.say(Text::FirstLane) }</p> };
+    }
+    let Some(parted) = lane.parted else {
+        return html! { <p class="parted soft" data-testid={format!("parted-{place}")}>{ scene.say(Text::NotParted) }</p> };
+    };
+    let words = |lane: &LaneMoment, one: Move| {
+        let text = match one.doing {
+            Doing::Starts => Text::MoveStarts,
+            Doing::Stops => Text::MoveStops,
+        };
+        scene.fill(text, &[&lane.session().task_name(one.task), &lane.session().node_name(one.node)])
+    };
+    let (here, there) = (parted.there.map(|one| words(lane, one)), parted.here.map(|one| words(first, one)));
+    let said = match (&here, &there) {
+        (Some(here), Some(there)) => scene.fill(Text::PartedBoth, &[here, there]),
+        (Some(here), None) => scene.fill(Text::PartedHere, &[here]),
+        (None, there) => scene.fill(Text::PartedThere, &[there.as_deref().unwrap_or_default()]),
+    };
+    html! {
+        <p class="parted" data-testid={format!("parted-{place}")}>
+            <button class="link" onclick={scene.on(Command::Seek(parted.at))} title={scene.say(Text::PartedHint)}>
+                { scene.fill(Text::PartedAt, &[&stamp(parted.at)]) }</button>
+            <span>{ said }</span>
+        </p>
+    }
+}
+
+/// What a lane sets, and the policies by which it differs from the first. For the first, the one by which all others differ, if there is one.
+fn distinction(scene: &Scene, place: usize, choices: &[Choice]) -> String {
+    let others = if place == 0 { &choices[1..] } else { &choices[..1] };
+    let own =
+        choices[place].policies.inputs().filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
+    let set = |(path, value): &(String, String)| format!("{}: {value}", path.rsplit('.').next().unwrap_or(path));
+    let names: Vec<_> =
+        own.map(|input| name_of(scene.ui.lang, &input)).chain(choices[place].sets.iter().map(set)).collect();
+    if names.is_empty() { scene.say(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }
+}

@@ -1,0 +1,12 @@
+//! Modal dialogs over the page, one for each [`Sheet`](crate::state::Sheet) that belongs to no mode.
+
+pub mod embed;
+pub mod saved;
+pub mod help;
+pub mod menu;
+pub mod palette;
+pub mod editor;
+pub mod branches;
+pub mod stops;
+pub mod export;
+pub mod database;

@@ -1,0 +1,86 @@
+//! The menu: everything that can be done with the page and has no button of its own, with its keys.
+
+use crate::state::action::Situation;
+use crate::state::{Command, Layout, Scene, Sheet};
+use crate::widgets::icons::icon;
+use crate::widgets::sheet::Leaf;
+use switchyard_picture::text::Text;
+use switchyard_picture::verbs::{self, shown};
+use yew::{Callback, Html, html};
+
+/// The verbs of the menu in groups, by their keys in the table of actions, with the names that tests know.
+const GROUPS: [&[(&str, &str)]; 4] = [
+    &[
+        ("jobs", "jobs"),
+        ("cluster", "open-cluster"),
+        ("race", "open-race"),
+        ("protocols", "open-protocols"),
+        ("edit", "edit"),
+        ("open", "browse"),
+        ("saved", "saved"),
+    ],
+    &[("present", "present"), ("share", "menu-share"), ("export", "export"), ("embed", "embed")],
+    &[("undo", "undo"), ("redo", "redo"), ("palette", "open-palette"), ("help", "help")],
+    &[("language", "language")],
+];
+
+/// The menu.
+#[inline(never)]
+pub fn menu(scene: &Scene) -> Html {
+    let ui = &scene.ui;
+    let theme = scene.fill(Text::Theme, &[scene.say(ui.theme.label())]);
+    let eased = Layout { eased: !ui.layout.eased, ..ui.layout };
+    let closer = Layout { closer: !ui.layout.closer, ..ui.layout };
+    let look = if ui.layout.closer { Text::LessClose } else { Text::LookCloser };
+    html! {
+        <Leaf scene={scene.clone()} title={Text::Menu} name="menu-sheet">
+            { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, name)| entry(scene, key, name)) }</ul> }) }
+            <ul class="menu">
+                <li><a class="plain" href="../lab/">{ icon("find") }<span>{ scene.say(Text::Laboratory) }</span></a></li>
+                <li><button class="plain" data-testid="menu-closer" onclick={chosen(scene, Command::Divide(closer))}>
+                    { icon(if ui.layout.closer { "down" } else { "up" }) }<span>{ scene.say(look) }</span></button></li>
+                <li><button class="plain" data-testid="theme" onclick={chosen(scene, Command::Dress(ui.theme.next()))}>
+                    { icon("theme") }<span>{ theme }</span></button></li>
+                <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.eased.to_string()} onclick={chosen(scene, Command::Divide(eased))}>
+                    { icon("slower") }<span>{ scene.say(Text::SlowElections) }</span>{ if ui.layout.eased { "✓" } else { "" } }</button></li>
+            </ul>
+        </Leaf>
+    }
+}
+
+/// Closes the menu and gives the command. Other commands leave the menu open: timers and the browser's storage give some.
+fn chosen(scene: &Scene, command: Command) -> Callback<yew::MouseEvent> {
+    let emit = scene.emit.clone();
+    Callback::from(move |_| {
+        emit.emit(Command::Lay(Sheet::None));
+        emit.emit(command.clone());
+    })
+}
+
+fn entry(scene: &Scene, key: &'static str, name: &'static str) -> Html {
+    let Some(action) = verbs::action(key) else { return html! {} };
+    let rule = Situation::of(&scene.frame, &scene.ui).command(action);
+    let title = rule.as_ref().err().cloned();
+    let disabled = rule.is_err();
+    let onclick = rule.map_or_else(|_| Callback::noop(), |command| chosen(scene, command));
+    let lang = (key == "language").then(|| scene.ui.lang.other().tag());
+    let label = if key == "language" { Text::OtherLanguage } else { action.label };
+    html! {
+        <li key={key}>
+            <button class="plain" data-testid={name} {lang} {title} aria-disabled={disabled.to_string()} {onclick}>
+                { icon(key) }<span>{ scene.say(label) }</span>
+                if let Some(key) = action.keys.first() { <kbd>{ shown(key) }</kbd> }
+            </button>
+        </li>
+    }
+}
+
+/// The button that opens it.
+pub fn opener(scene: &Scene) -> Html {
+    html! {
+        <button class="plain menu-open" data-testid="menu" aria-haspopup="dialog" aria-label={scene.say(Text::Menu)}
+            onclick={scene.on(Command::Lay(Sheet::Menu))}>
+            { icon("menu") }<span class="word">{ scene.say(Text::Menu) }</span>
+        </button>
+    }
+}

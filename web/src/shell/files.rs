@@ -1,0 +1,141 @@
+//! Files that a person hands to the page, by the picker or by dropping them on it.
+//!
+//! A folder, and files among which is a dump of a Kubernetes cluster, are shown as a cluster. A database is listed. Of
+//! other files the first is run.
+
+mod folder;
+
+use crate::browser::read::{self, bytes};
+use crate::state::Command;
+use crate::state::cluster::{Dump, Source};
+use crate::state::database::{LOG, Opened, Refusal, Request};
+use js_sys::{Function, Reflect};
+use std::rc::Rc;
+use switchyard::cluster::{is_dump, is_manifest_name};
+use switchyard_database::Contents;
+use switchyard_database::sqlite::{is_database, is_log};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{DragEvent, Event, File, FileList, HtmlInputElement};
+use yew::{Callback, TargetCast};
+
+/// The most files of a cluster.
+const FILES_MAX: usize = 20_000;
+/// How many bytes of a file tell whether it is a dump.
+const HEAD: f64 = 131_072.0;
+
+/// The files of a picker, which is emptied: the same file may be chosen again after it was changed.
+#[must_use]
+pub fn picked(event: &Event) -> Vec<File> {
+    let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return Vec::new() };
+    let files = listed(input.files());
+    input.set_value("");
+    files
+}
+
+/// Opens what is dropped.
+pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
+    let Some(data) = event.data_transfer() else { return };
+    let files = listed(data.files());
+    let Some(entries) = folder::entries(&data) else { return open(files, emit) };
+    let name = files.first().map(File::name).unwrap_or_default();
+    spawn_local(async move {
+        emit.emit(folder::files(entries).await.map_or_else(|| too_many(name), as_cluster));
+    });
+}
+
+/// Opens files as a database or a cluster, or the first of them as a run.
+pub fn open(files: Vec<File>, emit: Callback<Command>) {
+    spawn_local(async move {
+        for file in files.iter().take(FILES_MAX) {
+            let Some(head) = head(file).await else { continue };
+            if let Some(command) = open_database(file, &head, &files).await {
+                return emit.emit(command);
+            }
+            // A database may hold the text of a dump, and so may its log.
+            if !is_log(&head) && is_dump(&head) {
+                return emit.emit(as_cluster(files.clone()));
+            }
+        }
+        files.into_iter().take(1).for_each(|file| read(file, emit.clone()));
+    });
+}
+
+/// Opens the files of a picked folder as a cluster. Hidden ones are left out.
+pub fn open_folder(mut files: Vec<File>, emit: &Callback<Command>) {
+    let is_hidden = |file: &File| get(file, "webkitRelativePath").as_string().is_some_and(|path| path.contains("/."));
+    files.retain(|file| is_manifest_name(&file.name()) && !is_hidden(file));
+    emit.emit(as_cluster(files));
+}
+
+/// Browsers list files in any order, and of an object that stands in two the later counts.
+fn as_cluster(mut files: Vec<File>) -> Command {
+    if files.len() > FILES_MAX {
+        return too_many(files[0].name());
+    }
+    files.sort_by_cached_key(File::name);
+    Command::Cluster(Some(Dump::new(Source::Files(files))))
+}
+
+fn too_many(name: String) -> Command {
+    Command::Unread(name, format!("> {FILES_MAX} files"))
+}
+
+async fn head(file: &File) -> Option<Vec<u8>> {
+    bytes(call(file, "slice", &0.0.into(), &HEAD.into())?.unchecked_into()).await.ok()
+}
+
+fn listed(list: Option<FileList>) -> Vec<File> {
+    (0..).map_while(|place| list.as_ref()?.get(place)).collect()
+}
+
+fn get(owner: &JsValue, property: &str) -> JsValue {
+    Reflect::get(owner, &property.into()).unwrap_or_default()
+}
+
+/// What a method of up to two arguments returns; `None` when it is not there or throws.
+fn call(owner: &JsValue, method: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
+    get(owner, method).dyn_into::<Function>().ok()?.call2(owner, first, second).ok()
+}
+
+/// Reads `file`, then asks that it be opened as a run.
+pub fn read(file: File, emit: Callback<Command>) {
+    let name = file.name();
+    spawn_local(async move {
+        emit.emit(match bytes(file).await {
+            Ok(bytes) => Command::Open(name, bytes),
+            Err(why) => Command::Unread(name, why),
+        });
+    });
+}
+
+/// True when what is dragged is a file, and not a piece of text.
+#[must_use]
+pub fn carries(event: &DragEvent) -> bool {
+    event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
+}
+
+/// What is to be done when `file`, one of `all`, begins with `head`; `None` unless it is a database or a log without one.
+pub async fn open_database(file: &File, head: &[u8], all: &[File]) -> Option<Command> {
+    let name = file.name();
+    if is_log(head) && !all.iter().any(|other| other.name() + LOG == name) {
+        return Some(Command::Database(Request::Refuse(name, Refusal::LogAlone)));
+    }
+    if !is_database(head) {
+        return None;
+    }
+    let log = all.iter().find(|other| other.name().strip_suffix(LOG) == Some(&name));
+    let mut bytes = [Vec::new(), Vec::new()];
+    for (bytes, file) in bytes.iter_mut().zip([file].into_iter().chain(log)) {
+        match read::bytes(file.clone()).await {
+            Ok(read) => *bytes = read,
+            Err(why) => return Some(Command::Unread(file.name(), why)),
+        }
+    }
+    Some(Command::Database(match Contents::read(&bytes[0], &bytes[1]) {
+        Ok(contents) => {
+            Request::Show(Opened { name: name.into(), contents: Rc::new(contents), has_log: log.is_some() })
+        }
+        Err(unread) => Request::Refuse(name, Refusal::Unread(unread)),
+    }))
+}

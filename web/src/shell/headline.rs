@@ -1,0 +1,134 @@
+//! The sentence above the stage that says what is going on, and the one thing worth doing next.
+//!
+//! Both follow from the moment alone, so that a link, a lesson and a run of the reader's own have theirs, too.
+
+use crate::boards::resilience;
+use crate::state::action::doing;
+use crate::state::{Command, Scene};
+use crate::widgets::headline::{line, race, summary};
+use switchyard::consensus::{Invariant, Role};
+use switchyard::ids::Seq;
+use switchyard::scenario::Input;
+use switchyard::view::{ControlView, Health, WorkerView};
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::breach;
+use switchyard_picture::wording::vocabulary::{mistake, profile};
+use yew::Html;
+
+/// What is said, and what is offered.
+#[derive(Clone, PartialEq)]
+struct Headline {
+    said: String,
+    /// What the button says, and what it does; nothing when it has to wait.
+    offer: Option<(String, Option<Command>)>,
+}
+
+/// The sentence and its button.
+pub fn headline(scene: &Scene) -> Html {
+    if scene.frame.view.metrics.resilience.is_some() && scene.frame.view.control.is_empty() {
+        return resilience::headline(scene);
+    }
+    let Headline { said, offer } = Headline::of(scene);
+    line(scene, said, offer)
+}
+
+impl Headline {
+    fn of(scene: &Scene) -> Self {
+        let headline = Self::of_moment(scene);
+        let view = &scene.frame.view;
+        let asked = [Text::LeadWho, Text::LeadVacant].iter().any(|text| headline.said == scene.say(*text));
+        if scene.frame.playing || scene.frame.at_end() || !(asked || view.next == Seq(0)) {
+            return headline;
+        }
+        // Time stands still before anything happened, or before the answer.
+        let run = if asked { Text::LeadRunOn } else { Text::LeadRun };
+        Self { offer: Some((scene.say(run).to_owned(), Some(Command::Play(true)))), ..headline }
+    }
+
+    fn of_moment(scene: &Scene) -> Self {
+        let view = &scene.frame.view;
+        if let Some(question) =
+            mistake(view, scene.ui.lang).filter(|_| view.broken.is_some() || view.classes.is_empty())
+        {
+            return Self::of_mistake(scene, question);
+        }
+        match () {
+            () if view.control.len() > 1 => Self::of_ring(scene),
+            () if view.workers.len() > 1 && !view.classes.is_empty() => Self::of_workers(scene),
+            () => Self { said: summary(scene), offer: race(scene) },
+        }
+    }
+
+    /// A rule that is broken on purpose: the question, and then its answer.
+    #[inline(never)]
+    fn of_mistake(scene: &Scene, question: &str) -> Self {
+        let view = &scene.frame.view;
+        let Some(violation) = &view.broken else { return Self { said: question.to_owned(), offer: None } };
+        let said = breach(&scene.frame, scene.ui.lang, violation) + scene.say(Text::FullStop);
+        Self { said, offer: Some((scene.say(Text::SeeWhy).to_owned(), view.broken_at.map(Command::Visit))) }
+    }
+
+    /// Control nodes: their leader is there to be crashed, and what is down to be brought back.
+    fn of_ring(scene: &Scene) -> Self {
+        let (frame, lang) = (&scene.frame, scene.ui.lang);
+        let nodes = &frame.view.control;
+        let members: Vec<_> = nodes.iter().filter(|node| node.health != Health::Removed).collect();
+        let down: Vec<_> = members.iter().filter(|node| node.health == Health::Crashed).collect();
+        let up = members.len() - down.len();
+        let majority = members.len() / 2 + 1;
+        let is_leased = || profile(&frame.view).is_some_and(|profile| profile.promises.contains(&Invariant::OneLease));
+        let back = |node: &ControlView| {
+            let said = lang.fill(Text::LeadBack, &[&node.name]);
+            Some((said, doing(frame, lang, Input::Restart(node.name.clone())).ok()))
+        };
+        let crash = |node: Option<&ControlView>, text: Text| {
+            let name = node.map_or("", |node| node.name.as_str());
+            Some((
+                lang.fill(text, &[name]),
+                node.and_then(|node| doing(frame, lang, Input::Crash(node.name.clone())).ok()),
+            ))
+        };
+        match (frame.leader(), down.first()) {
+            (leader, None) => Self { said: summary(scene), offer: crash(leader, Text::LeadCrash) },
+            (Some(leader), Some(first)) => {
+                let lost = frame.view.broken.is_some() || frame.view.classes.is_empty();
+                let text = if lost { Text::LeadNew } else { Text::LeadNewWhole };
+                Self { said: lang.fill(text, &[&leader.name]), offer: back(first) }
+            }
+            (None, Some(first)) if up < majority && !is_leased() => {
+                let counts = [up, members.len(), majority].map(|count| count.to_string());
+                let said = lang.fill(Text::LeadNone, &counts.each_ref().map(String::as_str));
+                Self { said, offer: back(first) }
+            }
+            (None, Some(first)) => {
+                // Whoever stands for election is the next to be crashed, as long as a majority is left.
+                let stands =
+                    nodes.iter().find(|node| node.replica.role == Role::Candidate && node.health == Health::Up);
+                let next = stands.filter(|_| up > majority);
+                let offer = if next.is_some() { crash(next, Text::LeadCrashToo) } else { back(first) };
+                // Behind a cut a leader steps down, and the node that is down may have been a follower.
+                let text = if frame.view.cuts.is_empty() { Text::LeadWho } else { Text::LeadVacant };
+                Self { said: lang.say(text).to_owned(), offer }
+            }
+        }
+    }
+
+    /// Workers without control nodes: the busiest may crash where its tasks go on elsewhere, and comes back.
+    fn of_workers(scene: &Scene) -> Self {
+        let (frame, lang) = (&scene.frame, scene.ui.lang);
+        let workers = &frame.view.workers;
+        let watched = frame.session().scenario().policies.detect.is_some();
+        if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
+            let said = lang.fill(if watched { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched }, &[&down.name]);
+            let back = lang.fill(Text::LeadBack, &[&down.name]);
+            return Self { said, offer: Some((back, doing(frame, lang, Input::Restart(down.name.clone())).ok())) };
+        }
+        let busy = |worker: &&WorkerView| (worker.running.len(), std::cmp::Reverse(worker.id));
+        let busiest = workers.iter().filter(|worker| worker.health == Health::Up && watched).max_by_key(busy);
+        let offer = busiest.map(|worker| {
+            let command = doing(frame, lang, Input::Crash(worker.name.clone())).ok();
+            (lang.fill(Text::LeadCrashWorker, &[&worker.name]), command)
+        });
+        Self { said: summary(scene), offer: offer.or_else(|| race(scene)) }
+    }
+}

@@ -1,0 +1,28 @@
+//! A sentence with one thing to do about it, at the foot of the page: it covers nothing that is needed and waits for nobody.
+
+use crate::state::offer::{Keep, Offer};
+use crate::state::{Command, Scene};
+use crate::widgets::icons::icon;
+use switchyard_picture::text::Text;
+use yew::{Html, html};
+
+/// The bar, when there is an offer.
+pub fn offer(scene: &Scene) -> Html {
+    scene.ui.offer.as_ref().map(|offer| bar(scene, offer)).unwrap_or_default()
+}
+
+#[inline(never)]
+fn bar(scene: &Scene, offer: &Offer) -> Html {
+    let (request, label) = match offer {
+        Offer::Continue(entry) => (Keep::Fetch(entry.clone()), Text::Continue),
+        Offer::File(_) => (Keep::File, Text::SaveFile),
+    };
+    html! {
+        <div class="offer" role="status" data-testid="offer">
+            <p>{ offer.sentence(scene.ui.lang) }</p>
+            <button class="plain main" data-testid="take-offer" onclick={scene.on(Command::Keep(request))}>{ scene.say(label) }</button>
+            <button class="plain square" data-testid="decline-offer" title={scene.say(Text::Decline)} aria-label={scene.say(Text::Decline)}
+                onclick={scene.on(Command::Keep(Keep::Decline))}>{ icon("close") }</button>
+        </div>
+    }
+}

@@ -1,0 +1,46 @@
+//! The browser's end of [`switchyard_picture::embed::talk`]: messages from and to the page around a figure.
+
+use crate::browser;
+use js_sys::{Object, Reflect};
+use switchyard_picture::embed::talk::{Order, order};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::MessageEvent;
+
+/// An order and its number, if a message is one and comes from the page around this one.
+#[must_use]
+pub fn heard(event: &MessageEvent) -> Option<(f64, Result<Order, String>)> {
+    let parent = browser::window()?.parent().ok()??;
+    let source = event.source()?;
+    if !Object::is(&source, &parent) || browser::window().is_some_and(|own| Object::is(&own, &parent)) {
+        return None;
+    }
+    let data = event.data();
+    let field = |name: &str| Reflect::get(&data, &name.into()).ok();
+    if !data.is_object() || field("switchyard")?.as_f64() != Some(1.0) {
+        return None;
+    }
+    let text = |name: &str| field(name).and_then(|value| value.as_string()).unwrap_or_default();
+    Some((field("id")?.as_f64()?, order(&text("do"), &text("with"))))
+}
+
+/// Says something to the page around this one.
+pub fn say(fields: &[(&str, JsValue)]) {
+    let Some(parent) = browser::window().and_then(|window| window.parent().ok()?) else { return };
+    let message = Object::new();
+    let version = ("switchyard", JsValue::from(1));
+    for (name, value) in [&version].into_iter().chain(fields) {
+        // An object of ours takes every field.
+        let _ = Reflect::set(&message, &JsValue::from(*name), value);
+    }
+    // Whoever embeds a public page may hear what it shows.
+    let _ = parent.unchecked_into::<web_sys::Window>().post_message(&message, "*");
+}
+
+/// Answers an order.
+pub fn answer(id: f64, result: Result<String, String>) {
+    let said = match result {
+        Ok(state) => [("ok", true.into()), ("state", state.into())],
+        Err(error) => [("ok", false.into()), ("error", error.into())],
+    };
+    say(&[&[("id", id.into())], &said[..]].concat());
+}

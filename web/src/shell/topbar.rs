@@ -1,0 +1,103 @@
+//! The bar on top: which scenario runs, and what can be done with the page.
+
+use super::files;
+use crate::browser;
+use crate::sheets::menu;
+use crate::state::jobs::JobsRequest;
+use crate::state::{Command, Scene, when};
+use crate::widgets::icons::icon;
+use switchyard_picture::library;
+use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
+use yew::{Event, Html, html};
+
+/// The value of the chooser's line for a scenario that is not built in.
+const OWN: &str = "own";
+/// ... and of the line for the table of jobs.
+const JOBS: &str = "jobs";
+
+/// The bar.
+pub fn top_bar(scene: &Scene) -> Html {
+    html! {
+        <header class="top">
+            <a class="skip" href="#stage" onclick={|event: yew::MouseEvent| {
+                // The address belongs to the run: the focus moves without it.
+                event.prevent_default();
+                browser::focus("stage");
+                browser::focus_first("[data-member][tabindex='0'], #at-ledger, #field");
+            }}>{ scene.say(Text::SkipToStage) }</a>
+            <h1 class="logo"><a href="../">
+                <svg viewBox="0 0 24 24" aria-hidden="true">
+                    <path d="M3 5h18M3 19h18M6 19 18 5" fill="none" stroke="var(--accent)" stroke-width="2.4" stroke-linecap="round" />
+                    <circle cx="12" cy="12" r="2.6" fill="var(--class-2)" />
+                </svg>
+                <span>{ "Switchyard" }</span>
+            </a></h1>
+            { chooser(scene) }
+            <span class="fill"></span>
+            <a class="plain" href="../learn/" title={scene.say(Text::LessonsHint)} aria-label={scene.say(Text::Lessons)} data-testid="lessons">
+                { icon("lessons") }<span class="word">{ scene.say(Text::Lessons) }</span>
+            </a>
+            <button class="plain" data-testid="share" title={scene.say(Text::ShareHint)} aria-label={scene.say(Text::Share)} onclick={scene.on(Command::Share)}>
+                { icon("share") }<span class="word">{ scene.say(Text::Share) }</span>
+            </button>
+            { menu::opener(scene) }
+            { opener(scene) }
+        </header>
+    }
+}
+
+fn chooser(scene: &Scene) -> Html {
+    let (hidden, typing) = (scene.ui.cluster.is_some(), scene.ui.jobs.is_some());
+    let chosen = scene.ui.builtin.filter(|_| !hidden);
+    let onchange = when(&scene.emit, |event: Event| {
+        let key = browser::choice(&event)?;
+        if key == JOBS {
+            return Some(Command::Jobs(JobsRequest::Open));
+        }
+        library::builtins().position(|(known, _)| known == key).map(Command::Builtin)
+    });
+    let lang = scene.ui.lang;
+    let line = |(place, (key, title)): (usize, (&'static str, &'static str))| {
+        let title = scenario_title(lang, key).unwrap_or(title);
+        html! { <option key={place} value={key} selected={chosen == Some(place)}>{ title }</option> }
+    };
+    let group = |group: Text| {
+        let lines = library::builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
+        html! { <optgroup label={scene.say(group)}>{ for lines.map(line) }</optgroup> }
+    };
+    html! {
+        <select class="chooser" aria-label={scene.say(Text::Scenario)} data-testid="scenario" {onchange}>
+            if chosen.is_none() && !typing {
+                <option value={OWN} selected=true>{ title(scene) }</option>
+            }
+            <option value={JOBS} selected={typing}>{ scene.say(Text::JobsTitle) }</option>
+            { for GROUPS.map(group) }
+        </select>
+    }
+}
+
+/// What the scenario that runs is called.
+pub fn title(scene: &Scene) -> String {
+    if scene.ui.cluster.is_some() {
+        return scene.say(Text::ClusterTitle).to_owned();
+    }
+    if let Some(title) = scene.ui.task.as_ref().and_then(|task| task.title(scene.ui.lang)) {
+        return title.to_owned();
+    }
+    let builtin = scene.ui.builtin.and_then(|place| library::builtins().nth(place));
+    let known = builtin.map(|(key, title)| scenario_title(scene.ui.lang, key).unwrap_or(title).to_owned());
+    let own = || scene.frame.session().scenario().title.clone();
+    known
+        .or_else(|| Some(own()).filter(|own| !own.is_empty()))
+        .unwrap_or_else(|| scene.say(Text::OwnScenario).to_owned())
+}
+
+fn opener(scene: &Scene) -> Html {
+    let emit = scene.emit.clone();
+    let onchange = move |event: Event| files::open(files::picked(&event), emit.clone());
+    // The menu clicks it: a browser asks for files at a click alone.
+    html! {
+        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.json,.gz,.swf,.csv,.dot,.gv,.txt,.switchyard,.db,.db-wal" data-testid="open"
+            aria-label={scene.say(Text::OpenHint)} {onchange} />
+    }
+}

@@ -1,0 +1,22 @@
+//! What gateway, ring and cards have in common.
+
+use crate::browser;
+use crate::state::{Command, Subject};
+use yew::{Callback, Html, MouseEvent, html};
+
+/// The mark of whoever does not reach every control node.
+pub(super) fn cut_mark(cut: Option<&str>) -> Html {
+    let Some(said) = cut else { return html! {} };
+    html! { <span class="cut-mark" role="img" aria-label={said.to_owned()} title={said.to_owned()} data-testid="cut">{ "✂" }</span> }
+}
+
+/// Looks at something on the stage. Whoever does so by a key goes on in the inspector, and comes back with Escape.
+pub(super) fn inspect(emit: &Callback<Command>, subject: Subject) -> Callback<MouseEvent> {
+    emit.reform(move |event: MouseEvent| {
+        // A click that no pointer made.
+        if event.detail() == 0 {
+            browser::focus_soon("subject".to_owned());
+        }
+        Command::Look(subject)
+    })
+}

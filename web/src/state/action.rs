@@ -1,0 +1,257 @@
+//! The rules of the verbs in [`switchyard_picture::verbs`]: when each is allowed, and which command it gives.
+//!
+//! An action that would change nothing is not offered: its rule gives the reason in words instead of a command.
+
+mod node;
+mod past;
+mod service;
+
+pub use node::doing;
+
+use super::cluster::{Dump, Source};
+use super::command::Command;
+use super::direction::Direction;
+use super::jobs::JobsRequest;
+use super::offer::Keep;
+use super::present::PresentRequest;
+use super::selection::Subject;
+use super::ui::{Sheet, Ui};
+use node::{
+    LIES, add_control, add_worker, allowed, crash_leader, full_speed, halves, impair, isolate, jointly, lie, on_node,
+    on_replica, on_worker, slow,
+};
+use past::{compare, jump, redo, undo};
+use service::{roll_out, scale};
+use switchyard::clock::Time;
+use switchyard::ids::Seq;
+use switchyard::predicate::Happening;
+use switchyard::scenario::{All, Input, ReadWay};
+use switchyard_picture::frame::Frame;
+use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::verbs::Action;
+use switchyard_picture::verbs::Verb;
+
+/// What an action's rule sees.
+pub struct Situation<'a> {
+    /// The moment.
+    pub frame: &'a Frame,
+    /// What the inspector looks at.
+    pub subject: Subject,
+    /// The language of reasons.
+    pub lang: Lang,
+    /// What jumps lead to.
+    pub aim: Happening,
+    /// Whether this is a figure in another page.
+    pub embedded: bool,
+    /// Whether the run is presented.
+    pub presents: bool,
+}
+
+impl<'a> Situation<'a> {
+    /// What the page shows.
+    #[must_use]
+    pub fn of(frame: &'a Frame, ui: &Ui) -> Self {
+        Self {
+            frame,
+            subject: ui.subject,
+            lang: ui.lang,
+            aim: ui.aim,
+            embedded: ui.embed.is_some(),
+            presents: ui.present.is_some(),
+        }
+    }
+
+    /// The command that an action gives now.
+    ///
+    /// # Errors
+    /// Why it would change nothing, in words.
+    pub fn command(&self, action: &Action) -> Result<Command, String> {
+        rule(action.verb)(self)
+    }
+}
+
+/// What a verb does now, or why it cannot. Each rule is a function of its own, so that a first view fetches few of them.
+fn rule(verb: Verb) -> fn(&Situation) -> Result<Command, String> {
+    match verb {
+        Verb::Start => to_start,
+        Verb::StepBack => step_back,
+        Verb::Play => play,
+        Verb::Step => step,
+        Verb::End => to_end,
+        Verb::JumpBack => jump_back,
+        Verb::JumpForward => jump_forward,
+        Verb::JumpBefore => |s| jump(s, Direction::Back),
+        Verb::JumpAfter => |s| jump(s, Direction::Forward),
+        Verb::Stops => |_| Ok(Command::Lay(Sheet::Stops)),
+        Verb::CueOn => |s| presenting(s, PresentRequest::Cue(Direction::Forward)),
+        Verb::CueBack => |s| presenting(s, PresentRequest::Cue(Direction::Back)),
+        Verb::Undo => undo,
+        Verb::Redo => redo,
+        Verb::Fork => |_| Ok(Command::Fork),
+        Verb::BranchList => |_| Ok(Command::Lay(Sheet::Branches)),
+        Verb::Compare => compare,
+        Verb::Slower => slower,
+        Verb::Faster => faster,
+        Verb::Crash => |s| on_node(s, Input::Crash),
+        Verb::Restart => |s| on_node(s, Input::Restart),
+        Verb::Freeze => |s| on_node(s, Input::Pause),
+        Verb::Resume => |s| on_node(s, Input::Resume),
+        Verb::Slow => slow,
+        Verb::FullSpeed => full_speed,
+        Verb::Remove => |s| on_worker(s, Input::RemoveNode),
+        Verb::Drain => |s| on_worker(s, Input::Drain),
+        Verb::Uncordon => |s| on_worker(s, Input::Uncordon),
+        Verb::ScaleUp => |s| scale(s, 1),
+        Verb::ScaleDown => |s| scale(s, -1),
+        Verb::Rollout => roll_out,
+        Verb::ServicesDown => |s| allowed(s, Input::Down(All::All)),
+        Verb::ServicesUp => |s| allowed(s, Input::Up(All::All)),
+        Verb::Isolate => isolate,
+        Verb::Impair => impair,
+        Verb::TimeOut => |s| on_replica(s, Input::Timeout),
+        Verb::Transfer => |s| on_replica(s, Input::Transfer),
+        Verb::Snapshot => |s| on_replica(s, Input::Snapshot),
+        Verb::FastClock => |s| on_replica(s, |node| Input::Drift { node, rate: 1.25 }),
+        Verb::RightClock => |s| on_replica(s, |node| Input::Drift { node, rate: 1.0 }),
+        Verb::FillDisk => |s| on_replica(s, Input::FillDisk),
+        Verb::FreeDisk => |s| on_replica(s, Input::FreeDisk),
+        Verb::LieDisk => |s| lie(s, LIES),
+        Verb::HonestDisk => |s| lie(s, 0),
+        Verb::CorruptDisk => |s| on_replica(s, |node| Input::CorruptDisk { node, back: 0 }),
+        Verb::CorruptResults => |s| on_worker(s, Input::CorruptResults),
+        Verb::AddLearner => |s| on_replica(s, Input::AddLearner),
+        Verb::Promote => |s| on_replica(s, Input::Promote),
+        Verb::RemoveMember => |s| on_replica(s, Input::RemoveMember),
+        Verb::PromoteJointly => |s| jointly(s, |voters, node| voters.with(node.id)),
+        Verb::RemoveJointly => |s| jointly(s, |voters, node| voters.without(node.id)),
+        Verb::ReadStale => |s| on_replica(s, |node| Input::ReadAs { node, way: ReadWay::Stale }),
+        Verb::ReadIndex => |s| on_replica(s, |node| Input::ReadAs { node, way: ReadWay::ReadIndex }),
+        Verb::ReadLease => |s| on_replica(s, |node| Input::ReadAs { node, way: ReadWay::Lease }),
+        Verb::AddControl => add_control,
+        Verb::Halves => halves,
+        Verb::SplitVote => |s| allowed(s, Input::SplitVote(All::All)),
+        Verb::AlignTimers => |s| allowed(s, Input::AlignTimers(All::All)),
+        Verb::SpreadTimers => |s| allowed(s, Input::SpreadTimers(All::All)),
+        Verb::CrashLeader => crash_leader,
+        Verb::Heal => |s| allowed(s, Input::Heal(All::All)),
+        Verb::AddWorker => add_worker,
+        Verb::Race => race,
+        Verb::Protocols => |_| Ok(Command::Lay(Sheet::Protocols)),
+        Verb::RaceTruth => race_truth,
+        Verb::Jobs => jobs,
+        Verb::Cluster => cluster,
+        Verb::Present => present,
+        Verb::Room => |s| presenting(s, PresentRequest::Room),
+        Verb::Blank => |s| presenting(s, PresentRequest::Blank),
+        Verb::Edit => |_| Ok(Command::Lay(Sheet::Editor)),
+        Verb::Open => |_| Ok(Command::Browse),
+        Verb::Save => |_| Ok(Command::Keep(Keep::Save)),
+        Verb::Saved => |_| Ok(Command::Lay(Sheet::Saved)),
+        Verb::Share => |_| Ok(Command::Share),
+        Verb::Export => |_| Ok(Command::Lay(Sheet::Export)),
+        Verb::Embed => quote,
+        Verb::Find => |_| Ok(Command::Find),
+        Verb::Language => |_| Ok(Command::Translate),
+        Verb::Palette => |_| Ok(Command::Lay(Sheet::Palette)),
+        Verb::Help => |_| Ok(Command::Lay(Sheet::Help)),
+        Verb::Back => |_| Ok(Command::Back),
+    }
+}
+
+fn refuse(s: &Situation, text: Text) -> Result<Command, String> {
+    Err(s.lang.say(text).to_owned())
+}
+
+fn play(s: &Situation) -> Result<Command, String> {
+    if s.frame.playing {
+        return Ok(Command::Play(false));
+    }
+    if s.frame.at_end() { refuse(s, Text::NothingLeft) } else { Ok(Command::Play(true)) }
+}
+
+fn to_start(s: &Situation) -> Result<Command, String> {
+    if s.frame.view.next == Seq(0) { refuse(s, Text::AtStart) } else { Ok(Command::Seek(Time::ZERO)) }
+}
+
+fn to_end(s: &Situation) -> Result<Command, String> {
+    let end = s.frame.known_until;
+    if s.frame.view.now >= end { refuse(s, Text::AtEnd) } else { Ok(Command::Seek(end)) }
+}
+
+fn step(s: &Situation) -> Result<Command, String> {
+    if s.frame.at_end() { refuse(s, Text::NothingLeft) } else { Ok(Command::Step) }
+}
+
+fn step_back(s: &Situation) -> Result<Command, String> {
+    if s.frame.view.next == Seq(0) { refuse(s, Text::AtStart) } else { Ok(Command::StepBack) }
+}
+
+/// A twentieth of the timeline: far enough to see, near enough to find back.
+fn leap(frame: &Frame) -> u64 {
+    (frame.reach.0 / 20).max(1)
+}
+
+fn jump_back(s: &Situation) -> Result<Command, String> {
+    let now = s.frame.view.now.0;
+    if now == 0 { refuse(s, Text::AtStart) } else { Ok(Command::Seek(Time(now.saturating_sub(leap(s.frame))))) }
+}
+
+fn jump_forward(s: &Situation) -> Result<Command, String> {
+    if s.frame.at_end() {
+        return refuse(s, Text::NothingLeft);
+    }
+    Ok(Command::Seek(Time(s.frame.view.now.0 + leap(s.frame)).min(s.frame.view.until)))
+}
+
+fn slower(s: &Situation) -> Result<Command, String> {
+    s.frame.chosen_speed.slower().map(Command::Pace).map_or_else(|| refuse(s, Text::SlowestAlready), Ok)
+}
+
+fn faster(s: &Situation) -> Result<Command, String> {
+    s.frame.chosen_speed.faster().map(Command::Pace).map_or_else(|| refuse(s, Text::FastestAlready), Ok)
+}
+
+/// Shows the table in which jobs are typed, where the page is not a figure.
+fn jobs(s: &Situation) -> Result<Command, String> {
+    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Jobs(JobsRequest::Open)) }
+}
+
+/// Shows the example, which says how to open a cluster of one's own.
+fn cluster(s: &Situation) -> Result<Command, String> {
+    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Cluster(Some(Dump::new(Source::Example)))) }
+}
+
+/// Writes what puts the run into another page, where it is not in one.
+fn quote(s: &Situation) -> Result<Command, String> {
+    if s.embedded { refuse(s, Text::QuotedAlready) } else { Ok(Command::Lay(Sheet::Embed)) }
+}
+
+fn present(s: &Situation) -> Result<Command, String> {
+    match s.embedded {
+        true => refuse(s, Text::QuotedAlready),
+        false => Ok(Command::Present(if s.presents { PresentRequest::End } else { PresentRequest::Begin })),
+    }
+}
+
+fn presenting(s: &Situation, request: PresentRequest) -> Result<Command, String> {
+    if s.presents { Ok(Command::Present(request)) } else { refuse(s, Text::PresentFirst) }
+}
+
+/// Opens the race where there is something to race with, and closes it.
+fn race(s: &Situation) -> Result<Command, String> {
+    match s.frame.lanes.is_some() {
+        true => Ok(Command::Race(false)),
+        false if s.frame.view.metrics.resilience.is_some() => Ok(Command::Race(true)),
+        false if s.frame.view.classes.is_empty() || s.frame.view.workers.is_empty() => refuse(s, Text::RaceNothing),
+        false => Ok(Command::Race(true)),
+    }
+}
+
+/// Opens the race against the truth, where work is predicted at all.
+fn race_truth(s: &Situation) -> Result<Command, String> {
+    match race(s)? {
+        Command::Race(true) if s.frame.view.predict_policy.key == "exact" => refuse(s, Text::NothingPredicted),
+        Command::Race(true) => Ok(Command::RaceTruth),
+        other => Ok(other),
+    }
+}

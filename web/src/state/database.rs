@@ -1,0 +1,68 @@
+//! A database of runs that was opened, and the requests about it.
+
+use std::fmt;
+use std::rc::Rc;
+use switchyard_database::{Contents, Unread};
+use switchyard_picture::text::{Lang, Text};
+
+/// What SQLite adds to a database's name for its write-ahead log.
+pub(crate) const LOG: &str = "-wal";
+
+/// A request about a database.
+#[derive(Clone, PartialEq)]
+pub enum Request {
+    /// Shows one that was read.
+    Show(Opened),
+    /// Says why the file of this name was not.
+    Refuse(String, Refusal),
+    /// Begins the scenario of the run with this number.
+    Run(i64),
+}
+
+/// Why files are no database.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Refusal {
+    /// What the reader says.
+    Unread(Unread),
+    /// A write-ahead log came without its database.
+    LogAlone,
+}
+
+/// A database that was read. The same file opened again is another one: it may have grown.
+#[derive(Clone)]
+pub struct Opened {
+    /// The file's name.
+    pub name: Rc<str>,
+    /// What it holds.
+    pub contents: Rc<Contents>,
+    /// True when its write-ahead log came with it.
+    pub has_log: bool,
+}
+
+impl PartialEq for Opened {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.contents, &other.contents)
+    }
+}
+
+impl fmt::Debug for Opened {
+    fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
+        f.write_str(&self.name)
+    }
+}
+
+impl Refusal {
+    /// In words, for the file of this name.
+    #[must_use]
+    pub fn told(self, lang: Lang, name: &str) -> String {
+        match self {
+            Self::Unread(Unread::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),
+            Self::Unread(Unread::Foreign) => lang.say(Text::DatabaseForeign).to_owned(),
+            Self::Unread(Unread::Newer(version)) => {
+                lang.fill(Text::DatabaseNewer, &[&version.to_string(), &Contents::VERSION.to_string()])
+            }
+            Self::Unread(Unread::Damaged) => lang.fill(Text::DatabaseDamaged, &[name]),
+            Self::LogAlone => lang.fill(Text::DatabaseLogAlone, &[name.strip_suffix(LOG).unwrap_or(name)]),
+        }
+    }
+}

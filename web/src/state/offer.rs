@@ -1,0 +1,52 @@
+//! Requests about saved runs, and what the page offers to do with one.
+
+use super::saved::{Entry, store};
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::text::{Lang, Text};
+
+/// A request about kept runs.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Keep {
+    /// Saves the run as it is now.
+    Save,
+    /// It was saved under this name, or not, and why.
+    Saved(Result<String, store::Trouble>),
+    /// Saves it as a file.
+    File,
+    /// Offers something.
+    Offer(Offer),
+    /// Takes the offer away.
+    Decline,
+    /// Opens a kept run.
+    Fetch(Box<Entry>),
+    /// This is the link of the kept run.
+    Open(Box<Entry>, String),
+    /// What the page shows is what the tab with this number kept.
+    Adopt(String),
+    /// Takes the runs of a file among those that are saved.
+    Bring(String, Vec<u8>),
+    /// Says something.
+    Say(String),
+    /// Says what went wrong.
+    Fail(String, String),
+}
+
+/// What is offered.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Offer {
+    /// To go on with what a tab left behind.
+    Continue(Box<Entry>),
+    /// To save the run as a file, because of this.
+    File(String),
+}
+
+impl Offer {
+    /// The sentence.
+    #[must_use]
+    pub fn sentence(&self, lang: Lang) -> String {
+        match self {
+            Self::Continue(entry) => lang.fill(Text::ContinueOffer, &[&entry.titled(lang), &stamp(entry.at)]),
+            Self::File(why) => why.clone(),
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! The state of a race, and the requests that change it.
+
+use crate::background::{Plan, Sweep};
+use switchyard::scenario::{Binding, Input};
+use switchyard_picture::race::Choice;
+use switchyard_picture::text::Text;
+
+/// The race, while the page shows one.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Race {
+    /// The policies of the lanes.
+    pub choices: Vec<Choice>,
+    /// What is shown of it.
+    pub tab: RaceTab,
+    /// What a sweep would do, or does.
+    pub plan: Plan,
+    /// How far the sweep is.
+    pub sweep: Sweep,
+}
+
+impl Race {
+    /// A race of these lanes, nothing swept yet.
+    #[must_use]
+    pub fn of(choices: Vec<Choice>) -> Self {
+        Self { choices, tab: RaceTab::Lanes, plan: Plan::default(), sweep: Sweep::Idle }
+    }
+}
+
+/// What is shown of a race.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum RaceTab {
+    /// The lanes at this moment.
+    #[default]
+    Lanes,
+    /// Their figures at rising load.
+    Sweep,
+}
+
+impl RaceTab {
+    /// Both, in the order of the strip.
+    pub const ALL: [Self; 2] = [Self::Lanes, Self::Sweep];
+
+    /// Its key, for ids and tests.
+    #[must_use]
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::Lanes => "lanes",
+            Self::Sweep => "sweep",
+        }
+    }
+
+    /// What the strip calls it.
+    #[must_use]
+    pub fn label(self) -> Text {
+        match self {
+            Self::Lanes => Text::RaceLanes,
+            Self::Sweep => Text::RaceSweep,
+        }
+    }
+}
+
+/// A request for other lanes.
+#[derive(Clone, PartialEq)]
+pub enum LaneRequest {
+    /// One more.
+    Add,
+    /// One less.
+    Remove(usize),
+    /// Another policy, as the input that would choose it.
+    Set(usize, Box<Input>),
+    /// Tasks are bound to nodes at another time.
+    Bind(usize, Binding),
+}
+
+/// A request about the sweep.
+#[derive(Clone, PartialEq)]
+pub enum SweepRequest {
+    /// Another plan.
+    Plan(Plan),
+    /// Begins it.
+    Start,
+    /// Ends it.
+    Cancel,
+}

@@ -1,0 +1,202 @@
+//! Links: from a run to the fragment of an address, and back.
+
+use super::jobs::Jobs;
+use super::present::Present;
+use super::race::Race;
+use super::selection::{about, subject_of};
+use super::ui::{Banner, Ui};
+use switchyard::ids::Seq;
+use switchyard::jobs::table;
+use switchyard::link::Link;
+use switchyard::session::{Departure, Session};
+use switchyard_picture::panel::{self, Tab};
+use switchyard_picture::player::Player;
+use switchyard_picture::share::{Followed, Shown, encode, read};
+use switchyard_picture::text::{Lang, Text};
+
+/// The fragment that reproduces the run with its branches, its moment, its race and what is looked at.
+#[must_use]
+pub fn fragment_of(player: &Player, ui: &Ui) -> String {
+    encode(link_of(&player.session().borrow(), ui), player)
+}
+
+/// What the fragment carries.
+#[must_use]
+pub fn link_of(session: &Session, ui: &Ui) -> Link {
+    let mut link = Link::of(session);
+    if let Some(race) = &ui.race {
+        link.lanes = race.choices.iter().map(|choice| choice.policies.clone()).collect();
+        if race.choices.iter().any(|choice| !choice.sets.is_empty()) {
+            link.lane_sets = race.choices.iter().map(|choice| choice.sets.clone()).collect();
+        }
+    }
+    let words = [
+        ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
+        ("on", about(ui.subject)),
+        ("event", ui.event.map(|event| event.0.to_string())),
+        ("present", ui.present.map(|present| present.word().to_owned())),
+        ("jobs", ui.jobs.as_ref().map(|jobs| table::rules_text(&jobs.rules))),
+    ];
+    link.view = words.into_iter().filter_map(|(key, word)| Some((key.to_owned(), word?))).collect();
+    link
+}
+
+/// What a fragment leads to.
+pub struct Shared {
+    /// The run, paused at its moment.
+    pub player: Player,
+    /// What there is to say about it: it did not come out as it was shared.
+    pub departed: Option<(Departure, String)>,
+    /// What was shown of it; of everything else the defaults.
+    pub shown: Ui,
+}
+
+impl Shared {
+    /// The same in words.
+    #[must_use]
+    pub fn banner(&self, lang: Lang) -> Option<Banner> {
+        let (departure, engine) = self.departed.as_ref()?;
+        let equal = departure.equal.to_string();
+        let until = departure.until.map_or_else(|| format!("#{equal}"), |until| until.to_string());
+        let detail = lang.fill(Text::LinkParts, &[&until, &equal, engine]);
+        Some(Banner::error(lang.say(Text::LinkOther).to_owned(), detail))
+    }
+}
+
+/// The run that a fragment describes.
+///
+/// # Errors
+/// Why the link cannot be opened, in words.
+pub fn follow(fragment: &str) -> Result<Shared, String> {
+    let Followed { player, departed, shown } = read(fragment)?;
+    Ok(Shared { shown: showing(shown, &player), player, departed })
+}
+
+/// The choices that a link or the address of a figure stands for; of everything else the defaults.
+#[must_use]
+pub fn showing(shown: Shown, player: &Player) -> Ui {
+    let session = player.session().borrow();
+    let word = |key: &str| shown.words.get(key).map(String::as_str);
+    let tab = word("tab").and_then(|word| Tab::ALL.into_iter().find(|tab| tab.key() == word));
+    let mut ui = Ui {
+        tab: tab.unwrap_or_else(|| panel::fitting(Tab::default(), &session)),
+        subject: word("on").and_then(subject_of).unwrap_or_default(),
+        event: word("event").and_then(|word| word.parse().ok()).map(Seq),
+        present: word("present").map(|word| Present { dark: word == "dark", blank: false }),
+        jobs: word("jobs").and_then(|rules| Jobs::of_scenario(session.scenario(), rules)),
+        race: shown.lanes.map(Race::of),
+        ..Ui::default()
+    };
+    if let Some(embed) = shown.embed {
+        ui.tab = embed.panel.unwrap_or_else(|| panel::fitting(ui.tab, &session));
+        (ui.embed, ui.present) = (Some(embed), None);
+    }
+    ui
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::state::jobs;
+    use crate::state::selection::Subject;
+    use switchyard::clock::Time;
+    use switchyard::ids::NodeId;
+    use switchyard::link;
+    use switchyard::scenario::Input;
+    use switchyard_picture::embed;
+    use switchyard_picture::library;
+    use switchyard_picture::race::Choice;
+    use switchyard_picture::speed::Speed;
+
+    #[test]
+    fn a_link_opens_the_same_moment_of_the_same_run() {
+        let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
+        player.seek(Time(4_000_000));
+        let node = player.view().workers[0].name.clone();
+        player.act(Input::Crash(node)).unwrap();
+        player.seek(Time(9_500_000));
+        let ui = Ui { tab: Tab::Events, subject: Subject::Worker(NodeId(2)), event: Some(Seq(40)), ..Ui::default() };
+        let shared = follow(&fragment_of(&player, &ui)).unwrap();
+        assert_eq!((shared.departed.is_none(), &shared.shown), (true, &ui));
+        assert_eq!(shared.player.view(), player.view());
+    }
+
+    #[test]
+    fn a_link_opens_the_same_table_of_jobs() {
+        let mut jobs = Jobs::example();
+        jobs.change(jobs::JobsRequest::LargerFirst(true));
+        let mut player = Player::new(jobs.plan().0.scenario()).unwrap();
+        player.seek(Time::NEVER);
+        let shown = follow(&fragment_of(&player, &Ui { jobs: Some(jobs.clone()), ..Ui::default() })).unwrap().shown;
+        assert_eq!(shown.jobs, Some(jobs));
+    }
+
+    #[test]
+    fn a_figure_opens_on_the_panel_that_it_asks_for() {
+        let wanted = embed::Wanted::read(|key| (key == "views").then(|| "stage,lanes".to_owned())).unwrap();
+        let (player, shown) = wanted.open().unwrap();
+        let ui = showing(shown, &player);
+        assert_eq!((ui.tab, ui.embed), (Tab::Lanes, Some(wanted.embed)));
+    }
+
+    #[test]
+    fn a_link_brings_its_stops() {
+        let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
+        for sentence in ["two leaders", "queue of w1 > 3"] {
+            player.stop_when(sentence).unwrap();
+        }
+        player.set_speed(Speed::at(2));
+        let mut shared = follow(&fragment_of(&player, &Ui::default())).unwrap();
+        assert_eq!(shared.player.frame().chosen_speed, Speed::at(2));
+        assert_eq!(shared.player.frame().stops, ["two leaders", "queue of w1 > 3"]);
+    }
+
+    #[test]
+    fn a_link_opens_the_same_race() {
+        let player = Player::new(library::builtin(0).unwrap()).unwrap();
+        let own = Choice::of(player.session().borrow().scenario());
+        let mut other = own.clone();
+        other.policies.queue = switchyard::policy::Policy::new("sjf").unwrap();
+        let race = Race::of(vec![own, other]);
+        let racing = |race: &Race| fragment_of(&player, &Ui { race: Some(race.clone()), ..Ui::default() });
+        assert_eq!(follow(&racing(&race)).unwrap().shown.race, Some(race));
+        let alone = Race::of(vec![Choice::of(player.session().borrow().scenario())]);
+        let refused = follow(&racing(&alone)).err();
+        assert_eq!(refused.as_deref(), Some("a race has 2 to 6 lanes, not 1"));
+    }
+
+    #[test]
+    fn a_link_keeps_what_lanes_set_beside_policies() {
+        let scenario = switchyard::builtin::scenario("node-pools").unwrap();
+        let mut choices = Choice::named(&scenario);
+        choices.remove(1);
+        let (player, race) = (Player::new(scenario).unwrap(), Some(Race::of(choices)));
+        let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
+        assert_eq!(follow(&fragment).unwrap().shown.race, race);
+        let link = link::decode(&fragment).unwrap();
+        let names: Vec<_> =
+            switchyard::race::of_link(&link.lanes, &link.lane_sets).into_iter().map(|it| it.name).collect();
+        assert_eq!(names, ["as-is", "target=55", "target=85", "unneeded=10m"]);
+    }
+
+    #[test]
+    fn a_link_cut_in_half_says_so() {
+        let player = Player::new(library::builtin(0).unwrap()).unwrap();
+        let fragment = fragment_of(&player, &Ui::default());
+        assert!(follow(&fragment[..fragment.len() / 2]).is_err());
+        assert!(follow("nonsense").is_err());
+    }
+
+    #[test]
+    fn a_run_that_comes_out_otherwise_says_from_where_on() {
+        let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
+        player.seek(Time(20_000_000));
+        let mut link = link::decode(&fragment_of(&player, &Ui::default())).unwrap();
+        link.fingerprint = Some(1);
+        link.marks[3].hash ^= 1;
+        let shared = follow(&link.encode()).unwrap();
+        let detail = shared.banner(Lang::En).unwrap().detail;
+        let equal = link.marks[2].seq.0 + 1;
+        assert!(detail.contains(&format!("{equal} events")), "{detail}");
+    }
+}

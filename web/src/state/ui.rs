@@ -1,0 +1,191 @@
+//! What the page remembers besides the run: the choices of the person before it, none of which change the run.
+
+use super::cluster::Dump;
+use super::database::Opened;
+use super::exercise::Task;
+use super::jobs::Jobs;
+use super::layout::Layout;
+use super::offer::Offer;
+use super::present::Present;
+use super::race::Race;
+use super::selection::{Selection, Subject};
+use std::rc::Rc;
+use switchyard::ids::Seq;
+use switchyard::predicate::{Happening, Mistake};
+use switchyard_picture::panel::Tab;
+use switchyard_picture::text::Lang;
+use switchyard_picture::theme::Theme;
+use switchyard_picture::views::Embed;
+
+/// What a phone shows: there is room for one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Pane {
+    /// The stage.
+    #[default]
+    Stage,
+    /// The inspector; a drawer on a tablet.
+    Details,
+    /// The panel of the chosen tab.
+    Panel,
+}
+
+impl Pane {
+    /// How the `data-pane` attribute spells it.
+    #[must_use]
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::Stage => "stage",
+            Self::Details => "details",
+            Self::Panel => "panel",
+        }
+    }
+}
+
+/// A message across the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Banner {
+    /// What was done, or could not be.
+    pub title: String,
+    /// Why, with its place.
+    pub detail: String,
+    /// True when nothing went wrong.
+    pub calm: bool,
+}
+
+impl Banner {
+    /// Something went wrong.
+    #[must_use]
+    pub fn error(title: String, detail: String) -> Self {
+        Self { title, detail, calm: false }
+    }
+
+    /// Something was done, and there is more to say about it than a note can hold.
+    #[must_use]
+    pub fn notice(title: String, detail: String) -> Self {
+        Self { title, detail, calm: true }
+    }
+}
+
+/// What lies over the page.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Sheet {
+    /// Nothing.
+    #[default]
+    None,
+    /// What can be done with the page.
+    Menu,
+    /// How to use the page.
+    Help,
+    /// The scenario as text.
+    Editor,
+    /// The branches.
+    Branches,
+    /// What stops the run, and where to jump.
+    Stops,
+    /// Figures and data as files.
+    Export,
+    /// What puts this run into another page.
+    Embed,
+    /// Every verb and every place to go to.
+    Palette,
+    /// Runs that the browser keeps.
+    Saved,
+    /// The protocols and their mistakes.
+    Protocols,
+    /// The cluster that is shown, as a link or a file.
+    Cluster,
+    /// The runs and sweeps of a database.
+    Database,
+}
+
+/// The choices of the person before the page.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Ui {
+    /// The language.
+    pub lang: Lang,
+    /// Light or dark.
+    pub theme: Theme,
+    /// What the inspector looks at.
+    pub subject: Subject,
+    /// What had the focus on the stage last: of the ring, and of the workers.
+    pub held: [Option<Subject>; 2],
+    /// The event that was picked.
+    pub event: Option<Seq>,
+    /// The event whose causes are shown: the one that was picked first, while the reader walks along them.
+    pub why: Option<Seq>,
+    /// The panel under the stage.
+    pub tab: Tab,
+    /// What a phone shows.
+    pub pane: Pane,
+    /// What lies over the page.
+    pub sheet: Sheet,
+    /// What went wrong last, until dismissed.
+    pub banner: Option<Banner>,
+    /// What is offered at the foot of the page.
+    pub offer: Option<Offer>,
+    /// A short note that goes away by itself.
+    pub note: Option<String>,
+    /// The built-in scenario that runs; `None` for one of the reader's own.
+    pub builtin: Option<usize>,
+    /// How many workers it has, when it is the default one, at this or another size.
+    pub scale: Option<u16>,
+    /// True while a file is dragged over the page.
+    pub dropping: bool,
+    /// How the page is divided.
+    pub layout: Layout,
+    /// What a figure in another page shows; `None` on the playground.
+    pub embed: Option<Embed>,
+    /// The table of jobs that stands where the stage and the panels stood.
+    pub jobs: Option<Jobs>,
+    /// The Kubernetes cluster that stands there.
+    pub cluster: Option<Dump>,
+    /// The database that was opened last.
+    pub database: Option<Opened>,
+    /// The exercise that the run is for.
+    pub task: Option<Rc<Task>>,
+    /// The room, while the run is presented.
+    pub present: Option<Present>,
+    /// The race that stands where the stage and the panels stood.
+    pub race: Option<Race>,
+    /// What jumps lead to.
+    pub aim: Happening,
+    /// The sentence that was not understood, and why.
+    pub mistake: Option<(String, Mistake)>,
+}
+
+impl Ui {
+    /// What is selected.
+    #[must_use]
+    pub fn selection(&self) -> Selection {
+        Selection { subject: self.subject, event: self.event }
+    }
+
+    /// Whether panels and inspector are shown: when they were asked for, and where what was shared needs them.
+    #[must_use]
+    pub fn closer(&self) -> bool {
+        self.layout.closer || self.task.is_some() || self.event.is_some() || self.pane == Pane::Panel
+    }
+
+    /// Whether the stage has the page for itself.
+    #[must_use]
+    pub fn calm(&self) -> bool {
+        self.embed.is_none() && !self.closer() && self.present.is_none()
+    }
+
+    /// The theme that is shown: the room's while the run is presented.
+    #[must_use]
+    pub fn dress(&self) -> Theme {
+        self.present.map_or(self.theme, Present::theme)
+    }
+
+    /// Whether time slows down by itself around elections; figures in other pages keep to their clock.
+    #[must_use]
+    pub fn eased(&self) -> bool {
+        self.layout.eased && self.embed.is_none()
+    }
+
+    /// No event is picked any more, and nothing is asked.
+    pub fn forget_event(&mut self) {
+        (self.event, self.why) = (None, None);
+    }
+}

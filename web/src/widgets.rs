@@ -1,0 +1,13 @@
+//! Components and helpers that several parts of the page share.
+
+pub mod arrows;
+pub mod headline;
+pub mod form;
+pub mod icons;
+pub mod ink;
+pub mod stylesheet;
+pub mod draft;
+pub mod sheet;
+pub mod glossary;
+pub mod pulse;
+pub mod plot;

@@ -1,0 +1,40 @@
+//! Labelled choosers and check boxes.
+
+use crate::browser;
+use crate::state::{Scene, when};
+use switchyard_picture::text::Text;
+use web_sys::HtmlInputElement;
+use yew::TargetCast;
+use yew::{Callback, Event, Html, html};
+
+pub(crate) fn chooser(
+    scene: &Scene,
+    label: Text,
+    id: &'static str,
+    options: &[(String, String)],
+    current: &str,
+    choose: Callback<usize>,
+) -> Html {
+    let values: Vec<String> = options.iter().map(|(value, _)| value.clone()).collect();
+    let onchange = when(&choose, move |event: Event| {
+        let chosen = browser::choice(&event)?;
+        values.iter().position(|value| *value == chosen)
+    });
+    html! {
+        <label>
+            <span>{ scene.say(label) }</span>
+            <select data-testid={id} {onchange}>
+                { for options.iter().map(|(value, name)| html! {
+                    <option value={value.clone()} selected={value == current}>{ name }</option>
+                }) }
+            </select>
+        </label>
+    }
+}
+
+pub(crate) fn tick(scene: &Scene, label: Text, id: &'static str, checked: bool, set: Callback<bool>) -> Html {
+    let onchange = when(&set, |event: Event| event.target_dyn_into::<HtmlInputElement>().map(|input| input.checked()));
+    html! {
+        <label class="tick"><input type="checkbox" data-testid={id} {checked} {onchange} />{ scene.say(label) }</label>
+    }
+}

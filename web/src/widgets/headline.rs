@@ -1,0 +1,68 @@
+//! The parts of a headline: the summary of a scenario, and a line with one button.
+
+use crate::state::action::Situation;
+use crate::state::{Command, Scene};
+use switchyard_picture::text::{Lang, Text, scenario_summary};
+use switchyard_picture::{library, verbs};
+use yew::{Callback, Html, html};
+
+/// A sentence with its button.
+pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
+    html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }</div> }
+}
+
+/// The button beside the sentence. Without a command it is disabled.
+pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Html {
+    let disabled = command.is_none();
+    let onclick = command.map_or_else(Callback::noop, |command| scene.on(command));
+    html! { <button class="lead-do" data-testid="lead-do" aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
+}
+
+/// Where nothing can be crashed, policies can be compared.
+pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
+    let rule = Situation::of(&scene.frame, &scene.ui).command(verbs::action("race")?).ok()?;
+    Some((scene.say(Text::LeadRace).to_owned(), Some(rule)))
+}
+
+/// What the scenario says of itself, in a sentence.
+pub fn summary(scene: &Scene) -> String {
+    if scene.ui.builtin == Some(0) {
+        return scene.say(Text::LeadPlayground).to_owned();
+    }
+    let (text, title) = (whole_summary(scene), scene.frame.session().scenario().title.clone());
+    match () {
+        () if !text.is_empty() => first_sentence(scene.ui.lang, &text).to_owned(),
+        () if !title.is_empty() => title,
+        () => scene.say(Text::LeadOwn).to_owned(),
+    }
+}
+
+/// What it says after that sentence.
+pub fn description(scene: &Scene) -> String {
+    let text = whole_summary(scene);
+    text[first_sentence(scene.ui.lang, &text).len()..].trim().to_owned()
+}
+
+/// The scenario's summary. That of a built-in scenario is in the reader's language.
+pub fn whole_summary(scene: &Scene) -> String {
+    let key = scene.ui.builtin.and_then(|place| library::builtins().nth(place)).map(|(key, _)| key);
+    let own = || scene.frame.session().scenario().summary.clone();
+    key.and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(own, str::to_owned)
+}
+
+fn first_sentence(lang: Lang, text: &str) -> &str {
+    let end = if lang == Lang::Zh { "。" } else { ". " };
+    text.find(end).map_or(text, |place| &text[..place + end.trim_end().len()])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_summary_is_cut_after_its_first_sentence() {
+        assert_eq!(first_sentence(Lang::En, "One runs 2.5 s. Another waits."), "One runs 2.5 s.");
+        assert_eq!(first_sentence(Lang::Zh, "一个运行。另一个等待。"), "一个运行。");
+        assert_eq!(first_sentence(Lang::En, "No end"), "No end");
+    }
+}
