@@ -1,6 +1,7 @@
 //! The page's root: owns the player and the person's choices, turns commands into changes, and changes into one frame.
 
 mod change;
+mod breadcrumb;
 mod cluster;
 mod database;
 mod embedding;
@@ -42,7 +43,7 @@ use crate::stage::paint::Painter;
 use crate::stage::stage;
 use crate::state::action::Situation;
 use crate::state::tiles::Tiles;
-use crate::state::{Banner, Command, Layout, Pane, Scene, Sheet, Subject, Ui};
+use crate::state::{Banner, Command, Layout, Mode, Pane, Scene, Sheet, Subject, Ui};
 use crate::widgets::pulse::{Pulse, Resizing};
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{address, browser, crash_box};
@@ -309,9 +310,31 @@ impl Component for App {
             };
         }
         // Panels and inspector wait until they are asked for; what is selected is always told.
-        let closer = self.ui.closer() && !self.shows_protocols();
+        let closer = self.ui.closer() && !self.ui.shows_protocols(&self.frame);
         // A figure in another page keeps its sizes, whatever is picked in it.
         let dense = closer && (embed.is_none() || task.is_some());
+        let mode = Mode::of(&self.frame, &self.ui);
+        let shown = match mode {
+            Mode::Cluster(dump) => html! { <>{ cluster(&scene, dump) }</> },
+            Mode::Jobs(table) => html! { <>{ jobs(&scene, table) }</> },
+            Mode::Race(contest) => html! { <>{ race(&scene, contest) }</> },
+            Mode::Compare(beside) => html! { <>{ compare(&scene, beside) }</> },
+            Mode::Protocols => html! {
+                <>
+                    { protocols(&scene) }
+                    if embed.is_some_and(|embed| embed.panel.is_some()) { { panels(&scene) } }
+                </>
+            },
+            Mode::Run => html! {
+                <>
+                    if embed.is_none() && task.is_none() { { headline(&scene) } }
+                    if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
+                    if let Some(task) = task { { exercise::beside(&scene, task) } }
+                    if embed.is_none() && (closer || self.ui.subject != Subject::System) { { inspector(&scene) } }
+                    if embed.map_or(closer, |embed| embed.panel.is_some()) { { panels(&scene) } }
+                </>
+            },
+        };
         html! {
             <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
@@ -320,26 +343,9 @@ impl Component for App {
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
                     if embed.is_some() { { embedding::heading(&scene) } }
-                    if let Some(dump) = &self.ui.cluster {
-                        { cluster(&scene, dump) }
-                    } else if let Some(table) = &self.ui.jobs {
-                        { jobs(&scene, table) }
-                    } else if let Some(contest) = &self.ui.race {
-                        { race(&scene, contest) }
-                    } else if let Some(beside) = &self.frame.beside {
-                        { compare(&scene, beside) }
-                    } else if self.shows_protocols() {
-                        { protocols(&scene) }
-                        if embed.is_some_and(|embed| embed.panel.is_some()) { { panels(&scene) } }
-                    } else {
-                        if embed.is_none() && task.is_none() { { headline(&scene) } }
-                        if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
-                        if let Some(task) = task { { exercise::beside(&scene, task) } }
-                        if embed.is_none() && (closer || self.ui.subject != Subject::System) { { inspector(&scene) } }
-                        if embed.map_or(closer, |embed| embed.panel.is_some()) { { panels(&scene) } }
-                    }
+                    { shown }
                 </main>
-                if self.ui.jobs.is_none() && self.ui.cluster.is_none() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
+                if mode.has_transport() && embed.is_none_or(|embed| embed.controls) { { transport(&scene) } }
                 if embed.is_some() { { embedding::foot(&scene) } }
                 <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.said }</p>
                 <Peek ..scene.clone() />
@@ -362,13 +368,13 @@ impl Component for App {
         }
         // The stage goes when a race comes, and is another one when it is back, or when another stands beside it.
         let presents = self.ui.present.is_some();
-        let stages = match () {
-            () if presents && self.frame.protocols.is_empty() => Stages::One,
-            () if presents => Stages::Protocols,
-            () if self.ui.race.is_some() || self.ui.jobs.is_some() || self.ui.cluster.is_some() => Stages::None,
-            () if self.shows_protocols() => Stages::Protocols,
-            () if self.frame.beside.is_some() => Stages::Two,
-            () => Stages::One,
+        let stages = match Mode::of(&self.frame, &self.ui) {
+            _ if presents && self.frame.protocols.is_empty() => Stages::One,
+            _ if presents => Stages::Protocols,
+            Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) => Stages::None,
+            Mode::Compare(_) => Stages::Two,
+            Mode::Protocols => Stages::Protocols,
+            Mode::Run => Stages::One,
         };
         if (stages, presents) != self.stages {
             self.stages = (stages, presents);

@@ -54,21 +54,16 @@ pub fn panels(scene: &Scene) -> Html {
     }
 }
 
-/// What a panel shows.
-fn body(scene: &Scene, tab: Tab) -> Html {
-    match tab {
-        Tab::Resilience => resilience::panel(scene),
-        Tab::Log => log::log(scene),
-        Tab::Terms => terms::terms(scene),
-        Tab::Services => services::services(scene),
-        Tab::Lanes => html! { <space_time::SpaceTime key="lanes" ..scene.clone() /> },
-        Tab::Graph => html! { <graph::Graph key="graph" ..scene.clone() /> },
-        Tab::Queues => queues::queues(scene),
-        Tab::Gantt => html! { <gantt::Gantt key="gantt" ..scene.clone() /> },
-        Tab::Metrics => html! { <metrics::Metrics key="metrics" ..scene.clone() /> },
-        Tab::Events => html! { <events::Events key="events" ..scene.clone() /> },
-    }
+macro_rules! bodies {
+    ($($name:ident $key:literal $module:ident $applies:ident $still:ident;)*) => {
+        /// What a panel shows.
+        fn body(scene: &Scene, tab: Tab) -> Html {
+            match tab { $(Tab::$name => $module::panel(scene),)* }
+        }
+    };
 }
+
+switchyard_picture::panels!(bodies);
 
 /// The panel that stands beside the chosen one.
 fn beside(scene: &Scene) -> Option<Tab> {
@@ -83,7 +78,7 @@ fn pin(scene: &Scene) -> Html {
             let emit = scene.emit.clone();
             move |event| {
                 let key = browser::choice(&event);
-                let chosen = key.and_then(|key| Tab::ALL.into_iter().find(|tab| tab.key() == key));
+                let chosen = key.and_then(|key| Tab::of_key(&key));
                 emit.emit(Command::Pin(chosen));
             }
         };
@@ -123,15 +118,8 @@ fn tabs(scene: &Scene) -> Vec<Tab> {
 /// The panels that this run has something to show in.
 #[must_use]
 pub fn all(scene: &Scene) -> Vec<Tab> {
-    let view = &scene.frame.view;
-    let has = |tab: &Tab| match tab {
-        Tab::Resilience => view.metrics.resilience.is_some() || scene.ui.tab == Tab::Resilience,
-        Tab::Services => !view.services.is_empty(),
-        Tab::Graph => scene.frame.session().has_graph(),
-        Tab::Log | Tab::Terms => !view.control.is_empty(),
-        Tab::Queues | Tab::Gantt => view.services.is_empty() || !view.classes.is_empty(),
-        Tab::Lanes | Tab::Metrics | Tab::Events => true,
-    };
+    // The panel of resilience stays while it is open, and says that there is nothing to show.
+    let has = |tab: &Tab| tab.applies(&scene.frame) || (*tab == Tab::Resilience && scene.ui.tab == *tab);
     Tab::ALL.into_iter().filter(has).collect()
 }
 

@@ -1,26 +1,28 @@
 //! The state of the page besides the run, the commands that change it, and the [`Scene`] that components get. No markup.
 
 mod direction;
+mod selection;
+mod layout;
 pub mod race;
 pub mod jobs;
 pub mod cluster;
 pub mod database;
 pub mod exercise;
 pub mod present;
-pub mod offer;
-mod scene;
-mod selection;
-mod layout;
-pub mod tiles;
 pub mod saved;
+pub mod offer;
+pub mod tiles;
 mod ui;
+mod mode;
 mod command;
+mod scene;
 pub mod action;
 pub mod share;
 
 pub use command::Command;
 pub use direction::Direction;
 pub use layout::Layout;
+pub use mode::Mode;
 pub use scene::{Scene, when};
 pub use selection::{Selection, Subject, about, about_entry, about_event, subject_of};
 pub use ui::{Banner, Pane, Sheet, Ui};

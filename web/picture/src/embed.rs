@@ -69,7 +69,7 @@ impl Wanted {
         };
         let mut embed = Embed { stage: false, panel: None, controls: is("controls", true)? };
         for view in value("views")?.as_deref().unwrap_or("stage").split([',', ' ']).filter(|view| !view.is_empty()) {
-            let tab = Tab::ALL.into_iter().find(|tab| tab.key() == view);
+            let tab = Tab::of_key(view);
             match tab {
                 Some(tab) if embed.panel.is_none() => embed.panel = Some(tab),
                 Some(_) => return Err(format!("views has more than one panel: {}", hint::short(view))),

@@ -1,81 +1,88 @@
-//! The table of panels: their keys in links and embeds, their labels, and the runs that each applies to.
+//! The table of panels.
+//!
+//! A panel is a file in `web/src/panels/` with a function `panel(&Scene) -> Html`, a line of [`panels!`](crate::panels), and
+//! its texts. The strip, the palette, links and the `views` of an embed are made from the table.
 
+use crate::frame::Frame;
+use crate::still::Kind;
 use crate::text::Text;
 use switchyard::session::Session;
 
-/// A panel under the stage.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Tab {
-    /// Who waits where.
-    Queues,
-    /// What ran when.
-    #[default]
-    Gantt,
-    /// Figures.
-    Metrics,
-    /// What happened, in words.
-    Events,
-    /// The logs of the control nodes.
-    Log,
-    /// Who led when.
-    Terms,
-    /// Space and time: who sent what to whom, and what came of what.
-    Lanes,
-    /// What runs, and what waits for what.
-    Services,
-    /// Which tasks wait for which.
-    Graph,
-    /// Clients, detection, healing, alarms, availability.
-    Resilience,
+/// Hands the table to the macro `$make`: this crate makes [`Tab`] of it, and the page the match that draws a panel.
+///
+/// The lines are in the order of the strip. Each has a name, which is also that of its label in [`Text`]; its key; its module;
+/// the runs that it applies to; and the kind of still that stands in for it.
+#[macro_export]
+macro_rules! panels {
+    ($make:ident) => {
+        $make! {
+            Resilience "resilience" resilience has_resilience Charts;
+            Services "services" services has_services Stage;
+            Graph "graph" graph has_graph Stage;
+            Log "log" log is_replicated Log;
+            Terms "terms" terms is_replicated Stage;
+            Lanes "lanes" space_time always Lanes;
+            Queues "queues" queues has_tasks Stage;
+            Gantt "gantt" gantt has_tasks Gantt;
+            Metrics "metrics" metrics always Charts;
+            Events "events" events always Stage;
+        }
+    };
 }
 
+macro_rules! tabs {
+    ($($name:ident $key:literal $module:ident $applies:ident $still:ident;)*) => {
+        /// A panel under the stage.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Tab {
+            $(#[doc = $key] $name,)*
+        }
+
+        impl Tab {
+            /// All, in the order of the strip.
+            pub const ALL: [Self; [$($key),*].len()] = [$(Self::$name),*];
+
+            /// Its key, for links, ids and tests.
+            #[must_use]
+            pub fn key(self) -> &'static str {
+                match self { $(Self::$name => $key,)* }
+            }
+
+            /// What the strip calls it.
+            #[must_use]
+            pub fn label(self) -> Text {
+                match self { $(Self::$name => Text::$name,)* }
+            }
+
+            /// True when the run has something to show in it.
+            #[must_use]
+            pub fn applies(self, frame: &Frame) -> bool {
+                match self { $(Self::$name => $applies(frame),)* }
+            }
+
+            /// The still figure of an embed that shows this panel alone.
+            #[must_use]
+            pub fn still(self) -> Kind {
+                match self { $(Self::$name => Kind::$still,)* }
+            }
+        }
+    };
+}
+
+panels!(tabs);
+
 impl Tab {
-    /// All, in the order of the strip.
-    pub const ALL: [Self; 10] = [
-        Self::Resilience,
-        Self::Services,
-        Self::Graph,
-        Self::Log,
-        Self::Terms,
-        Self::Lanes,
-        Self::Queues,
-        Self::Gantt,
-        Self::Metrics,
-        Self::Events,
-    ];
-
-    /// Its key, for ids and tests.
+    /// The panel with this key.
     #[must_use]
-    pub fn key(self) -> &'static str {
-        match self {
-            Self::Queues => "queues",
-            Self::Gantt => "gantt",
-            Self::Metrics => "metrics",
-            Self::Events => "events",
-            Self::Log => "log",
-            Self::Terms => "terms",
-            Self::Lanes => "lanes",
-            Self::Services => "services",
-            Self::Graph => "graph",
-            Self::Resilience => "resilience",
-        }
+    pub fn of_key(key: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|tab| tab.key() == key)
     }
+}
 
-    /// What the strip calls it.
-    #[must_use]
-    pub fn label(self) -> Text {
-        match self {
-            Self::Queues => Text::Queues,
-            Self::Gantt => Text::Gantt,
-            Self::Metrics => Text::Metrics,
-            Self::Events => Text::Events,
-            Self::Log => Text::Log,
-            Self::Terms => Text::Terms,
-            Self::Lanes => Text::Lanes,
-            Self::Services => Text::Services,
-            Self::Graph => Text::Graph,
-            Self::Resilience => Text::Resilience,
-        }
+#[allow(clippy::derivable_impls, reason = "the table has no place for the attribute")]
+impl Default for Tab {
+    fn default() -> Self {
+        Self::Gantt
     }
 }
 
@@ -102,4 +109,28 @@ pub fn fitting(open: Tab, session: &Session) -> Tab {
         Tab::Queues | Tab::Gantt | Tab::Metrics if replicated && !working => Tab::Log,
         tab => tab,
     }
+}
+
+fn always(_: &Frame) -> bool {
+    true
+}
+
+fn has_resilience(frame: &Frame) -> bool {
+    frame.view.metrics.resilience.is_some()
+}
+
+fn has_services(frame: &Frame) -> bool {
+    !frame.view.services.is_empty()
+}
+
+fn has_graph(frame: &Frame) -> bool {
+    frame.session().has_graph()
+}
+
+fn is_replicated(frame: &Frame) -> bool {
+    !frame.view.control.is_empty()
+}
+
+fn has_tasks(frame: &Frame) -> bool {
+    frame.view.services.is_empty() || !frame.view.classes.is_empty()
 }

@@ -25,13 +25,7 @@ impl Embed {
     /// The still figure of what is there.
     #[must_use]
     pub fn kind(self) -> Kind {
-        match (self.stage, self.panel) {
-            (false, Some(Tab::Lanes)) => Kind::Lanes,
-            (false, Some(Tab::Gantt)) => Kind::Gantt,
-            (false, Some(Tab::Log)) => Kind::Log,
-            (false, Some(Tab::Metrics | Tab::Resilience)) => Kind::Charts,
-            _ => Kind::Stage,
-        }
+        self.panel.filter(|_| !self.stage).map_or(Kind::Stage, Tab::still)
     }
 
     /// What shows the same as a still figure.

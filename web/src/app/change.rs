@@ -1,5 +1,6 @@
 //! What each command changes: the run through the player, or the person's choices.
 
+use super::breadcrumb::describe;
 use super::{App, Msg};
 use crate::state::cluster::Dump;
 use crate::state::exercise::Task;
@@ -8,18 +9,19 @@ use crate::state::offer::{Keep, Offer};
 use crate::state::present::PresentRequest;
 use crate::state::saved::file;
 use crate::state::share::{self, Shared};
-use crate::state::{Banner, Command, Pane, Sheet, Subject, Ui, about};
+use crate::state::{Banner, Command, Layout, Pane, Sheet, Subject, Ui, about};
 use crate::{address, browser, crash_box};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::scenario::{Input, Scenario};
+use switchyard::scenario::{Input, Policies, Scenario};
 use switchyard::{cost, hint, link};
 use switchyard_picture::library::{self, Refusal, describe_refusal};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::LONGEST;
 use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::theme::Theme;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Context;
 
@@ -95,211 +97,178 @@ fn taken(ui: &mut Ui, shared: Shared) -> Player {
 }
 
 impl App {
-    /// Does what `command` asks for.
+    /// Does what `command` asks for. The match has no wildcard, so a command that does nothing does not compile.
+    #[deny(clippy::wildcard_enum_match_arm)]
     pub(super) fn change(&mut self, cx: &Context<Self>, command: Command) {
-        crash_box::remember(told(&command));
+        crash_box::remember(describe(&command));
         self.notice(&command);
         if self.ui.cluster.is_some() {
             self.leave_cluster_for(&command);
         }
         match command {
             Command::Play(playing) => self.player.set_playing(playing),
-            Command::Step => {
-                self.player.step();
-            }
-            Command::StepBack => {
-                self.player.step_back();
-            }
+            Command::Step => _ = self.player.step(),
+            Command::StepBack => _ = self.player.step_back(),
             Command::Seek(to) => self.player.seek(to),
-            Command::Visit(seq) => {
-                self.visit(seq);
-                self.ui_mut().why = Some(seq);
-                // A narrow page shows one pane, and the causes of a breach are in the inspector.
-                if self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
-                    self.ui_mut().pane = Pane::Details;
-                }
-            }
+            Command::Visit(seq) => self.ask_why(seq),
             Command::Walk(seq) => self.visit(seq),
             Command::Pace(speed) => self.player.set_speed(speed),
-            Command::Switch(branch) => {
-                self.player.switch(branch);
-                self.race_again();
-            }
-            Command::Undo
-            | Command::Redo
-            | Command::Fork
-            | Command::Rename(..)
-            | Command::Delete(_)
-            | Command::Compare(_)
-            | Command::Jump(..)
-            | Command::StopWhen(_)
-            | Command::Unstop(_) => self.change_past(cx, command),
-            Command::Act(input) => {
-                // Where nothing is left to happen, another policy would change nothing: the run begins again under it.
-                let again = self.frame.at_end()
-                    && switchyard::scenario::Policies::default().set(&input)
-                    && self.ui.task.is_none();
-                if again {
-                    self.player.seek(Time::ZERO);
-                    self.player.set_playing(true);
-                    self.say(cx, self.ui.lang.say(Text::RunAgain).to_owned());
-                }
-                if let Err(rejected) = self.player.act(input) {
-                    let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.told(&rejected.0)]);
-                    self.ui_mut().banner = Some(Banner::error(title, String::new()));
-                } else {
-                    self.race_again();
-                }
-            }
-            Command::Builtin(place) => {
-                if let Some(scenario) = library::builtin(place) {
-                    self.begin(Ok(scenario), "");
-                }
-            }
-            Command::Scale(workers) => {
-                if let Some(scenario) = library::builtin(0) {
-                    let own = cost::worker_count(&scenario) == u32::from(workers);
-                    let scaled = if own { scenario } else { cost::scaled(&scenario, workers) };
-                    self.begin(Ok(scaled), "");
-                }
-            }
-            Command::Begin(scenario, at) => {
-                self.ui_mut().sheet = Sheet::None;
-                if self.begin(Ok(*scenario), "")
-                    && let Some(at) = at
-                {
-                    self.player.seek(at);
-                    self.player.set_playing(false);
-                }
-            }
-            Command::Apply(text) => {
-                if self.begin(library::parse(&text), "") {
-                    self.touch();
-                    self.ui_mut().sheet = Sheet::None;
-                }
-            }
-            Command::Open(_, bytes) if library::link_in(&bytes).is_some() => {
-                self.follow_link(&library::link_in(&bytes).unwrap_or_default());
-            }
-            Command::Open(name, bytes) if file::is_list(&bytes) => self.change_kept(cx, Keep::Bring(name, bytes)),
+            Command::Act(input) => self.act(cx, input),
+
+            Command::Switch(branch) => self.switch(branch),
+            Command::Undo => self.turn_back(cx, false),
+            Command::Redo => self.turn_back(cx, true),
+            Command::Fork => self.fork(),
+            Command::Rename(branch, name) => self.rename(branch, &name),
+            Command::Delete(branch) => self.delete(branch),
+            Command::Compare(branch) => self.compare(branch),
+            Command::Jump(kind, direction) => self.jump(cx, kind, direction),
+            Command::Aim(kind) => self.ui_mut().aim = kind,
+            Command::StopWhen(sentence) => self.stop_when(sentence),
+            Command::Unstop(place) => self.player.forget_stop(place),
+
+            Command::Builtin(place) => _ = library::builtin(place).map(|scenario| self.begin(Ok(scenario), "")),
+            Command::Scale(workers) => self.begin_scaled(workers),
+            Command::Begin(scenario, at) => self.begin_at(*scenario, at),
+            Command::Apply(text) => self.apply(&text),
+            Command::Browse => browser::click("open-file"),
+            Command::Open(name, bytes) => self.open(cx, name, bytes),
+            Command::Unread(name, detail) => self.refuse_file(&name, &detail),
+            Command::Reset => self.begin_again(),
             Command::Keep(request) => self.change_kept(cx, request),
-            Command::Open(name, bytes) => {
-                let (opened, ignored) = match library::open(&name, &bytes) {
-                    Ok((scenario, ignored)) => (Ok(scenario), ignored),
-                    Err(refusal) => (Err(refusal), Vec::new()),
-                };
-                if self.begin(opened, &name) {
-                    if ignored.is_empty() {
-                        self.say(cx, self.ui.lang.fill(Text::Opened, &[&name]));
-                    } else {
-                        let title = self.ui.lang.fill(Text::OpenedWithout, &[&name]);
-                        self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
-                    }
-                }
-            }
-            Command::Unread(name, detail) => {
-                let (title, detail) = (self.ui.lang.fill(Text::FileFailed, &[&name]), self.ui.lang.told(&detail));
-                self.ui_mut().banner = Some(Banner::error(title, detail));
-            }
-            Command::Cluster(dump) => self.change_cluster(cx, dump),
             Command::Database(request) => self.change_database(cx, request),
+
             Command::Share if self.ui.cluster.is_some() => self.ui_mut().sheet = Sheet::Cluster,
             Command::Share => self.share(),
-            Command::Reset => self.begin_again(),
-            Command::Outside(link) => {
-                // A well-formed name, which is all that the browser objects to.
-                let _ = link.set_attribute("href", &self.outside());
-            }
-            Command::Tell(said) => self.say(cx, said.to_owned()),
             Command::Shared(true) => self.say(cx, self.ui.lang.say(Text::Copied).to_owned()),
             Command::Shared(false) => self.say(cx, self.ui.lang.say(Text::CopyFailed).to_owned()),
+            // A well-formed name, which is all that the browser objects to.
+            Command::Outside(link) => _ = link.set_attribute("href", &self.outside()),
+
+            Command::Cluster(dump) => self.change_cluster(cx, dump),
             Command::Jobs(request) => self.change_jobs(cx, request),
             Command::Present(request) => self.change_present(cx, request),
-            Command::Back if self.ui.present.is_some() && self.ui.sheet == Sheet::None && self.ui.banner.is_none() => {
-                self.change_present(cx, PresentRequest::End);
-            }
             Command::Race(open) => self.open_race(open),
             Command::RaceTruth => self.race_truth(),
+            Command::Watch(tab) => self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab),
             Command::Lanes(request) => self.change_lanes(request),
             Command::Sweep(request) => self.change_sweep(cx, request),
-            Command::Back
-                if self.frame.beside.is_some() && self.ui.sheet == Sheet::None && self.ui.banner.is_none() =>
-            {
-                self.player.compare(None);
-            }
-            // Escape leaves the race when nothing lies over it.
-            Command::Back if self.ui.race.is_some() && self.ui.sheet == Sheet::None && self.ui.banner.is_none() => {
-                self.open_race(false);
-            }
-            Command::Back if self.ui.jobs.is_some() && self.ui.sheet == Sheet::None && self.ui.banner.is_none() => {
-                self.change_jobs(cx, JobsRequest::Close);
-            }
-            other => self.choose(other),
+
+            Command::Look(subject) => look(self.ui_mut(), subject),
+            Command::Hold(subject) => self.ui_mut().hold(subject),
+            Command::Show(tab) => self.ui_mut().show(tab),
+            Command::Pin(pinned) => self.divide(Layout { pinned, ..self.ui.layout }),
+            Command::Divide(layout) => self.divide(layout),
+            Command::Turn(pane) => self.ui_mut().pane = pane,
+            Command::Lay(sheet) => self.ui_mut().sheet = if self.ui.sheet == sheet { Sheet::None } else { sheet },
+            Command::Translate => self.translate(),
+            Command::Dress(theme) => self.choose_theme(theme),
+            Command::Dismiss => self.ui_mut().banner = None,
+            Command::Tell(said) => self.say(cx, said.to_owned()),
+            Command::Forget => self.ui_mut().note = None,
+            Command::Hover(dropping) => self.ui_mut().dropping = dropping,
+            Command::Find => find(self.ui_mut()),
+            Command::Back => self.back(cx),
         }
         self.address_later(cx);
         self.keep_later(cx);
     }
 
-    /// The commands that leave the run alone.
-    fn choose(&mut self, command: Command) {
-        let ui = self.ui_mut();
-        match command {
-            Command::Look(subject) => {
-                if subject == Subject::System {
-                    leave(ui.subject);
-                }
-                ui.subject = subject;
-                ui.forget_event();
-                // What an exercise allows stands beside the stage: the stage stays.
-                if ui.task.is_none() && (ui.pane != Pane::Panel || subject != Subject::System) {
-                    ui.pane = if subject == Subject::System { Pane::Stage } else { Pane::Details };
-                }
+    fn act(&mut self, cx: &Context<Self>, input: Input) {
+        // Where nothing is left to happen, another policy would change nothing: the run begins again under it.
+        if self.frame.at_end() && Policies::default().set(&input) && self.ui.task.is_none() {
+            self.player.seek(Time::ZERO);
+            self.player.set_playing(true);
+            self.say(cx, self.ui.lang.say(Text::RunAgain).to_owned());
+        }
+        match self.player.act(input) {
+            Ok(_) => _ = self.race_again(),
+            Err(rejected) => self.unless(Err(rejected)),
+        }
+    }
+
+    fn begin_scaled(&mut self, workers: u16) {
+        let Some(scenario) = library::builtin(0) else { return };
+        let own = cost::worker_count(&scenario) == u32::from(workers);
+        self.begin(Ok(if own { scenario } else { cost::scaled(&scenario, workers) }), "");
+    }
+
+    fn begin_at(&mut self, scenario: Scenario, at: Option<Time>) {
+        self.ui_mut().sheet = Sheet::None;
+        if self.begin(Ok(scenario), "")
+            && let Some(at) = at
+        {
+            self.player.seek(at);
+            self.player.set_playing(false);
+        }
+    }
+
+    fn apply(&mut self, text: &str) {
+        if self.begin(library::parse(text), "") {
+            self.touch();
+            self.ui_mut().sheet = Sheet::None;
+        }
+    }
+
+    /// Opens a file as a link, as a list of saved runs, or as a scenario.
+    fn open(&mut self, cx: &Context<Self>, name: String, bytes: Vec<u8>) {
+        if let Some(link) = library::link_in(&bytes) {
+            self.follow_link(&link);
+            return;
+        }
+        if file::is_list(&bytes) {
+            return self.change_kept(cx, Keep::Bring(name, bytes));
+        }
+        let (opened, ignored) = match library::open(&name, &bytes) {
+            Ok((scenario, ignored)) => (Ok(scenario), ignored),
+            Err(refusal) => (Err(refusal), Vec::new()),
+        };
+        if self.begin(opened, &name) {
+            if ignored.is_empty() {
+                self.say(cx, self.ui.lang.fill(Text::Opened, &[&name]));
+            } else {
+                let title = self.ui.lang.fill(Text::OpenedWithout, &[&name]);
+                self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
             }
-            Command::Show(tab) => {
-                ui.tab = tab;
-                ui.pane = Pane::Panel;
+        }
+    }
+
+    fn refuse_file(&mut self, name: &str, detail: &str) {
+        let (title, detail) = (self.ui.lang.fill(Text::FileFailed, &[name]), self.ui.lang.told(detail));
+        self.ui_mut().banner = Some(Banner::error(title, detail));
+    }
+
+    fn divide(&mut self, layout: Layout) {
+        self.ui_mut().layout = layout;
+        layout.remember();
+    }
+
+    fn translate(&mut self) {
+        self.ui_mut().lang = self.ui.lang.other();
+        browser::store("lang", self.ui.lang.tag());
+        self.dress();
+    }
+
+    fn choose_theme(&mut self, theme: Theme) {
+        self.ui_mut().theme = theme;
+        browser::store("theme", theme.key());
+        self.dress();
+    }
+
+    /// Closes what lies on top; at last, looks at the whole system.
+    fn back(&mut self, cx: &Context<Self>) {
+        match () {
+            () if self.ui.sheet != Sheet::None => self.ui_mut().sheet = Sheet::None,
+            () if self.ui.banner.is_some() => self.ui_mut().banner = None,
+            () if self.ui.present.is_some() => self.change_present(cx, PresentRequest::End),
+            () if self.frame.beside.is_some() => self.player.compare(None),
+            () if self.ui.race.is_some() => self.open_race(false),
+            () if self.ui.jobs.is_some() => self.change_jobs(cx, JobsRequest::Close),
+            () => {
+                let ui = self.ui_mut();
+                look(ui, Subject::System);
+                ui.pane = Pane::Stage;
             }
-            Command::Pin(pinned) => {
-                ui.layout.pinned = pinned;
-                ui.layout.remember();
-            }
-            Command::Divide(layout) => {
-                ui.layout = layout;
-                ui.layout.remember();
-            }
-            Command::Turn(pane) => ui.pane = pane,
-            Command::Lay(sheet) => ui.sheet = if ui.sheet == sheet { Sheet::None } else { sheet },
-            Command::Translate => {
-                ui.lang = ui.lang.other();
-                browser::store("lang", ui.lang.tag());
-                self.dress();
-            }
-            Command::Hold(subject) => ui.held[usize::from(matches!(subject, Subject::Worker(_)))] = Some(subject),
-            Command::Browse => browser::click("open-file"),
-            Command::Dress(theme) => {
-                ui.theme = theme;
-                browser::store("theme", ui.theme.key());
-                self.dress();
-            }
-            Command::Aim(kind) => ui.aim = kind,
-            Command::Dismiss => ui.banner = None,
-            Command::Forget => ui.note = None,
-            Command::Hover(dropping) => ui.dropping = dropping,
-            Command::Find => {
-                if ui.layout.beside(ui.tab) != Some(Tab::Events) {
-                    ui.tab = Tab::Events;
-                }
-                ui.pane = Pane::Panel;
-                // The filter is there after the next drawing.
-                Timeout::new(0, || browser::focus("event-filter")).forget();
-            }
-            Command::Back => back(ui),
-            Command::Watch(tab) => {
-                if let Some(race) = &mut ui.race {
-                    race.tab = tab;
-                }
-            }
-            _ => {}
         }
     }
 
@@ -449,18 +418,22 @@ fn shortened(lang: Lang, sentences: &[String]) -> String {
     if more > 0 { format!("{shown}; … +{more}") } else { shown }
 }
 
-/// Closes what lies on top.
-fn back(ui: &mut Ui) {
-    if ui.sheet != Sheet::None {
-        ui.sheet = Sheet::None;
-    } else if ui.banner.is_some() {
-        ui.banner = None;
-    } else {
+fn look(ui: &mut Ui, subject: Subject) {
+    if subject == Subject::System {
         leave(ui.subject);
-        ui.subject = Subject::System;
-        ui.forget_event();
-        ui.pane = Pane::Stage;
     }
+    ui.subject = subject;
+    ui.forget_event();
+    // What an exercise allows stands beside the stage: the stage stays.
+    if ui.task.is_none() && (ui.pane != Pane::Panel || subject != Subject::System) {
+        ui.pane = if subject == Subject::System { Pane::Stage } else { Pane::Details };
+    }
+}
+
+fn find(ui: &mut Ui) {
+    ui.show(if ui.layout.beside(ui.tab) == Some(Tab::Events) { ui.tab } else { Tab::Events });
+    // The filter is there after the next drawing.
+    browser::focus_soon("event-filter".to_owned());
 }
 
 /// Keys that were at work in the inspector go back to where its subject stands on the stage.
@@ -473,83 +446,4 @@ fn leave(subject: Subject) {
         };
         browser::focus_soon(place);
     }
-}
-
-/// What the crash box says was done, in a few words: no texts, no files.
-fn told(command: &Command) -> String {
-    let word = match command {
-        Command::Play(true) => "play",
-        Command::Play(false) => "pause",
-        Command::Step => "step",
-        Command::StepBack => "step back",
-        Command::Seek(to) => return format!("seek {to}"),
-        Command::Visit(seq) | Command::Walk(seq) => return format!("visit {seq}"),
-        Command::Pace(speed) => return format!("speed {}", speed.label()),
-        Command::Switch(branch) => return format!("branch {}", branch.0),
-        Command::Act(input) => return acted(input),
-        Command::Undo => "undo",
-        Command::Redo => "redo",
-        Command::Fork | Command::Rename(..) | Command::Delete(_) | Command::Compare(_) => "change the branches",
-        Command::Jump(kind, way) => return format!("jump {way:?} to {}", kind.name()),
-        Command::StopWhen(_) | Command::Unstop(_) => "change the stops",
-        Command::Look(Subject::Replica(node)) => return format!("look at {node}"),
-        Command::Look(Subject::Worker(node)) => return format!("look at {node}"),
-        Command::Look(Subject::Task(task)) => return format!("look at {task}"),
-        Command::Look(Subject::Service(service)) => return format!("look at {service}"),
-        Command::Look(Subject::Container(container)) => return format!("look at {container}"),
-        Command::Look(_) => "look",
-        Command::Show(tab) => tab.key(),
-        Command::Builtin(place) => return format!("built-in scenario {place}"),
-        Command::Scale(workers) => return format!("{workers} workers"),
-        Command::Apply(text) => return format!("apply {} bytes", text.len()),
-        Command::Open(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
-        Command::Share => "share",
-        Command::Lay(_) => "sheet",
-        Command::Race(_) | Command::RaceTruth | Command::Watch(_) | Command::Lanes(_) => "race",
-        Command::Sweep(_) => "sweep",
-        Command::Jobs(_) => "jobs",
-        Command::Cluster(_) => "cluster",
-        Command::Present(_) => "present",
-        Command::Keep(_) => "keep",
-        _ => "page",
-    };
-    word.to_owned()
-}
-
-fn acted(input: &Input) -> String {
-    let (verb, what) = match input {
-        Input::Crash(node) => ("crash", node.as_str()),
-        Input::Restart(node) => ("restart", node.as_str()),
-        Input::Pause(node) => ("pause", node.as_str()),
-        Input::Resume(node) => ("resume", node.as_str()),
-        Input::Slow(slow) => ("slow", slow.node.as_str()),
-        Input::Impair(impair) => ("impair", impair.from.as_str()),
-        Input::AddNode(_) => ("add a node", ""),
-        Input::RemoveNode(node) => ("remove", node.as_str()),
-        Input::Submit(submit) => ("submit", submit.class.as_str()),
-        Input::SetQueue(policy) => ("queue", policy.key()),
-        Input::SetBalance(policy) => ("balance", policy.key()),
-        Input::SetPlace(policy) => ("place", policy.key()),
-        Input::SetPredict(policy) => ("predict", policy.key()),
-        Input::Partition(_) => ("partition", ""),
-        Input::Cut(way) => ("cut", way.to.as_str()),
-        Input::Heal(_) => ("heal", ""),
-        Input::Timeout(node) => ("timeout", node.as_str()),
-        Input::Transfer(node) => ("transfer", node.as_str()),
-        Input::LyingDisk { node, .. } => ("let the disk lie", node.as_str()),
-        Input::CorruptDisk { node, .. } | Input::CorruptResults(node) => ("corrupt", node.as_str()),
-        Input::AddLearner(node) => ("let learn", node.as_str()),
-        Input::Promote(node) => ("promote", node.as_str()),
-        Input::RemoveMember(node) => ("leave out", node.as_str()),
-        Input::ReadAs { node, .. } => ("read", node.as_str()),
-        Input::Isolate(node) => ("isolate", node.as_str()),
-        Input::Update(rollout) => ("update", rollout.service.as_str()),
-        Input::Scale { service, .. } => ("scale", service.as_str()),
-        Input::Drain(node) => ("drain", node.as_str()),
-        Input::Uncordon(node) => ("uncordon", node.as_str()),
-        Input::Down(_) => ("stop services", ""),
-        Input::Up(_) => ("start services", ""),
-        other => (other.resilience_key().unwrap_or("nudge the control plane"), ""),
-    };
-    format!("{verb} {what}")
 }

@@ -4,9 +4,10 @@ use super::App;
 use crate::browser;
 use crate::sheets::branches::deed_words;
 use crate::sheets::stops::happening_text;
-use crate::state::{Banner, Command, Direction, Sheet, Subject};
+use crate::state::{Banner, Direction, Pane, Sheet, Subject};
 use switchyard::ids::Seq;
-use switchyard::session::Rejected;
+use switchyard::predicate::Happening;
+use switchyard::session::{BranchId, Rejected};
 use switchyard::trace::Site;
 use switchyard_picture::text::Text;
 use switchyard_picture::{timeline, wording};
@@ -16,54 +17,61 @@ use yew::Context;
 const LOOKING_MS: f64 = 2_500.0;
 
 impl App {
-    pub(super) fn change_past(&mut self, cx: &Context<Self>, command: Command) {
-        match command {
-            Command::Undo => self.turn_back(cx, false),
-            Command::Redo => self.turn_back(cx, true),
-            Command::Fork => {
-                self.player.fork();
-                self.race_again();
-            }
-            Command::Rename(branch, name) => {
-                let renamed = self.player.rename(branch, &name);
-                self.unless(renamed);
-            }
-            Command::Delete(branch) => {
-                let deleted = self.player.delete(branch);
-                self.unless(deleted);
-                self.race_again();
-            }
-            Command::Compare(branch) => {
-                if self.ui.race.is_some() {
-                    self.open_race(false);
-                }
-                self.player.compare(branch);
-                self.ui_mut().sheet = Sheet::None;
-            }
-            Command::Jump(kind, way) => {
-                let began = browser::now_ms();
-                let found =
-                    self.player.jump(kind, way == Direction::Forward, || browser::now_ms() - began > LOOKING_MS);
-                match found {
-                    Some(seq) => self.look_at(seq),
-                    None => {
-                        let name = self.ui.lang.say(happening_text(kind));
-                        self.say(cx, self.ui.lang.fill(Text::JumpNone, &[name]));
-                    }
-                }
-                self.ui_mut().aim = kind;
-            }
-            Command::StopWhen(sentence) => {
-                let mistake = self.player.stop_when(&sentence).err();
-                self.ui_mut().mistake = mistake.map(|mistake| (sentence, mistake));
-            }
-            Command::Unstop(place) => self.player.forget_stop(place),
-            _ => {}
+    pub(super) fn switch(&mut self, branch: BranchId) {
+        self.player.switch(branch);
+        self.race_again();
+    }
+
+    pub(super) fn fork(&mut self) {
+        self.player.fork();
+        self.race_again();
+    }
+
+    pub(super) fn rename(&mut self, branch: BranchId, name: &str) {
+        let renamed = self.player.rename(branch, name);
+        self.unless(renamed);
+    }
+
+    pub(super) fn delete(&mut self, branch: BranchId) {
+        let deleted = self.player.delete(branch);
+        self.unless(deleted);
+        self.race_again();
+    }
+
+    pub(super) fn compare(&mut self, branch: Option<BranchId>) {
+        if self.ui.race.is_some() {
+            self.open_race(false);
+        }
+        self.player.compare(branch);
+        self.ui_mut().sheet = Sheet::None;
+    }
+
+    pub(super) fn jump(&mut self, cx: &Context<Self>, kind: Happening, direction: Direction) {
+        let began = browser::now_ms();
+        match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - began > LOOKING_MS) {
+            Some(seq) => self.look_at(seq),
+            None => self.say(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.say(happening_text(kind))])),
+        }
+        self.ui_mut().aim = kind;
+    }
+
+    pub(super) fn stop_when(&mut self, sentence: String) {
+        let mistake = self.player.stop_when(&sentence).err();
+        self.ui_mut().mistake = mistake.map(|mistake| (sentence, mistake));
+    }
+
+    /// Goes to an event, and shows its causes.
+    pub(super) fn ask_why(&mut self, seq: Seq) {
+        self.visit(seq);
+        self.ui_mut().why = Some(seq);
+        // A narrow page shows one pane, and the causes of a breach are in the inspector.
+        if self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
+            self.ui_mut().pane = Pane::Details;
         }
     }
 
     /// Undoes, or does again, and says what.
-    fn turn_back(&mut self, cx: &Context<Self>, again: bool) {
+    pub(super) fn turn_back(&mut self, cx: &Context<Self>, again: bool) {
         let run = self.frame.run;
         let Some(deed) = self.player.undo(again) else { return };
         if self.player.run() != run {
@@ -107,7 +115,7 @@ impl App {
     }
 
     /// Says why something was not done.
-    fn unless(&mut self, done: Result<(), Rejected>) {
+    pub(super) fn unless(&mut self, done: Result<(), Rejected>) {
         if let Err(rejected) = done {
             let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.told(&rejected.0)]);
             self.ui_mut().banner = Some(Banner::error(title, String::new()));

@@ -5,11 +5,6 @@ use crate::stage::paint::Painter;
 use web_sys::Document;
 
 impl App {
-    /// True when protocols side by side stand in the place of the stage.
-    pub(super) fn shows_protocols(&self) -> bool {
-        !self.frame.protocols.is_empty() && self.frame.beside.is_none() && self.ui.embed.is_none_or(|embed| embed.stage)
-    }
-
     #[inline(never)]
     pub(super) fn collect_lanes(&mut self, document: &Document) {
         let new = self.frame.protocols.iter().skip(self.lane_painters.len());

@@ -21,6 +21,11 @@ const SPARE: usize = 6;
 /// The tallest list in pixels: browsers lose precision beyond. Longer runs show their newest part.
 const TALLEST: usize = 8_000_000;
 
+/// The panel.
+pub fn panel(scene: &Scene) -> Html {
+    html! { <Events key="events" ..scene.clone() /> }
+}
+
 /// Groups of kinds to choose from.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Kind {

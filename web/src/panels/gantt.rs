@@ -39,6 +39,11 @@ const LANE: [u32; 2] = [9, 30];
 /// The id of the bar that the tab key leads to.
 const STOP: &str = "gantt-stop";
 
+/// The panel.
+pub fn panel(scene: &Scene) -> Html {
+    html! { <Gantt key="gantt" ..scene.clone() /> }
+}
+
 /// What the chart is told.
 pub enum Msg {
     /// An arrow was pressed.

@@ -25,6 +25,11 @@ use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
 const TASKS: usize = 150;
 const SLOTS: usize = 900;
 
+/// The panel.
+pub fn panel(scene: &Scene) -> Html {
+    html! { <Graph key="graph" ..scene.clone() /> }
+}
+
 /// How far a task is, for the eye.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum State {

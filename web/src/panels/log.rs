@@ -20,7 +20,7 @@ const COLUMNS: u64 = 40;
 
 /// The panel.
 #[inline(never)]
-pub fn log(scene: &Scene) -> Html {
+pub fn panel(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     if nodes.is_empty() {
         return html! { <p class="soft">{ scene.say(Text::NoLog) }</p> };

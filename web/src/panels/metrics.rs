@@ -22,6 +22,11 @@ use yew::{Component, Context, Html, html};
 const NODES: usize = 96;
 
 /// The panel.
+pub fn panel(scene: &Scene) -> Html {
+    html! { <Metrics key="metrics" ..scene.clone() /> }
+}
+
+/// The panel.
 pub struct Metrics {
     /// The longest course that was seen, and of what.
     of: (u32, BranchId),

@@ -15,7 +15,7 @@ const SHOWN: usize = 48;
 
 /// The panel.
 #[inline(never)]
-pub fn queues(scene: &Scene) -> Html {
+pub fn panel(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let late = view.binding == Binding::Late;
     let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed && !late);

@@ -80,7 +80,7 @@ impl Standing {
 
 /// The panel.
 #[inline(never)]
-pub fn services(scene: &Scene) -> Html {
+pub fn panel(scene: &Scene) -> Html {
     let all = &scene.frame.view.services;
     if all.is_empty() {
         return html! { <p class="soft empty">{ scene.say(Text::NoServices) }</p> };

@@ -30,6 +30,11 @@ use yew::{Component, Context, Html, KeyboardEvent, NodeRef, PointerEvent, classe
 /// The most events of a thread of causes that are drawn.
 const THREAD: usize = 40;
 
+/// The panel.
+pub fn panel(scene: &Scene) -> Html {
+    html! { <SpaceTime key="lanes" ..scene.clone() /> }
+}
+
 /// What the diagram is told.
 pub enum Msg {
     /// An animation frame.

@@ -16,7 +16,7 @@ use yew::{Html, classes, html};
 
 /// The panel.
 #[inline(never)]
-pub fn terms(scene: &Scene) -> Html {
+pub fn panel(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let reach = ticks::reach(frame.known_until).min(frame.reach);
     html! {

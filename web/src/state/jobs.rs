@@ -102,7 +102,7 @@ impl Jobs {
             }
             JobsRequest::ArrivalFirst(first) => self.rules.arrival_first = first,
             JobsRequest::LargerFirst(first) => self.rules.larger_first = first,
-            _ => {}
+            JobsRequest::Open | JobsRequest::Close | JobsRequest::Copy | JobsRequest::Remove(_) => {}
         }
         self.rows.truncate(switchyard::jobs::JOBS_MAX);
         while self.rows.last().is_some_and(|row| row.iter().all(String::is_empty)) {

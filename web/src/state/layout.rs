@@ -38,7 +38,7 @@ impl Layout {
     #[must_use]
     pub fn remembered() -> Self {
         let number = |key: &str| browser::stored(key).and_then(|text| text.parse().ok());
-        let pinned = browser::stored("pinned").and_then(|key| Tab::ALL.into_iter().find(|tab| tab.key() == key));
+        let pinned = browser::stored("pinned").and_then(|key| Tab::of_key(&key));
         let split = number("split").unwrap_or(500).clamp(SPLITS[0], SPLITS[1]);
         let closer = browser::stored("closer").is_some_and(|word| word == "yes");
         let eased = browser::stored("eased").is_none_or(|word| word == "yes");

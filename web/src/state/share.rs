@@ -77,7 +77,7 @@ pub fn follow(fragment: &str) -> Result<Shared, String> {
 pub fn showing(shown: Shown, player: &Player) -> Ui {
     let session = player.session().borrow();
     let word = |key: &str| shown.words.get(key).map(String::as_str);
-    let tab = word("tab").and_then(|word| Tab::ALL.into_iter().find(|tab| tab.key() == word));
+    let tab = word("tab").and_then(Tab::of_key);
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::fitting(Tab::default(), &session)),
         subject: word("on").and_then(subject_of).unwrap_or_default(),

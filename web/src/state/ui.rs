@@ -12,6 +12,7 @@ use super::selection::{Selection, Subject};
 use std::rc::Rc;
 use switchyard::ids::Seq;
 use switchyard::predicate::{Happening, Mistake};
+use switchyard_picture::frame::Frame;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::text::Lang;
 use switchyard_picture::theme::Theme;
@@ -172,6 +173,12 @@ impl Ui {
         self.embed.is_none() && !self.closer() && self.present.is_none()
     }
 
+    /// True when protocols side by side stand in the place of the stage.
+    #[must_use]
+    pub fn shows_protocols(&self, frame: &Frame) -> bool {
+        !frame.protocols.is_empty() && frame.beside.is_none() && self.embed.is_none_or(|embed| embed.stage)
+    }
+
     /// The theme that is shown: the room's while the run is presented.
     #[must_use]
     pub fn dress(&self) -> Theme {
@@ -182,6 +189,16 @@ impl Ui {
     #[must_use]
     pub fn eased(&self) -> bool {
         self.layout.eased && self.embed.is_none()
+    }
+
+    /// Opens a panel, on a phone too.
+    pub fn show(&mut self, tab: Tab) {
+        (self.tab, self.pane) = (tab, Pane::Panel);
+    }
+
+    /// Remembers what has the focus on the stage, so that the tab key leads back to it.
+    pub fn hold(&mut self, subject: Subject) {
+        self.held[usize::from(matches!(subject, Subject::Worker(_)))] = Some(subject);
     }
 
     /// No event is picked any more, and nothing is asked.

@@ -1,0 +1,45 @@
+//! The mode: the one view that fills the page between its bars.
+//!
+//! It is derived and not stored, because a mode may cover another: a race that is opened under the table of jobs shows when
+//! the table is closed. Presenting and embedding are no modes; they frame one.
+
+use super::cluster::Dump;
+use super::jobs::Jobs;
+use super::race::Race;
+use super::ui::Ui;
+use switchyard_picture::frame::{Beside, Frame};
+
+/// What fills the page, with its state. An earlier variant covers a later one.
+#[derive(Clone, Copy)]
+pub enum Mode<'a> {
+    /// A Kubernetes cluster.
+    Cluster(&'a Dump),
+    /// The table of jobs.
+    Jobs(&'a Jobs),
+    /// The same tasks under several policies.
+    Race(&'a Race),
+    /// Two branches side by side.
+    Compare(&'a Beside),
+    /// Protocols side by side.
+    Protocols,
+    /// The stage, with inspector and panels.
+    Run,
+}
+
+impl<'a> Mode<'a> {
+    /// The mode that is shown.
+    #[must_use]
+    pub fn of(frame: &'a Frame, ui: &'a Ui) -> Self {
+        (ui.cluster.as_ref().map(Self::Cluster))
+            .or(ui.jobs.as_ref().map(Self::Jobs))
+            .or(ui.race.as_ref().map(Self::Race))
+            .or(frame.beside.as_ref().map(Self::Compare))
+            .unwrap_or(if ui.shows_protocols(frame) { Self::Protocols } else { Self::Run })
+    }
+
+    /// False where the run is hidden, and the transport with it.
+    #[must_use]
+    pub fn has_transport(self) -> bool {
+        !matches!(self, Self::Cluster(_) | Self::Jobs(_))
+    }
+}
