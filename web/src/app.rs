@@ -13,6 +13,7 @@ mod racing;
 mod protocols;
 
 use crate::background::{Background, News};
+use crate::browser::Resizing;
 use crate::inspector::inspector;
 use crate::modes::cluster::{cluster, leaves_key_to};
 use crate::modes::compare::compare;
@@ -44,7 +45,7 @@ use crate::stage::stage;
 use crate::state::action::Situation;
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Layout, Mode, Pane, Scene, Sheet, Subject, Ui};
-use crate::widgets::pulse::{Pulse, Resizing};
+use crate::widgets::pulse::Pulse;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{address, browser, crash_box};
 use embedding::Embedding;
@@ -379,7 +380,7 @@ impl Component for App {
         if (stages, presents) != self.stages {
             self.stages = (stages, presents);
             let resized = || cx.link().callback(|()| Msg::Resized);
-            self.resizing = (stages != Stages::None).then(|| Resizing::watch("yard", resized())).flatten();
+            self.resizing = (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
             self.layout.0 = u32::MAX;
         }
         if let Some(document) = browser::document() {

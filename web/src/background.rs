@@ -4,25 +4,23 @@
 //! The worker is a program of its own with the simulation in it (`src/worker.rs`), and is fetched when it is first needed.
 //! Both ends speak JSON texts, which the core reads anyway. Questions about a cluster with their files, their answers and
 //! all that is written travel in arrays instead: they may be longer than the core's texts. A worker does one job after the other, and is
-//! ended at any moment: so there is nothing to be tidied up, and cancelling never waits. That, and hearing of it when the worker cannot be loaded, is why this stands on
-//! the browser's own interface and not on `gloo-worker`.
+//! ended at any moment: so there is nothing to be tidied up, and cancelling never waits.
 
 pub mod cluster;
 
-use crate::browser;
 use cluster::Question;
 use js_sys::Array;
 use serde::{Deserialize, Serialize};
-use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{Scenario, from_text};
+use switchyard_browser::Worker;
 use switchyard_picture::race::{Choice, settings};
 use switchyard_picture::still::Order;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{DedicatedWorkerGlobalScope, Event, File, MessageEvent, Worker};
+use web_sys::{DedicatedWorkerGlobalScope, File, MessageEvent};
 use yew::Callback;
 
 /// What a sweep would do: the loads between two, and how often each is run.
@@ -128,13 +126,7 @@ pub enum News {
 }
 
 /// The page's end: a worker with its jobs. It ends when this is dropped.
-pub struct Background {
-    worker: Worker,
-    /// Jobs that wait for it to be there; `None` once it is.
-    waiting: Rc<RefCell<Option<Vec<JsValue>>>>,
-    _on_message: Closure<dyn FnMut(MessageEvent)>,
-    _on_error: Closure<dyn FnMut(Event)>,
-}
+pub struct Background(Worker);
 
 impl Background {
     /// Starts a worker, gives it the job, and passes on what it tells.
@@ -147,36 +139,14 @@ impl Background {
     }
 
     fn new(tell: &Callback<News>) -> Result<Self, String> {
-        let waiting = Rc::new(RefCell::new(Some(Vec::new())));
-        let jobs = Rc::clone(&waiting);
-        let worker = Worker::new(&browser::worker_address()).map_err(|error| said(&error))?;
-        let (heard, line) = (tell.clone(), worker.clone());
-        let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-            let Some(text) = event.data().as_string() else {
-                return heard.emit(News::Written(
-                    event.data().unchecked_into::<Array>().get(0).as_string().unwrap_or_default(),
-                ));
-            };
-            match from_text(&text) {
-                // It listens from now on.
-                Ok(News::Ready) => {
-                    for job in jobs.borrow_mut().take().unwrap_or_default() {
-                        // What cannot be sent is not answered, as when the worker is gone.
-                        let _ = line.post_message(&job);
-                    }
-                }
-                Ok(news) => heard.emit(news),
-                Err(error) => heard.emit(News::Failed(error.to_string())),
-            }
-        });
-        worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-        let failed = tell.clone();
-        let on_error = Closure::<dyn FnMut(Event)>::new(move |event: Event| {
-            let message = js_sys::Reflect::get(&event, &JsValue::from_str("message")).ok();
-            failed.emit(News::Failed(message.and_then(|message| message.as_string()).unwrap_or_default()));
-        });
-        worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-        Ok(Self { worker, waiting, _on_message: on_message, _on_error: on_error })
+        let (heard, failed) = (tell.clone(), tell.clone());
+        let on_message = move |data: JsValue| match data.as_string().map(|text| from_text(&text)) {
+            None => heard.emit(News::Written(data.unchecked_into::<Array>().get(0).as_string().unwrap_or_default())),
+            Some(Ok(News::Ready)) => {}
+            Some(Ok(news)) => heard.emit(news),
+            Some(Err(error)) => heard.emit(News::Failed(error.to_string())),
+        };
+        Worker::start(on_message, move |message| failed.emit(News::Failed(message))).map(Self)
     }
 
     /// Asks the worker in `place`, which is started when it is not there yet.
@@ -195,7 +165,7 @@ impl Background {
     /// # Errors
     /// Why it does not take it, in the browser's words.
     pub fn ask(&self, job: &Job) -> Result<(), String> {
-        self.post(serde_json::to_string(job).map_err(|error| error.to_string())?.into())
+        self.0.post(serde_json::to_string(job).map_err(|error| error.to_string())?.into())
     }
 
     /// Asks the worker in `place` about a cluster, and starts it when it is not there yet.
@@ -214,29 +184,9 @@ impl Background {
             Some(there) => there,
             None => place.insert(Self::new(tell)?),
         }
+        .0
         .post(message.into())
     }
-
-    fn post(&self, job: JsValue) -> Result<(), String> {
-        match &mut *self.waiting.borrow_mut() {
-            Some(waiting) => waiting.push(job),
-            None => self.worker.post_message(&job).map_err(|error| said(&error))?,
-        }
-        Ok(())
-    }
-}
-
-impl Drop for Background {
-    fn drop(&mut self) {
-        self.worker.terminate();
-        // A worker that is ended while it loads may still raise an error, after its handlers are freed.
-        self.worker.set_onmessage(None);
-        self.worker.set_onerror(None);
-    }
-}
-
-fn said(error: &JsValue) -> String {
-    js_sys::Error::from(error.clone()).message().into()
 }
 
 /// Steps between two looks at the clock.

@@ -1,34 +1,21 @@
-//! Small doors to the browser: the window, the document, storage. Everything fails softly.
+//! The browser's interfaces: those of [`switchyard_browser`], and those that only the playground needs. Everything fails softly.
 
 pub mod read;
 pub mod save;
 
+pub use switchyard_browser::{
+    Resizing, copy, document, focus_first, forget, is_dark, motion_is_unwelcome, root, store, stored, window,
+};
+
 use gloo_timers::callback::Timeout;
 use js_sys::{Date, Object, Reflect};
+use switchyard_browser::{element, matches_media};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Document, Element, Event, HtmlElement, HtmlSelectElement, Response, Storage, Window};
+use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, Response};
 
 /// Where there is room for two panels side by side, in CSS pixels.
 pub const WIDE: f64 = 1_200.0;
-
-/// The window, which every page has.
-#[must_use]
-pub fn window() -> Option<Window> {
-    web_sys::window()
-}
-
-/// The document.
-#[must_use]
-pub fn document() -> Option<Document> {
-    window()?.document()
-}
-
-/// The element of the whole document, which carries language and theme.
-#[must_use]
-pub fn root() -> Option<Element> {
-    document()?.document_element()
-}
 
 /// Asks the browser for the whole screen, or gives it back. It may refuse: then the page fills its window.
 pub fn fill_screen(fill: bool) {
@@ -65,26 +52,6 @@ pub fn width() -> f64 {
     width.and_then(|width| width.as_f64()).unwrap_or_default()
 }
 
-/// What was stored under `key`.
-#[must_use]
-pub fn stored(key: &str) -> Option<String> {
-    storage()?.get_item(&format!("switchyard.{key}")).ok()?
-}
-
-/// Stores `value`; a browser that does not allow it forgets.
-pub fn store(key: &str, value: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(&format!("switchyard.{key}"), value);
-    }
-}
-
-/// Forgets what was stored under `key`.
-pub fn forget(key: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.remove_item(&format!("switchyard.{key}"));
-    }
-}
-
 /// Moves the focus to the element with this id.
 pub fn focus(id: &str) {
     if let Some(element) = document().and_then(|document| document.get_element_by_id(id)) {
@@ -110,15 +77,6 @@ pub fn focus_is_in(selector: &str) -> bool {
     focused().is_none_or(|focused| focused.closest(selector).is_ok_and(|found| found.is_some()))
 }
 
-/// Moves the focus to the first element that this selector finds, in the order of the document.
-pub fn focus_first(selector: &str) {
-    let found = document().and_then(|document| document.query_selector(selector).ok().flatten());
-    if let Some(element) = found {
-        // As above.
-        let _ = element.unchecked_into::<HtmlElement>().focus();
-    }
-}
-
 /// True when an element with this id is in the document.
 #[must_use]
 pub fn is_drawn(id: &str) -> bool {
@@ -128,8 +86,7 @@ pub fn is_drawn(id: &str) -> bool {
 /// How high the first element of this kind is with all that is in it, in CSS pixels.
 #[must_use]
 pub fn height_of(selector: &str) -> Option<u32> {
-    let found = document()?.query_selector(selector).ok()??;
-    u32::try_from(found.scroll_height()).ok()
+    u32::try_from(element(selector)?.scroll_height()).ok()
 }
 
 /// Clicks on the element with this id.
@@ -156,17 +113,13 @@ pub fn choice(event: &Event) -> Option<String> {
 /// True where there is room for one part of the page at a time, as on a phone: as style sheets have it.
 #[must_use]
 pub fn is_narrow() -> bool {
-    asks("(max-width: 639px), (max-width: 1023px) and (max-height: 559px)")
+    matches_media("(max-width: 639px), (max-width: 1023px) and (max-height: 559px)")
 }
 
 /// True where fingers point.
 #[must_use]
 pub fn is_touched() -> bool {
-    asks("(pointer: coarse)")
-}
-
-fn asks(media: &str) -> bool {
-    window().and_then(|window| window.match_media(media).ok()?).is_some_and(|query| query.matches())
+    matches_media("(pointer: coarse)")
 }
 
 fn window_px() -> f64 {
@@ -196,16 +149,6 @@ pub fn is_wide() -> bool {
     width.unwrap_or(WIDE) >= WIDE
 }
 
-/// Puts `text` on the clipboard; `None` where the browser has none for this page, as on an address without https.
-#[must_use]
-pub fn copy(text: &str) -> Option<js_sys::Promise> {
-    let clipboard = window()?.navigator().clipboard();
-    if clipboard.is_undefined() {
-        return None;
-    }
-    Some(clipboard.write_text(text))
-}
-
 /// The text of a file of the site.
 ///
 /// # Errors
@@ -219,14 +162,6 @@ pub async fn text_of(address: &str) -> Result<String, String> {
     }
     let text = JsFuture::from(answer.text().map_err(said)?).await.map_err(said)?;
     text.as_string().ok_or_else(|| format!("{address}: no text"))
-}
-
-/// Where the background worker's program is: the page's frame says so, because the file's name changes with its content.
-#[must_use]
-pub fn worker_address() -> String {
-    let named =
-        document().and_then(|document| document.query_selector("meta[name='switchyard-worker']").ok().flatten());
-    named.and_then(|meta| meta.get_attribute("content")).unwrap_or_default()
 }
 
 /// Milliseconds since the page was opened.
@@ -261,18 +196,7 @@ pub fn preferred_language() -> String {
     window().and_then(|window| window.navigator().language()).unwrap_or_default()
 }
 
-fn storage() -> Option<Storage> {
-    window()?.local_storage().ok()?
-}
-
-/// True when the system asks for light ink on dark ground.
-#[must_use]
-pub fn is_dark() -> bool {
-    asks("(prefers-color-scheme: dark)")
-}
-
-/// True when the system asks for little motion.
-#[must_use]
-pub fn motion_is_unwelcome() -> bool {
-    asks("(prefers-reduced-motion: reduce)")
+/// Calls `changed` whenever the element with this id has another size.
+pub fn watch_size(id: &str, changed: yew::Callback<()>) -> Option<Resizing> {
+    Resizing::of(&document()?.get_element_by_id(id)?, move || changed.emit(()))
 }

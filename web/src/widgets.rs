@@ -9,5 +9,5 @@ pub mod stylesheet;
 pub mod draft;
 pub mod sheet;
 pub mod glossary;
-pub mod pulse;
 pub mod plot;
+pub mod pulse;

@@ -9,7 +9,7 @@ mod figure;
 mod frame;
 
 use crate::address::Query;
-use crate::browser::{self, Resizes};
+use crate::browser::{self, Resizing};
 use crate::controls::lost;
 use crate::host;
 use crate::line::{Line, Source};
@@ -101,7 +101,7 @@ pub struct Lab {
     width: u32,
     /// What gets the focus after the next render.
     focus: Option<&'static str>,
-    _resizes: Option<Resizes>,
+    _resizes: Option<Resizing>,
     _listeners: [EventListener; 4],
 }
 
@@ -189,12 +189,13 @@ impl Component for Lab {
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first && let Some(sheet) = self.sheet.cast::<Element>() {
-            self._resizes = Resizes::of(&sheet, cx.link().callback(|()| Message::Resized));
+            let link = cx.link().clone();
+            self._resizes = Resizing::of(&sheet, move || link.send_message(Message::Resized));
             // A browser reports no sizes in a frame that is hidden or out of sight.
             cx.link().send_message(Message::Resized);
         }
         if let Some(selector) = self.focus.take() {
-            browser::focus(selector);
+            browser::focus_first(selector);
         }
         if self.embedded {
             host::tell_height();
@@ -285,7 +286,9 @@ impl Lab {
         let entry = is_new && look.origin != Origin::Address;
         let drawing = shown.drawing.take().map(Rc::new);
         self.seen = Some(Seen { look, shown, drawing });
-        browser::document().set_title(&format!("{} · Switchyard", self.title()));
+        if let Some(document) = browser::document() {
+            document.set_title(&format!("{} · Switchyard", self.title()));
+        }
         if !self.embedded {
             self.write_address(entry);
         }

@@ -1,37 +1,17 @@
-//! The browser's interfaces, as far as the page needs them. What a browser refuses (storage, history in a sandbox) is left
-//! undone: the page is whole without it.
+//! The browser's interfaces: those of [`switchyard_browser`], and those that only the laboratory needs.
 
-use js_sys::{Array, JsString, Reflect};
+pub use switchyard_browser::{Resizing, document, element, error_message, focus_first};
+
+use js_sys::{Array, JsString};
+use switchyard_browser::{download, root, store};
 use switchyard_diagram::Language;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{
-    Blob, Document, Element, HtmlAnchorElement, HtmlElement, ResizeObserver, ScrollIntoViewOptions,
-    ScrollLogicalPosition, Url, Window,
-};
-use yew::Callback;
+use web_sys::{Blob, Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, Window};
 
 /// The page's window.
 pub fn window() -> Window {
     web_sys::window().expect("the page runs in a window")
-}
-
-/// The page's document.
-pub fn document() -> Document {
-    window().document().expect("a window has a document")
-}
-
-/// The first element that a selector matches.
-pub fn element(selector: &str) -> Option<Element> {
-    document().query_selector(selector).ok()?
-}
-
-/// Moves the focus, and scrolls no farther than it has to.
-pub fn focus(selector: &str) {
-    if let Some(element) = element(selector) {
-        let _ = element.unchecked_ref::<HtmlElement>().focus();
-    }
 }
 
 /// Scrolls an element into sight, and no farther.
@@ -43,7 +23,7 @@ pub fn reveal(element: &Element) {
 
 /// Presses a button, which gets the focus.
 pub fn press(selector: &str) {
-    focus(selector);
+    focus_first(selector);
     if let Some(element) = element(selector) {
         element.unchecked_ref::<HtmlElement>().click();
     }
@@ -51,17 +31,15 @@ pub fn press(selector: &str) {
 
 /// An attribute of `<html>`, where `boot.js` leaves what was chosen.
 fn chosen(name: &str) -> Option<String> {
-    document().document_element()?.get_attribute(name)
+    root()?.get_attribute(name)
 }
 
 /// Sets an attribute of `<html>`, and keeps it under the key that all pages of the site read.
 fn choose(attribute: &str, key: &str, value: &str) {
-    if let Some(root) = document().document_element() {
+    if let Some(root) = root() {
         let _ = root.set_attribute(attribute, value);
     }
-    if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.set_item(key, value);
-    }
+    store(key, value);
 }
 
 /// Whether the page is a figure in another.
@@ -76,18 +54,17 @@ pub fn language() -> Language {
 
 /// Changes the language, for all pages of the site.
 pub fn set_language(language: Language) {
-    choose("lang", "switchyard.lang", &say!(language, "en", "zh-CN"));
+    choose("lang", "lang", &say!(language, "en", "zh-CN"));
 }
 
 /// Whether the dark theme is seen.
 pub fn is_dark() -> bool {
-    let system = || window().match_media("(prefers-color-scheme: dark)").ok().flatten().is_some_and(|it| it.matches());
-    chosen("data-theme").map_or_else(system, |theme| theme == "dark")
+    chosen("data-theme").map_or_else(switchyard_browser::is_dark, |theme| theme == "dark")
 }
 
 /// Changes to the other theme than is seen, for all pages of the site.
 pub fn switch_theme() {
-    choose("data-theme", "switchyard.theme", if is_dark() { "light" } else { "dark" });
+    choose("data-theme", "theme", if is_dark() { "light" } else { "dark" });
 }
 
 /// The page's address without query and fragment.
@@ -103,45 +80,13 @@ pub fn fragment() -> JsString {
     js_sys::decode_uri_component(hash).unwrap_or_else(|_| hash.into())
 }
 
-/// The `message` of an error or of an error's event.
-pub fn message(error: &JsValue) -> String {
-    Reflect::get(error, &"message".into()).ok().and_then(|message| message.as_string()).unwrap_or_default()
-}
-
 /// Lets the browser save a text as a file.
 pub fn save(text: &JsString, name: &str) -> Result<(), JsValue> {
-    let address = Url::create_object_url_with_blob(&Blob::new_with_str_sequence(&Array::of1(text))?)?;
-    let anchor: HtmlAnchorElement = document().create_element("a")?.unchecked_into();
-    anchor.set_href(&address);
-    anchor.set_download(name);
-    anchor.click();
-    Url::revoke_object_url(&address)
+    download(&Blob::new_with_str_sequence(&Array::of1(text))?, name)
 }
 
 /// Puts a text on the clipboard; false where the browser has none for this page.
 pub async fn copy(text: &str) -> bool {
-    let clipboard = window().navigator().clipboard();
-    !clipboard.is_undefined() && JsFuture::from(clipboard.write_text(text)).await.is_ok()
-}
-
-/// Reports changes of an element's size until it is dropped.
-pub struct Resizes {
-    observer: ResizeObserver,
-    _closure: Closure<dyn FnMut()>,
-}
-
-impl Resizes {
-    /// Begins with a report of the size that the element has.
-    pub fn of(element: &Element, tell: Callback<()>) -> Option<Self> {
-        let closure = Closure::<dyn FnMut()>::new(move || tell.emit(()));
-        let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
-        observer.observe(element);
-        Some(Self { observer, _closure: closure })
-    }
-}
-
-impl Drop for Resizes {
-    fn drop(&mut self) {
-        self.observer.disconnect();
-    }
+    let Some(written) = switchyard_browser::copy(text) else { return false };
+    JsFuture::from(written).await.is_ok()
 }

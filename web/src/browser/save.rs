@@ -3,12 +3,11 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use js_sys::{Array, Uint8Array};
+use switchyard_browser::download;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{
-    Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url,
-};
+use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement};
 use yew::Callback;
 
 /// The longest side of a picture of dots: what browsers can do.
@@ -46,7 +45,7 @@ fn part(content: &JsValue, name: &str) -> Result<(), String> {
     });
     let parts = Array::of1(content);
     let blob = Blob::new_with_str_sequence_and_options(&parts, &kind).map_err(|error| said(&error))?;
-    file(&blob, name)
+    download(&blob, name).map_err(|error| said(&error))
 }
 
 /// Saves a figure as a PNG, so many times as large.
@@ -73,22 +72,10 @@ async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
     let give = Closure::once_into_js(move |blob: Option<Blob>| {
         // Without room for so many dots there is no picture, and nothing to save.
         if let Some(blob) = blob {
-            let _ = file(&blob, &name);
+            let _ = download(&blob, &name);
         }
     });
     canvas.to_blob(give.unchecked_ref())
-}
-
-/// Lets the browser save it where it saves files.
-fn file(blob: &Blob, name: &str) -> Result<(), String> {
-    let address = Url::create_object_url_with_blob(blob).map_err(|error| said(&error))?;
-    let anchor = super::document().and_then(|document| document.create_element("a").ok());
-    if let Some(anchor) = anchor.map(JsCast::unchecked_into::<HtmlAnchorElement>) {
-        anchor.set_href(&address);
-        anchor.set_download(name);
-        anchor.click();
-    }
-    Url::revoke_object_url(&address).map_err(|error| said(&error))
 }
 
 fn said(error: &JsValue) -> String {

@@ -8,10 +8,10 @@
 mod paint;
 mod point;
 
-use crate::browser;
+use crate::browser::{self, Resizing};
 use crate::state::{Command, Scene, Subject, about};
 use crate::widgets::ink::Ink;
-use crate::widgets::pulse::{Pulse, Resizing};
+use crate::widgets::pulse::Pulse;
 use paint::{AXIS, Canvas, Picture};
 use point::Way;
 use switchyard::causality::{Chain, Cone, chain, cone};
@@ -189,7 +189,7 @@ impl Component for SpaceTime {
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
-            self.resizing = Resizing::watch("spacetime", cx.link().callback(|()| Msg::Resized));
+            self.resizing = browser::watch_size("spacetime", cx.link().callback(|()| Msg::Resized));
             if self.measure() {
                 cx.link().send_message(Msg::Zoom(0));
             }

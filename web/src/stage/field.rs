@@ -6,9 +6,9 @@
 //! tiles stand is written on [`Tiles`](crate::state::tiles::Tiles), for the painter of what moves above them.
 
 use super::batch::{self, Batch};
+use crate::browser::{self, Resizing};
 use crate::state::{Command, Scene, Subject};
 use crate::widgets::ink::Ink;
-use crate::widgets::pulse::Resizing;
 use js_sys::Array;
 use switchyard::ids::{NodeId, RegionId};
 use switchyard::view::{Health, WorkerView};
@@ -225,7 +225,8 @@ impl Component for Field {
 
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
-            self.resizing = Resizing::watch(&cx.props().frame.side.id("field"), cx.link().callback(|()| Msg::Resized));
+            self.resizing =
+                browser::watch_size(&cx.props().frame.side.id("field"), cx.link().callback(|()| Msg::Resized));
             if self.measure() {
                 return cx.link().send_message(Msg::Zoom(Some(1.0)));
             }

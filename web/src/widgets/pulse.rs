@@ -1,12 +1,10 @@
-//! Two things the browser tells the page: that it is about to draw, and that the stage has another size.
+//! Animation frames.
 
 use crate::browser;
-use js_sys::Array;
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
-use web_sys::ResizeObserver;
 use yew::Callback;
 
 /// Asks for one animation frame at a time.
@@ -45,27 +43,5 @@ impl Drop for Pulse {
             // A frame that cannot be called off has come already.
             let _ = window.cancel_animation_frame(asked);
         }
-    }
-}
-
-/// Watches the size of one element until dropped.
-pub struct Resizing {
-    observer: ResizeObserver,
-    _closure: Closure<dyn FnMut(Array)>,
-}
-
-impl Resizing {
-    /// Calls `changed` whenever the element with this id has another size.
-    pub fn watch(id: &str, changed: Callback<()>) -> Option<Self> {
-        let closure = Closure::new(move |_entries: Array| changed.emit(()));
-        let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
-        observer.observe(&browser::document()?.get_element_by_id(id)?);
-        Some(Self { observer, _closure: closure })
-    }
-}
-
-impl Drop for Resizing {
-    fn drop(&mut self) {
-        self.observer.disconnect();
     }
 }

@@ -35,7 +35,7 @@ impl Lab {
     pub(super) fn save(&mut self, text: &Source, ending: &str) {
         let name = self.link().filter(|link| !link.contains('.')).unwrap_or("switchyard");
         if let Err(error) = browser::save(text, &format!("{name}.{ending}")) {
-            self.error = Some((Origin::Chooser, browser::message(&error)));
+            self.error = Some((Origin::Chooser, browser::error_message(&error)));
         }
     }
 }
@@ -63,6 +63,6 @@ pub(super) async fn read(file: File, language: Language) -> Message {
             Message::Unreadable(say!(language, "{name}: the file is empty.", "{name}：文件是空的。"))
         }
         Ok(text) => Message::Open(text.unchecked_into(), Origin::File(name)),
-        Err(error) => Message::Unreadable(format!("{name}: {}", browser::message(&error))),
+        Err(error) => Message::Unreadable(format!("{name}: {}", browser::error_message(&error))),
     }
 }

@@ -68,7 +68,7 @@ impl Lab {
         // The address belongs to the subject, so the focus moves without it.
         let skip = |event: MouseEvent| {
             event.prevent_default();
-            browser::focus("#headline");
+            browser::focus_first("#headline");
         };
         let theme = say!(language, "Light or dark", "浅色或深色");
         html! {

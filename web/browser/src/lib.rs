@@ -1,0 +1,16 @@
+//! The browser's interfaces that the playground and the laboratory share. What a browser refuses, such as storage in a
+//! sandbox, is left undone: a page is whole without it.
+//!
+//! This crate must not know the simulation or Yew: the laboratory's page is small because it has no core.
+
+mod document;
+mod storage;
+mod theme;
+mod save;
+mod worker;
+
+pub use document::{Resizing, document, element, error_message, focus_first, root, window};
+pub use save::{copy, download};
+pub use storage::{forget, store, stored};
+pub use theme::{is_dark, matches_media, motion_is_unwelcome};
+pub use worker::Worker;
