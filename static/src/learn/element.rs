@@ -1,5 +1,7 @@
 //! Elements and fenced blocks that chapters write for the generator, found in Markdown.
 
+pub use switchyard_diagram::escaped;
+
 use anyhow::{Context as _, Result, bail};
 
 /// An element with its attributes and what stands inside.
@@ -73,12 +75,6 @@ fn element(text: &str) -> Result<Element<'_>> {
         attributes.push((name.trim(), value));
         rest = after.trim_start();
     }
-}
-
-/// `text` where it goes into HTML.
-#[must_use]
-pub fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 //!
 //! `embed`, `theme` and `language` are read by `static/lab/boot.js`, before the first paint.
 
-use switchyard_diagram::{Language, View};
+use switchyard_diagram::{Language, View, escaped};
 
 /// What the query chooses.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -69,11 +69,6 @@ impl Query {
              <script async src=\"{site}embed.js\"></script>\n</div>"
         )
     }
-}
-
-/// A text within HTML, on one line: an empty line would end a snippet in Markdown.
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;").replace('\n', " ")
 }
 
 #[cfg(test)]

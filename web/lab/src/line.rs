@@ -3,7 +3,7 @@
 use crate::protocol::{Reply, Request};
 use js_sys::{Array, JsString};
 use switchyard_browser::Worker;
-use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen::JsValue;
 use yew::Callback;
 
 /// A built-in's name, a link, or a file's text. It stays in the browser's memory: copying megabytes into the program and

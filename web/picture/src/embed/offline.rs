@@ -6,7 +6,7 @@
 //! still picture and its words are what there is to read; the program takes their place.
 
 use super::Wanted;
-use super::snippet::{escaped, inline};
+use super::snippet::{attribute_value, inline};
 use crate::text::Lang;
 
 /// What the template is called, from the site's root.
@@ -36,12 +36,12 @@ impl Offline<'_> {
         // In the order of the template: no gap is looked for in what was filled in.
         let gaps = [
             ("{{LANG}}", self.lang.tag().to_owned()),
-            ("{{QUERY}}", escaped(&query)),
-            ("{{SITE}}", escaped(self.site)),
-            ("{{TITLE}}", escaped(self.title)),
-            ("{{NAME}}", escaped(self.title)),
+            ("{{QUERY}}", attribute_value(&query)),
+            ("{{SITE}}", attribute_value(self.site)),
+            ("{{TITLE}}", attribute_value(self.title)),
+            ("{{NAME}}", attribute_value(self.title)),
             ("{{PICTURE}}", picture),
-            ("{{ALT}}", escaped(self.title)),
+            ("{{ALT}}", attribute_value(self.title)),
             ("{{WORDS}}", transcript(self.svg).to_owned()),
         ];
         let mut out = String::with_capacity(template.len() + 2 * self.svg.len());

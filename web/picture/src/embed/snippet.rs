@@ -12,7 +12,7 @@
 //!    runs none in its frames.)
 //! 3. Where frames are refused as well, the picture, which leads to the run in the playground.
 //!
-//! Everything that is not ours is the value of an attribute, and [`escaped`].
+//! Everything that is not ours is escaped as an [`attribute_value`].
 
 use super::Wanted;
 use base64::Engine as _;
@@ -97,9 +97,9 @@ impl Snippet<'_> {
         // A frame cannot fetch a file that lies beside somebody else's page.
         let frame = match self.wanted.scenario.starts_with("./") {
             true => String::new(),
-            false => format!("<details><summary>{}</summary>{}</details>\n", escaped(self.start), self.frame()),
+            false => format!("<details><summary>{}</summary>{}</details>\n", attribute_value(self.start), self.frame()),
         };
-        let script = format!("<script async src=\"{}embed.js\"></script>", escaped(self.site));
+        let script = format!("<script async src=\"{}embed.js\"></script>", attribute_value(self.site));
         format!("{}\n{}\n{frame}{script}\n</div>\n", tag("div", &attributes), self.picture())
     }
 
@@ -134,7 +134,7 @@ fn tag(name: &str, attributes: &[(&str, &str)]) -> String {
     let mut tag = format!("<{name}");
     for (name, value) in attributes {
         // Writing to a string does not fail.
-        let _ = write!(tag, " {name}=\"{}\"", escaped(value));
+        let _ = write!(tag, " {name}=\"{}\"", attribute_value(value));
     }
     tag + ">"
 }
@@ -142,7 +142,7 @@ fn tag(name: &str, attributes: &[(&str, &str)]) -> String {
 /// A text as the value of an attribute between quotes. Lines are kept, but not broken: editors of other pages reflow what
 /// they are given.
 #[must_use]
-pub fn escaped(text: &str) -> String {
+pub fn attribute_value(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {
         match letter {

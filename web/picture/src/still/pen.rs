@@ -8,6 +8,7 @@ use super::ink::{Dress, Ink};
 use crate::numbers::short;
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
+use switchyard_diagram::escaped;
 
 /// How a mark is filled and drawn.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -243,24 +244,6 @@ fn number4(value: f64) -> String {
     short(value, 4).replace('−', "-")
 }
 
-/// A text as it may stand in SVG, in attributes too. What XML cannot hold at all is replaced.
-pub fn escaped(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for character in text.chars() {
-        match character {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\'' => out.push_str("&#39;"),
-            '\t' | '\n' | '\r' => out.push(' '),
-            '\0'..='\x1f' | '\x7f'..='\u{9f}' | '\u{fffe}' | '\u{ffff}' => out.push('\u{fffd}'),
-            other => out.push(other),
-        }
-    }
-    out
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -268,11 +251,6 @@ mod tests {
     #[test]
     fn numbers_are_short_and_never_exponents() {
         assert_eq!([0.1 + 0.2, -0.001, 12.345, 1e7, -3.5].map(number), ["0.3", "0", "12.35", "10000000", "-3.5"]);
-    }
-
-    #[test]
-    fn nothing_gets_out_of_a_text() {
-        assert_eq!(escaped("<b a=\"1\">&'\u{1}\n"), "&lt;b a=&quot;1&quot;&gt;&amp;&#39;\u{fffd} ");
     }
 
     #[test]
