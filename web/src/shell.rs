@@ -1,11 +1,11 @@
 //! What surrounds every mode: the bars above and below, and input by keys, files and messages.
 
-pub mod talk;
-pub mod offer;
-pub mod files;
-pub mod keyboard;
 pub mod topbar;
 pub mod headline;
 pub mod transport;
 pub mod peek;
+pub mod offer;
 pub mod announcer;
+pub mod keyboard;
+pub mod files;
+pub mod talk;

@@ -16,7 +16,7 @@ use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
 use switchyard::scenario::Step;
 use switchyard::session::{BranchId, BranchView, Contrast, Deed, Parting, Session};
-use switchyard::trace::{Site, Trace};
+use switchyard::trace::Trace;
 use switchyard::view::{ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView};
 
 /// Which stage a frame is for.
@@ -228,12 +228,6 @@ impl Frame {
         let session = self.session();
         let shown = |class: &ClassView| class_name(lang, &session.scenario().title, &class.name).to_owned();
         self.view.classes.get(id.index()).map_or_else(|| id.to_string(), shown)
-    }
-
-    /// True when `site` is this node.
-    #[must_use]
-    pub fn is_at(site: Site, node: NodeId) -> bool {
-        site == Site::Worker(node)
     }
 
     /// True when nothing can follow: the run is over and all of it is behind.

@@ -1,7 +1,7 @@
 //! Who was what in which term, since the start: what the panel of terms draws.
 //!
 //! Read from the trace event by event, so that the past and the known future are both there. Bounded: what comes after
-//! the last that is kept is left out, and the panel says so.
+//! the last that is kept is left out.
 
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
@@ -73,11 +73,5 @@ impl Reigns {
         let all = self.0.iter().rev().map(|reign| (reign, ends.insert(reign.node, reign.from)));
         let led = all.filter(|(reign, _)| reign.role == Some(Role::Leader));
         led.map(|(reign, end)| (reign.term, reign.from, end)).collect()
-    }
-
-    /// True when there may be more than is kept.
-    #[must_use]
-    pub fn is_full(&self) -> bool {
-        self.0.len() >= REIGNS
     }
 }

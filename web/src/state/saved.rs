@@ -2,7 +2,7 @@
 //!
 //! A kept run is the text of a link ([`switchyard::link`]): scenario, branches with what was done, moment, view and hashes.
 //! Beside it stands an [`Entry`], which says what it is without its being opened. Whatever is read back, from the browser's
-//! storage or from a file, is a stranger's text: it goes through the same door as any link.
+//! storage or from a file, is untrusted, and is validated as any link is.
 //!
 //! When a tab's state is offered again. A tab keeps its state only after something was done in it by hand: who came by
 //! a link or only looks on has lost nothing. It keeps it under a number of its own, half a second after a change and

@@ -1,5 +1,4 @@
-//! Small charts over simulated time: a staircase for each line, a line where it is now, and what is only known to come
-//! veiled.
+//! Charts over simulated time and their time axis: a staircase for each line, a playhead, and a veil over the known future.
 
 use crate::state::Scene;
 use switchyard::clock::Time;

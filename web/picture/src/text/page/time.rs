@@ -33,8 +33,6 @@ sections! { $ time:
     // Undo, branches, two of them side by side.
     Undo: "Undo", "撤销";
     Redo: "Redo", "重做";
-    UndoOf: "Undo: {0}", "撤销：{0}";
-    RedoOf: "Redo: {0}", "重做：{0}";
     Undone: "Undone: {0}", "已撤销：{0}";
     Redone: "Redone: {0}", "已重做：{0}";
     NothingToUndo: "There is nothing to undo", "没有可撤销的操作";
@@ -95,7 +93,6 @@ sections! { $ time:
     FigThroughput: "Throughput, tasks/s", "吞吐量（任务/秒）";
     FigUtilisation: "Utilisation", "利用率";
     FigMissed: "Deadlines missed", "错过截止时间的任务";
-    TermIn: "term {0}", "任期 {0}";
     }
 
     {
