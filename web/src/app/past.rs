@@ -1,69 +1,77 @@
 //! What is done about the past: undo and redo, branches, jumps, stops.
 
 use super::App;
-use crate::action::{Command, Way};
-use crate::branches::deed_words;
-use crate::page;
-use crate::stops::happening_text;
-use crate::text::Text;
-use crate::ui::{Banner, Sheet, Subject};
-use crate::wording;
+use crate::browser;
+use crate::sheets::branches::deed_words;
+use crate::sheets::stops::happening_text;
+use crate::state::{Banner, Direction, Pane, Sheet, Subject};
 use switchyard::ids::Seq;
-use switchyard::session::Rejected;
+use switchyard::predicate::Happening;
+use switchyard::session::{BranchId, Rejected};
 use switchyard::trace::Site;
+use switchyard_picture::text::Text;
+use switchyard_picture::{timeline, wording};
 use yew::Context;
 
 /// How long a jump may look for its event, in milliseconds.
 const LOOKING_MS: f64 = 2_500.0;
 
 impl App {
-    pub(super) fn change_past(&mut self, cx: &Context<Self>, command: Command) {
-        match command {
-            Command::Undo => self.turn_back(cx, false),
-            Command::Redo => self.turn_back(cx, true),
-            Command::Fork => {
-                self.player.fork();
-                self.race_again();
-            }
-            Command::Rename(branch, name) => {
-                let renamed = self.player.rename(branch, &name);
-                self.unless(renamed);
-            }
-            Command::Delete(branch) => {
-                let deleted = self.player.delete(branch);
-                self.unless(deleted);
-                self.race_again();
-            }
-            Command::Compare(branch) => {
-                if self.ui.race.is_some() {
-                    self.open_race(false);
-                }
-                self.player.compare(branch);
-                self.ui_mut().sheet = Sheet::None;
-            }
-            Command::Jump(kind, way) => {
-                let began = page::now_ms();
-                let found = self.player.jump(kind, way == Way::Forward, || page::now_ms() - began > LOOKING_MS);
-                match found {
-                    Some(seq) => self.look_at(seq),
-                    None => {
-                        let name = self.ui.lang.say(happening_text(kind));
-                        self.say(cx, self.ui.lang.fill(Text::JumpNone, &[name]));
-                    }
-                }
-                self.ui_mut().aim = kind;
-            }
-            Command::StopWhen(sentence) => {
-                let mistake = self.player.stop_when(&sentence).err();
-                self.ui_mut().mistake = mistake.map(|mistake| (sentence, mistake));
-            }
-            Command::Unstop(place) => self.player.forget_stop(place),
-            _ => {}
+    pub(super) fn switch(&mut self, branch: BranchId) {
+        self.player.switch(branch);
+        self.race_again();
+    }
+
+    pub(super) fn fork(&mut self) {
+        self.player.fork();
+        self.race_again();
+    }
+
+    pub(super) fn rename(&mut self, branch: BranchId, name: &str) {
+        let renamed = self.player.rename(branch, name);
+        self.unless(renamed);
+    }
+
+    pub(super) fn delete(&mut self, branch: BranchId) {
+        let deleted = self.player.delete(branch);
+        self.unless(deleted);
+        self.race_again();
+    }
+
+    pub(super) fn compare(&mut self, branch: Option<BranchId>) {
+        if self.ui.race.is_some() {
+            self.open_race(false);
+        }
+        self.player.compare(branch);
+        self.ui_mut().sheet = Sheet::None;
+    }
+
+    pub(super) fn jump(&mut self, cx: &Context<Self>, kind: Happening, direction: Direction) {
+        let began = browser::now_ms();
+        match self.player.jump(kind, direction == Direction::Forward, || browser::now_ms() - began > LOOKING_MS) {
+            Some(seq) => self.look_at(seq),
+            None => self.say(cx, self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.say(happening_text(kind))])),
+        }
+        self.ui_mut().aim = kind;
+    }
+
+    pub(super) fn stop_when(&mut self, sentence: String) {
+        let mistake = self.player.stop_when(&sentence).err();
+        self.ui_mut().mistake = mistake.map(|mistake| (sentence, mistake));
+    }
+
+    /// Goes to an event, and shows its causes.
+    pub(super) fn ask_why(&mut self, seq: Seq) {
+        self.visit(seq);
+        self.ui_mut().why = Some(seq);
+        // A narrow page shows one pane, and the causes of a breach are in the inspector.
+        if self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage {
+            self.ui_mut().pane = Pane::Details;
         }
     }
 
     /// Undoes, or does again, and says what.
-    fn turn_back(&mut self, cx: &Context<Self>, again: bool) {
+    pub(super) fn turn_back(&mut self, cx: &Context<Self>, again: bool) {
         let run = self.frame.run;
         let Some(deed) = self.player.undo(again) else { return };
         if self.player.run() != run {
@@ -91,7 +99,7 @@ impl App {
         let Some(event) = event else { return };
         let container = event.kind.container();
         let service = wording::container::service_of(&event.kind);
-        let subject = match (event.kind.task(), wording::node_of(&event)) {
+        let subject = match (event.kind.task(), timeline::node_of(&event)) {
             (Some(task), _) => Subject::Task(task),
             _ if container.is_some() => Subject::Container(container.unwrap_or_default()),
             _ if service.is_some() => Subject::Service(service.unwrap_or_default()),
@@ -107,7 +115,7 @@ impl App {
     }
 
     /// Says why something was not done.
-    fn unless(&mut self, done: Result<(), Rejected>) {
+    pub(super) fn unless(&mut self, done: Result<(), Rejected>) {
         if let Err(rejected) = done {
             let title = self.ui.lang.fill(Text::RefusedAction, &[&self.ui.lang.told(&rejected.0)]);
             self.ui_mut().banner = Some(Banner::error(title, String::new()));

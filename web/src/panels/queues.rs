@@ -1,12 +1,11 @@
 //! Who waits where, in the order in which they would run.
 
-use crate::action::Command;
-use crate::figures::length;
-use crate::stage::Chip;
-use crate::text::Text;
-use crate::ui::{Scene, Subject, about};
+use crate::state::{Command, Scene, Subject, about};
 use switchyard::scenario::Binding;
 use switchyard::view::{Health, QueueView};
+use switchyard_picture::layout::card::Chip;
+use switchyard_picture::numbers::length;
+use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// The most rows.
@@ -16,7 +15,7 @@ const SHOWN: usize = 48;
 
 /// The panel.
 #[inline(never)]
-pub fn queues(scene: &Scene) -> Html {
+pub fn panel(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let late = view.binding == Binding::Late;
     let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed && !late);
