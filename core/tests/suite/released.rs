@@ -84,36 +84,51 @@ fn codes_prove_what_they_proved() {
     assert!(refused.is_empty(), "{}", refused.join("\n"));
 }
 
-/// `BLESS=1` writes the names of the latest release; those of earlier ones stay.
+/// `BLESS=1` writes the names that the latest release adds; those of earlier ones stay.
 #[test]
 fn calls_end_as_they_did_and_every_name_in_an_output_is_there() {
-    let releases = releases();
+    let (releases, mut earlier) = (releases(), BTreeSet::new());
     for release in &releases {
-        let mut names = BTreeSet::new();
+        let (mut names, scratch) = (BTreeSet::new(), scratch_for(release));
         for call in json(&release.join("calls.json")) {
-            names_of_call(release, &call, &mut names);
+            names_of_call(release, &scratch, &call, &mut names);
         }
         names_of_runs(release, &mut names);
         let file = release.join("names.txt");
         if std::env::var_os("BLESS").is_some() && Some(release) == releases.last() {
-            let text = names.iter().map(|name| name.clone() + "\n").collect::<String>();
+            let text = names.difference(&earlier).map(|name| name.clone() + "\n").collect::<String>();
             fs::write(&file, text).expect("the file can be written");
         }
         let known = read(&file);
         let gone: Vec<_> = known.lines().filter(|name| !names.contains(*name)).collect();
         assert!(!known.is_empty() && gone.is_empty(), "gone from the outputs:\n{}", gone.join("\n"));
+        earlier.extend(known.lines().map(str::to_owned));
     }
 }
 
-/// Calls the program as it was called then. A word `<FILE` is its standard input, `OUT` a file that it writes.
-fn names_of_call(release: &Path, call: &Value, names: &mut BTreeSet<String>) {
+/// A folder for what the calls of a release write, with copies of its databases: opening one may change it.
+fn scratch_for(release: &Path) -> PathBuf {
+    let scratch = Path::new(env!("CARGO_TARGET_TMPDIR")).join("releases");
+    if scratch.exists() {
+        fs::remove_dir_all(&scratch).expect("what earlier calls left can be removed");
+    }
+    fs::create_dir_all(&scratch).expect("a folder can be made");
+    for database in fs::read_dir(release.join("databases")).into_iter().flatten() {
+        let database = database.expect("it can be read");
+        fs::copy(database.path(), scratch.join(database.file_name())).expect("it can be copied");
+    }
+    scratch
+}
+
+/// Calls the program as it was called then. A word `<FILE` is its standard input, `OUT` a file that it writes, and `NAME.db` a
+/// database that later calls find again.
+fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTreeSet<String>) {
     let Some([code, kind, words @ ..]) = call.as_array().map(Vec::as_slice) else { panic!("{call}: expected a list") };
     let words: Vec<_> = words.iter().map(|word| word.as_str().expect("words are texts")).collect();
-    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released");
     let given = words.iter().find_map(|word| word.strip_prefix('<'));
     let arguments = words.iter().filter(|word| !word.starts_with('<')).map(|word| match *word {
-        "OUT" => file.as_os_str(),
-        word => word.as_ref(),
+        word if word == "OUT" || word.ends_with(".db") => scratch.join(word),
+        word => word.into(),
     });
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command.args(arguments).current_dir(release).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -125,7 +140,7 @@ fn names_of_call(release: &Path, call: &Value, names: &mut BTreeSet<String>) {
     let complaint = String::from_utf8_lossy(&output.stderr);
     assert_eq!(output.status.code().map(i64::from), code.as_i64(), "{words:?}: {complaint}");
     let printed = match words.contains(&"OUT") {
-        true => read(&file),
+        true => read(&scratch.join("OUT")),
         false => String::from_utf8(output.stdout).expect("outputs are texts"),
     };
     let command = words.first().copied().unwrap_or_default();
