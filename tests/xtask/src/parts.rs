@@ -3,16 +3,14 @@
 //!
 //! A function of a later part has a stand-in where it is called, which loads its part and calls it through the table. So any
 //! function can be in any part, whatever the source looks like: which ones are in the first is measured ([`visit`]), not
-//! declared. Binaryen's `wasm-split` does the same, and is in none of its packages; the crates that part Rust programs at
-//! `async` functions keep every policy in the first part, because a table names them all.
-//! What a first view leaves out of its functions goes into later parts as well ([`tails`]).
+//! declared. Binaryen's `wasm-split` does the same but leaves all constants in the first part, and is a native program to
+//! install; the crates that part Rust programs at `async` functions keep every policy in the first part, because a table names
+//! them all. A function is never divided.
 //! Constants go with the functions that refer to them, by what the linker tells ([`references`]).
 
 mod data;
-mod live;
 mod modules;
 mod references;
-mod tails;
 pub mod visit;
 
 use std::{
@@ -24,8 +22,9 @@ use anyhow::{Context, Result, bail, ensure};
 use walrus::{
     ConstExpr, Element, ElementItems, ElementKind, ExportItem, FunctionId, LocalFunction, Module, RawCustomSection,
     TableId, ValType,
-    ir::{Const, Load, Store, Value, Visitor, dfs_in_order},
+    ir::{Value, Visitor, dfs_in_order},
 };
+use wasmparser::{BinaryReader, CodeSectionReader, Parser};
 
 use data::Data;
 use references::References;
@@ -36,41 +35,20 @@ const LOADER: (&str, &str) = ("later", "load");
 /// The part for a reader's first clicks. It is loaded before the one after it, so it brings what both need.
 const NEXT: usize = 2;
 
+/// The id of the section that holds the bodies of functions.
+const CODE_SECTION: u8 = 10;
+
 /// The most instructions of a function that counts as small.
 const HELPER: u64 = 150;
 
-/// What functions use.
+/// The functions that a function calls or refers to.
 #[derive(Default)]
-struct Uses {
-    calls: Vec<FunctionId>,
-    /// What may be addresses.
-    numbers: Vec<u64>,
-}
+struct Calls(Vec<FunctionId>);
 
-impl<'a> Visitor<'a> for Uses {
+impl Visitor<'_> for Calls {
     fn visit_function_id(&mut self, function: &FunctionId) {
-        self.calls.push(*function);
+        self.0.push(*function);
     }
-
-    fn visit_const(&mut self, constant: &Const) {
-        if let Value::I32(number) = constant.value {
-            self.numbers.push(number.cast_unsigned().into());
-        }
-    }
-
-    fn visit_load(&mut self, load: &Load) {
-        self.numbers.push(load.arg.offset);
-    }
-
-    fn visit_store(&mut self, store: &Store) {
-        self.numbers.push(store.arg.offset);
-    }
-}
-
-fn uses(function: &LocalFunction) -> Uses {
-    let mut uses = Uses::default();
-    dfs_in_order(&mut uses, function, function.entry_block());
-    uses
 }
 
 /// A program, and which functions it has itself, in an order that is the same whenever it is read.
@@ -94,17 +72,15 @@ impl Program {
         self.module.funcs.get(self.functions[place]).kind.unwrap_local()
     }
 
-    fn uses(&self, place: usize) -> Uses {
-        uses(self.function(place))
-    }
-
     /// The places of its own functions that one calls.
     fn calls(&self, place: usize) -> impl Iterator<Item = usize> {
-        self.uses(place).calls.into_iter().filter_map(|id| self.place.get(&id).copied())
+        let (function, mut calls) = (self.function(place), Calls::default());
+        dfs_in_order(&mut calls, function, function.entry_block());
+        calls.0.into_iter().filter_map(|id| self.place.get(&id).copied())
     }
 }
 
-/// The first of the visits that ran each function and each tail.
+/// The first of the visits that ran each function.
 fn ran(views: &[Vec<usize>]) -> HashMap<usize, usize> {
     views.iter().enumerate().rev().flat_map(|(part, view)| view.iter().map(move |number| (*number, part))).collect()
 }
@@ -131,8 +107,7 @@ pub fn whole(wasm: &[u8]) -> Result<Vec<u8>> {
     Ok(modules::finished(Program::read(wasm)?.module))
 }
 
-/// The program with a call to the loader at the start of every function, with the function's place, and at the start of
-/// every tail, with its number.
+/// The program with a call to the loader at the start of every function, with the function's place.
 ///
 /// # Errors
 /// When it is no wasm.
@@ -140,14 +115,9 @@ pub fn watched(wasm: &[u8]) -> Result<Vec<u8>> {
     let mut program = Program::read(wasm)?;
     let ty = program.module.types.add(&[ValType::I32], &[]);
     let (seen, _) = program.module.add_import_func(LOADER.0, LOADER.1, ty);
-    for place in 0..program.functions.len() {
-        let start = (program.function(place).entry_block(), 0);
-        let cuts = tails::cuts(&program, place);
-        let builder = program.module.funcs.get_mut(program.functions[place]).kind.unwrap_local_mut().builder_mut();
-        // From the end, so that no call moves a place that is still to get one.
-        for ((block, at), number) in cuts.into_iter().rev().chain([(start, place)]) {
-            builder.instr_seq(block).const_at(at, Value::I32(i32::try_from(number)?)).call_at(at + 1, seen);
-        }
+    for (place, id) in program.functions.iter().enumerate() {
+        let builder = program.module.funcs.get_mut(*id).kind.unwrap_local_mut().builder_mut();
+        builder.func_body().const_at(0, Value::I32(i32::try_from(place)?)).call_at(1, seen);
     }
     Ok(program.module.emit_wasm())
 }
@@ -160,7 +130,7 @@ pub fn watched(wasm: &[u8]) -> Result<Vec<u8>> {
 /// When one of them is not what rustc, its linker and wasm-bindgen make.
 pub fn parted(wasm: &[u8], linked: &[u8], views: &[Vec<usize>]) -> Result<Vec<Vec<u8>>> {
     ensure!(views.len() == NEXT + 1, "the last visit is the one with clicks");
-    let (mut program, ran) = (Program::read(wasm)?, ran(views));
+    let (program, ran) = (Program::read(wasm)?, ran(views));
     let mut of: Vec<_> = (0..program.functions.len()).map(|place| *ran.get(&place).unwrap_or(&views.len())).collect();
     bring_helpers_forward(&program, &mut of);
     for export in program.module.exports.iter() {
@@ -170,17 +140,42 @@ pub fn parted(wasm: &[u8], linked: &[u8], views: &[Vec<usize>]) -> Result<Vec<Ve
             of[*place] = 0;
         }
     }
-    let uncut = of.clone();
-    tails::move_out(&mut program, &mut of, &ran)?;
     let data = Data::shared(&program, &References::read(linked)?, &of)?;
     let seams = Seams::between(&program, of)?;
     let mut parts = vec![modules::first(program, &seams, &data)?];
     for part in 1..=views.len() {
-        let mut program = Program::read(wasm)?;
-        tails::move_out(&mut program, &mut uncut.clone(), &ran)?;
+        let program = Program::read(&with_bodies(wasm, |place| seams.of[place] == part)?)?;
         parts.push(modules::later(program, part, &seams, &data)?);
     }
     Ok(parts)
+}
+
+/// The program with `unreachable` for the body of every function that is not `kept`. walrus cannot copy a module, and decoding
+/// instructions is most of reading one: so each part decodes its own functions alone.
+fn with_bodies(wasm: &[u8], kept: impl Fn(usize) -> bool) -> Result<Vec<u8>> {
+    /// Its length, no locals, `unreachable`, `end`.
+    const TRAP: [u8; 4] = [3, 0, 0x00, 0x0b];
+    let (mut out, mut code) = (wasm.get(..8).context("a module has a header")?.to_vec(), Vec::new());
+    for payload in Parser::new(0).parse_all(wasm) {
+        let Some((id, range)) = payload?.as_section() else { continue };
+        let mut content = &wasm[range];
+        if id == CODE_SECTION {
+            let bodies = CodeSectionReader::new(BinaryReader::new(content, 0))?;
+            code.extend(leb128(bodies.count() as usize));
+            for (place, body) in bodies.into_iter().enumerate() {
+                let body = body?.as_bytes();
+                code.extend(if kept(place) { [&leb128(body.len()), body].concat() } else { TRAP.to_vec() });
+            }
+            content = &code;
+        }
+        out.extend([&[id], &leb128(content.len())[..], content].concat());
+    }
+    Ok(out)
+}
+
+/// A length as wasm writes it, here always in five bytes.
+fn leb128(number: usize) -> [u8; 5] {
+    [0, 7, 14, 21, 28].map(|shift| (number >> shift) as u8 & 0x7f | if shift < 28 { 0x80 } else { 0 })
 }
 
 /// Puts styles into the part that is loaded before anything is shown that a first view is without: so nothing is ever shown
@@ -275,5 +270,19 @@ mod tests {
     #[test]
     fn a_function_is_in_the_part_of_the_first_language_that_runs_it() {
         assert_eq!(ran(&[vec![0, 3], vec![0, 1]]), [(0, 0), (1, 1), (3, 0)].into());
+    }
+
+    #[test]
+    fn functions_of_other_parts_lose_their_bodies_and_keep_their_places() -> Result<()> {
+        let mut module = Module::default();
+        module.tables.add_local(false, 0, None, walrus::RefType::FUNCREF);
+        for number in 0..3 {
+            let mut function = walrus::FunctionBuilder::new(&mut module.types, &[], &[ValType::I32]);
+            function.func_body().i32_const(number).drop().i32_const(number);
+            function.finish(Vec::new(), &mut module.funcs);
+        }
+        let program = Program::read(&with_bodies(&module.emit_wasm(), |place| place == 1)?)?;
+        assert_eq!([0, 1, 2].map(|place| program.function(place).size()), [1, 3, 1]);
+        Ok(())
     }
 }

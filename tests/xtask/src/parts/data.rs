@@ -27,25 +27,20 @@ pub struct Data {
 impl Data {
     /// Shares the constants out to those who refer to them.
     pub fn shared(program: &Program, references: &References, of: &[usize]) -> Result<Self> {
-        // A function and its tails have one name.
-        let mut pieces: HashMap<&str, Vec<(usize, Vec<u64>)>> = HashMap::new();
-        for (place, id) in program.functions.iter().enumerate() {
-            if let Some(name) = &program.module.funcs.get(*id).name {
-                pieces.entry(name).or_default().push((of[place], program.uses(place).numbers));
-            }
+        let names = program.functions.iter().map(|id| program.module.funcs.get(*id).name.as_deref());
+        // Names need not differ: constants go to the part of each function that has theirs.
+        let mut parts: HashMap<&str, Vec<usize>> = HashMap::new();
+        for (name, part) in names.zip(of).filter_map(|(name, part)| Some((name?, *part))) {
+            parts.entry(name).or_default().push(part);
         }
-        ensure!(pieces.len() > of.len() / 2, "the program has lost its functions' names");
-        let is_in = |part: usize, name: &str, number: u32| {
-            // A function that has another name by now counts as one of the first part.
-            let Some(pieces) = pieces.get(name) else { return part == 0 };
-            let mut naming = pieces.iter().filter(|(_, numbers)| numbers.contains(&number.into())).peekable();
-            if naming.peek().is_some() { naming.any(|piece| piece.0 == part) } else { pieces[0].0 == part }
-        };
-        let reached = |part| references.reached(|name, number| is_in(part, name, number), part == 0);
+        ensure!(parts.len() > of.len() / 2, "the program has lost its functions' names");
+        // A function that has another name by now counts as one of the first part.
+        let is_in = |part: usize, name: &str| parts.get(name).map_or(part == 0, |parts| parts.contains(&part));
+        let reached = |part| references.reached(|name| is_in(part, name), part == 0);
         let (mut first, mut later) = (reached(0), Vec::from_iter((1..=NEXT + 1).map(reached)));
         // No first view panics, so the functions that do are in this part or the one after it.
         first.leave_panics_to(&mut later[NEXT - 1]);
-        let all = references.reached(|_, _| true, true);
+        let all = references.reached(|_| true, true);
         let late_slots = later[..NEXT - 1].iter().fold(&all.slots - &first.slots, |late, part| &late - &part.slots);
         let runs =
             [all.runs_without(&first, 0)].into_iter().chain(later.iter().map(|part| part.runs_without(&first, GAP)));

@@ -18,8 +18,8 @@ const CONSTANT: &str = ".rodata";
 
 /// The data of a linked program, and who refers to it.
 pub struct References {
-    /// What each function refers to, by its mangled name: symbols by number, each with what stands for it in the code.
-    functions: BTreeMap<String, Vec<(usize, u32)>>,
+    /// What each function refers to, by its mangled name; symbols by number.
+    functions: BTreeMap<String, Vec<usize>>,
     /// What each symbol refers to.
     symbols: Vec<Symbol>,
     /// What data without a name refers to.
@@ -56,11 +56,10 @@ impl References {
         read.resolved(linked)
     }
 
-    /// What can be reached without leaving the constants: from the numbers in functions that `is_in` takes, and from all data
+    /// What can be reached without leaving the constants: from the functions that `is_in` takes, and from all data
     /// that can be written to when `and_variables`.
-    pub fn reached(&self, is_in: impl Fn(&str, u32) -> bool, and_variables: bool) -> Constants {
-        let all = self.functions.iter().flat_map(|(name, refers)| refers.iter().map(move |refers| (name, *refers)));
-        let from = all.filter(|(name, (_, stands))| is_in(name, *stands)).map(|(_, (symbol, _))| symbol);
+    pub fn reached(&self, is_in: impl Fn(&str) -> bool, and_variables: bool) -> Constants {
+        let from = self.functions.iter().filter(|(name, _)| is_in(name)).flat_map(|(_, refers)| refers.iter().copied());
         let is_variable =
             |number: &usize| and_variables && !self.is_constant(*number) && self.symbols[*number].slot.is_none();
         let variables = (0..self.symbols.len()).filter(is_variable);
@@ -215,7 +214,7 @@ impl Read {
             symbols[entry.index as usize].slot = is_slot(entry.ty).then_some(stands);
             let body = self.bodies.partition_point(|body| body.end <= at);
             let name = self.function_names.get(&(self.imports + u32::try_from(body)?)).cloned().unwrap_or_default();
-            functions.entry(name).or_default().push((entry.index as usize, stands));
+            functions.entry(name).or_default().push(entry.index as usize);
         }
         // Who refers from where: symbols in the order of their addresses.
         let mut order: Vec<usize> = (0..symbols.len()).filter(|number| !symbols[*number].place.is_empty()).collect();
@@ -314,9 +313,9 @@ mod tests {
         let mut symbols =
             vec![symbol(100..105, &[]), symbol(105..109, &[]), symbol(110..126, &[0]), symbol(126..142, &[1])];
         mark_sources(&mut symbols, b"a.rs\0b.rs", 100);
-        let functions = [("early".to_owned(), vec![(2, 110), (3, 126)])].into();
+        let functions = [("early".to_owned(), vec![2, 3])].into();
         let references = References { functions, symbols, nameless: Vec::new(), constant: 100..150 };
-        let (mut first, mut next) = (references.reached(|_, _| true, true), references.reached(|_, _| false, false));
+        let (mut first, mut next) = (references.reached(|_| true, true), references.reached(|_| false, false));
         first.leave_panics_to(&mut next);
         assert_eq!(next.runs_without(&first, 0), [100..105, 110..126]);
         assert_eq!(first.runs_without(&next, 0), [105..109, 126..142]);
@@ -326,9 +325,7 @@ mod tests {
     fn constants_are_followed_from_functions_and_through_each_other() {
         let symbol = |place, refers: &[usize]| Symbol { slot: None, is_source: false, place, refers: refers.to_vec() };
         let references = References {
-            functions: [("early", vec![(0, 100)]), ("late", vec![(2, 110)])]
-                .map(|(name, refers)| (name.to_owned(), refers))
-                .into(),
+            functions: [("early", vec![0]), ("late", vec![2])].map(|(name, refers)| (name.to_owned(), refers)).into(),
             symbols: vec![
                 symbol(100..102, &[1]),
                 symbol(104..105, &[]),
@@ -341,10 +338,10 @@ mod tests {
             constant: 100..150,
         };
         let bytes = |constants: Constants| constants.bytes.into_iter().collect::<Vec<_>>();
-        assert_eq!(bytes(references.reached(|name, _| name == "early", false)), [100, 101, 104]);
-        assert_eq!(bytes(references.reached(|_, stands| stands == 110, false)), [104, 110, 111]);
-        assert_eq!(bytes(references.reached(|_, _| false, true)), [120]);
-        assert_eq!(references.reached(|name, _| name == "late", false).slots, [7].into());
-        assert_eq!(references.reached(|name, _| name == "early", true).slots, [].into());
+        assert_eq!(bytes(references.reached(|name| name == "early", false)), [100, 101, 104]);
+        assert_eq!(bytes(references.reached(|name| name == "late", false)), [104, 110, 111]);
+        assert_eq!(bytes(references.reached(|_| false, true)), [120]);
+        assert_eq!(references.reached(|name| name == "late", false).slots, [7].into());
+        assert_eq!(references.reached(|name| name == "early", true).slots, [].into());
     }
 }

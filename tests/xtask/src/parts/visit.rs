@@ -36,7 +36,7 @@ const SWEEP_STEP: usize = 10;
 /// What is added to the script of the watched program.
 pub const WATCH: &str = include_str!("watch.js");
 
-/// The functions and tails that a first view ran in each of these languages; last, all that ran until after some clicks.
+/// The functions that a first view ran in each of these languages; last, all that ran until after some clicks.
 ///
 /// # Errors
 /// When the browser does not start, or the page runs nothing.
