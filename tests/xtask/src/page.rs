@@ -22,6 +22,8 @@ const LATER: &str = " data-later";
 /// What trunk replaces by a nonce of its own server. A static site has the same for every visitor, so that it would protect
 /// from nothing; it needs none, as all its scripts are files.
 const NONCE: &str = " 'nonce-{{NONCE}}'";
+/// What starts the program where trunk has built it; here [`crate::playground`] writes a script for that.
+const TRUNK_START: &str = "trunk.js";
 /// Where the page says how its background worker is started.
 const WORKER: &str = "\"./switchyard-worker_loader.js\"";
 
@@ -58,6 +60,7 @@ pub fn write(root: &Path, site: &Path, program: &str, worker: &str, sheets: Shee
                 String::new()
             }
             (Some("icon"), _) => format!("<link rel=\"icon\" href=\"./{}\"/>", put(file()?)?),
+            (Some("copy-file"), _) if file()? == TRUNK_START => String::new(),
             (Some("copy-file"), _) => fs::copy(sources.join(file()?), site.join(file()?)).map(|_| String::new())?,
             (Some("rust"), _) if attribute(tag, "data-type") == Some("worker") => String::new(),
             (Some("rust"), _) => format!("<script type=\"module\" src=\"./{program}_start.js\"></script>"),
