@@ -22,13 +22,17 @@ jobs:
             ~/.cargo/git
             ~/.cargo/switchyard-tools
             ~/.cache/switchyard
-          key: cargo-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'tests/xtask/src/tools.rs') }}
-          restore-keys: cargo-${{ runner.os }}-
+          # A cache whose key is found is not saved again, so the key names the commit. Other dependencies start an empty one:
+          # cargo never deletes what it has compiled.
+          key: ci-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}-${{ github.sha }}
+          restore-keys: ci-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}-
       # Counts the instructions of policies: a test says when a cost grows faster than it has to.
       - run: sudo apt-get install --yes valgrind
       - run: .ci/run
         env:
           SWITCHYARD_MUST_COUNT: 1
+          # Its files would be most of a cache that is sent and fetched in every run.
+          CARGO_INCREMENTAL: 0
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

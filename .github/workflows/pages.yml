@@ -28,9 +28,7 @@ jobs:
             ~/.cargo/switchyard-tools
             target
           key: pages-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock', 'tests/xtask/src/tools.rs') }}
-          restore-keys: |
-            pages-${{ runner.os }}-
-            cargo-${{ runner.os }}-
+          restore-keys: pages-${{ runner.os }}-
       - run: cargo xtask build
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -3,6 +3,7 @@
 
 pub mod step;
 pub mod tools;
+pub mod workspace;
 pub mod serve;
 pub mod sources;
 pub mod site;
@@ -21,4 +22,7 @@ pub mod browser;
 pub mod check;
 pub mod single;
 pub mod offline;
+pub mod scope;
 pub mod summary;
+pub mod stopwatch;
+pub mod report;

@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use clap::{Parser, Subcommand, ValueEnum};
 use xtask::{
     browser::Browser,
-    check::{self, Hosts},
+    check::{self, Scope},
     programs::Profile,
     serve::serve,
     site::{self, Books},
@@ -72,8 +72,15 @@ enum Task {
         #[arg(long)]
         mistakes: bool,
     },
-    /// Run every check and test: natively, in wasm in a browser, and on the built site
+    /// Run the checks: natively, in wasm in a browser, and on the built site
+    #[group(multiple = false)]
     Test {
+        /// Format, lint and test only this crate: `policies`, or `switchyard-policies`
+        #[arg(value_name = "CRATE")]
+        name: Option<String>,
+        /// Add what takes long or needs other programs, and fail where one is missing
+        #[arg(long)]
+        all: bool,
         /// Leave out everything that needs wasm or a browser
         #[arg(long)]
         native_only: bool,
@@ -113,16 +120,19 @@ fn obey(task: Task) -> Result<ExitCode> {
         Task::Module { debug } => site::build_module(root, if debug { Profile::Quick } else { Profile::Release })?,
         Task::Bench { only } => bench(root, only)?,
         Task::Soak { seeds, first, protocol, mistakes } => {
-            let program =
-                ["run", "--release", "-q", "-p", "switchyard-tests", "--features", "soak", "--bin", "soak", "--"];
-            let mut command = Command::new("cargo");
-            command.args(program).args(mistakes.then_some("mistakes"));
-            run(command.args([first.to_string(), seeds.to_string()]).args(protocol).current_dir(root))?;
+            let mut command = check::soak(root);
+            command.args(mistakes.then_some("mistakes"));
+            run(command.args([first.to_string(), seeds.to_string()]).args(protocol))?;
         }
-        Task::Test { native_only } => {
-            let hosts = if native_only { Hosts::Native } else { Hosts::All };
+        Task::Test { name, all, native_only } => {
+            let scope = match name {
+                Some(name) => Scope::Crate(name),
+                None if all => Scope::All,
+                None if native_only => Scope::Native,
+                None => Scope::Default,
+            };
             // What failed is told already, and the count must be the last line.
-            return Ok(if check::test(root, hosts) { ExitCode::SUCCESS } else { ExitCode::FAILURE });
+            return Ok(if check::test(root, &scope) { ExitCode::SUCCESS } else { ExitCode::FAILURE });
         }
     }
     Ok(ExitCode::SUCCESS)
@@ -137,7 +147,7 @@ fn bench(root: &Path, only: Option<Part>) -> Result<()> {
         run(Command::new("cargo").args(arguments.clone()).current_dir(root))?;
     }
     if wanted(Part::Consensus) {
-        run(Command::new("cargo").args(["bench", "-p", "switchyard-peers"]).current_dir(root))?;
+        run(Command::new("cargo").args(["bench", "--manifest-path", "tests/peers/Cargo.toml"]).current_dir(root))?;
     }
     if only == Some(Part::Consensus) {
         return Ok(());

@@ -8,14 +8,14 @@ use std::{
     time::Duration,
 };
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use serde_json::json;
 
 use crate::{
     programs::Profile,
     server::{COMING, Server},
-    site::{Books, Site, dist},
-    sizes, sources,
+    site::{Books, Site, dist, publish},
+    sources,
 };
 
 /// What tells the playground's readers how far the site is.
@@ -133,22 +133,6 @@ fn follow(root: &Path, dist: &Path, coming: &Coming, mut seen: String) -> ! {
             println!("{error:#}");
         }
     }
-}
-
-/// Copies what is new or different, each file at once: a browser gets the old one or the new one, and no half.
-fn publish(from: &Path, to: &Path) -> Result<()> {
-    for file in sizes::files(from)? {
-        let place = to.join(file.strip_prefix(from)?);
-        let content = fs::read(&file)?;
-        if fs::read(&place).is_ok_and(|there| there == content) {
-            continue;
-        }
-        fs::create_dir_all(place.parent().context("a file is in a folder")?)?;
-        let partial = place.with_extension("partial");
-        fs::write(&partial, content)?;
-        fs::rename(partial, &place).with_context(|| format!("cannot write {}", place.display()))?;
-    }
-    Ok(())
 }
 
 /// The file that tells the playground and the server what is coming.

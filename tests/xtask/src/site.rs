@@ -12,10 +12,11 @@ use crate::{
     lab, module, offline, optimise, playground,
     programs::{Profile, compile, renamed},
     single,
-    sizes::{self, Sizes},
+    sizes::{self, Codings, Sizes},
     sources,
     step::{run, step},
     tools,
+    workspace::Workspace,
 };
 
 /// Where the site is built.
@@ -23,11 +24,21 @@ pub fn dist(root: &Path) -> PathBuf {
     root.join("dist")
 }
 
-/// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and a build begins without.
+/// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and a build removes it.
 pub const SHOTS: &str = "shots";
 
-/// The packages that are compiled to wasm for it.
-pub const PACKAGES: [&str; 4] = ["switchyard-web", "switchyard-module", "switchyard-lab", "switchyard-lab-worker"];
+/// The folders of the packages that are compiled to wasm for it.
+const PAGE: &str = "web";
+const MODULE: &str = "web/module";
+const PROGRAMS: [&str; 4] = [PAGE, MODULE, "web/lab", "web/lab/worker"];
+
+/// The names of those packages.
+///
+/// # Errors
+/// When one is not in the workspace.
+pub fn packages(workspace: &Workspace) -> Result<Vec<&str>> {
+    PROGRAMS.iter().map(|folder| Ok(workspace.in_folder(folder)?.name.as_str())).collect()
+}
 
 /// A site in the making.
 pub struct Site {
@@ -56,7 +67,8 @@ impl Site {
     /// # Errors
     /// When the program does not compile.
     pub fn write_playground(&self) -> Result<()> {
-        compile(&self.root, self.profile, &PACKAGES[..1])?;
+        // Alone, so that the crates of the core which only other programs use are not compiled before it.
+        compile(&self.root, self.profile, &[&Workspace::read(&self.root)?.in_folder(PAGE)?.name])?;
         playground::write(&self.root, &self.folder, self.profile)
     }
 
@@ -82,25 +94,30 @@ impl Site {
     /// # Errors
     /// When a program does not compile, or a page is not as expected.
     pub fn finish(&self) -> Result<()> {
-        compile(&self.root, self.profile, &PACKAGES)?;
+        compile(&self.root, self.profile, &packages(&Workspace::read(&self.root)?)?)?;
         playground::write(&self.root, &self.folder, self.profile)?;
-        module::write(&self.root, &self.folder, self.profile)?;
-        lab::write(&self.root, &self.folder, self.profile)?;
+        step("writing the module and the laboratory", || {
+            module::write(&self.root, &self.folder, self.profile)?;
+            lab::write(&self.root, &self.folder, self.profile)
+        })?;
         if self.profile == Profile::Release {
             optimise::all(&self.root, &self.folder)?;
         }
-        single::write(&self.folder)?;
-        offline::write(&self.root, &self.folder)?;
+        step("packing the site for use without a network", || {
+            single::write(&self.folder)?;
+            offline::write(&self.root, &self.folder)
+        })?;
         if self.profile == Profile::Release { self.tells_no_paths() } else { Ok(()) }
     }
 
     /// Fails when a file tells where on this machine it was built.
     fn tells_no_paths(&self) -> Result<()> {
+        let folders = renamed(&self.root)?;
         for file in sizes::files(&self.folder)? {
             let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
-            for (folder, _) in renamed(&self.root)? {
-                let inside = format!("{folder}{}", std::path::MAIN_SEPARATOR);
-                let there = content.windows(inside.len()).any(|part| part == inside.as_bytes());
+            let content = String::from_utf8_lossy(&content);
+            for (folder, _) in &folders {
+                let there = content.contains(&format!("{folder}{}", std::path::MAIN_SEPARATOR));
                 ensure!(!there, "{} tells a path of this machine: {folder}", file.display());
             }
         }
@@ -116,16 +133,55 @@ pub enum Books {
     Compiled(PathBuf),
 }
 
-/// Leaves the whole site in `dist/`.
+/// Leaves the whole site in `dist/`. It is made elsewhere, so that a server of `dist/` has a whole site at every moment.
 ///
 /// # Errors
 /// When a part of it cannot be made.
 pub fn build(root: &Path, profile: Profile, books: &Books) -> Result<()> {
     let state = sources::state(root, sources::SITE)?;
-    let site = Site::begin(root, &dist(root), profile)?;
+    let site = Site::begin(root, &root.join("target/build"), profile)?;
     site.write_books(books)?;
     site.finish()?;
+    publish(&site.folder, &dist(root))?;
+    remove_others(&site.folder, &dist(root))?;
     if profile == Profile::Release { Ok(fs::write(sources::stamp(root), state)?) } else { Ok(()) }
+}
+
+/// Copies what is new or different, each file at once: a browser gets the old one or the new one, and no half. Pages come last,
+/// after the files that they name.
+///
+/// # Errors
+/// When a file cannot be read or written.
+pub fn publish(from: &Path, to: &Path) -> Result<()> {
+    let mut files = sizes::files(from)?;
+    files.sort_by_key(|file| file.extension().is_some_and(|ending| ending == "html"));
+    for file in files {
+        let place = to.join(file.strip_prefix(from)?);
+        let content = fs::read(&file)?;
+        if fs::read(&place).is_ok_and(|there| there == content) {
+            continue;
+        }
+        fs::create_dir_all(place.parent().context("a file is in a folder")?)?;
+        let partial = place.with_extension("partial");
+        fs::write(&partial, content)?;
+        fs::rename(partial, &place).with_context(|| format!("cannot write {}", place.display()))?;
+    }
+    Ok(())
+}
+
+/// Removes from `folder` what `model` does not have.
+fn remove_others(model: &Path, folder: &Path) -> Result<()> {
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        let (path, twin) = (entry.path(), model.join(entry.file_name()));
+        match (entry.file_type()?.is_dir(), twin.exists()) {
+            (true, true) => remove_others(&twin, &path)?,
+            (true, false) => fs::remove_dir_all(path)?,
+            (false, true) => {}
+            (false, false) => fs::remove_file(path)?,
+        }
+    }
+    Ok(())
 }
 
 /// What is in `dist/` will be something else than it was.
@@ -141,7 +197,7 @@ fn forget(root: &Path) -> Result<()> {
 pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     tools::add_wasm_target(root)?;
     forget(root)?;
-    compile(root, profile, &PACKAGES[1..2])?;
+    compile(root, profile, &[&Workspace::read(root)?.in_folder(MODULE)?.name])?;
     module::write(root, &dist(root), profile)?;
     let folder = dist(root).join(module::FOLDER);
     if profile == Profile::Release {
@@ -156,9 +212,44 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
 /// # Errors
 /// When something is over its budget.
 pub fn report(root: &Path) -> Result<()> {
-    let sizes = Sizes::measure(&dist(root))?;
+    let sizes = Sizes::measure(&dist(root), Codings::GzipAndBrotli)?;
     println!("\n{}", sizes.table());
+    within_budgets(&sizes)
+}
+
+/// Prints what the programs weigh. Budgets are in gzip, and brotli would take most of the time.
+///
+/// # Errors
+/// When something is over its budget.
+pub fn check_budgets(root: &Path) -> Result<()> {
+    let sizes = Sizes::measure(&dist(root), Codings::Gzip)?;
+    println!("{}", sizes.programs().join("\n"));
+    within_budgets(&sizes)
+}
+
+fn within_budgets(sizes: &Sizes) -> Result<()> {
     let excess = sizes.excess();
     ensure!(excess.is_empty(), "the site is over its budget:\n{}", excess.join("\n"));
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_new_site_takes_the_place_of_the_old_one_file_by_file() -> Result<()> {
+        let root = std::env::temp_dir().join(format!("switchyard-publish-{}", std::process::id()));
+        let (new, old) = (root.join("new"), root.join("old"));
+        for name in ["new/play/index.html", "new/b.js", "old/play/index.html", "old/play/a.js", "old/shots/a.png"] {
+            fs::create_dir_all(root.join(name).parent().context("it is in a folder")?)?;
+            fs::write(root.join(name), name)?;
+        }
+        publish(&new, &old)?;
+        assert!(old.join("play/a.js").is_file(), "the old page had its files for as long as it was there");
+        remove_others(&new, &old)?;
+        assert_eq!(sizes::files(&old)?, [old.join("b.js"), old.join("play/index.html")]);
+        assert_eq!(fs::read_to_string(old.join("play/index.html"))?, "new/play/index.html");
+        Ok(fs::remove_dir_all(root)?)
+    }
 }

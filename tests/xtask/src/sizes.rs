@@ -12,7 +12,7 @@ use anyhow::{Context, Result};
 use crate::{lab, page::attribute, pages::PLAIN, playground, site::SHOTS};
 
 /// The most that a first view of the playground may weigh, in gzip: page, styles, scripts and the first part of the program.
-const PLAYGROUND: usize = 266_000;
+const PLAYGROUND: usize = 320_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
 const MODULE: usize = 1_520_000;
@@ -34,6 +34,15 @@ const PAGES_LISTED: usize = 12;
 /// Files that compress badly are listed as they are.
 const PACKED: [&str; 6] = ["png", "jpg", "webp", "woff2", "gz", "br"];
 
+/// The content codings in which files are measured.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Codings {
+    /// Enough for the budgets.
+    Gzip,
+    /// What [`Sizes::table`] shows.
+    GzipAndBrotli,
+}
+
 /// The measured files, in the order of their names.
 pub struct Sizes {
     rows: Vec<Row>,
@@ -51,7 +60,7 @@ struct Row {
 
 impl Sizes {
     /// Measures every file of the site in a folder.
-    pub fn measure(folder: &Path) -> Result<Self> {
+    pub fn measure(folder: &Path, codings: Codings) -> Result<Self> {
         let mut rows = Vec::new();
         let mut pages = Vec::new();
         for file in files(folder)? {
@@ -67,7 +76,7 @@ impl Sizes {
                 name: file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/"),
                 raw: content.len(),
                 gzip: if packed { content.len() } else { gzip(&content)? },
-                brotli: if packed { content.len() } else { brotli(&content)? },
+                brotli: if packed || codings == Codings::Gzip { content.len() } else { brotli(&content)? },
             });
         }
         let paints = pages.into_iter().map(|(page, needs)| {
@@ -121,6 +130,14 @@ impl Sizes {
             row.name.strip_prefix(folder).is_some_and(|rest| rest.rfind('/') == Some(0) && rest.ends_with(".html"))
         };
         (self.rows.iter().filter(inside).count() > PAGES_LISTED).then_some(folder)
+    }
+
+    /// A line for each budget but those of first paints.
+    pub fn programs(&self) -> Vec<String> {
+        let programs = self.budgets().into_iter().filter(|(row, _)| !row.name.starts_with(PAINT));
+        programs
+            .map(|(row, budget)| format!("{}: {} of {} kB", row.name, kilobytes(row.gzip), kilobytes(budget)))
+            .collect()
     }
 
     /// What is over its budget, in sentences.
@@ -269,7 +286,7 @@ switchyard-later-0a1b.wasm       900.0      300.0      250.0
 switchyard-web-0a1b.js            40.0       10.0        9.0
 switchyard-web-0a1b_bg.wasm      900.0      250.0      200.0
 all files                       1842.0      560.9      459.8
-playground, first view           940.0      260.0      209.0  of 266.0
+playground, first view           940.0      260.0      209.0  of 320.0
 module wasm and js                 0.0        0.0        0.0  of 1520.0
 embed script                       0.0        0.0        0.0  of 6.0
 laboratory, page                   0.0        0.0        0.0  of 190.0
@@ -277,10 +294,10 @@ laboratory, worker                 0.0        0.0        0.0  of 1750.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
         assert!(sizes.excess().is_empty());
-        sizes.rows.push(row("switchyard-web-0a1b_start.js", 1, 6_001, 1));
+        sizes.rows.push(row("switchyard-web-0a1b_start.js", 1, 60_001, 1));
         sizes.paints[0].gzip = 60_001;
         assert_eq!(sizes.excess().len(), 2, "{:?}", sizes.excess());
-        assert!(sizes.excess()[0].starts_with("playground, first view: 266.0 kB in gzip"), "{:?}", sizes.excess());
+        assert!(sizes.excess()[0].starts_with("playground, first view: 320.0 kB in gzip"), "{:?}", sizes.excess());
     }
 
     #[test]

@@ -8,13 +8,16 @@ use std::{
 
 use anyhow::Result;
 
-use crate::{page::hash, sizes};
+use crate::page::hash;
 
-/// What the playground is made of.
-pub const PLAYGROUND: &[&str] = &["Cargo.lock", "Cargo.toml", "core/src", "web/database", "web/src", "static"];
+/// What the playground is made of: whole folders, so that a new crate in one is watched too.
+pub const PLAYGROUND: &[&str] = &["Cargo.lock", "Cargo.toml", "core", "static", "web"];
 /// What the whole site is made of.
 pub const SITE: &[&str] =
     &["Cargo.lock", "Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "core", "static", "tests/xtask/src", "web"];
+
+/// The folders of a crate that go into no program.
+const UNBUILT: [&str; 4] = ["benches", "peers", "target", "tests"];
 
 /// A hash of the files in these places.
 ///
@@ -24,12 +27,29 @@ pub fn state(root: &Path, places: &[&str]) -> Result<String> {
     let mut contents = Vec::new();
     for place in places {
         let path = root.join(place);
-        for file in if path.is_dir() { sizes::files(&path)? } else { vec![path] } {
+        for file in files(path)? {
             contents.push(file.strip_prefix(root)?.to_string_lossy().into_owned().into_bytes());
             contents.push(fs::read(file)?);
         }
     }
     Ok(hash(&contents.iter().map(Vec::as_slice).collect::<Vec<_>>()))
+}
+
+/// The sources at or below a path, in order. Links are not followed: those of the crates lead into `static`.
+fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
+    if !path.is_dir() {
+        return Ok(vec![path]);
+    }
+    let (mut found, is_crate) = (Vec::new(), path.join("Cargo.toml").is_file());
+    for entry in fs::read_dir(path)? {
+        let entry = entry?;
+        let is_unbuilt = is_crate && UNBUILT.iter().any(|name| entry.file_name() == *name);
+        if !is_unbuilt && !entry.file_type()?.is_symlink() {
+            found.extend(files(entry.path())?);
+        }
+    }
+    found.sort();
+    Ok(found)
 }
 
 /// The file that says of which sources the finished site in `dist/` is.
@@ -55,6 +75,11 @@ mod tests {
         fs::rename(root.join("a/b/c"), root.join("a/c"))?;
         fs::write(root.join("a/c"), "1")?;
         assert_ne!(state(&root, &["a", "d"])?, before);
+        fs::write(root.join("a/Cargo.toml"), "")?;
+        let before = state(&root, &["a"])?;
+        fs::create_dir_all(root.join("a/tests"))?;
+        fs::write(root.join("a/tests/e"), "1")?;
+        assert_eq!(state(&root, &["a"])?, before, "a crate's tests are in no program");
         assert!(state(&root, &["e"]).is_err());
         Ok(fs::remove_dir_all(root)?)
     }

@@ -3,13 +3,36 @@
 
 use std::{
     ffi::OsStr,
-    io::{BufRead, BufReader},
+    io::{BufRead, BufReader, Read},
     path::PathBuf,
     process::{Command, Stdio},
+    sync::Mutex,
+    thread,
     time::{Duration, Instant},
 };
 
 use anyhow::{Context, Result, ensure};
+
+/// A step that has ended.
+#[derive(Clone)]
+pub struct Taken {
+    /// See [`title`].
+    pub title: String,
+    /// When it began.
+    pub start: Instant,
+    /// Its wall-clock time.
+    pub took: Duration,
+}
+
+/// Steps are taken on several threads, and deep within a build.
+static TAKEN: Mutex<Vec<Taken>> = Mutex::new(Vec::new());
+
+/// The steps of this process that have ended, in the order in which they began.
+pub fn taken() -> Vec<Taken> {
+    let mut taken = TAKEN.lock().expect("no holder panics").clone();
+    taken.sort_by_key(|step| step.start);
+    taken
+}
 
 /// Says what is about to happen, does it, and says how long it took. What follows a colon, such as how long it may take, is
 /// said only before.
@@ -18,7 +41,9 @@ pub fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     let start = Instant::now();
     let outcome = work();
     let ending = if outcome.is_ok() { "done in" } else { "failed after" };
-    println!("==> {ending} {}: {}", human(start.elapsed()), title(what));
+    let took = start.elapsed();
+    println!("==> {ending} {}: {}", human(took), title(what));
+    TAKEN.lock().expect("no holder panics").push(Taken { title: title(what).to_owned(), start, took });
     outcome
 }
 
@@ -34,24 +59,32 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Runs a program to its end, passing its standard output on line by line while `each` reads along.
-pub fn run_watched(command: &mut Command, mut each: impl FnMut(&str)) -> Result<()> {
+/// Runs a program to its end, passing its standard output and error on line by line while two functions read along.
+pub fn run_watched(
+    command: &mut Command,
+    mut on_output: impl FnMut(&str),
+    mut on_error: impl FnMut(&str) + Send,
+) -> Result<()> {
     let mut child = command
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
         .spawn()
         .with_context(|| format!("cannot start `{}`", shown(command)))?;
-    let mut lines = BufReader::new(child.stdout.take().context("standard output was asked for as a pipe")?);
-    let mut line = Vec::new();
-    while lines.read_until(b'\n', &mut line)? > 0 {
-        let text = String::from_utf8_lossy(&line);
-        print!("{text}");
-        each(text.trim_end());
-        line.clear();
-    }
+    let (output, error) = child.stdout.take().zip(child.stderr.take()).context("both were asked for as pipes")?;
+    thread::scope(|scope| {
+        scope.spawn(|| lines(error).inspect(|line| eprintln!("{line}")).for_each(|line| on_error(&line)));
+        lines(output).inspect(|line| println!("{line}")).for_each(|line| on_output(&line));
+    });
     let status = child.wait()?;
     ensure!(status.success(), "`{}` ended with {status}", shown(command));
     Ok(())
+}
+
+/// The lines of a stream, which need not be UTF-8.
+fn lines(stream: impl Read) -> impl Iterator<Item = String> {
+    let lines = BufReader::new(stream).split(b'\n').map_while(Result::ok);
+    lines.map(|line| String::from_utf8_lossy(&line).trim_end().to_owned())
 }
 
 /// What a program prints, or nothing when it is missing or fails.
@@ -73,7 +106,8 @@ fn shown(command: &Command) -> String {
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }
 
-fn human(time: Duration) -> String {
+/// A time as a person says it.
+pub fn human(time: Duration) -> String {
     match time.as_secs() {
         0..10 => format!("{:.1} s", time.as_secs_f64()),
         seconds @ 10..60 => format!("{seconds} s"),

@@ -16,6 +16,8 @@ use crate::step::{on_path, output_of, run, step};
 const BINARYEN: &str = "132.0.0";
 /// The npm package that knows what keeps people out of a page.
 const AXE: &str = "4.14.1";
+/// The npm package that lints the JavaScript: one program, without plugins to fetch.
+const OXLINT: &str = "1.99.0";
 /// The npm package that reads types.
 const TYPESCRIPT: &str = "5.9.3";
 /// The npm packages that turn Markdown into pages, and the editor of many course systems.
@@ -71,6 +73,15 @@ pub fn axe() -> Result<Option<PathBuf>> {
     npm_package("axe-core", AXE, "axe-core/axe.min.js")
 }
 
+/// The linter for JavaScript, a script for Node; `None` where there is no npm to get it with, or Node is too old for it.
+///
+/// # Errors
+/// When there is no home folder to keep it in.
+pub fn oxlint() -> Result<Option<PathBuf>> {
+    let script = npm_package("oxlint", OXLINT, "oxlint/bin/oxlint")?;
+    Ok(script.filter(|script| output_of("node", &[&script.to_string_lossy(), "--version"]).is_some()))
+}
+
 /// The TypeScript compiler, a script for Node; `None` where there is no npm to get it with.
 ///
 /// # Errors
@@ -98,7 +109,6 @@ pub fn python_markdown() -> Result<Option<PathBuf>> {
         return Ok(Some(home));
     }
     if on_path("python3").is_none() {
-        println!("There is no Python: Python-Markdown was left out.");
         return Ok(None);
     }
     let fetched = step("fetching Python-Markdown: seconds, once", || {

@@ -1,0 +1,126 @@
+//! The end of a run of checks: the time of each step, the slowest tests, what was skipped, what failed, and last the count.
+
+use std::{
+    cmp::Reverse,
+    collections::BTreeSet,
+    fmt,
+    time::{Duration, Instant},
+};
+
+use crate::{
+    step::{self, human, title},
+    stopwatch::Stopwatch,
+    summary::Summary,
+};
+
+/// How many of the slowest tests are named.
+const SLOWEST: usize = 20;
+/// How the line of a test ends that is marked `#[ignore = "with --all"]`.
+const DEFERRED: &str = " ... ignored, with --all";
+
+/// What a run has come to so far.
+pub struct Report {
+    start: Instant,
+    counts: Summary,
+    /// Tests that are left to `--all`. Invariant: the runner counts them as skipped, so `deferred <= counts.skipped` after
+    /// its closing line.
+    deferred: usize,
+    times: Vec<(Duration, String)>,
+    /// `NAME: PROGRAM is missing`.
+    skipped: BTreeSet<String>,
+    /// Titles of steps.
+    failures: Vec<String>,
+}
+
+impl Report {
+    /// Of a run that begins now.
+    #[must_use]
+    pub fn begin() -> Self {
+        let (times, skipped, failures) = Default::default();
+        Self { start: Instant::now(), counts: Summary::default(), deferred: 0, times, skipped, failures }
+    }
+
+    /// Takes a line of a test runner's standard output.
+    pub fn read(&mut self, line: &str, stopwatch: &mut Stopwatch) {
+        self.counts += Summary::of_line(line).unwrap_or_default();
+        self.deferred += usize::from(line.ends_with(DEFERRED));
+        self.times.extend(stopwatch.read(line, Instant::now()));
+    }
+
+    /// Notes a check that did not run.
+    pub fn skip(&mut self, line: String) {
+        self.counts.skipped += 1;
+        self.skipped.insert(line);
+    }
+
+    /// Notes tests that said that they were skipped, once or more often, and that their runner counted as passed.
+    pub fn skip_passed(&mut self, lines: Vec<String>) {
+        let tests = lines.iter().map(|line| title(line)).collect::<BTreeSet<_>>().len();
+        self.counts.passed = self.counts.passed.saturating_sub(tests);
+        self.counts.skipped += tests;
+        self.skipped.extend(lines);
+    }
+
+    /// Notes a step that failed without naming a test, such as one that does not compile: it counts as one failure.
+    pub fn fail(&mut self, what: &str, error: &anyhow::Error) {
+        self.counts.failed += 1;
+        self.name_failure(what, error);
+    }
+
+    /// Notes a step whose failed tests are counted already.
+    pub fn name_failure(&mut self, what: &str, error: &anyhow::Error) {
+        println!("{error:#}");
+        self.failures.push(title(what).to_owned());
+    }
+
+    /// The failures counted so far.
+    #[must_use]
+    pub fn failed(&self) -> usize {
+        self.counts.failed
+    }
+
+    /// True when no step failed.
+    #[must_use]
+    pub fn is_green(&self) -> bool {
+        self.failures.is_empty()
+    }
+}
+
+impl fmt::Display for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{:>12}  {:>12}  step", "began after", "took")?;
+        for step in step::taken() {
+            writeln!(f, "{:>12}  {:>12}  {}", human(step.start - self.start), human(step.took), step.title)?;
+        }
+        writeln!(f, "{:>12}  {:>12}  all, some of them side by side", "", human(self.start.elapsed()))?;
+        let mut times: Vec<_> = self.times.iter().collect();
+        times.sort_by_key(|(time, _)| Reverse(*time));
+        writeln!(f, "\n{:>12}  slowest tests", "took")?;
+        for (time, name) in times.into_iter().take(SLOWEST) {
+            writeln!(f, "{:>12}  {name}", human(*time))?;
+        }
+        writeln!(f)?;
+        if self.deferred > 0 {
+            writeln!(f, "left to `cargo xtask test --all`: {} end-to-end tests", self.deferred)?;
+        }
+        self.skipped.iter().try_for_each(|line| writeln!(f, "skipped: {line}"))?;
+        self.failures.iter().try_for_each(|title| writeln!(f, "failed: {title}"))?;
+        Summary { skipped: self.counts.skipped.saturating_sub(self.deferred), ..self.counts }.fmt(f)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tests_that_are_left_to_all_are_not_counted_as_skipped() {
+        let (mut report, mut stopwatch) = (Report::begin(), Stopwatch::new(2));
+        let lines = ["running 2 tests", "test a ... ignored, with --all", "test b ... ok"];
+        for line in lines.into_iter().chain(["test result: ok. 1 passed; 0 failed; 1 ignored"]) {
+            report.read(line, &mut stopwatch);
+        }
+        let text = report.to_string();
+        assert!(text.ends_with("--all`: 1 end-to-end tests\n1 passed, 0 failed") && text.contains(" s  b\n"), "{text}");
+    }
+}

@@ -1,0 +1,36 @@
+//! What a test and `cargo xtask test` tell each other: whether this is a run with `--all`, and that a program is missing.
+//!
+//! The core's tests cannot depend on this crate and keep the same two conventions themselves.
+
+use std::{io::Write as _, thread};
+
+/// The environment variable that `cargo xtask test --all` sets.
+pub const ALL: &str = "SWITCHYARD_ALL";
+
+/// How a line begins that names a skipped test.
+pub const SKIPPED: &str = "skipped: ";
+
+/// True in a run with `--all`.
+#[must_use]
+pub fn is_all() -> bool {
+    std::env::var_os(ALL).is_some()
+}
+
+/// Reports the running test as skipped, wholly or in part, for want of `program`.
+///
+/// # Panics
+/// Under `--all`, where nothing may be left out.
+pub fn missing(program: &str) {
+    assert!(!is_all(), "{program} is missing, and {ALL} is set");
+    let line = format!("{SKIPPED}{}: {program} is missing\n", thread::current().name().unwrap_or("a test"));
+    // `eprintln!` is captured, and shown only for tests that fail. One write keeps the line whole.
+    std::io::stderr().write_all(line.as_bytes()).expect("standard error takes a line");
+}
+
+/// What was found, or nothing after [`missing`] has reported it.
+pub fn needed<T>(program: &str, found: Option<T>) -> Option<T> {
+    if found.is_none() {
+        missing(program);
+    }
+    found
+}

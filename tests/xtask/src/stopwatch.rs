@@ -1,0 +1,77 @@
+//! The time of each test, which libtest reports on nightly toolchains only.
+//!
+//! It follows from when the results are printed. libtest starts tests in the order of their names, one for each thread, and the
+//! next whenever one ends: on `n` threads, test number `k ≥ n` starts with result number `k − n`.
+
+use std::{
+    thread,
+    time::{Duration, Instant},
+};
+
+/// How many tests libtest runs at once.
+#[must_use]
+pub fn threads() -> usize {
+    let asked = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());
+    asked.unwrap_or_else(|| thread::available_parallelism().map_or(1, usize::from))
+}
+
+/// Reads the output of test programs that run one after the other.
+pub struct Stopwatch {
+    threads: usize,
+    /// When the present program began its tests.
+    start: Instant,
+    /// Its tests in the order in which they ended.
+    ends: Vec<(String, Instant)>,
+}
+
+impl Stopwatch {
+    /// For programs that run so many tests at once.
+    #[must_use]
+    pub fn new(threads: usize) -> Self {
+        Self { threads, start: Instant::now(), ends: Vec::new() }
+    }
+
+    /// Takes a line that was printed at `now`. The closing line of a program gives the times of its tests.
+    pub fn read(&mut self, line: &str, now: Instant) -> Vec<(Duration, String)> {
+        if line.starts_with("running ") {
+            (self.start, self.ends) = (now, Vec::new());
+        } else if line.starts_with("test result: ") {
+            return self.times();
+        } else if let Some((name, _)) = line.strip_prefix("test ").and_then(|rest| rest.split_once(" ... ")) {
+            self.ends.push((name.to_owned(), now));
+        }
+        Vec::new()
+    }
+
+    fn times(&self) -> Vec<(Duration, String)> {
+        let mut started: Vec<_> = self.ends.iter().collect();
+        // On one thread tests end in the order in which they start, which wasm-bindgen's runner does not sort.
+        if self.threads > 1 {
+            started.sort();
+        }
+        let start = |number: usize| number.checked_sub(self.threads).map_or(self.start, |freed| self.ends[freed].1);
+        started.into_iter().enumerate().map(|(number, (name, end))| (*end - start(number), name.clone())).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_test_starts_when_a_thread_is_free() {
+        let lines = [
+            (0, "running 4 tests"),
+            (1, "test b ... ok"),
+            (1, "test c ... ignored"),
+            (5, "test d ... FAILED"),
+            (6, "test a has been running for over 60 seconds"),
+            (9, "test a ... ok"),
+            (9, "test result: FAILED. 2 passed; 1 failed"),
+        ];
+        let (mut stopwatch, zero) = (Stopwatch::new(2), Instant::now());
+        let times = lines.iter().flat_map(|(at, line)| stopwatch.read(line, zero + Duration::from_secs(*at)));
+        let times: Vec<_> = times.map(|(time, name)| format!("{name} {}", time.as_secs())).collect();
+        assert_eq!(times, ["a 9", "b 1", "c 0", "d 4"]);
+    }
+}

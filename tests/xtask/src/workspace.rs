@@ -1,0 +1,102 @@
+//! The crates of the workspace, as `cargo metadata` lists them: a new crate is in no list here.
+
+use std::{
+    path::{Path, PathBuf},
+    process::{Command, Stdio},
+};
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+
+/// The members of the workspace.
+pub struct Workspace(Vec<Package>);
+
+/// One member.
+pub struct Package {
+    /// What cargo calls it.
+    pub name: String,
+    /// The features that it declares.
+    pub features: Vec<String>,
+    manifest: PathBuf,
+    dependencies: Vec<String>,
+}
+
+impl Workspace {
+    /// Asks cargo.
+    ///
+    /// # Errors
+    /// When a manifest cannot be read.
+    pub fn read(root: &Path) -> Result<Self> {
+        let arguments = ["metadata", "--no-deps", "--format-version", "1"];
+        let output = Command::new("cargo").args(arguments).current_dir(root).stderr(Stdio::inherit()).output()?;
+        ensure!(output.status.success(), "`cargo metadata` ended with {}", output.status);
+        let metadata: Value = serde_json::from_slice(&output.stdout)?;
+        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+        let package = |package: &Value| Package {
+            name: text(&package["name"]),
+            features: package["features"].as_object().into_iter().flat_map(|all| all.keys().cloned()).collect(),
+            manifest: text(&package["manifest_path"]).into(),
+            dependencies: package["dependencies"]
+                .as_array()
+                .into_iter()
+                .flatten()
+                .map(|it| text(&it["name"]))
+                .collect(),
+        };
+        Ok(Self(metadata["packages"].as_array().context("cargo lists packages")?.iter().map(package).collect()))
+    }
+
+    /// The package of that name, with or without `switchyard-` before it.
+    ///
+    /// # Errors
+    /// When there is none; the error lists those that there are.
+    pub fn named(&self, name: &str) -> Result<&Package> {
+        let found = self.0.iter().find(|package| package.name == name || package.short_name() == name);
+        found.with_context(|| {
+            let known: Vec<_> = self.0.iter().map(Package::short_name).collect();
+            format!("there is no crate {name:?}: expected one of {}", known.join(", "))
+        })
+    }
+
+    /// The package in a folder, such as `web/lab`.
+    ///
+    /// # Errors
+    /// When there is none.
+    pub fn in_folder(&self, folder: &str) -> Result<&Package> {
+        let manifest = Path::new(folder).join("Cargo.toml");
+        let found = self.0.iter().find(|package| package.manifest.ends_with(&manifest));
+        found.with_context(|| format!("there is no crate in {folder}"))
+    }
+
+    /// The names of the packages whose tests can run in a browser.
+    pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
+        let has_runner = |package: &&Package| package.dependencies.iter().any(|name| name == "wasm-bindgen-test");
+        self.0.iter().filter(has_runner).map(|package| package.name.as_str())
+    }
+}
+
+impl Package {
+    fn short_name(&self) -> &str {
+        self.name.strip_prefix("switchyard-").unwrap_or(&self.name)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_crate_is_found_by_either_name_and_by_its_folder() -> Result<()> {
+        let workspace = Workspace::read(Path::new(env!("CARGO_MANIFEST_DIR")))?;
+        for (asked, name) in
+            [("history", "switchyard-history"), ("switchyard-web", "switchyard-web"), ("xtask", "xtask")]
+        {
+            assert_eq!(workspace.named(asked)?.name, name);
+        }
+        assert!(workspace.named("switchyard")?.features.contains(&"cli".to_owned()));
+        assert!(workspace.named("histroy").is_err_and(|error| error.to_string().contains(" history")));
+        assert_eq!(workspace.in_folder("web")?.name, "switchyard-web");
+        assert!(workspace.tested_in_wasm().any(|name| name == "switchyard-tests"));
+        Ok(())
+    }
+}
