@@ -1,11 +1,11 @@
 //! axe-core finds nothing on the playground: in light and dark, in both languages, with each panel and each sheet open.
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, few, visit};
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 use std::{fs, sync::Mutex};
-use xtask::tools;
+use xtask::{scope::needed, tools};
 
 /// Held while axe-core is fetched, which happens once.
 static FETCH: Mutex<()> = Mutex::new(());
@@ -19,6 +19,7 @@ async fn axe_finds_nothing_in_light_and_english() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn axe_finds_nothing_in_dark_and_chinese() -> Result<()> {
     nothing_is_found("axe_in_dark", "dark", true).await
 }
@@ -32,13 +33,13 @@ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> 
         if chinese {
             page.click("language").await?;
         }
-        for scenario in SCENARIOS {
+        for scenario in few(1, SCENARIOS) {
             page.choose("scenario", scenario).await?;
             until_something_runs(page).await?;
             page.play(false).await?;
             let tabs: Vec<String> = page.ask(TABS, Vec::new()).await?;
             ensure!(tabs.len() > 3, "{scenario} has the panels {tabs:?}");
-            for tab in tabs {
+            for tab in few(3, tabs) {
                 page.click(&tab).await?;
                 look(page, &axe, &format!("{scenario}, {tab}")).await?;
             }
@@ -50,7 +51,7 @@ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> 
                 }
             }
         }
-        for key in ["e", "?", "p", "b", "w", "j", "q"] {
+        for key in few(2, ["e", "?", "p", "b", "w", "j", "q"]) {
             page.type_text(key).await?;
             page.until("a sheet", async || Ok(page.ask::<bool>(SHEET, Vec::new()).await?.then_some(()))).await?;
             look(page, &axe, &format!("the sheet of {key}")).await?;
@@ -59,14 +60,14 @@ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> 
         }
         page.choose("scenario", SCENARIOS[0]).await?;
         page.click("open-race").await?;
-        for tab in ["race-lanes", "race-sweep"] {
+        for tab in few(1, ["race-lanes", "race-sweep"]) {
             page.click(tab).await?;
             look(page, &axe, tab).await?;
         }
         page.choose("scenario", "protocols-slow-clock").await?;
         page.find("protocol-1").await?;
         page.play(false).await?;
-        for step in ["other-protocols", "rules-raft", "show-vote_twice", "harm"] {
+        for step in few(1, ["other-protocols", "rules-raft", "show-vote_twice", "harm"]) {
             page.find(step).await?;
             look(page, &axe, &format!("before {step}")).await?;
             page.click(step).await?;
@@ -82,10 +83,7 @@ pub fn axe() -> Result<Option<String>> {
         let _one_at_a_time = FETCH.lock();
         tools::axe()?
     };
-    let Some(axe) = found else {
-        println!("There is no npm to get axe-core with: nothing was looked at.");
-        return Ok(None);
-    };
+    let Some(axe) = needed("axe-core", found) else { return Ok(None) };
     fs::read_to_string(&axe).map(Some).with_context(|| format!("cannot read {}", axe.display()))
 }
 

@@ -80,6 +80,7 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn dropped_files_stay_here_and_are_shared_without_their_names() -> Result<()> {
     visit("dropped_files_stay_here", async |page| {
         page.open("").await?;
@@ -102,6 +103,7 @@ async fn dropped_files_stay_here_and_are_shared_without_their_names() -> Result<
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Result<()> {
     visit("a_folder_is_read", async |page| {
         page.open("").await?;

@@ -63,6 +63,7 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_drain_says_what_holds_it_up() -> Result<()> {
     visit("a_drain_says_what_holds_it_up", async |page| {
         page.open("").await?;
@@ -118,6 +119,7 @@ const BAD: &[(&str, [&str; 3])] = &[
 ];
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_manifest_runs_and_what_cannot_be_placed_says_why() -> Result<()> {
     visit("a_manifest_runs_and_what_cannot_be_placed_says_why", async |page| {
         page.open("").await?;
@@ -140,6 +142,7 @@ async fn a_manifest_runs_and_what_cannot_be_placed_says_why() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_bad_manifest_is_refused_at_its_place_while_the_run_stays() -> Result<()> {
     visit("a_bad_manifest_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;

@@ -1,5 +1,5 @@
 //! The snippet after what people paste it into: converters of Markdown, and the editor of many course systems. Each is the
-//! real program, fetched once; one that cannot be had is named and left out.
+//! real program, fetched once; one that cannot be had is reported as missing.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
@@ -13,7 +13,12 @@ use switchyard_web::embed::{
     Wanted,
     snippet::{Form, Snippet},
 };
-use xtask::{server::Server, step::on_path, tools};
+use xtask::{
+    scope::{missing, needed},
+    server::Server,
+    step::on_path,
+    tools,
+};
 
 use crate::embed::Host;
 use crate::harness::{Page, root, visit};
@@ -40,7 +45,7 @@ fn lesson(site: &str) -> Result<String> {
 fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
     let name = command.get_program().to_string_lossy().into_owned();
     if on_path(&name).is_none() {
-        println!("There is no {name}: it was left out.");
+        missing(&name);
         return Ok(None);
     }
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
@@ -59,7 +64,7 @@ fn outputs(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, Strin
             all.extend(serde_json::from_str::<BTreeMap<String, String>>(&said)?);
         }
     }
-    if let Some(folder) = tools::python_markdown()? {
+    if let Some(folder) = needed("Python-Markdown", tools::python_markdown()?) {
         let mut python = Command::new("python3");
         python.args(["-m", "markdown", "-x", "extra", "-x", "smarty"]).env("PYTHONPATH", folder);
         all.extend(converted(text, &mut python)?.map(|html| ("Python-Markdown".to_owned(), html)));
@@ -87,10 +92,11 @@ async fn edited(page: &Page, packages: &Path, html: &str) -> Result<String> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_snippet_lives_after_converters_and_editors() -> Result<()> {
     visit("a_snippet_lives_after_converters", async |page| {
         let text = lesson(&page.address)?;
-        let packages = tools::converters()?;
+        let packages = needed("npm", tools::converters()?);
         let mut outputs = outputs(&text, packages.as_deref())?;
         if let Some(packages) = &packages {
             let (_, block) = text.split_once("\n\n<div").context("the snippet is a block")?;

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use switchyard::exercise;
 use tokio::time::sleep;
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, few, visit};
 
 /// One way to solve each: moments as shares of the timeline, and what is pressed then.
 const SOLUTIONS: [(&str, &[&str]); 8] = [
@@ -166,6 +166,7 @@ async fn solve(page: &Page, place: Place, pointer: Pointer, key: &str, solution:
 
 async fn all(place: Place) -> Result<()> {
     visit(&format!("exercises_{place:?}").to_lowercase(), async |page| {
+        let solutions = few(1, SOLUTIONS);
         for pointer in [Pointer::Mouse, Pointer::Finger] {
             let finger = pointer == Pointer::Finger;
             page.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": finger, "maxTouchPoints": 5 }))
@@ -174,13 +175,13 @@ async fn all(place: Place) -> Result<()> {
                 let phone = json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true });
                 page.chromium("Emulation.setDeviceMetricsOverride", phone).await?;
             }
-            for (key, solution) in SOLUTIONS {
+            for (key, solution) in &solutions {
                 solve(page, place, pointer, key, solution).await.with_context(|| format!("{key} by {pointer:?}"))?;
             }
         }
         let done = "return document.querySelectorAll('.contents .done').length";
         if place == Place::Lesson {
-            let ticked = async || Ok((page.ask::<usize>(done, vec![]).await? == SOLUTIONS.len()).then_some(()));
+            let ticked = async || Ok((page.ask::<usize>(done, vec![]).await? == solutions.len()).then_some(()));
             page.until("these lessons to be marked", ticked).await?;
         }
         Ok(())
@@ -194,11 +195,13 @@ async fn every_exercise_is_solved_by_pointers_in_its_lesson() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn every_exercise_is_solved_by_pointers_in_a_figure() -> Result<()> {
     all(Place::Figure).await
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn every_exercise_is_solved_by_pointers_on_the_playground() -> Result<()> {
     all(Place::Playground).await
 }

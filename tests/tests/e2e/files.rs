@@ -8,7 +8,7 @@ use serde_json::json;
 use switchyard::{clock::Time, import, rng::Rng, session::Session};
 
 use crate::{
-    harness::{Page, scratch, visit},
+    harness::{Page, few, scratch, visit},
     opening::tasks_finish,
 };
 
@@ -42,7 +42,7 @@ async fn a_bad_text_is_refused_at_its_place_while_the_run_goes_on() -> Result<()
         page.open("").await?;
         page.click("edit").await?;
         page.says("editor-error", &["Valid"]).await?;
-        for (text, expected) in BAD {
+        for (text, expected) in few(2, BAD) {
             page.fill("editor-text", text).await?;
             page.says("editor-error", expected).await?;
             ensure!(!page.find("apply").await?.is_enabled().await?, "{text:?} can be applied");
@@ -60,6 +60,7 @@ async fn a_bad_text_is_refused_at_its_place_while_the_run_goes_on() -> Result<()
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_bad_file_is_refused_at_its_place_while_the_run_stays() -> Result<()> {
     visit("a_bad_file_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
@@ -92,6 +93,7 @@ async fn a_bad_file_is_refused_at_its_place_while_the_run_stays() -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
     visit("a_workload_from_a_file_runs_as_it_does_natively", async |page| {
         let log = workload();

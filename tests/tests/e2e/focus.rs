@@ -45,6 +45,7 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
     visit("a_chooser_keeps_the_focus_of_the_keyboard", async |page| {
         page.open("").await?;

@@ -57,6 +57,7 @@ workload: [{tasks: [{name: one, cpu: 3, work: 9s}, {name: two, cpu: 2, work: 9s}
 ";
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_task_that_waits_says_what_each_node_lacks() -> Result<()> {
     visit("a_task_that_waits_says_what_each_node_lacks", async |page| {
         page.open_and_pause().await?;

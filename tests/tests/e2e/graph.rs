@@ -92,6 +92,7 @@ fn workflow(wide: usize) -> String {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
     visit("a_workflow_from_a_file_runs_to_its_end", async |page| {
         page.open("").await?;
@@ -109,6 +110,7 @@ async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_large_graph_is_drawn_as_squares_and_each_leads_to_its_task() -> Result<()> {
     visit("a_large_graph_is_drawn_as_squares", async |page| {
         page.open("").await?;
@@ -118,11 +120,15 @@ async fn a_large_graph_is_drawn_as_squares_and_each_leads_to_its_task() -> Resul
         }
         dot.push('}');
         open_file(page, "wide.dot", dot.as_bytes()).await?;
-        page.says("graph-says", &["302 tasks", "3 levels", "1 running"]).await?;
+        page.says("graph-says", &["302 tasks", "3 levels"]).await?;
+        page.play(false).await?;
+        seek(page, "0:01").await?;
+        page.says("graph-says", &["1 running"]).await?;
         ensure!(count(page, "held").await? == 0, "there are no boxes");
         page.click("graph-squares").await?;
         page.says("inspector", &["middle"]).await?;
         page.set_speed("+", "200×").await?;
+        page.play(true).await?;
         page.says("narration", &["The run is over: 302 tasks done"]).await.map(drop)
     })
     .await

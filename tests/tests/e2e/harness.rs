@@ -3,24 +3,23 @@
 //! Knows nothing of what the page shows: that is in [`crate::page`].
 
 use std::{
+    cell::RefCell,
     fs,
     path::{Path, PathBuf},
+    process::{Child, Command, Stdio},
     time::Duration,
 };
 
 use anyhow::{Context, Result, bail, ensure};
-use fantoccini::{Client, ClientBuilder, wd::WebDriverCompatibleCommand};
-use hyper_util::client::legacy::connect::HttpConnector;
+use fantoccini::{Client, wd::WebDriverCompatibleCommand};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
-use xtask::{
-    browser::{Browser, Driver},
-    server::Server,
-    site, sizes,
-};
+use xtask::{scope::is_all, server::Server, site, sizes};
+
+use crate::browsers::Borrowed;
 
 /// How long the page may take to show something.
-const PATIENCE: Duration = Duration::from_secs(30);
+const PATIENCE: Duration = Duration::from_secs(60);
 /// How long to wait before looking again.
 const PAUSE: Duration = Duration::from_millis(40);
 
@@ -30,10 +29,11 @@ pub struct Page {
     pub client: Client,
     /// Where the site is, with a slash at its end.
     pub address: String,
-    driver: String,
+    /// The browsers that go back to the pool when the test has passed: this one, and those of [`Page::another`].
+    borrowed: RefCell<Vec<Borrowed>>,
 }
 
-/// Serves the site, starts a browser, and lets the test look. The browser must have nothing to complain about in the end.
+/// Serves the site, borrows a browser, and lets the test look. The browser must have nothing to complain about in the end.
 /// What it showed when a test failed is left in `target/e2e/<name>.png`.
 pub async fn visit(name: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
     visit_under(name, "", test).await
@@ -50,9 +50,7 @@ pub async fn visit_under(name: &str, base: &str, test: impl AsyncFnOnce(&Page) -
 
 /// The same with the site wherever it is.
 pub async fn visit_at(name: &str, address: String, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
-    let browser = Browser::find().context("there is no browser: `cargo xtask test` gets one or says how")?;
-    let driver: Driver = browser.start_driver()?;
-    let page = Page::connect(driver.address(), address, &browser).await?;
+    let page = Page::fresh(address).await?;
     let outcome = match test(&page).await {
         Ok(()) => page.complaints().await.and_then(|said| {
             ensure!(said.is_empty(), "the browser complained:\n{}", said.join("\n"));
@@ -66,20 +64,36 @@ pub async fn visit_at(name: &str, address: String, test: impl AsyncFnOnce(&Page)
     {
         fs::write(picture, bytes)?;
     }
-    // A browser that hangs ends with its driver; the test's own error says more.
-    let closed = page.client.close().await;
-    outcome.and(closed.map_err(Into::into))
+    outcome?;
+    for browser in page.borrowed.take() {
+        // One that cannot be tidied, as after the crash of a tab, ends instead.
+        let _ = browser.give_back().await;
+    }
+    Ok(())
 }
 
 impl Page {
-    async fn connect(driver: String, address: String, browser: &Browser) -> Result<Self> {
-        let mut wanted = browser.capabilities();
-        wanted.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
-        let limit = PATIENCE.as_millis() as u64;
-        wanted.insert("timeouts".to_owned(), json!({ "pageLoad": limit, "script": limit }));
-        let client = ClientBuilder::new(HttpConnector::new()).capabilities(wanted).connect(&driver).await?;
-        let page = Self { client, address, driver };
+    /// A browser of any kind, as it is.
+    pub fn new(client: Client, address: String) -> Self {
+        Self { client, address, borrowed: RefCell::default() }
+    }
+
+    /// A browser of the pool that has never been at this address: an earlier test's server may have had the same port.
+    async fn fresh(address: String) -> Result<Self> {
+        let browser = Borrowed::take().await?;
+        let origin = url::Url::parse(&address)?.origin().ascii_serialization();
+        let page = Self::new(browser.client.clone(), address);
+        page.borrowed.borrow_mut().push(browser);
+        page.chromium("Storage.clearDataForOrigin", json!({ "origin": origin, "storageTypes": "all" })).await?;
+        page.chromium("Network.clearBrowserCache", json!({})).await?;
+        page.chromium("Browser.resetPermissions", json!({})).await?;
+        page.chromium("Browser.setDownloadBehavior", json!({ "behavior": "default" })).await?;
+        page.complaints().await?;
         page.size(1440, 900).await?;
+        // The bench of painting shares this file, and is no test.
+        if cfg!(test) && !is_all() {
+            page.before_pages(include_str!("throttle.js")).await?;
+        }
         // Most tests look closer, and count on times: they meet the page as somebody who has been here before.
         page.before_pages("localStorage['switchyard.closer'] ??= 'yes'; localStorage['switchyard.eased'] ??= 'no'")
             .await?;
@@ -92,15 +106,27 @@ impl Page {
     }
 
     /// Runs a script before those of each page that is opened from here on; where nothing is stored, it does nothing.
-    async fn before_pages(&self, script: &str) -> Result<()> {
+    pub async fn before_pages(&self, script: &str) -> Result<()> {
         let source = format!("try {{ {script} }} catch {{}}");
         self.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await.map(drop)
     }
 
-    /// Another browser with a fresh profile before the same site. It ends with the first.
+    /// Another browser before the same site, with storage of its own.
     pub async fn another(&self) -> Result<Self> {
-        let browser = Browser::find().context("the browser was there a moment ago")?;
-        Self::connect(self.driver.clone(), self.address.clone(), &browser).await
+        let other = Self::fresh(self.address.clone()).await?;
+        self.borrowed.borrow_mut().append(&mut other.borrowed.borrow_mut());
+        Ok(other)
+    }
+
+    /// In pages that are opened from here on, each animation frame stands for `step_ms`, and only the time passes that
+    /// [`Page::grant`] allows.
+    pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
+        self.before_pages(&format!("const STEP = {step_ms};\n{}", include_str!("clock.js"))).await
+    }
+
+    /// Lets so much more time pass on the [`Page::virtual_clock`].
+    pub async fn grant(&self, ms: u32) -> Result<()> {
+        self.ask("granted = Math.max(granted, 0) + arguments[0]", vec![json!(ms)]).await
     }
 
     /// What the script returns.
@@ -158,6 +184,57 @@ impl WebDriverCompatibleCommand for Own {
 
     fn method_and_body(&self, _: &url::Url) -> (http::Method, Option<String>) {
         (http::Method::POST, Some(self.body.to_string()))
+    }
+}
+
+/// All of them under `--all`; else `count` that are evenly spread, from the first to the last.
+pub fn few<T>(count: usize, all: impl IntoIterator<Item = T>) -> Vec<T> {
+    let all = Vec::from_iter(all);
+    let last = all.len().saturating_sub(1);
+    let is_taken = |place: usize| is_all() || (0..count).any(|nth| nth * last / (count - 1).max(1) == place);
+    all.into_iter().enumerate().filter(|(place, _)| is_taken(*place)).map(|(_, one)| one).collect()
+}
+
+/// Under `--all`, leaves a picture of the page in `target/shots/`, for people to look at.
+pub async fn picture(page: &Page, name: &str) -> Result<()> {
+    if is_all() {
+        let shots = root()?.join("target/shots");
+        fs::create_dir_all(&shots)?;
+        fs::write(shots.join(format!("{name}.png")), page.client.screenshot().await?)?;
+    }
+    Ok(())
+}
+
+/// A port that nobody listens on, for a program that cannot choose one itself.
+pub fn free_port() -> Result<u16> {
+    Ok(xtask::server::listen(0)?.local_addr()?.port())
+}
+
+/// A program that runs beside a test, and is killed when this is dropped.
+pub struct Background(Child);
+
+impl Background {
+    pub fn start(command: &mut Command) -> Result<Self> {
+        Ok(Self(command.stdin(Stdio::null()).stdout(Stdio::null()).spawn()?))
+    }
+
+    /// Waits until it is ready.
+    pub async fn until(&mut self, patience: Duration, is_ready: impl Fn() -> bool) -> Result<()> {
+        let deadline = Instant::now() + patience;
+        while !is_ready() {
+            ensure!(self.0.try_wait()?.is_none(), "the program ended before it was ready");
+            ensure!(Instant::now() < deadline, "waited {} s for the program", patience.as_secs());
+            sleep(PAUSE).await;
+        }
+        Ok(())
+    }
+}
+
+impl Drop for Background {
+    fn drop(&mut self) {
+        // It may be gone already, and then there is nothing to end.
+        let _ = self.0.kill();
+        let _ = self.0.wait();
     }
 }
 

@@ -16,7 +16,7 @@ const STOPS: usize = 110;
 #[tokio::test]
 async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
     visit("keys_alone_lead_to_a_crashed_leader", async |page| {
-        page.open("").await?;
+        page.open_calm().await?;
         let first = leader(page, None).await?;
         page.press(&[Key::Tab]).await?;
         let skip = page.focused("skip").await?;
@@ -98,6 +98,7 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn after_a_click_the_arrows_belong_to_time() -> Result<()> {
     visit("after_a_click_the_arrows_belong_to_time", async |page| {
         page.open_and_pause().await?;
@@ -113,6 +114,7 @@ async fn after_a_click_the_arrows_belong_to_time() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
     visit("every_stop_of_the_tab_key", async |page| {
         page.open("").await?;
@@ -143,10 +145,10 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
 
 /// The focus goes back to where it was when what lay over the page goes.
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_sheet_gives_the_focus_back() -> Result<()> {
     visit("a_sheet_gives_the_focus_back", async |page: &Page| {
-        page.open("").await?;
-        leader(page, None).await?;
+        page.open_calm().await?;
         page.press(&[Key::Tab, Key::Enter]).await?;
         let node = page.focus().await?.context("a node has the focus")?;
         ensure!(node.id.starts_with("control-"), "{node:?}");

@@ -97,6 +97,7 @@ async fn links_of_old_and_the_readers_language_lead_on() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_first_page_fits_every_screen_and_axe_finds_nothing() -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit("first_page_fits", async |page| {

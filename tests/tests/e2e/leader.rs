@@ -55,7 +55,7 @@ pub async fn leader(page: &Page, not: Option<&Seat>) -> Result<Seat> {
 #[tokio::test]
 async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Result<()> {
     visit("the_leader_is_crashed", async |page| {
-        page.open("").await?;
+        page.open_calm().await?;
         let first = leader(page, None).await?;
         let before = page
             .until("tasks on their way", async || {
@@ -79,6 +79,8 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         page.event(&format!("{} becomes a candidate in term {}", second.name, second.term)).await?;
         page.event(&format!("{} is elected in term {}", second.name, second.term)).await?;
         page.event(&format!("{} starts to schedule as the leader of term {}", second.name, second.term)).await?;
+        page.ask::<()>("document.activeElement.blur()", Vec::new()).await?;
+        page.set_speed("+", "5×").await?;
         for task in &tasks {
             page.event(&format!("{task} is done, ")).await?;
         }

@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use serde_json::{Value, json};
 
 use crate::access::{axe, look};
-use crate::harness::{Page, visit, visit_under};
+use crate::harness::{Page, few, visit, visit_under};
 
 const PAGES: [&str; 10] =
     ["index", "queues", "starvation", "choices", "packing", "log", "election", "partition", "once", "linearizable"];
@@ -23,6 +23,7 @@ async fn theme(page: &Page, theme: &str) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
     let Some(axe) = axe()? else { return Ok(()) };
     visit("axe_on_lessons", async |page| {
@@ -43,7 +44,7 @@ async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
 #[tokio::test]
 async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
     visit("lessons_fit", async |page| {
-        for name in PAGES {
+        for name in few(2, PAGES) {
             for (width, folder) in [(1440, "en"), (768, "zh"), (390, "en"), (320, "zh")] {
                 page.size(width, 800).await?;
                 open(page, &format!("{folder}/{name}.html")).await?;
@@ -88,6 +89,7 @@ async fn a_knob_shows_another_run_and_a_guess_is_kept() -> Result<()> {
 #[tokio::test]
 async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
     visit("lesson_runs_on", async |page| {
+        page.virtual_clock(100).await?;
         open(page, "en/partition.html").await?;
         let guess = "document.querySelector('.question input[value=\"0\"]').click();
             document.querySelector('.question summary').click()";
@@ -103,6 +105,7 @@ async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
         });
         let first = first.await?;
         ensure!(first.0.starts_with("0:04") && !first.2, "{first:?}");
+        page.grant(u32::MAX).await?;
         let last = page.until("the answer", async || {
             Ok(Some(page.ask::<(String, bool, bool)>(seen, Vec::new()).await?).filter(|seen| seen.2))
         });
@@ -114,6 +117,7 @@ async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_lessons_open_in_the_language_that_was_chosen() -> Result<()> {
     visit("lesson_language", async |page| {
         let here = async |path: &str| {

@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 use crate::{
-    harness::{Page, visit},
+    harness::{Page, few, visit},
     shots::eventful,
 };
 
@@ -16,6 +16,7 @@ async fn nothing_scrolls_sideways_in_light() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn nothing_scrolls_sideways_in_dark() -> Result<()> {
     visit("nothing_scrolls_sideways_in_dark", async |page| every_size(page, "dark").await).await
 }
@@ -47,7 +48,7 @@ async fn every_size(page: &Page, theme: &str) -> Result<()> {
     let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
     page.chromium("Emulation.setEmulatedMedia", feature).await?;
     page.open(&format!("#{}", eventful()?)).await?;
-    for (width, height) in SIZES {
+    for (width, height) in few(2, SIZES) {
         page.size(width, height).await?;
         page.click("tab-gantt").await?;
         let phone = width < 700;

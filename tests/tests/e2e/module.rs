@@ -6,13 +6,12 @@ use std::{
     fs,
     path::{Path, PathBuf},
     process::Command,
-    sync::Mutex,
 };
 use switchyard::{builtin, clock::Time, trace::Fingerprint, world::World};
-use xtask::{module::FOLDER, site, step::on_path, tools};
+use xtask::{module::FOLDER, scope::needed, site, step::on_path, tools};
 
 use crate::access::{axe, look};
-use crate::harness::{Page, root, scratch, visit_at, visit_under};
+use crate::harness::{Background, Page, free_port, root, scratch, visit_at, visit_under};
 
 /// Runs that between them have every part of the world.
 const RUNS: [&str; 6] = ["playground", "leader-crash", "crash-loop", "kube-funnel", "graph-heft", "sessions-maglev"];
@@ -200,12 +199,9 @@ fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
     Ok(copy)
 }
 
-/// What Node prints; nothing where it is not installed, as `cargo xtask test` says.
+/// What Node prints; nothing where it is not installed.
 fn node(folder: &Path, arguments: &[&str]) -> Result<Option<String>> {
-    let Some(node) = on_path("node") else {
-        println!("There is no Node: nothing was run.");
-        return Ok(None);
-    };
+    let Some(node) = needed("Node", on_path("node")) else { return Ok(None) };
     let output = Command::new(node).args(arguments).current_dir(folder).output()?;
     let [said, wrong] = [output.stdout, output.stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
     ensure!(output.status.success(), "node {}: {said}{wrong}", arguments.join(" "));
@@ -254,11 +250,9 @@ fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
 
 /// A page of a project that installed the packed module, as Vite's dev server serves it.
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
-    let (Some(vite), Some(npm)) = (tools::vite()?, on_path("npm")) else {
-        println!("There is no npm: no bundler was tried.");
-        return Ok(());
-    };
+    let Some((vite, npm)) = needed("Vite", tools::vite()?.zip(on_path("npm"))) else { return Ok(()) };
     let project = scratch()?.join("vite");
     if project.is_dir() {
         fs::remove_dir_all(&project)?;
@@ -280,20 +274,15 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
         "import init, { run } from 'switchyard'; await init(); document.title = run('leader-crash').fingerprint;";
     fs::write(project.join("main.js"), script)?;
 
-    let port = xtask::server::listen(0)?.local_addr()?.port();
+    let port = free_port()?;
     let serve = [
         vite.to_string_lossy().into_owned(),
         "--host=127.0.0.1".to_owned(),
         "--strictPort".to_owned(),
         format!("--port={port}"),
     ];
-    let mut server = Command::new("node")
-        .args(serve)
-        .current_dir(&project)
-        .stdin(std::process::Stdio::null())
-        .stdout(std::process::Stdio::null())
-        .spawn()?;
-    let outcome = visit_at("module_vite", format!("http://127.0.0.1:{port}/"), async |page| {
+    let _server = Background::start(Command::new("node").args(serve).current_dir(&project))?;
+    visit_at("module_vite", format!("http://127.0.0.1:{port}/"), async |page| {
         page.until("the dev server", async || Ok(page.client.goto(&page.address).await.ok())).await?;
         let title = async || Ok(page.client.title().await.ok().filter(|title| title.len() == 16));
         let title = page.until("the run", title).await?;
@@ -302,25 +291,13 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
         // Of the time before the server was there, and of its own reloading.
         page.complaints().await.map(drop)
     })
-    .await;
-    server.kill()?;
-    server.wait()?;
-    outcome
+    .await
 }
 
-/// Held while TypeScript is fetched, which happens once.
-static FETCH: Mutex<()> = Mutex::new(());
-
 #[test]
+#[ignore = "with --all"]
 fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result<()> {
-    let compiler = {
-        let _one_at_a_time = FETCH.lock();
-        tools::typescript()?
-    };
-    let Some(compiler) = compiler else {
-        println!("There is no npm to get TypeScript with: nothing was compiled.");
-        return Ok(());
-    };
+    let Some(compiler) = needed("TypeScript", tools::typescript()?) else { return Ok(()) };
     let shapes = root()?.join("tests/tests/e2e/module/shapes.mjs");
     let entry = folder()?.join("node.js");
     let Some(source) = node(&folder()?, &[&shapes.to_string_lossy(), &entry.to_string_lossy()])? else { return Ok(()) };

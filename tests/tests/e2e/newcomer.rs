@@ -1,7 +1,7 @@
 //! The first ninety seconds: one sentence, one button, an election that can be followed, and the sentence that says what
 //! came of it.
 
-use crate::harness::visit;
+use crate::harness::{few, visit};
 use crate::leader::{leader, seats};
 use anyhow::{Result, ensure};
 use std::time::Duration;
@@ -18,7 +18,7 @@ return [...arguments].every((id) => {
 async fn one_click_crashes_the_leader_and_the_page_tells_what_followed() -> Result<()> {
     visit("one_click_crashes_the_leader", async |page| {
         page.as_a_newcomer().await?;
-        for (width, height) in [(1440, 900), (768, 1024), (390, 844)] {
+        for (width, height) in few(2, [(1440, 900), (768, 1024), (390, 844)]) {
             page.size(width, height).await?;
             page.open("").await?;
             let first = leader(page, None).await?;

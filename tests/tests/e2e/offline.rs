@@ -139,6 +139,7 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_host_that_redirects_is_kept_as_well() -> Result<()> {
     let host = Host::with_short_names("redirects")?;
     visit_at("offline_redirects", host.address(), async |page| {
@@ -160,6 +161,7 @@ async fn a_host_that_redirects_is_kept_as_well() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()> {
     let host = Host::of_the_site("update")?;
     visit_at("offline_update", host.address(), async |page| {
@@ -210,6 +212,7 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_site_that_is_not_whole_is_not_kept_and_the_next_visit_tries_again() -> Result<()> {
     let host = Host::of_the_site("broken")?;
     visit_at("offline_broken", host.address(), async |page| {

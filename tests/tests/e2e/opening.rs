@@ -18,6 +18,7 @@ async fn work_flows_when_the_page_opens() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_site_works_under_any_path() -> Result<()> {
     visit_under("the_site_works_under_any_path", "switchyard/", async |page| {
         page.open("").await?;

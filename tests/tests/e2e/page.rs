@@ -11,7 +11,11 @@ use fantoccini::{
 };
 use serde::Deserialize;
 use serde_json::json;
-use switchyard::link::{self, Link};
+use switchyard::{
+    builtin,
+    clock::Time,
+    link::{self, Link},
+};
 
 use crate::harness::Page;
 
@@ -123,19 +127,37 @@ impl Page {
         Ok(())
     }
 
+    /// Opens a built-in scenario at a moment; time stands still.
+    pub async fn open_at(&self, key: &str, at: Time) -> Result<()> {
+        let scenario = builtin::scenario(key).with_context(|| format!("{key} is not built in"))?;
+        self.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await
+    }
+
+    /// Opens the default scenario after its first election and without the faults of its script, which would come in the way
+    /// of a slow test. Time passes, and nothing was clicked.
+    pub async fn open_calm(&self) -> Result<()> {
+        let mut scenario = builtin::scenario("playground").context("it is built in")?;
+        scenario.script.truncate(1);
+        self.open(&format!("#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
+        self.type_text("k").await?;
+        self.until("time to pass", async || Ok(self.moment().await?.playing.then_some(()))).await
+    }
+
     /// Opens the site, and stops time where it then is.
     pub async fn open_and_pause(&self) -> Result<()> {
         self.open("").await?;
         self.play(false).await
     }
 
-    /// Starts or stops time.
+    /// Starts or stops time. A run that is started may stop by itself before anybody has seen it play.
     pub async fn play(&self, playing: bool) -> Result<()> {
-        if self.moment().await?.playing != playing {
+        let before = self.moment().await?;
+        if before.playing != playing {
             self.click("play").await?;
         }
         let what = if playing { "time to pass" } else { "time to stand still" };
-        self.until(what, async || Ok((self.moment().await?.playing == playing).then_some(()))).await
+        let obeyed = |now: Moment| now.playing == playing || playing && now.time != before.time;
+        self.until(what, async || Ok(obeyed(self.moment().await?).then_some(()))).await
     }
 
     /// What the page shows now.

@@ -49,7 +49,7 @@ async fn closed(page: &Page) -> Result<()> {
 #[tokio::test]
 async fn the_palette_has_every_verb_of_the_help_sheet_and_does_what_is_marked() -> Result<()> {
     visit("the_palette_has_every_verb", async |page| {
-        page.open("").await?;
+        page.open_calm().await?;
         let first = leader(page, None).await?;
         page.type_text("?").await?;
         page.find("help-sheet").await?;
@@ -88,6 +88,7 @@ async fn the_palette_has_every_verb_of_the_help_sheet_and_does_what_is_marked() 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result<()> {
     visit("the_palette_goes_to_places", async |page| {
         page.open("").await?;

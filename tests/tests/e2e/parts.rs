@@ -1,11 +1,8 @@
 //! The program in parts: what a first view does without, how it comes, and what the page says when it cannot.
 
-use std::time::Duration;
-
 use anyhow::{Result, ensure};
 use fantoccini::Locator;
 use serde_json::{Value, json};
-use tokio::time::sleep;
 
 use crate::harness::{Page, visit};
 use crate::leader::leader;
@@ -31,15 +28,26 @@ async fn block(page: &Page, files: &str) -> Result<()> {
     page.chromium("Network.setBlockedURLs", json!({ "urls": [files] })).await.map(drop)
 }
 
+/// Opens the page for a newcomer and lets three seconds pass. A first view is the first six: what comes after them, such as
+/// the crash of a worker, is in the next part, and a slow test would meet it on the page's own clock.
+async fn first_view(page: &Page) -> Result<()> {
+    page.virtual_clock(50).await?;
+    page.open("").await?;
+    page.grant(3_000).await?;
+    page.until("three seconds", async || Ok(page.ask::<bool>("return granted <= 0", Vec::new()).await?.then_some(())))
+        .await?;
+    leader(page, None).await.map(drop)
+}
+
 #[tokio::test]
 async fn a_first_view_runs_nothing_of_later_parts() -> Result<()> {
     visit("a_first_view_runs_nothing_of_later_parts", async |page| {
         page.as_a_newcomer().await?;
-        page.open("").await?;
-        leader(page, None).await?;
+        first_view(page).await?;
         let first = called(page).await?;
         ensure!(first.is_empty(), "parts {first:?} were called");
         page.click("lead-do").await?;
+        page.grant(500).await?;
         page.says("lead", &["Who leads next?"]).await?;
         let clicked = called(page).await?;
         ensure!(clicked == [NEXT], "parts {clicked:?} were called for the first click");
@@ -58,6 +66,7 @@ const UNTYPED: &str = "
     fetch = async (...asked) => new Response(await (await typed(...asked)).arrayBuffer());";
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm() -> Result<()> {
     visit("the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm", async |page| {
         page.as_a_newcomer().await?;
@@ -80,8 +89,7 @@ async fn a_first_view_in_chinese_runs_the_chinese_part_alone() -> Result<()> {
         page.as_a_newcomer().await?;
         page.open("").await?;
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
-        page.open("").await?;
-        leader(page, None).await?;
+        first_view(page).await?;
         let first = called(page).await?;
         ensure!(first == [CHINESE], "parts {first:?} were called");
         Ok(())
@@ -89,14 +97,22 @@ async fn a_first_view_in_chinese_runs_the_chinese_part_alone() -> Result<()> {
     .await
 }
 
+/// Sets `refused` when something could not be fetched.
+const NOTE_FAILURES: &str = "
+    const plain = fetch;
+    fetch = (...asked) => plain(...asked).catch((error) => { window.refused = true; throw error; });";
+
 #[tokio::test]
 async fn a_part_that_is_needed_before_it_was_fetched_comes_at_once() -> Result<()> {
     visit("a_part_that_is_needed_before_it_was_fetched_comes_at_once", async |page| {
         page.as_a_newcomer().await?;
         block(page, "*switchyard-later-*").await?;
+        page.before_pages(NOTE_FAILURES).await?;
         page.open("").await?;
-        // Its first attempt is over by then.
-        sleep(Duration::from_secs(3)).await;
+        page.until("the first attempt to fail", async || {
+            page.ask::<Option<bool>>("return window.refused", vec![]).await
+        })
+        .await?;
         block(page, "*no-such-file*").await?;
         page.type_text("?").await?;
         page.until("the help", async || Ok(page.client.find(Locator::Css("dialog[open]")).await.ok())).await?;

@@ -4,6 +4,7 @@ use crate::harness::{Page, visit};
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
+use switchyard::clock::Time;
 
 /// How many elements with this test id there are.
 async fn count(page: &Page, id: &str) -> Result<usize> {
@@ -30,8 +31,8 @@ return one?.dataset.testid.replace("control-", "") ?? null;"#;
 #[tokio::test]
 async fn a_disk_that_lies_breaks_a_promise_and_the_page_stops_and_says_why() -> Result<()> {
     visit("a_disk_that_lies", async |page| {
-        page.open("").await?;
-        page.choose("scenario", "lying-disk").await?;
+        page.open_at("lying-disk", Time(6_000_000)).await?;
+        page.play(true).await?;
         let said =
             page.says("breach", &["is elected in term 2 without entry", "The disk of n2 had lost 64 writes"]).await?;
         ensure!(!page.moment().await?.playing, "time goes on though a promise is broken");
@@ -45,10 +46,10 @@ async fn a_disk_that_lies_breaks_a_promise_and_the_page_stops_and_says_why() -> 
         page.says("inspector", &[&name, "currentTerm"]).await?;
         page.event("a promise is broken, leader completeness").await?;
 
-        // By hand: the disk of a follower lies, and is honest again, before the run of three seconds is over.
-        page.choose("scenario", "first-election").await?;
+        // By hand: the disk of a follower lies, and is honest again. A run that is over takes no orders, and this one has three
+        // seconds: so time stands still.
+        page.open_at("first-election", Time(1_000_000)).await?;
         let name = follower(page).await?;
-        page.play(false).await?;
         page.click(&format!("control-{name}")).await?;
         page.click("lie-disk").await?;
         page.event(&format!("the disk of {name} reports writes as durable")).await?;
@@ -61,7 +62,7 @@ async fn a_disk_that_lies_breaks_a_promise_and_the_page_stops_and_says_why() -> 
 #[tokio::test]
 async fn control_nodes_are_slowed_read_from_left_out_and_let_in() -> Result<()> {
     visit("control_nodes_are_let_in_and_out", async |page| {
-        page.open("").await?;
+        page.open_calm().await?;
         let name = follower(page).await?;
         page.click(&format!("control-{name}")).await?;
         for (verb, health) in [("slow", "slow"), ("full-speed", "up")] {
@@ -112,9 +113,7 @@ return line.querySelector("span").textContent;"#;
 #[tokio::test]
 async fn messages_of_every_kind_are_dropped_and_held_while_time_stands_still() -> Result<()> {
     visit("messages_of_every_kind", async |page| {
-        page.open("").await?;
-        page.choose("scenario", "stale-leader").await?;
-        page.play(false).await?;
+        page.open_at("stale-leader", Time::ZERO).await?;
         page.scrub(0.1).await?;
         let submission = meddle(page, "submission", "Drop").await?;
         ensure!(submission.contains("gateway"), "{submission}");
@@ -132,9 +131,7 @@ async fn messages_of_every_kind_are_dropped_and_held_while_time_stands_still() -
 #[tokio::test]
 async fn a_partition_is_a_rift_across_the_ring_until_it_is_mended() -> Result<()> {
     visit("a_partition_is_a_rift", async |page| {
-        page.open("").await?;
-        page.choose("scenario", "partition").await?;
-        page.play(false).await?;
+        page.open_at("partition", Time::ZERO).await?;
         page.scrub(0.3).await?;
         page.until("one rift", async || Ok((count(page, "rift").await? == 1).then_some(()))).await?;
         ensure!(count(page, "cut").await? == 4, "four workers do not reach two control nodes");

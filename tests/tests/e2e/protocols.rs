@@ -93,6 +93,7 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_ring_without_workers_fills_the_stage_and_its_log_has_small_marks() -> Result<()> {
     visit("a_ring_without_workers", async |page| {
         let scenario = builtin::scenario("paxos-lock").context("it is built in")?;
@@ -110,6 +111,7 @@ async fn a_ring_without_workers_fills_the_stage_and_its_log_has_small_marks() ->
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn an_embedded_comparison_has_all_its_lanes() -> Result<()> {
     visit("an_embedded_comparison", async |page| {
         page.open("").await?;

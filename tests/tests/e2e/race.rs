@@ -57,7 +57,6 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         other.says("parted-1", &["No difference from A"]).await?;
         ensure!(other.moment().await?.time == page.moment().await?.time);
         ensure!(other.complaints().await?.is_empty());
-        other.client.close().await?;
 
         // The stage is back, alive.
         page.type_text("\u{e00c}").await?;
@@ -160,6 +159,7 @@ fn read_seconds(text: &str) -> Option<f64> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
     visit("a_long_sweep_can_be_cancelled", async |page| {
         page.open("").await?;
@@ -195,6 +195,7 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_worker_that_cannot_be_loaded_is_told() -> Result<()> {
     visit("a_worker_that_cannot_be_loaded", async |page| {
         page.open("").await?;

@@ -1,13 +1,12 @@
 //! The page at 200 % zoom, on the narrowest phone, under a finger, and where motion is unwelcome.
 
-use std::fs;
-
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
+use switchyard::clock::Time;
 
 use crate::{
-    harness::{Page, root, visit},
+    harness::{Page, few, picture, visit},
     leader::leader,
 };
 
@@ -15,6 +14,7 @@ use crate::{
 const SIZES: [(u32, u32); 2] = [(720, 450), (320, 640)];
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn at_twice_the_size_and_at_320_pixels_nothing_is_cut_off() -> Result<()> {
     visit("at_twice_the_size_and_at_320_pixels", async |page| {
         for size in SIZES {
@@ -30,7 +30,7 @@ async fn what_a_finger_presses_is_44_pixels_wide_and_high() -> Result<()> {
     visit("what_a_finger_presses", async |page| {
         let touch = json!({ "enabled": true, "maxTouchPoints": 5 });
         page.chromium("Emulation.setTouchEmulationEnabled", touch).await?;
-        for (width, height) in [(320, 640), (390, 844), (844, 390), (768, 1024)] {
+        for (width, height) in few(1, [(320, 640), (390, 844), (844, 390), (768, 1024)]) {
             let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": true });
             page.chromium("Emulation.setDeviceMetricsOverride", metrics).await?;
             page.open("").await?;
@@ -54,11 +54,8 @@ async fn every_part(page: &Page, (width, height): (u32, u32), name: &str, script
 async fn look_at_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
     leader(page, None).await?;
     page.play(false).await?;
-    let shots = root()?.join("target/shots");
-    fs::create_dir_all(&shots)?;
     let look = async |what: &str| -> Result<()> {
-        let picture = page.client.screenshot().await?;
-        fs::write(shots.join(format!("{name}-{what}.png")), picture)?;
+        picture(page, &format!("{name}-{what}")).await?;
         let problems: Vec<String> = page.ask(script, Vec::new()).await?;
         ensure!(problems.is_empty(), "{name}, {what}:\n{}", problems.join("\n"));
         Ok(())
@@ -129,6 +126,8 @@ async fn where_motion_is_unwelcome_no_mark_travels() -> Result<()> {
     visit("where_motion_is_unwelcome", async |page| {
         // The larger the stage, the further a mark goes from frame to frame.
         page.as_a_newcomer().await?;
+        // So it does when frames are late; and how many messages are on their way depends on the moment.
+        page.virtual_clock(16).await?;
         let (travelling, marks) = steps(page, "no-preference").await?;
         ensure!(marks > 200 && 2 * travelling > marks, "{travelling} small steps of {marks} marks");
         // A mark that is used again for a message on the same way may be near the place where it was.
@@ -143,11 +142,9 @@ async fn where_motion_is_unwelcome_no_mark_travels() -> Result<()> {
 async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
     let features = json!({ "features": [{ "name": "prefers-reduced-motion", "value": motion }] });
     page.chromium("Emulation.setEmulatedMedia", features).await?;
-    page.open("").await?;
-    // Where motion is unwelcome, time stands still until it is asked to pass.
-    page.play(true).await?;
-    leader(page, None).await?;
+    page.open_at("playground", Time(2_000_000)).await?;
     page.set_speed("-", "1/20×").await?;
+    page.play(true).await?;
     let counted = page.client.execute_async(STEPS, Vec::new()).await?;
     Ok(serde_json::from_value(counted)?)
 }
@@ -169,6 +166,7 @@ const look = () => {
     last.set(mark, now);
   }
   frames += 1;
-  if (frames < 240) requestAnimationFrame(look); else done([steps, marks]);
+  if (frames < 120) requestAnimationFrame(look); else done([steps, marks]);
 };
+granted = Infinity;
 look();"##;

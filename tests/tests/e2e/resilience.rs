@@ -1,15 +1,13 @@
 //! An outage is made and cured; failures tell why; detectors, alarms and spares have their figures.
 
 use crate::access::{axe, look};
-use crate::harness::{Page, visit};
-use anyhow::{Context, Result, ensure};
+use crate::harness::{Page, few, visit};
+use anyhow::{Result, ensure};
 use fantoccini::key::Key;
-use switchyard::{builtin, clock::Time, link};
+use switchyard::clock::Time;
 
 pub async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
-    let scenario = builtin::scenario(key).context("it is built in")?;
-    page.client.goto("about:blank").await?;
-    page.open(&format!("#{}", link::encode(&scenario, &[], Time(seconds * 1_000_000), None))).await
+    page.open_at(key, Time(seconds * 1_000_000)).await
 }
 
 async fn until_number(page: &Page, id: &str, is: fn(f64) -> bool) -> Result<()> {
@@ -26,7 +24,7 @@ pub async fn is_accessible(page: &Page, what: &str) -> Result<()> {
 async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
     visit("three_clicks", async |page| {
         page.as_a_newcomer().await?;
-        for (width, height) in [(1440, 900), (390, 844)] {
+        for (width, height) in few(1, [(1440, 900), (390, 844)]) {
             page.size(width, height).await?;
             page.open("").await?;
             page.choose("scenario", "retry-storm").await?;
@@ -57,6 +55,7 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn six_lanes_show_which_cures_work() -> Result<()> {
     visit("six_lanes", async |page| {
         open_at(page, "metastable", 25).await?;
@@ -112,11 +111,12 @@ async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Res
         is_accessible(page, "detection").await?;
         page.click("tab-events").await?;
         page.event("suspects w3").await?;
-        for (key, seconds, id, words) in [
+        let others = [
             ("alarms", 15, "alarm", "firing"),
             ("cold-standby", 9_000_000, "formula", "99.68"),
             ("retry-layers", 9, "layers", "database ×"),
-        ] {
+        ];
+        for (key, seconds, id, words) in few(1, others) {
             open_at(page, key, seconds).await?;
             page.click("tab-resilience").await?;
             page.says(id, &[words]).await?;

@@ -50,6 +50,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
     visit("saved_runs_leave_as_files_and_come_back", async |page| {
         let folder = downloads(page, "saved_runs_leave_as_files").await?;
@@ -97,7 +98,7 @@ async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
         open_file(&other, "Second.switchyard", one.as_bytes()).await?;
         shows(&other, &shown, &hash).await?;
         ensure!(other.complaints().await?.is_empty());
-        Ok(other.client.close().await?)
+        Ok(())
     })
     .await
 }
@@ -143,6 +144,7 @@ async fn a_crashed_tab_offers_what_it_held() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_reload_in_the_middle_of_a_run_offers_what_the_address_does_not_know() -> Result<()> {
     visit("a_reload_in_the_middle_of_a_run", async |page| {
         let (shown, _) = run_with_a_crash(page, 0.05).await?;
@@ -171,6 +173,7 @@ async fn a_reload_in_the_middle_of_a_run_offers_what_the_address_does_not_know()
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn who_only_looks_on_leaves_nothing() -> Result<()> {
     visit("who_only_looks_on_leaves_nothing", async |page| {
         run_with_a_crash(page, 0.05).await?;
@@ -194,12 +197,13 @@ async fn who_only_looks_on_leaves_nothing() -> Result<()> {
         other.says("saved-none", &["Nothing is saved yet"]).await?;
         let kept: Vec<String> = kept(&other).await?;
         ensure!(kept.is_empty(), "{kept:?}");
-        Ok(other.client.close().await?)
+        Ok(())
     })
     .await
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
     visit("a_run_too_long_for_a_link_is_saved_as_a_file", async |page| {
         let folder = downloads(page, "a_run_too_long_for_a_link").await?;
@@ -222,12 +226,13 @@ async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
         other.open("").await?;
         open_file(&other, "many.switchyard", text.as_bytes()).await?;
         shows(&other, &shown, &hash).await?;
-        Ok(other.client.close().await?)
+        Ok(())
     })
     .await
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_browser_that_keeps_nothing_says_so_and_offers_a_file() -> Result<()> {
     visit("a_browser_that_keeps_nothing_says_so", async |page| {
         let folder = downloads(page, "a_browser_that_keeps_nothing").await?;
@@ -249,6 +254,7 @@ async fn a_browser_that_keeps_nothing_says_so_and_offers_a_file() -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_full_browser_says_so() -> Result<()> {
     visit("a_full_browser_says_so", async |page| {
         // Before the page keeps its state for the first time: Chromium remembers the room that it found then.

@@ -37,12 +37,13 @@ async fn a_copied_link_opens_the_same_state_for_somebody_else() -> Result<()> {
         other.click("share").await?;
         ensure!(other.link().await? == known);
         ensure!(other.complaints().await?.is_empty());
-        Ok(other.client.close().await?)
+        Ok(())
     })
     .await
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn half_a_link_says_so_and_harms_nothing() -> Result<()> {
     visit("half_a_link_says_so", async |page| {
         page.open_and_pause().await?;

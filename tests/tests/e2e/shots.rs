@@ -26,11 +26,13 @@ use crate::{
 const SIZES: [(u32, u32); 3] = [(1440, 900), (768, 1024), (390, 844)];
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn six_scenarios_are_pictured_in_light() -> Result<()> {
     visit("six_scenarios_are_pictured_in_light", async |page| every_scene(page, "light").await).await
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn six_scenarios_are_pictured_in_dark() -> Result<()> {
     visit("six_scenarios_are_pictured_in_dark", async |page| every_scene(page, "dark").await).await
 }

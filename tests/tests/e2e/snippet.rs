@@ -100,6 +100,7 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
     visit("a_snippet_degrades", async |page| {
         page.open(&format!("#{}", run()?.0)).await?;
@@ -213,13 +214,13 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
             .ask("const main = document.querySelector('main'); return [main.querySelector('img').naturalWidth, main.innerText]", vec![])
             .await?;
         ensure!(wide == 960.0 && words.contains("n1"), "{wide} {words}");
-        other.client.close().await?;
         Ok(fs::remove_dir_all(folder)?)
     })
     .await
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
     visit("the_dialog_is_used_by_keys_alone", async |page| {
         page.open("#").await?;
@@ -263,6 +264,7 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_why() -> Result<()> {
     let name = "where_wasm_is_forbidden";
     visit_under(name, "s/", async |page| {

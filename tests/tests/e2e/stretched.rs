@@ -4,7 +4,7 @@
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, few, visit};
 use crate::shots::eventful;
 
 const SIZES: [(u32, u32); 4] = [(1440, 900), (768, 1024), (390, 844), (320, 640)];
@@ -18,7 +18,7 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
         page.open("").await?;
         page.client.execute("localStorage.setItem('switchyard.lang', 'x-pseudo')", Vec::new()).await?;
         let mut found = Vec::new();
-        for (width, height) in SIZES {
+        for (width, height) in few(1, SIZES.into_iter().rev()) {
             page.size(width, height).await?;
             page.open(&format!("#{}", eventful()?)).await?;
             walk(page, width, &mut found).await?;

@@ -8,7 +8,7 @@ use switchyard::clock::Time;
 use switchyard::{builtin, cost, link};
 
 use crate::{
-    harness::{Page, visit},
+    harness::{Page, few, visit},
     page::Moment,
 };
 
@@ -16,17 +16,18 @@ use crate::{
 async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
     visit("a_paused_page_writes_and_paints_nothing", async |page| {
         page.open("").await?;
-        let passing = watch(page, 300).await?;
-        ensure!(passing.writes > 0 && passing.frames > 0, "the measure sees nothing: {passing:?}");
+        let sees = |passing: &Watched| passing.writes > 0 && passing.frames > 0;
+        page.until("the measure to see a page that plays", async || Ok(Some(watch(page, 300).await?).filter(sees)))
+            .await?;
         page.play(false).await?;
         page.link().await?;
-        for tab in ["log", "terms", "queues", "gantt", "metrics", "events", "lanes"] {
+        for tab in few(1, ["log", "terms", "queues", "gantt", "metrics", "events", "lanes"]) {
             page.click(&format!("tab-{tab}")).await?;
             stands_still(page, tab).await?;
         }
         // Two panels side by side.
         page.click("pin").await?;
-        for [beside, tab] in [["lanes", "gantt"], ["events", "metrics"], ["queues", "log"]] {
+        for [beside, tab] in few(1, [["lanes", "gantt"], ["events", "metrics"], ["queues", "log"]]) {
             page.choose("pinned", beside).await?;
             page.click(&format!("tab-{tab}")).await?;
             stands_still(page, &format!("{tab} beside {beside}")).await?;
@@ -65,6 +66,7 @@ async fn stands_still(page: &Page, what: &str) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn acting_in_the_past_keeps_the_old_future() -> Result<()> {
     visit("acting_in_the_past_keeps_the_old_future", async |page| {
         page.open_and_pause().await?;

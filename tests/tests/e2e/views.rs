@@ -193,6 +193,7 @@ async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
     visit("a_lost_vote_leads_back_to_the_script", async |page| {
         page.open(&moment("split-vote", 1_500_000)?).await?;
@@ -311,6 +312,7 @@ async fn two_panels_stand_side_by_side_and_sizes_stay() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn charts_keep_what_was_seen_after_going_back() -> Result<()> {
     visit("charts_keep_what_was_seen_after_going_back", async |page| {
         page.open(&moment("playground", 30_000_000)?).await?;
@@ -331,6 +333,7 @@ async fn charts_keep_what_was_seen_after_going_back() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
     visit("the_default_scenario_goes_to_five_thousand_workers", async |page| {
         page.open_and_pause().await?;

@@ -4,10 +4,9 @@
 use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
 use serde_json::json;
-use std::fs;
 
 use crate::embed::Host;
-use crate::harness::{Page, root, visit};
+use crate::harness::{Page, few, picture, visit};
 
 /// What is asked for, with a scenario that has it.
 const VIEWS: [(&str, &str); 12] = [
@@ -65,8 +64,6 @@ async fn sized(page: &Page, width: u32, height: Option<u32>) -> Result<()> {
 #[tokio::test]
 async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
     visit("every_view_is_there_at_every_width", async |page| {
-        let shots = root()?.join("target/shots");
-        fs::create_dir_all(&shots)?;
         page.size(1140, 1000).await?;
         let body = "<iframe id=\"frame\" title=\"figure\" style=\"border: 0; display: block\"></iframe><script>
             window.heard = []; window.ready = 0;
@@ -77,7 +74,7 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
         let host = Host::serve("widths", "<style>body { margin: 0 }</style>", body)?;
         page.client.goto(&host.server.address()).await?;
         let mut wrong = Vec::new();
-        for (views, scenario) in VIEWS {
+        for (views, scenario) in few(4, VIEWS) {
             let address = format!("{}embed/?scenario={scenario}&views={views}&at=6s&language=en", page.address);
             let open = "ready = 0; frame.dataset.free = 'yes'; frame.style.width = '1100px'; frame.src = arguments[0]";
             page.ask::<()>(open, vec![json!(address)]).await?;
@@ -99,7 +96,7 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
                     .await;
                 page.client.clone().enter_parent_frame().await?;
                 let name = format!("embed-{}-{width}{}", views.replace(',', "-"), if height.is_some() { "-low" } else { "" });
-                fs::write(shots.join(format!("{name}.png")), page.client.screenshot().await?)?;
+                picture(page, &name).await?;
                 if settled.is_err() {
                     wrong.push(format!("{name}: {}", last.join(", ")));
                 }

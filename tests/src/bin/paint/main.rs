@@ -7,6 +7,8 @@
 //! frame of the page is all of it: the simulation, the painter, and ten times a second the panels. Ends with an error when
 //! an aim is missed.
 
+#[path = "../../../tests/e2e/browsers.rs"]
+mod browsers;
 #[allow(dead_code)]
 #[path = "../../../tests/e2e/harness.rs"]
 mod harness;

@@ -1,0 +1,88 @@
+//! A pool of browsers: starting one costs more than most tests do. A test borrows one and gets a new tab in it, with nothing
+//! stored for its site and no permissions. The pool grows to as many as are in use at once.
+//!
+//! A context of its own would be an incognito one, in which no site can be installed and storage has other limits.
+
+use std::{
+    sync::{LazyLock, Mutex, Once},
+    time::Duration,
+};
+
+use anyhow::{Context, Result};
+use fantoccini::{Client, ClientBuilder};
+use hyper_util::client::legacy::connect::HttpConnector;
+use serde_json::json;
+use tokio::runtime::{Builder, Runtime};
+use xtask::browser::{Browser, Driver};
+
+/// How long the driver waits for a page to load or a script to end.
+const PATIENCE: Duration = Duration::from_secs(60);
+
+/// Chromium draws its toolbar even without a screen, and starts processes that a page might need.
+const LEAN: [&str; 2] =
+    ["--kiosk", "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup"];
+
+/// Invariant: each has one tab, which is blank and was never used.
+static IDLE: Mutex<Vec<Borrowed>> = Mutex::new(Vec::new());
+
+/// Carries the connections to the drivers, which outlive the runtime of any one test.
+static CONNECTIONS: LazyLock<Runtime> =
+    LazyLock::new(|| Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a thread starts"));
+
+/// A browser with its driver. One that is dropped ends, so what a failed test has left meets no other test.
+pub struct Borrowed {
+    pub client: Client,
+    _driver: Driver,
+}
+
+impl Borrowed {
+    /// An idle browser, or a new one.
+    pub async fn take() -> Result<Self> {
+        let idle = IDLE.lock().expect("no holder panics").pop();
+        match idle {
+            Some(idle) => Ok(idle),
+            None => CONNECTIONS.spawn(Self::start()).await?,
+        }
+    }
+
+    async fn start() -> Result<Self> {
+        close_at_exit();
+        let browser = Browser::find().context("there is no browser: `cargo xtask test` gets one or says how")?;
+        let driver = browser.start_driver()?;
+        let mut wanted = browser.capabilities();
+        wanted["goog:chromeOptions"]["args"].as_array_mut().context("there are flags")?.extend(LEAN.map(Into::into));
+        wanted.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
+        let limit = PATIENCE.as_millis() as u64;
+        wanted.insert("timeouts".to_owned(), json!({ "pageLoad": limit, "script": limit }));
+        let client = ClientBuilder::new(HttpConnector::new()).capabilities(wanted).connect(&driver.address()).await?;
+        Ok(Self { client, _driver: driver })
+    }
+
+    /// Closes every tab, and with it the emulations and scripts that were set for it, and returns the browser to the pool.
+    pub async fn give_back(self) -> Result<()> {
+        let used = self.client.windows().await?;
+        let blank = self.client.new_window(true).await?.handle;
+        for tab in used {
+            self.client.switch_to_window(tab).await?;
+            self.client.close_window().await?;
+        }
+        self.client.switch_to_window(blank).await?;
+        IDLE.lock().expect("no holder panics").push(self);
+        Ok(())
+    }
+}
+
+/// Statics are not dropped, and the test harness has no hook after the last test; the C runtime has one on every system.
+#[expect(unsafe_code, reason = "declares a function of the C standard library")]
+fn close_at_exit() {
+    unsafe extern "C" {
+        safe fn atexit(callback: extern "C" fn()) -> std::ffi::c_int;
+    }
+    extern "C" fn close() {
+        if let Ok(mut idle) = IDLE.lock() {
+            idle.clear();
+        }
+    }
+    static ONCE: Once = Once::new();
+    ONCE.call_once(|| assert_eq!(atexit(close), 0, "there is room for one more function at exit"));
+}

@@ -1,0 +1,55 @@
+//! Another engine: in Firefox the page starts, fetches its later parts, and simulates as the core does natively.
+
+use std::{net::TcpStream, time::Duration};
+
+use anyhow::{Context, Result, ensure};
+use fantoccini::ClientBuilder;
+use hyper_util::client::legacy::connect::HttpConnector;
+use serde_json::json;
+use switchyard::{builtin, clock::Time, session::Session};
+use xtask::{scope::needed, server::Server, site, step::on_path};
+
+use crate::{
+    harness::{Background, Page, free_port, root},
+    leader::leader,
+    sharing::fingerprint,
+};
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() -> Result<()> {
+    let Some(driver) = needed("geckodriver", on_path("geckodriver")) else { return Ok(()) };
+    let port = free_port()?;
+    let mut driver = Background::start(std::process::Command::new(driver).arg(format!("--port={port}")))?;
+    driver.until(Duration::from_secs(30), || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+    let options = json!({ "args": ["-headless", "--width=1440", "--height=900"] });
+    let wanted = [("moz:firefoxOptions".to_owned(), options)].into_iter().collect();
+    let client = ClientBuilder::new(HttpConnector::new())
+        .capabilities(wanted)
+        .connect(&format!("http://127.0.0.1:{port}"))
+        .await?;
+    let server = Server::start(&site::dist(&root()?), 0)?;
+    let page = Page::new(client, server.address());
+    let outcome = follow(&page).await;
+    // A driver that is killed leaves its browser running.
+    let closed = page.client.close().await;
+    outcome.and(closed.map_err(Into::into))
+}
+
+async fn follow(page: &Page) -> Result<()> {
+    page.open("").await?;
+    let first = leader(page, None).await?;
+    page.click("lead-do").await?;
+    let second = leader(page, Some(&first)).await?;
+    page.says("lead", &[&second.name, "no task was lost"]).await?;
+    page.type_text("?").await?;
+    page.find("help-sheet").await?;
+
+    page.client.execute("localStorage['switchyard.closer'] = 'yes'", Vec::new()).await?;
+    page.open_at("leader-crash", Time(12_000_000)).await?;
+    let mut native = Session::new(builtin::scenario("leader-crash").context("it is built in")?)?;
+    native.seek(Time(12_000_000));
+    let (shown, native) = (fingerprint(page).await?, native.fingerprint().to_string());
+    ensure!(shown == native, "Firefox comes to {shown}, natively it is {native}");
+    Ok(())
+}

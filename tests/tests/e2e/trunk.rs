@@ -1,0 +1,51 @@
+//! The playground as trunk makes it of `static/index.html`, for those who use it instead of `cargo xtask`.
+
+use std::{net::TcpStream, process::Command, time::Duration};
+
+use anyhow::{Result, ensure};
+use xtask::{
+    scope::needed,
+    server::Server,
+    step::{on_path, run},
+};
+
+use crate::{
+    harness::{Background, Page, free_port, root, scratch, visit_at},
+    leader::leader,
+};
+
+/// `trunk serve` listens when it has built once.
+const BUILDING: Duration = Duration::from_secs(1_200);
+
+/// One test, as both commands compile into the same folder.
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Result<()> {
+    let Some(program) = needed("trunk", on_path("trunk")) else { return Ok(()) };
+    let (root, dist) = (root()?, scratch()?.join("trunk"));
+    let trunk = |verb: &str| {
+        let mut command = Command::new(&program);
+        command.current_dir(&root).args([verb, "--skip-version-check", "--dist"]).arg(&dist);
+        command
+    };
+    run(&mut trunk("build"))?;
+    let server = Server::start(&dist, 0)?;
+    visit_at("trunk_build", server.address(), async |page| {
+        starts(page).await?;
+        // Only trunk's server fills in the nonce. Unfilled it is no source, and allows nothing.
+        let said = page.complaints().await?;
+        ensure!(said.iter().all(|line| line.contains("{{NONCE}}")), "{said:?}");
+        Ok(())
+    })
+    .await?;
+
+    let port = free_port()?;
+    let mut server = Background::start(trunk("serve").arg(format!("--port={port}")))?;
+    server.until(BUILDING, || TcpStream::connect(("127.0.0.1", port)).is_ok()).await?;
+    visit_at("trunk_serve", format!("http://127.0.0.1:{port}/"), starts).await
+}
+
+async fn starts(page: &Page) -> Result<()> {
+    page.client.goto(&page.address).await?;
+    leader(page, None).await.map(drop)
+}
