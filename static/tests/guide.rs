@@ -74,7 +74,7 @@ fn every_attribute_method_and_event_of_the_element_is_in_the_tables_and_nothing_
 
 #[test]
 fn every_parameter_of_the_frame_is_named() {
-    let embed = source("../web/src/embed.rs");
+    let embed = source("../web/picture/src/embed.rs");
     let (read, _) = embed.split_once("pub fn open").expect("it is read before it is opened");
     let asked: BTreeSet<_> =
         ["value(\"", "is(\"", "one_of(\""].into_iter().flat_map(|call| quoted(read, call)).collect();
@@ -118,7 +118,7 @@ fn every_order_and_every_message_is_named_with_its_fields() {
 
 #[test]
 fn views_and_bounds_are_as_the_program_has_them() {
-    let (script, talk) = (source("figure.js"), source("../web/src/embed/talk.rs"));
+    let (script, talk) = (source("figure.js"), source("../web/picture/src/embed/talk.rs"));
     assert!(script.contains("120), 4000)") && talk.contains("const TOLD: u64 = 200;"));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");

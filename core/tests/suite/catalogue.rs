@@ -22,12 +22,12 @@ use switchyard::retry::Retry;
 use switchyard::standby::Standby;
 
 const CHINESE: &str = concat!(
-    include_str!("../../../web/src/text/policy.rs"),
-    include_str!("../../../web/src/text/policy/resilience.rs")
+    include_str!("../../../web/picture/src/text/policy.rs"),
+    include_str!("../../../web/picture/src/text/policy/resilience.rs")
 );
 const TITLES: &str = concat!(
-    include_str!("../../../web/src/text/scenario.rs"),
-    include_str!("../../../web/src/text/scenario/resilience.rs")
+    include_str!("../../../web/picture/src/text/scenario.rs"),
+    include_str!("../../../web/picture/src/text/scenario/resilience.rs")
 );
 
 /// What is missing of one entry, in words.

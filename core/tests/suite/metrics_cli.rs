@@ -54,7 +54,7 @@ fn serve(folder: &Folder, words: &str) -> (Running, String) {
 }
 
 fn has_prometheus() -> bool {
-    ["prometheus", "promtool"].into_iter().all(switchyard_support::has_program)
+    ["prometheus", "promtool"].into_iter().all(switchyard_support::scope::has_program)
 }
 
 fn promtool(folder: &Folder, words: &str, input: &str) {

@@ -80,7 +80,7 @@ fn codes_prove_what_they_proved() {
         Some(format!("{code}: {refused}"))
     });
     let refused: Vec<_> = refused.collect();
-    // The head of core/src/exercise.rs says what to do.
+    // The head of core/session/src/exercise.rs says what to do.
     assert!(refused.is_empty(), "{}", refused.join("\n"));
 }
 

@@ -38,7 +38,7 @@ pub fn counted(turns: u64, turn: &mut dyn FnMut()) {
 
 /// Runs `decides` of a family's module, which counts so many `turns` row by row, and compares the costs of each row.
 pub fn assert_no_bend(family: &str, rows: &[Row], turns: u64) {
-    if !crate::has_program("valgrind") {
+    if !crate::scope::has_program("valgrind") {
         return;
     }
     let test = std::thread::current().name().expect("a test has a name").to_owned();

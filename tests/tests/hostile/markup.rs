@@ -90,7 +90,9 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 fn the_page_has_no_way_to_make_html_from_a_text() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the workspace");
     let mut files = Vec::new();
-    ["web/src", "static"].iter().for_each(|folder| sources(&root.join(folder), &mut files));
+    ["web/src", "web/picture", "web/browser", "static"]
+        .iter()
+        .for_each(|folder| sources(&root.join(folder), &mut files));
     assert!(files.len() > 80, "few sources were found: {}", files.len());
     for file in files {
         let text = fs::read_to_string(&file).expect("a source in UTF-8");

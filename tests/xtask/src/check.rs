@@ -28,6 +28,8 @@ const WASM: [&str; 2] = ["--target", tools::WASM];
 const HOSTS: [&str; 4] = ["-p", "switchyard-tests", "--test", "hosts"];
 /// The features that a crate's own tests need, where it has them. Its others are tested with the workspace.
 const TESTED_FEATURES: [&str; 2] = ["cli", "history"];
+/// The tests that count instructions under Valgrind. They take a minute, and run only with the workspace.
+const COUNTED: &str = "growth::no_cost_bends_upwards";
 /// The long soak: how many seeds, of each protocol or of a soak that draws its own.
 const SOAKS: [(&str, Option<&str>); 3] = [("20000", None), ("20000", Some("resilience")), ("3000", Some("progress"))];
 
@@ -87,7 +89,8 @@ impl Checks<'_> {
         self.check("formatting", self.cargo(&[&["fmt", "--check"], &only]));
         self.check("clippy", self.cargo(&[&["clippy", "--all-targets"], &only, &features, &DENY_WARNINGS]));
         if self.check("compiling the tests", self.cargo(&[&["test", "--no-run"], &only, &features])) {
-            self.tests("tests", self.cargo(&[&["test", "--no-fail-fast"], &only, &features]), stopwatch::threads());
+            let tests = self.cargo(&[&["test", "--no-fail-fast"], &only, &features, &["--", "--skip", COUNTED]]);
+            self.tests("tests", tests, stopwatch::threads());
         }
         Ok(())
     }

@@ -22,7 +22,8 @@ pub mod browser;
 pub mod check;
 pub mod single;
 pub mod offline;
-pub mod scope;
 pub mod summary;
 pub mod stopwatch;
 pub mod report;
+
+pub use switchyard_support::scope;

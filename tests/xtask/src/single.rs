@@ -1,7 +1,7 @@
 //! A figure's page with everything in it, and what a figure weighs.
 //!
 //! `embed/offline.tpl` is a page of HTML with the styles, the scripts and the packed program of `embed/`, and gaps where a
-//! run belongs; `web/src/embed/offline.rs` fills them. Its policy names scripts and styles by their hashes, so that nothing that
+//! run belongs; `web/picture/src/embed/offline.rs` fills them. Its policy names scripts and styles by their hashes, so that nothing that
 //! is filled in runs, and allows no connection at all. `embed/sizes.json` is what the playground tells of sizes.
 
 use std::{fmt::Write as _, fs, path::Path};

@@ -6,10 +6,11 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Files and folders of the core whose texts are for the command line, the laboratory, tables, or the library alone.
-const ELSEWHERE: [&str; 20] = [
+/// Crates of the core that the playground does not use.
+const APART: [&str; 3] = ["diagram", "explore", "history"];
+/// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone.
+const ELSEWHERE: [&str; 18] = [
     "balance",
-    "cli",
     "cluster/sentence.rs",
     "consensus/effect.rs",
     "expect.rs",
@@ -18,15 +19,14 @@ const ELSEWHERE: [&str; 20] = [
     "lab",
     "kube/hpa",
     "kube/scheduler.rs",
-    "main.rs",
     "optimize",
     "place",
-    "policy/growth.rs",
     "predicate/happening.rs",
     "queue",
     "race/figure.rs",
     "race/table.rs",
     "scenario/schema.rs",
+    "schema.rs",
     "solve",
 ];
 /// What stands around names and messages, and says nothing itself.
@@ -121,17 +121,23 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 
 #[test]
 fn every_message_of_the_core_speaks_chinese() {
-    let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/src");
+    let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core");
     let known: BTreeSet<_> =
         [PLACES, run::LINES, file::LINES, PHRASES].into_iter().flatten().map(|(english, _)| shape(english)).collect();
     let mut all = Vec::new();
-    files(&core, &mut all);
+    for folder in fs::read_dir(&core).expect("the core lies beside the page") {
+        let folder = folder.expect("a listed folder").path();
+        if folder.join("Cargo.toml").is_file() && !APART.iter().any(|name| folder.ends_with(name)) {
+            files(&folder.join("src"), &mut all);
+        }
+    }
     all.extend(
         ["src/embed.rs", "../src/state/saved/file.rs"].map(|name| Path::new(env!("CARGO_MANIFEST_DIR")).join(name)),
     );
     let (mut missing, mut seen) = (BTreeSet::new(), 0);
     for path in all {
-        let name = path.strip_prefix(&core).unwrap_or(&path).to_string_lossy().replace('\\', "/");
+        let name = path.to_string_lossy().replace('\\', "/");
+        let name = name.rsplit("/src/").next().unwrap_or_default();
         // The profiles of protocols and the causes of undone work have tables and tests of their own.
         if name.ends_with("tests.rs")
             || name == "progress.rs"

@@ -1,8 +1,6 @@
 //! What a test and `cargo xtask test` tell each other: whether this is a run with `--all`, and that a program is missing.
-//!
-//! The core's tests cannot depend on this crate and keep the same two conventions themselves.
 
-use std::{io::Write as _, thread};
+use std::{io::Write as _, process::Command, thread};
 
 /// The environment variable that `cargo xtask test --all` sets.
 pub const ALL: &str = "SWITCHYARD_ALL";
@@ -33,4 +31,10 @@ pub fn needed<T>(program: &str, found: Option<T>) -> Option<T> {
         missing(program);
     }
     found
+}
+
+/// True when a program can be started; false after [`missing`] has reported it.
+#[must_use]
+pub fn has_program(program: &str) -> bool {
+    needed(program, Command::new(program).arg("--version").output().ok()).is_some()
 }
