@@ -6,11 +6,11 @@ use prose::loose_digits;
 use std::collections::BTreeSet;
 use std::fs;
 use switchyard::exercise::EXERCISES;
+use switchyard_picture::embed::talk::order;
+use switchyard_picture::panel::Tab;
 use switchyard_site::learn::chapter::{FIGURE, filled};
 use switchyard_site::learn::element::replace;
 use switchyard_site::{LANGUAGES, guide, reference, sources};
-use switchyard_web::embed::talk::order;
-use switchyard_web::ui::Tab;
 
 fn source(path: &str) -> String {
     fs::read_to_string(sources().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))

@@ -6,6 +6,7 @@ use prose::loose_digits;
 use std::collections::BTreeSet;
 use std::fs;
 use switchyard::exercise::EXERCISES;
+use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
 use switchyard_site::learn::chapter::{FIGURE, filled};
 use switchyard_site::learn::element::{replace, replace_blocks};
@@ -15,7 +16,6 @@ use switchyard_site::learn::marker;
 use switchyard_site::learn::question::Question;
 use switchyard_site::learn::runs::Runs;
 use switchyard_site::learn::sources;
-use switchyard_web::text::Lang;
 
 /// The lessons in their order; each has the exercise of its own name.
 const LESSONS: [&str; 8] = ["queues", "starvation", "choices", "packing", "log", "election", "partition", "once"];

@@ -20,11 +20,11 @@ use switchyard::race;
 use switchyard::retry::Retry;
 use switchyard::scenario::Scenario;
 use switchyard::standby::Standby;
+use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
 use switchyard_site::learn::chapter::filled;
 use switchyard_site::reference::policy::Policy;
 use switchyard_site::reference::{BOOK, page, policies};
-use switchyard_web::text::Lang;
 
 /// Every page of the book as Markdown with its figures, by the name of its file. Made once for all tests.
 fn pages(lang: Lang) -> &'static BTreeMap<String, String> {
@@ -92,7 +92,7 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
                 let row = rest.and_then(|rest| rest.split_once("</tr>")).map(|(row, _)| row);
                 let row = row.unwrap_or_else(|| panic!("{at}: {} is missing", param.key));
                 assert!(row.contains(&escaped(&page::takes(param.kind, lang))), "{at}: {}", param.key);
-                assert_eq!(row.contains(param.help), lang == Lang::En, "{at}: help of {}", param.key);
+                assert_eq!(row.contains(&escaped(param.help)), lang == Lang::En, "{at}: help of {}", param.key);
             }
             let family = &pages[policy.family];
             assert!(family.contains(&format!("<a href=\"{}\">{}</a>", policy.file(), policy.name)), "{at}: overview");

@@ -22,9 +22,9 @@ use switchyard::clock::Time;
 use switchyard::link::{self, Link};
 use switchyard::scenario::{Input, Policies, Scenario, Step};
 use switchyard::session::Session;
-use switchyard_web::embed::Wanted;
-use switchyard_web::embed::talk::{self, Order};
-use switchyard_web::player::Player;
+use switchyard_picture::embed::Wanted;
+use switchyard_picture::embed::talk::{self, Order};
+use switchyard_picture::player::Player;
 
 const CASES: u32 = 10_000;
 /// How far a run is followed. Its start is where its scenario counts most.

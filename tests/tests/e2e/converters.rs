@@ -9,7 +9,7 @@ use std::{
     path::Path,
     process::{Command, Stdio},
 };
-use switchyard_web::embed::{
+use switchyard_picture::embed::{
     Wanted,
     snippet::{Form, Snippet},
 };

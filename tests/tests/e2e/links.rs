@@ -12,7 +12,7 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 use switchyard::{lab::Subject, link};
-use switchyard_web::embed::Wanted;
+use switchyard_picture::embed::Wanted;
 use url::Url;
 use xtask::{site, sizes};
 

@@ -8,9 +8,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard_web::player::Player;
-use switchyard_web::still::{Kind, Wish, draw};
-use switchyard_web::text::Lang;
+use switchyard_picture::player::Player;
+use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_picture::text::Lang;
 
 /// What a figure may consist of.
 const ELEMENTS: [&str; 11] = ["svg", "title", "desc", "style", "g", "a", "rect", "circle", "line", "path", "text"];
@@ -32,7 +32,7 @@ pub fn figures(words: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
     let kinds = Kind::ALL.into_iter().zip([Lang::En, Lang::Zh].into_iter().cycle());
     let drawn = kinds.map(|(kind, lang)| {
         let link = words.get("title").map(|title| format!("https://example.org/{title}"));
-        let wish = Wish { kind, lang, link, frames: 2, ..Wish::default() };
+        let wish = Request { kind, lang, link, frames: 2, ..Request::default() };
         draw(&mut player, Time(400_000), &wish)
     });
     Ok(drawn.collect())
@@ -90,9 +90,9 @@ fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
 fn the_page_has_no_way_to_make_html_from_a_text() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the workspace");
     let mut files = Vec::new();
-    ["web/src", "web/picture", "web/browser", "static"]
-        .iter()
-        .for_each(|folder| sources(&root.join(folder), &mut files));
+    for folder in ["web/src", "web/picture/src", "web/browser/src", "static"] {
+        sources(&root.join(folder), &mut files);
+    }
     assert!(files.len() > 80, "few sources were found: {}", files.len());
     for file in files {
         let text = fs::read_to_string(&file).expect("a source in UTF-8");
