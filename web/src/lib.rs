@@ -27,6 +27,9 @@
 //! | [`modes`] | race, comparison, protocols, jobs, cluster, exercise, presentation |
 //! | [`app`] | the root component: what each command changes |
 
+// The library without `solve` and `lab`, under its usual paths.
+extern crate switchyard_playground as switchyard;
+
 pub mod browser;
 pub mod address;
 pub mod crash_box;

@@ -67,7 +67,7 @@ pub fn is_experiment(source: &str) -> bool {
 }
 
 fn threads(asked: Option<NonZero<usize>>) -> usize {
-    let threads = asked.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZero::get).min(64);
+    let threads = asked.map_or_else(super::cores, NonZero::get).min(64);
     memory::allow_threads(threads);
     threads
 }

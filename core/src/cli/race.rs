@@ -65,7 +65,7 @@ const PARTS: u64 = 1_000;
 
 pub fn race(options: &Options) -> Result<ExitCode> {
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
-    memory::allow_threads(std::thread::available_parallelism().map_or(1, usize::from).min(runs));
+    memory::allow_threads(super::cores().min(runs));
     let found = input::scenario(&options.scenario, &options.overrides.pairs())?;
     found.notes.iter().for_each(output::note);
     let scenario = found.scenario;

@@ -114,7 +114,7 @@ fn part(text: &str) -> Result<Part, String> {
 }
 
 pub fn sweep(options: &Options) -> Result<ExitCode> {
-    let threads = options.threads.or_else(|| std::thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
+    let threads = options.threads.map_or_else(super::cores, NonZeroUsize::get);
     memory::allow_threads(threads);
     let sweep = Sweep::read(&options.plan)?;
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {

@@ -40,7 +40,7 @@ pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, Unsa
     let mut has_arrived = false;
     while !has_arrived {
         has_arrived =
-            world.run_some(if is_early { at } else { Time::NEVER }, STEPS, &mut (&mut fingerprint, &mut recorder));
+            world.run_some(if is_early { at } else { Time::NEVER }, STEPS, &mut fingerprint.before(&mut recorder));
         recorder.gather(&world);
         if recorder.batch.bytes() > BYTES_MAX {
             return Err(Unsaved::TooLong);

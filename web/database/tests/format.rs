@@ -3,6 +3,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![allow(clippy::unwrap_used)]
 
+extern crate switchyard_playground as switchyard;
+
 use rusqlite::Connection;
 use rusqlite::types::ValueRef;
 use std::fs;

@@ -18,6 +18,9 @@
 //! | [`still`] | figures as SVG |
 //! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; figures in other pages |
 
+// The library without `solve` and `lab`, under its usual paths.
+extern crate switchyard_playground as switchyard;
+
 pub mod numbers;
 pub mod text;
 pub mod ticks;

@@ -14,6 +14,7 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use switchyard::clock::Time;
 use switchyard::ids::{NodeId, ReplicaId, TaskId};
+use switchyard::order::Gather as _;
 use switchyard::trace::Site;
 use switchyard::view::MessageView;
 use switchyard::world::World;
@@ -135,8 +136,7 @@ impl Painter {
         let Some((gateway, hub)) = rect(&yard, "gateway").zip(rect(&yard, "hub")) else { return };
         let shown = gateway.width > 0.0;
         // `collect` would bring a sort and a second way to build a tree into the first view.
-        let mut places = BTreeMap::new();
-        places.extend(sites(&yard));
+        let mut places: BTreeMap<_, _> = sites(&yard).into_iter().gather();
         let mut clients = places.iter().filter(|(site, _)| matches!(site, Site::Client(_))).map(|(_, place)| place.x);
         let first = clients.next();
         let in_column = clients.all(|x| first.is_some_and(|first| (x - first).abs() < 1.0));

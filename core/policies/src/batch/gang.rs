@@ -3,6 +3,8 @@
 //! Feitelson and Rudolph, *Gang Scheduling Performance Benefits for Fine-Grain Synchronization* (1992). Admitted whole, gangs
 //! that each fit alone never block one another. Placed member by member, two can each hold a part of the slots for ever. At
 //! one instant slots are freed before any are taken. Left out: time slices, reservations, and members of different sizes.
+//!
+//! Only `solve` uses this; the gangs of a run are admitted by the world's batch scheduler.
 
 use crate::clock::{Duration, Time};
 

@@ -4,6 +4,8 @@
 //! then those of lower priority, then those admitted later, until the newcomer fits both its queue's quota and the cohort. A
 //! queue that has ceased to borrow loses no more. Then, backwards, each candidate stays that need not have gone. Left out:
 //! limits on borrowing, preemption in order to borrow, several resources, and fair sharing.
+//!
+//! Only `solve` uses this; a run reclaims by dominant shares, in the world's batch scheduler.
 
 use crate::order::Sort as _;
 

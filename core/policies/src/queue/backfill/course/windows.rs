@@ -1,8 +1,8 @@
 //! The search for a window: a stretch in all of which a need fits.
 //!
-//! After a task has ended early, every waiting task searches, and most find nothing. So for each need that is searched for, a
-//! course keeps for each block the length of the longest window that touched it as a bound, and a search passes over the blocks whose
-//! bound is too short. Taking only shortens windows and leaves the bounds alone. Giving forgets the bounds of its own blocks for
+//! After a task has ended early, every waiting task searches, and most find nothing. So a course keeps a bound for each need and each
+//! block: the length of the longest window that touched the block. A search passes over the blocks whose bound is too short.
+//! Taking only shortens windows and leaves the bounds alone. Giving forgets the bounds of its own blocks for
 //! the needs that it makes fit, and the next search there measures the windows anew.
 
 use super::{Amounts, Course, Place, Range, Step, fits};
