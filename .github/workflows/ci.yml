@@ -30,7 +30,6 @@ jobs:
       - run: sudo apt-get install --yes valgrind
       - run: .ci/run
         env:
-          SWITCHYARD_MUST_COUNT: 1
           # Its files would be most of a cache that is sent and fetched in every run.
           CARGO_INCREMENTAL: 0
       - uses: actions/upload-artifact@v7

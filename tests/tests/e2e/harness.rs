@@ -129,6 +129,13 @@ impl Page {
         self.ask("granted = Math.max(granted, 0) + arguments[0]", vec![json!(ms)]).await
     }
 
+    /// Grants so much time, and waits until it has passed.
+    pub async fn pass(&self, ms: u32) -> Result<()> {
+        self.grant(ms).await?;
+        let is_over = async || Ok(self.ask::<bool>("return granted <= 0", Vec::new()).await?.then_some(()));
+        self.until("the time that was granted to pass", is_over).await
+    }
+
     /// What the script returns.
     pub async fn ask<T: serde::de::DeserializeOwned>(&self, script: &str, arguments: Vec<Value>) -> Result<T> {
         let answer = self.client.execute(script, arguments).await?;

@@ -33,9 +33,7 @@ async fn block(page: &Page, files: &str) -> Result<()> {
 async fn first_view(page: &Page) -> Result<()> {
     page.virtual_clock(50).await?;
     page.open("").await?;
-    page.grant(3_000).await?;
-    page.until("three seconds", async || Ok(page.ask::<bool>("return granted <= 0", Vec::new()).await?.then_some(())))
-        .await?;
+    page.pass(3_000).await?;
     leader(page, None).await.map(drop)
 }
 
@@ -47,7 +45,7 @@ async fn a_first_view_runs_nothing_of_later_parts() -> Result<()> {
         let first = called(page).await?;
         ensure!(first.is_empty(), "parts {first:?} were called");
         page.click("lead-do").await?;
-        page.grant(500).await?;
+        page.pass(500).await?;
         page.says("lead", &["Who leads next?"]).await?;
         let clicked = called(page).await?;
         ensure!(clicked == [NEXT], "parts {clicked:?} were called for the first click");

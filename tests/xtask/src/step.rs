@@ -73,8 +73,16 @@ pub fn run_watched(
         .with_context(|| format!("cannot start `{}`", shown(command)))?;
     let (output, error) = child.stdout.take().zip(child.stderr.take()).context("both were asked for as pipes")?;
     thread::scope(|scope| {
-        scope.spawn(|| lines(error).inspect(|line| eprintln!("{line}")).for_each(|line| on_error(&line)));
-        lines(output).inspect(|line| println!("{line}")).for_each(|line| on_output(&line));
+        scope.spawn(|| {
+            for line in lines(error) {
+                eprintln!("{line}");
+                on_error(&line);
+            }
+        });
+        for line in lines(output) {
+            println!("{line}");
+            on_output(&line);
+        }
     });
     let status = child.wait()?;
     ensure!(status.success(), "`{}` ended with {status}", shown(command));
