@@ -18,9 +18,8 @@ use xtask::browser::{Browser, Driver};
 /// How long the driver waits for a page to load or a script to end.
 const PATIENCE: Duration = Duration::from_secs(60);
 
-/// Chromium draws its toolbar even without a screen, and starts processes that a page might need.
-const LEAN: [&str; 2] =
-    ["--kiosk", "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup"];
+/// Chromium starts processes for what a page or a person might need next.
+const LEAN: &str = "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup";
 
 /// Invariant: each has one tab, which is blank and was never used.
 static IDLE: Mutex<Vec<Borrowed>> = Mutex::new(Vec::new());
@@ -50,7 +49,7 @@ impl Borrowed {
         let browser = Browser::find().context("there is no browser: `cargo xtask test` gets one or says how")?;
         let driver = browser.start_driver()?;
         let mut wanted = browser.capabilities();
-        wanted["goog:chromeOptions"]["args"].as_array_mut().context("there are flags")?.extend(LEAN.map(Into::into));
+        wanted["goog:chromeOptions"]["args"].as_array_mut().context("there are flags")?.push(LEAN.into());
         wanted.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" }));
         let limit = PATIENCE.as_millis() as u64;
         wanted.insert("timeouts".to_owned(), json!({ "pageLoad": limit, "script": limit }));
