@@ -476,6 +476,7 @@ impl<'a> AnySink<'a> {
         Self { on: S::ON, sink }
     }
 
+    #[inline]
     pub fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.sink.emit(event, candidates);
     }

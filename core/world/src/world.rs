@@ -472,8 +472,10 @@ impl World {
         self.pending.len() == self.housekeeping && (self.housekeeping == 0 || self.knows_the_truth())
     }
 
-    /// Tells what happened, and returns the event's number as the cause of what follows.
-    #[inline]
+    /// Tells what happened, and returns the event's number as the cause of what follows. A call would copy the event twice, which is
+    /// 5 % of a plain run; in wasm, size matters more.
+    #[cfg_attr(target_arch = "wasm32", inline)]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn emit(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Option<Seq> {
         if !sink.on {
             return None;
@@ -482,10 +484,17 @@ impl World {
         self.next.0 += 1;
         sink.emit(Event { seq, at: self.now, site, cause, kind }, &self.why);
         self.why.clear();
+        if self.attempt.is_some() {
+            self.keep_funnel(seq);
+        }
+        Some(seq)
+    }
+
+    #[cold]
+    fn keep_funnel(&mut self, seq: Seq) {
         if let Some(attempt) = self.attempt.take() {
             self.funnels.keep(seq, attempt);
         }
-        Some(seq)
     }
 
     /// Whether an input would be taken now.

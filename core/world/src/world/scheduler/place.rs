@@ -13,7 +13,7 @@ use crate::world::setup::Setup;
 use std::sync::Arc;
 
 /// A task that needs a node, as policies see it.
-#[inline]
+#[inline(always)]
 pub(in crate::world) fn request<'a>(keys: &'a KeyBook, tasks: &Tasks, setup: &Setup, item: &Item) -> Request<'a> {
     let task = tasks.get(item.task);
     Request {
