@@ -38,8 +38,9 @@ enum Outcome {
     Refused,
 }
 
-/// Tries so many cases. Both outcomes have to be common, or nothing was tried.
+/// Tries so many cases under `--all`, else half. Both outcomes have to be common, or nothing was tried.
 fn all<S: Strategy>(cases: u32, sent: &S, outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>) {
+    let cases = switchyard_support::scope::cases(cases / 2, cases);
     let (valid, refused) = (Cell::new(0), Cell::new(0));
     let rng_seed = RngSeed::Fixed(1);
     let config = Config { cases, failure_persistence: None, max_shrink_iters: 200, rng_seed, ..Config::default() };

@@ -1,26 +1,26 @@
-//! The whole system under random faults: two thousand seeds a protocol here, any number by `cargo xtask soak --seeds N`.
+//! The whole system under random faults: 500 seeds a protocol here, 2,000 under `--all`, any number by `cargo xtask soak --seeds N`.
 #![cfg(not(target_arch = "wasm32"))]
 
 use switchyard::trace::Invariant;
 use switchyard::world::World;
+use switchyard_support::scope::cases;
 use switchyard_tests::soak::{Trial, progress, resilience};
 
-const SEEDS: u64 = 2_000;
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
 
 #[test]
 fn every_seed_keeps_its_promises_and_finishes_its_tasks() {
     for trial in Trial::all() {
-        let report = trial.run_all(0..SEEDS, || {});
+        let report = trial.run_all(0..cases(500, 2_000), || {});
         let shown = &report.bad[..report.bad.len().min(20)];
-        assert!(shown.is_empty(), "{}: {} of {SEEDS} seeds: {shown:#?}", trial.protocol, report.bad.len());
+        assert!(shown.is_empty(), "{}: {} seeds: {shown:#?}", trial.protocol, report.bad.len());
         assert!(report.never().is_empty(), "{}: the runs were too easy for {:?}", trial.protocol, report.never());
     }
 }
 
 #[test]
 fn with_all_of_resilience_on_every_task_ends_once_and_every_request_in_time() {
-    let report = resilience::run_all(0..SEEDS, || {});
+    let report = resilience::run_all(0..cases(500, 2_000), || {});
     assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), &report.bad[..report.bad.len().min(20)]);
     assert!(report.never().is_empty(), "the runs were too easy for {:?}", report.never());
 }

@@ -1,5 +1,5 @@
-//! How the cost of a decision grows: instructions, as Valgrind counts them, while 1,000, 10,000 and 100,000 tasks wait. Seconds
-//! would tell of the machine, and of what else it does.
+//! How the cost of a decision grows: instructions, as Valgrind counts them, while 1,000 and 10,000 tasks wait, and 100,000 under
+//! `--all`. Seconds would tell of the machine, and of what else it does.
 //!
 //! A family has a module `growth` with two tests. `decides` calls [`counted`] for each of its policies at each of the
 //! [`sizes`]; the other has [`assert_no_bend`] run the first under Valgrind. `cargo test -p switchyard-policies growth --
@@ -25,7 +25,11 @@ pub struct Row {
 
 /// How many tasks wait, ascending.
 pub fn sizes() -> &'static [u32] {
-    if std::env::var_os(COUNTING).is_some() { &SIZES } else { &[100] }
+    if std::env::var_os(COUNTING).is_some() { counted_sizes() } else { &[100] }
+}
+
+fn counted_sizes() -> &'static [u32] {
+    &SIZES[..crate::scope::cases(2, 3)]
 }
 
 /// What is counted.
@@ -59,27 +63,27 @@ pub fn assert_no_bend(family: &str, rows: &[Row], turns: u64) {
         let total = file.lines().find_map(|line| line.strip_prefix("totals: ")).expect("a part has its total");
         total.trim().parse::<u64>().expect("a number") / turns
     };
-    let mut bent = Vec::new();
+    let (sizes, mut bent) = (counted_sizes(), Vec::new());
     for (place, row) in rows.iter().enumerate() {
-        let costs = [1, 2, 3].map(|size| part(3 * place + size));
+        let costs: Vec<_> = (1..=sizes.len()).map(|size| part(sizes.len() * place + size)).collect();
         println!("{family:8} {:45} {costs:?}", row.policy);
-        if bends(costs, row.window) {
+        if bends(&costs, row.window) {
             bent.push(format!("{}: {costs:?}", row.policy));
         }
     }
     std::fs::remove_dir_all(&folder).expect("it was made above");
-    assert!(bent.is_empty(), "instructions for a decision while 1,000, 10,000 and 100,000 wait: {bent:#?}");
+    assert!(bent.is_empty(), "instructions for a decision while {sizes:?} tasks wait: {bent:#?}");
 }
 
-fn bends(costs: [u64; 3], window: u32) -> bool {
+fn bends(costs: &[u64], window: u32) -> bool {
     let weighed = SIZES.map(|size| f64::from(size.min(window)));
-    (1..3).any(|size| costs[size] as f64 > costs[size - 1] as f64 * MOST * weighed[size] / weighed[size - 1])
+    (1..costs.len()).any(|size| costs[size] as f64 > costs[size - 1] as f64 * MOST * weighed[size] / weighed[size - 1])
 }
 
 #[test]
 fn a_cost_may_grow_with_the_logarithm_and_within_its_window() {
-    assert!(!bends([1_000, 1_330, 1_670], 1));
-    assert!(bends([1_000, 1_500, 6_000], 1));
-    assert!(!bends([1_000, 13_000, 13_000], 10_000));
-    assert!(bends([1_000, 13_000, 130_000], 10_000));
+    assert!(!bends(&[1_000, 1_330, 1_670], 1));
+    assert!(bends(&[1_000, 1_500, 6_000], 1));
+    assert!(!bends(&[1_000, 13_000, 13_000], 10_000));
+    assert!(bends(&[1_000, 13_000, 130_000], 10_000));
 }

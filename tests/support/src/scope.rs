@@ -14,6 +14,12 @@ pub fn is_all() -> bool {
     std::env::var_os(ALL).is_some()
 }
 
+/// How many cases a test tries: `all` under `--all`, else `usual`.
+#[must_use]
+pub fn cases<T>(usual: T, all: T) -> T {
+    if is_all() { all } else { usual }
+}
+
 /// Reports the running test as skipped, wholly or in part, for want of `program`.
 ///
 /// # Panics

@@ -14,6 +14,8 @@ use crate::step::{on_path, output_of, run, step};
 
 /// The npm package that carries `wasm-opt`, for machines without one.
 const BINARYEN: &str = "132.0.0";
+/// The same from conda-forge: a native program, which is 4 times as fast.
+const NATIVE_BINARYEN: &str = "121";
 /// The npm package that knows what keeps people out of a page.
 const AXE: &str = "4.14.1";
 /// The npm package that lints the JavaScript: one program, without plugins to fetch.
@@ -48,13 +50,16 @@ pub fn add_wasm_target(root: &Path) -> Result<()> {
     })
 }
 
-/// The program that makes wasm smaller and faster; `None` where neither it nor npm is there: the site works without, and is
-/// larger.
+/// The program that makes wasm smaller and faster; `None` where neither it, micromamba nor npm is there: the site works
+/// without, and is larger.
 ///
 /// # Errors
 /// When there is no home folder to keep it in.
 pub fn wasm_opt() -> Result<Option<PathBuf>> {
     if let Some(found) = on_path("wasm-opt") {
+        return Ok(Some(found));
+    }
+    if let Some(found) = conda_package("binaryen", NATIVE_BINARYEN, "wasm-opt")? {
         return Ok(Some(found));
     }
     let program = if cfg!(windows) { ".bin/wasm-opt.cmd" } else { ".bin/wasm-opt" };
@@ -111,15 +116,9 @@ pub fn python_markdown() -> Result<Option<PathBuf>> {
     if on_path("python3").is_none() {
         return Ok(None);
     }
-    let fetched = step("fetching Python-Markdown: seconds, once", || {
-        let flags = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-deps", "--target"];
-        run(Command::new("python3").args(flags).arg(&home).arg(format!("markdown=={PYTHON_MARKDOWN}")))
-    });
-    if let Err(error) = fetched {
-        println!("No Python-Markdown: {error}");
-        return Ok(None);
-    }
-    Ok(Some(home))
+    let flags = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-deps", "--target"];
+    let package = format!("markdown=={PYTHON_MARKDOWN}");
+    Ok(fetch("Python-Markdown", Command::new("python3").args(flags).arg(&home).arg(package)).then_some(home))
 }
 
 /// The dev server of a bundler, a script for Node; `None` where there is no npm to get it with.
@@ -145,16 +144,26 @@ fn npm_packages(name: &str, packages: &[&str], file: &str) -> Result<Option<Path
     let Some(npm) = on_path("npm") else {
         return Ok(None);
     };
-    let fetched = step(&format!("fetching {}: about 10 seconds, once", packages.join(" ")), || {
-        std::fs::create_dir_all(&home)?;
-        let flags = ["install", "--no-audit", "--no-fund", "--loglevel=error", "--prefix"];
-        run(Command::new(npm).args(flags).arg(&home).args(packages))
-    });
-    if let Err(error) = fetched {
-        println!("No {name}: {error}");
-        return Ok(None);
+    let flags = ["install", "--no-audit", "--no-fund", "--loglevel=error", "--prefix"];
+    std::fs::create_dir_all(&home)?;
+    Ok(fetch(name, Command::new(npm).args(flags).arg(&home).args(packages)).then_some(file))
+}
+
+/// A program of a conda-forge package, which is fetched once; `None` without micromamba, or when it cannot be fetched.
+fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<PathBuf>> {
+    let home = tools_home()?.join(format!("conda-{package}-{version}"));
+    let file = home.join("bin").join(program);
+    if let Some(micromamba) = on_path("micromamba").filter(|_| !file.is_file()) {
+        let flags = ["create", "--quiet", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"];
+        fetch(package, Command::new(micromamba).args(flags).arg(&home).arg(format!("{package}={version}")));
     }
-    Ok(Some(file))
+    Ok(file.is_file().then_some(file))
+}
+
+/// True when the installer succeeds.
+fn fetch(name: &str, installer: &mut Command) -> bool {
+    let fetched = step(&format!("fetching {name}: about 10 seconds, once"), || run(installer));
+    fetched.inspect_err(|error| println!("No {name}: {error}")).is_ok()
 }
 
 fn tools_home() -> Result<PathBuf> {
