@@ -9,13 +9,14 @@ use crate::leader::leader;
 
 /// The parts after the first.
 const CHINESE: u32 = 1;
-const NEXT: u32 = 2;
-const LATER: u32 = 3;
+const CLICK: u32 = 2;
+const NEXT: u32 = 3;
+const LATER: u32 = 4;
 
 /// Which of them the program has called.
 const CALLED: &str = "
     const done = arguments[arguments.length - 1];
-    wasmBindings.default().then((program) => done([1, 2, 3].filter((part) => program[`p${part}`].value === 1)))";
+    wasmBindings.default().then((program) => done([1, 2, 3, 4].filter((part) => program[`p${part}`].value === 1)))";
 
 async fn called(page: &Page) -> Result<Vec<u32>> {
     let called: Value = page.client.execute_async(CALLED, Vec::new()).await?;
@@ -48,11 +49,14 @@ async fn a_first_view_runs_nothing_of_later_parts() -> Result<()> {
         page.pass(500).await?;
         page.says("lead", &["Who leads next?"]).await?;
         let clicked = called(page).await?;
-        ensure!(clicked == [NEXT], "parts {clicked:?} were called for the first click");
+        ensure!(
+            clicked.first() == Some(&CLICK) && !clicked.contains(&LATER),
+            "parts {clicked:?} were called for the first click"
+        );
         page.type_text("?").await?;
         page.until("the help", async || Ok(page.client.find(Locator::Css("dialog[open]")).await.ok())).await?;
         let then = called(page).await?;
-        ensure!(then == [NEXT, LATER], "parts {then:?} were called");
+        ensure!(then == [CLICK, NEXT, LATER], "parts {then:?} were called");
         Ok(())
     })
     .await

@@ -32,8 +32,8 @@ use references::References;
 /// The module that the page's script gives: its one function loads the part with a number.
 const LOADER: (&str, &str) = ("later", "load");
 
-/// The part for a reader's first clicks. It is loaded before the one after it, so it brings what both need.
-const NEXT: usize = 2;
+/// The part for the clicks that follow the first. It is loaded before the one after it, so it brings what both need.
+const NEXT: usize = 3;
 
 /// The id of the section that holds the bodies of functions.
 const CODE_SECTION: u8 = 10;

@@ -19,9 +19,9 @@ use crate::{
 
 /// What the playground's files are called, followed by a hash.
 pub const NAME: &str = "switchyard-web-";
-/// What later parts are called, followed by a hash: the words of the second language, what a reader's first clicks run, and
-/// the rest.
-pub const LATER: [&str; 3] = ["switchyard-zh-", "switchyard-next-", "switchyard-later-"];
+/// What later parts are called, followed by a hash: the words of the second language, what the main button runs, what the
+/// next clicks run, and the rest.
+pub const LATER: [&str; 4] = ["switchyard-zh-", "switchyard-click-", "switchyard-next-", "switchyard-later-"];
 /// The languages of the page, in the order of the parts.
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 /// The script that is added to wasm-bindgen's.
@@ -35,8 +35,8 @@ await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 window.wasmBindings = bindings;
 ";
 /// What starts a program in parts. It fetches beside the first what is needed at once: the words of the page's language,
-/// everything for a link that says what to show, or for panels that were left open, and the part for the first clicks for a
-/// page that opens paused. Else that part follows the first directly. The rest is fetched after that, except where the browser
+/// everything for a link that says what to show, or for panels that were left open, and the parts for the first clicks for a
+/// page that opens paused. Else those follow the first directly. The rest is fetched after that, except where the browser
 /// asks to be sent little: there it comes when it is needed. Where a service worker keeps the site, everything is at hand and is
 /// taken at once: without a network nothing comes later, as requests that a page waits for pass the worker by.
 const START_PARTED: &str = include_str!("parts/start.js");

@@ -54,11 +54,11 @@ impl Program {
         let first = like(playground::NAME, "_bg.wasm").context("the program is there")?.clone();
         let stem = first.trim_end_matches("_bg.wasm");
         let [script, start] = [format!("{stem}.js"), format!("{stem}_start.js")];
-        let [chinese, next, later] = playground::LATER.map(|name| like(name, ".wasm").cloned());
+        let [chinese, rest @ ..] = playground::LATER.map(|name| like(name, ".wasm").cloned());
         // A program that was not parted is all there is.
-        let always =
-            [script.clone(), start, first.clone()].into_iter().chain(next.clone()).chain(later.clone()).collect();
-        let parts = [first].into_iter().chain(chinese.clone()).chain(next).chain(later).collect();
+        let rest = rest.into_iter().flatten();
+        let always = [script.clone(), start, first.clone()].into_iter().chain(rest.clone()).collect();
+        let parts = [first].into_iter().chain(chinese.clone()).chain(rest).collect();
         Ok(Self { script, parts, always, chinese: chinese.into_iter().collect() })
     }
 }

@@ -1,5 +1,5 @@
 //! The first view on a phone of the middle class: a quarter of the processor, 1.6 Mbit/s, 150 ms for a round trip, an empty
-//! cache, and files in brotli. Prints when each file came, and when the program's page was painted.
+//! cache, and files in brotli. Prints when each file came, when the program's page was painted, and when a click at that moment was answered.
 
 use crate::harness::{Page, copy_under, root, visit_at};
 use crate::{aim, share_of};
@@ -9,20 +9,25 @@ use std::fs;
 use xtask::{server::Server, site, sizes};
 
 const ROUNDS: usize = 5;
-const INTERACTIVE_MS_MAX: f64 = 2_000.0;
+const ANSWERED_MS_MAX: f64 = 3_000.0;
 
-/// Notes the end of the first frame that has the page's main button.
-const WATCH: &str = "new MutationObserver((_, observer) => {
-  if (!document.querySelector('[data-testid=lead-do]')) return;
+/// Notes the end of the first frame that has the page's main button, clicks it, and notes the end of the frame with the answer.
+const WATCH: &str = "const painted = (selector) => new Promise((done) => new MutationObserver((_, observer) => {
+  if (!document.querySelector(selector)) return;
   observer.disconnect();
-  requestAnimationFrame(() => setTimeout(() => { window.interactive = performance.now(); }));
-}).observe(document, { childList: true, subtree: true });";
+  requestAnimationFrame(() => setTimeout(() => done(performance.now())));
+}).observe(document, { childList: true, subtree: true, characterData: true }));
+painted('[data-testid=lead-do]').then(async (running) => {
+  const answer = painted('[data-testid=lead]');
+  document.querySelector('[data-testid=lead-do]').click();
+  window.moments = [running, await answer];
+});";
 
-/// That moment and the files so far, once the part for the first clicks is among them.
+/// Those moments and the files so far, once the parts for the first clicks are among them.
 const LOADED: &str = "
 const files = ['navigation', 'resource'].flatMap((type) => performance.getEntriesByType(type))
   .map((file) => [new URL(file.name).pathname, file.encodedBodySize / 1000, file.startTime, file.responseEnd]);
-return window.interactive && files.some(([name]) => name.includes('-next-')) ? [interactive, files] : null";
+return window.moments && files.some(([name]) => name.includes('-next-')) ? [moments, files] : null";
 
 /// A file's name, its kilobytes, and the milliseconds at which it was asked for and had come.
 type File = (String, f64, f64, f64);
@@ -44,18 +49,21 @@ pub async fn slow_phone() -> Result<bool> {
         })
         .await?;
     }
-    loads.sort_by(|a, b| a.0.total_cmp(&b.0));
+    loads.sort_by(|a, b| a.0[1].total_cmp(&b.0[1]));
     println!("\nthe first view on a slow phone, the median of {ROUNDS} loads");
     for (name, kilobytes, asked, came) in &loads[ROUNDS / 2].1 {
         println!("  {name:46} {kilobytes:6.1} kB {asked:6.0} to {came:5.0} ms");
     }
-    let mut times: Vec<_> = loads.iter().map(|load| load.0).collect();
-    let [least, median, most] = [0.0, 0.5, 1.0].map(|share| share_of(&mut times, share));
-    println!("  painted and running after {median:.0} ms ({least:.0} to {most:.0})");
-    Ok(aim(median <= INTERACTIVE_MS_MAX, &format!("interactive within {INTERACTIVE_MS_MAX} ms")))
+    let [_, answered] = [(0, "painted and running"), (1, "the first click answered")].map(|(moment, what)| {
+        let mut times: Vec<_> = loads.iter().map(|load| load.0[moment]).collect();
+        let [least, median, most] = [0.0, 0.5, 1.0].map(|share| share_of(&mut times, share));
+        println!("  {what} after {median:.0} ms ({least:.0} to {most:.0})");
+        median
+    });
+    Ok(aim(answered <= ANSWERED_MS_MAX, &format!("the first click answered within {ANSWERED_MS_MAX} ms")))
 }
 
-async fn load(page: &Page) -> Result<(f64, Vec<File>)> {
+async fn load(page: &Page) -> Result<([f64; 2], Vec<File>)> {
     page.as_a_newcomer().await?;
     page.size(390, 844).await?;
     page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await?;

@@ -13,7 +13,7 @@ const prefetch = async (part) => {
 // Called by the program, in the middle of what it does: so it has to be there at once.
 const load = (part) => {
   // The last part counts on what the one before it puts into the table.
-  if (part === 3) wasm.e2();
+  if (part === 4) wasm.e3();
   try {
     const module = fetched[part] ?? new WebAssembly.Module(bytes(new URL(PARTS[part], import.meta.url)));
     // Functions of the first part are imported by their slots.

@@ -1,5 +1,5 @@
 import init, * as bindings from './NAME.js';
-const [CHINESE, NEXT, LATER] = [1, 2, 3];
+const [CHINESE, CLICK, NEXT, LATER] = [1, 2, 3, 4];
 const prefetch = (...parts) => Promise.all(parts.map(bindings.prefetch));
 // It is compiled while it comes. Where that fails, `init` tries again in other ways, and says why.
 const address = new URL('./NAME_bg.wasm', import.meta.url);
@@ -8,10 +8,10 @@ const chinese = document.documentElement.lang.startsWith("zh");
 const kept = navigator.serviceWorker?.controller;
 const whole = kept || location.hash || location.search || document.querySelector("[data-closer]");
 const paused = matchMedia("(prefers-reduced-motion: reduce)").matches;
-const needed = Promise.all([(chinese || kept) && prefetch(CHINESE), whole ? prefetch(NEXT, LATER) : paused && prefetch(NEXT)]);
-// The next part is asked for as soon as the line is free, before the start keeps this thread busy.
+const needed = Promise.all([(chinese || kept) && prefetch(CHINESE), whole ? prefetch(CLICK, NEXT, LATER) : paused && prefetch(CLICK, NEXT)]);
+// The part for the first click is asked for as soon as the line is free, before the start keeps this thread busy.
 await Promise.all([needed, program]);
-const next = prefetch(NEXT);
+const next = prefetch(CLICK).then(() => prefetch(NEXT));
 await init({ module_or_path: await program });
 window.wasmBindings = bindings;
 if (!whole && !navigator.connection?.saveData) next.then(() => prefetch(LATER, CHINESE));

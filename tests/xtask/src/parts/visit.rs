@@ -36,7 +36,7 @@ const SWEEP_STEP: usize = 10;
 /// What is added to the script of the watched program.
 pub const WATCH: &str = include_str!("watch.js");
 
-/// The functions that a first view ran in each of these languages; last, all that ran until after some clicks.
+/// The functions that a first view ran in each of these languages; then all that ran until after the first click, and after some more.
 ///
 /// # Errors
 /// When the browser does not start, or the page runs nothing.
@@ -52,8 +52,9 @@ pub fn first_views(site: &Path, browser: &Browser, languages: &[&str]) -> Result
         let visits: Vec<_> = languages.iter().copied().zip([PHONE, TABLET].into_iter().cycle()).map(visit).collect();
         visits.into_iter().map(|visit| visit.join().expect("a visit ends without a panic")).collect::<Result<Vec<_>>>()
     })?;
-    let mut views: Vec<_> = visits.iter().map(|[_, view, _]| view.clone()).collect();
+    let mut views: Vec<_> = visits.iter().map(|[_, view, ..]| view.clone()).collect();
     views[0].extend(visits.iter().flat_map(|[glance, ..]| glance));
+    views.push(visits.iter().flat_map(|[.., clicked, _]| clicked).copied().collect());
     views.push(visits.into_iter().flat_map(|[.., all]| all).collect());
     Ok(views)
 }
@@ -74,8 +75,8 @@ impl<'a> Window<'a> {
 
     /// A glance at the page in a narrow window, of a browser that has never chosen a language when this is its first visit,
     /// and then a visit in a wide one and in this language. Returns what ran in the glance, in the visit before its first
-    /// click, and in all of the visit.
-    fn visit(&self, address: &str, language: &str, narrow: u32) -> Result<[Vec<usize>; 3]> {
+    /// click, right after it, and in all of the visit.
+    fn visit(&self, address: &str, language: &str, narrow: u32) -> Result<[Vec<usize>; 4]> {
         self.resize(narrow)?;
         self.ask("url", &json!({ "url": address }))?;
         let mut glance = self.ran_until(FIRST_VIEW)?;
@@ -86,9 +87,10 @@ impl<'a> Window<'a> {
         let visit = self.ran_until(FIRST_VIEW)?;
         ensure!(visit.len() > 100, "the page ran {} functions", visit.len());
         self.click("lead-do")?;
+        let clicked = self.ran_until(0.0)?;
         self.ran_until(FIRST_CLICK)?;
         CLICKS.iter().try_for_each(|id| self.click(id))?;
-        Ok([glance, visit, self.ran_until(0.0)?])
+        Ok([glance, visit, clicked, self.ran_until(0.0)?])
     }
 
     /// What first views run that are drawn at other moments each, however busy the machine is. Two windows take turns.
