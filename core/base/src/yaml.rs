@@ -303,7 +303,7 @@ impl<'a> Builder<'a> {
                 (Event::SequenceEnd { .. }, _) => return Ok(items),
                 (event, span) => {
                     let place = items.len();
-                    items.push(self.node(event, &span, depth + 1).map_err(|flaw| flaw.within_list(place))?);
+                    items.push(self.node(event, &span, depth + 1).map_err(|error| error.within_list(place))?);
                 }
             }
         }
@@ -325,7 +325,7 @@ impl<'a> Builder<'a> {
             };
             if self.manner == Manner::Foreign && key == MERGE {
                 let (event, span) = self.next()?;
-                let merged = self.node(event, &span, depth + 1).map_err(|flaw| flaw.within(MERGE))?;
+                let merged = self.node(event, &span, depth + 1).map_err(|error| error.within(MERGE))?;
                 defaults.push(merged);
                 continue;
             }
@@ -340,7 +340,7 @@ impl<'a> Builder<'a> {
                 return Err(ReadError::at(key_mark, format!("more than {KEYS} entries in one map")));
             }
             let (event, span) = self.next()?;
-            let node = self.node(event, &span, depth + 1).map_err(|flaw| flaw.within(&key))?;
+            let node = self.node(event, &span, depth + 1).map_err(|error| error.within(&key))?;
             pairs.push(Pair { key, key_mark, node });
         }
     }

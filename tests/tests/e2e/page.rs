@@ -149,7 +149,7 @@ impl Page {
         self.play(false).await
     }
 
-    /// Starts or stops time. A run that is started may stop by itself before anybody has seen it play.
+    /// Starts or stops time. A short run may end before the test sees it play.
     pub async fn play(&self, playing: bool) -> Result<()> {
         let before = self.moment().await?;
         if before.playing != playing {

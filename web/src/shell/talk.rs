@@ -32,7 +32,7 @@ pub fn say(fields: &[(&str, JsValue)]) {
         // An object of ours takes every field.
         let _ = Reflect::set(&message, &JsValue::from(*name), value);
     }
-    // Whoever embeds a public page may hear what it shows.
+    // Any origin may receive the messages: the figure shows only public data.
     let _ = parent.unchecked_into::<web_sys::Window>().post_message(&message, "*");
 }
 

@@ -4,13 +4,13 @@ use crate::browser;
 use crate::state::{Command, Subject};
 use yew::{Callback, Html, MouseEvent, html};
 
-/// The mark of whoever does not reach every control node.
+/// The mark of a node that is cut off from a control node.
 pub(super) fn cut_mark(cut: Option<&str>) -> Html {
     let Some(said) = cut else { return html! {} };
     html! { <span class="cut-mark" role="img" aria-label={said.to_owned()} title={said.to_owned()} data-testid="cut">{ "✂" }</span> }
 }
 
-/// Looks at something on the stage. Whoever does so by a key goes on in the inspector, and comes back with Escape.
+/// Opens the inspector on a part of the stage. A key press moves the focus there, and Escape moves it back.
 pub(super) fn inspect(emit: &Callback<Command>, subject: Subject) -> Callback<MouseEvent> {
     emit.reform(move |event: MouseEvent| {
         // A click that no pointer made.

@@ -19,13 +19,13 @@ impl Reader<'_, '_> {
     /// The error that something else was expected here.
     #[cold]
     fn misfit(&self, expected: &dyn de::Expected) -> ReadError {
-        let flaw: ReadError = match self.0.value {
+        let error: ReadError = match self.0.value {
             Value::Real(value) if !value.is_finite() => {
                 de::Error::custom(format!("{value} where a finite number was expected"))
             }
             _ => de::Error::invalid_type(unexpected(self.0), expected),
         };
-        flaw.or_at(self.0.mark)
+        error.or_at(self.0.mark)
     }
 
     fn number<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
@@ -35,7 +35,7 @@ impl Reader<'_, '_> {
             Value::Real(value) if value.is_finite() => visitor.visit_f64(value),
             _ => return Err(self.misfit(&visitor)),
         };
-        read.map_err(|flaw: ReadError| flaw.or_at(self.0.mark))
+        read.map_err(|error: ReadError| error.or_at(self.0.mark))
     }
 
     /// A number that is asked for, in whatever spelling: `4`, `4.0`, `"4"`.
@@ -59,12 +59,12 @@ impl Reader<'_, '_> {
     fn text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
             // `title:` with nothing behind it.
-            Value::Null => visitor.visit_str("").map_err(|flaw: ReadError| flaw.or_at(self.0.mark)),
+            Value::Null => visitor.visit_str("").map_err(|error: ReadError| error.or_at(self.0.mark)),
             // A node may be called 1.
             Value::Unsigned(value) => {
-                visitor.visit_string(value.to_string()).map_err(|flaw: ReadError| flaw.or_at(self.0.mark))
+                visitor.visit_string(value.to_string()).map_err(|error: ReadError| error.or_at(self.0.mark))
             }
-            Value::Text(text) => visitor.visit_str(text).map_err(|flaw: ReadError| flaw.or_at(self.0.mark)),
+            Value::Text(text) => visitor.visit_str(text).map_err(|error: ReadError| error.or_at(self.0.mark)),
             _ => Err(self.misfit(&visitor)),
         }
     }
@@ -72,7 +72,7 @@ impl Reader<'_, '_> {
     fn list<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
             Value::List(items) => {
-                visitor.visit_seq(Items { items: items.iter(), place: 0 }).map_err(|flaw| flaw.or_at(self.0.mark))
+                visitor.visit_seq(Items { items: items.iter(), place: 0 }).map_err(|error| error.or_at(self.0.mark))
             }
             _ => Err(self.misfit(&visitor)),
         }
@@ -81,7 +81,7 @@ impl Reader<'_, '_> {
     fn map<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
             Value::Map(pairs) => {
-                visitor.visit_map(Pairs { pairs: pairs.iter(), node: None }).map_err(|flaw| flaw.or_at(self.0.mark))
+                visitor.visit_map(Pairs { pairs: pairs.iter(), node: None }).map_err(|error| error.or_at(self.0.mark))
             }
             _ => Err(self.misfit(&visitor)),
         }
@@ -103,8 +103,8 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let mark = self.0.mark;
         match &self.0.value {
-            Value::Null => visitor.visit_unit().map_err(|flaw: ReadError| flaw.or_at(mark)),
-            Value::Bool(value) => visitor.visit_bool(*value).map_err(|flaw: ReadError| flaw.or_at(mark)),
+            Value::Null => visitor.visit_unit().map_err(|error: ReadError| error.or_at(mark)),
+            Value::Bool(value) => visitor.visit_bool(*value).map_err(|error: ReadError| error.or_at(mark)),
             Value::Unsigned(_) | Value::Negative(_) | Value::Real(_) => self.number(visitor),
             Value::Text(_) => self.text(visitor),
             Value::List(_) => self.list(visitor),
@@ -187,7 +187,7 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
         if let Some(variant) = variants.iter().find(|variant| variant.eq_ignore_ascii_case(choice.key)) {
             choice.key = variant;
         }
-        visitor.visit_enum(choice).map_err(|flaw| flaw.or_at(self.0.mark))
+        visitor.visit_enum(choice).map_err(|error| error.or_at(self.0.mark))
     }
 
     forward_to_deserialize_any! {
@@ -223,7 +223,7 @@ impl<'de> de::SeqAccess<'de> for Items<'_, '_> {
 
     fn next_element_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<Option<T::Value>, ReadError> {
         let Some(item) = self.items.next() else { return Ok(None) };
-        let read = seed.deserialize(Reader(item)).map_err(|flaw| flaw.or_at(item.mark).within_list(self.place));
+        let read = seed.deserialize(Reader(item)).map_err(|error| error.or_at(item.mark).within_list(self.place));
         self.place += 1;
         read.map(Some)
     }
@@ -246,12 +246,12 @@ impl<'de> de::MapAccess<'de> for Pairs<'_, '_> {
         self.node = self.pairs.next();
         let Some(pair) = self.node else { return Ok(None) };
         let key: de::value::StrDeserializer<ReadError> = pair.key.as_ref().into_deserializer();
-        seed.deserialize(key).map(Some).map_err(|flaw| flaw.or_at(pair.key_mark))
+        seed.deserialize(key).map(Some).map_err(|error| error.or_at(pair.key_mark))
     }
 
     fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, ReadError> {
         let pair = self.node.take().expect("serde asks for a value after its key");
-        seed.deserialize(Reader(&pair.node)).map_err(|flaw| flaw.or_at(pair.node.mark).within(&pair.key))
+        seed.deserialize(Reader(&pair.node)).map_err(|error| error.or_at(pair.node.mark).within(&pair.key))
     }
 }
 
@@ -268,7 +268,7 @@ impl<'de, 'n, 'a> de::EnumAccess<'de> for Choice<'n, 'a> {
 
     fn variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<(T::Value, Self), ReadError> {
         let key: de::value::StrDeserializer<ReadError> = self.key.into_deserializer();
-        let read = seed.deserialize(key).map_err(|flaw| flaw.or_at(self.mark))?;
+        let read = seed.deserialize(key).map_err(|error| error.or_at(self.mark))?;
         Ok((read, self))
     }
 }
@@ -292,11 +292,11 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
     }
 
     fn newtype_variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<T::Value, ReadError> {
-        seed.deserialize(self.content()?).map_err(|flaw| flaw.within(self.key))
+        seed.deserialize(self.content()?).map_err(|error| error.within(self.key))
     }
 
     fn tuple_variant<V: Visitor<'de>>(self, _len: usize, visitor: V) -> Result<V::Value, ReadError> {
-        self.content()?.list(visitor).map_err(|flaw| flaw.within(self.key))
+        self.content()?.list(visitor).map_err(|error| error.within(self.key))
     }
 
     fn struct_variant<V: Visitor<'de>>(
@@ -304,7 +304,7 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
         _fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, ReadError> {
-        self.content()?.map(visitor).map_err(|flaw| flaw.within(self.key))
+        self.content()?.map(visitor).map_err(|error| error.within(self.key))
     }
 }
 

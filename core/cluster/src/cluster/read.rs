@@ -89,7 +89,7 @@ impl Item<'_> {
     /// Reads the object; an error gets its file and its place.
     fn read<T>(&self, reader: impl FnOnce(&Object) -> Result<T, ReadError>) -> Result<T, Refusal> {
         reader(&self.object)
-            .map_err(|flaw| refusal(self.file, &self.object.locate(flaw.or_at(self.object.node.mark)).into()))
+            .map_err(|error| refusal(self.file, &self.object.locate(error.or_at(self.object.node.mark)).into()))
     }
 }
 
@@ -150,7 +150,7 @@ fn texts(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
 
 /// Pruning can break an unusual text, such as one with an anchor in a part that is dropped: then the whole is parsed.
 fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, ScenarioError> {
-    let whole = || yaml::documents(text).map_err(|flaw| source::explain(text, flaw.into()));
+    let whole = || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
     match pruned {
         Some(pruned) => yaml::documents(pruned).or_else(|_| whole()),
         None if text.len() >= LARGE => prune::json(text).map_or_else(whole, Ok),
@@ -162,7 +162,7 @@ fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, Sc
 fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'a>>, Refusal> {
     let (mut items, mut places) = (Vec::new(), BTreeMap::new());
     for (file, documents) in files.iter().zip(trees) {
-        for object in object::objects(documents).map_err(|flaw| refusal(&file.name, &flaw.into()))? {
+        for object in object::objects(documents).map_err(|error| refusal(&file.name, &error.into()))? {
             // Operators have kinds of the same names in groups of their own.
             if !KINDS
                 .iter()

@@ -137,7 +137,7 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     };
     let pairs: Vec<&Pair> = entries(node)?.iter().filter(runs).collect();
     let names: BTreeSet<&str> = pairs.iter().map(|pair| pair.key.as_ref()).collect();
-    let read = |pair: &&Pair| service(pair, &names, files).map_err(|flaw| flaw.within(&pair.key));
+    let read = |pair: &&Pair| service(pair, &names, files).map_err(|error| error.within(&pair.key));
     let mut services = pairs.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     // What others wait for to complete comes to an end.
     let awaited = |service: &Service| {
@@ -229,7 +229,7 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
 fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
     let named = |name: String| Image { name, size: assumed::IMAGE };
     if let Some(provider) = field(node, "provider") {
-        let kind = read(provider, "type", word).map_err(|flaw| flaw.within("provider"))?.unwrap_or_default();
+        let kind = read(provider, "type", word).map_err(|error| error.within("provider"))?.unwrap_or_default();
         files.ignored.add(format!("{name} comes from a provider ({kind}) and is taken to be there at once"));
         return Ok(Image { name: format!("{name} (provided)"), size: 0.0 });
     }

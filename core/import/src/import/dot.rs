@@ -137,7 +137,7 @@ fn task(vertex: &Vertex, name: &str, names: &[String], ignored: &mut Ignored) ->
         Some((value, mark)) => value.parse().map_err(|error| ReadError::at(*mark, format!("{error}")))?,
     };
     let amount = |key: &str| {
-        at(key).map(|(value, mark)| number(value, *mark)).transpose().map_err(|flaw: ReadError| flaw.within(key))
+        at(key).map(|(value, mark)| number(value, *mark)).transpose().map_err(|error: ReadError| error.within(key))
     };
     for key in vertex.attributes.keys() {
         let used = WORK.contains(&key.as_str()) || ["cpu", "memory", "output", "class"].contains(&key.as_str());

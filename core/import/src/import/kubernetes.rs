@@ -74,8 +74,8 @@ pub(super) fn read_file(name: &str, text: &str) -> Result<Imported, ScenarioErro
     {
         return Ok(imported);
     }
-    let documents = yaml::documents(text).map_err(|flaw| source::explain(text, flaw.into()))?;
-    read_documents(name, documents).map_err(|flaw| source::explain_value(text, flaw.into()))
+    let documents = yaml::documents(text).map_err(|error| source::explain(text, error.into()))?;
+    read_documents(name, documents).map_err(|error| source::explain_value(text, error.into()))
 }
 
 fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, ReadError> {
@@ -90,7 +90,7 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
             "Node" => node::node(&object, &mut cx).map(|node| nodes.push(node)).map(|()| true),
             _ => rules.take(&object, &mut cx),
         };
-        if !taken.map_err(|flaw| object.locate(flaw))? {
+        if !taken.map_err(|error| object.locate(error))? {
             rest.push(object);
         }
     }
@@ -115,7 +115,7 @@ fn read_workloads(
     let cluster = live::sort(objects)?;
     let mut namespaces = BTreeSet::new();
     for (object, _) in cluster.roots.iter().filter(|(object, _)| live::makes_pods(object)) {
-        namespaces.insert(object.namespace().map_err(|flaw| object.locate(flaw))?);
+        namespaces.insert(object.namespace().map_err(|error| object.locate(error))?);
     }
     namespaces.extend(cluster.orphans.keys().map(|maker| maker.namespace.clone()));
     cx.tells_namespaces = namespaces.len() > 1;
@@ -144,7 +144,7 @@ fn read_workloads(
             }
             Ok(())
         };
-        read_one().map_err(|flaw| object.locate(flaw))?;
+        read_one().map_err(|error| object.locate(error))?;
     }
     tell(others, &bare, &mut cx.ignored);
     for (maker, pods) in cluster.orphans {

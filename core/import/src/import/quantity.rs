@@ -108,7 +108,7 @@ mod tests {
 
     fn read(text: &str) -> Result<f64, String> {
         let node = crate::yaml::parse(text).expect("it is YAML");
-        quantity(&node).map_err(|flaw| flaw.to_string())
+        quantity(&node).map_err(|error| error.to_string())
     }
 
     #[test]

@@ -35,7 +35,7 @@ pub fn open_several(
         let text = mended(text);
         // The importer knows what a text that is no YAML may be instead.
         let explained = |error| read(format, name, &text, beside).err().unwrap_or(error);
-        let documents = yaml::documents(&text).map_err(|flaw| within(name, &explained(flaw.into())))?;
+        let documents = yaml::documents(&text).map_err(|error| within(name, &explained(error.into())))?;
         for document in documents.iter().filter(|_| format == Format::Kubernetes) {
             let Some(key) = key(document) else { continue };
             let object = short(&format!("{} {}", key.kind, key.name));

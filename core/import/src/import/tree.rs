@@ -61,7 +61,7 @@ pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
 /// Reads every item of a list, with the place of an error.
 pub fn each<'a, T>(node: &Node<'a>, read: impl Fn(&Node<'a>) -> Result<T, ReadError>) -> Result<Vec<T>, ReadError> {
     let numbered = items(node)?.iter().enumerate();
-    numbered.map(|(place, item)| read(item).map_err(|flaw| flaw.within_list(place))).collect()
+    numbered.map(|(place, item)| read(item).map_err(|error| error.within_list(place))).collect()
 }
 
 /// A text; numbers and words such as `true` are texts to most programs.
@@ -106,7 +106,7 @@ pub fn read<'a, T>(
     key: &str,
     read: impl FnOnce(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<Option<T>, ReadError> {
-    field(node, key).map(read).transpose().map_err(|flaw| flaw.within(key))
+    field(node, key).map(read).transpose().map_err(|error| error.within(key))
 }
 
 /// Reads the value of `key`, which has to be there.
@@ -143,7 +143,7 @@ pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
             let read = |pair: &Pair| {
                 let value = match pair.node.value {
                     Value::Null => String::new(),
-                    _ => text(&pair.node).map_err(|flaw| flaw.within(&pair.key))?,
+                    _ => text(&pair.node).map_err(|error| error.within(&pair.key))?,
                 };
                 Ok((pair.key.to_string(), value))
             };

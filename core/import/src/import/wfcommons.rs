@@ -100,7 +100,7 @@ impl Workflow {
         let execution = field(node, "execution").unwrap_or(node);
         let described = match specification {
             Some(part) => {
-                need(part, "tasks", |tasks| each(tasks, described)).map_err(|flaw| flaw.within("specification"))?
+                need(part, "tasks", |tasks| each(tasks, described)).map_err(|error| error.within("specification"))?
             }
             None => {
                 let key = if field(node, "tasks").is_some() { "tasks" } else { "jobs" };
@@ -118,7 +118,7 @@ impl Workflow {
             None => BTreeMap::new(),
         };
         let runs = match field(node, "execution") {
-            Some(part) => read(part, "tasks", runs).map_err(|flaw| flaw.within("execution"))?.unwrap_or_default(),
+            Some(part) => read(part, "tasks", runs).map_err(|error| error.within("execution"))?.unwrap_or_default(),
             None => BTreeMap::new(),
         };
         let makespan = match read(execution, "makespanInSeconds", number)? {

@@ -160,14 +160,16 @@ fn a_log_is_read_as_the_archive_packs_it() {
     let scenario = "version: 1\nnodes: [{cpu: 3}]\n";
     assert_eq!(open("s.yaml.gz", &packed(scenario)).unwrap().scenario.nodes[0].cpu, 3.0);
     let refused = |file: &[u8]| open("log.swf.gz", file).unwrap_err().to_string();
-    // The method, the type of the first block, the checksum.
-    for (place, bits, ending) in
-        [(2, 1, "does not know"), (18, 6, "and damaged"), (file.len() - 5, 255, "does not match")]
-    {
+    let damaged = |place: usize, change: fn(u8) -> u8| {
         let mut damaged = file.clone();
-        damaged[place] = if bits == 255 { !damaged[place] } else { damaged[place] | bits };
-        assert!(refused(&damaged).ends_with(ending), "{}", refused(&damaged));
-    }
+        damaged[place] = change(damaged[place]);
+        refused(&damaged)
+    };
+    // The data, the method, the type of the first block, the checksum.
+    assert!(!damaged(2_000, |byte| byte ^ 1).is_empty());
+    assert!(damaged(2, |byte| byte | 1).ends_with("does not know"));
+    assert!(damaged(18, |byte| byte | 6).ends_with("and damaged"));
+    assert!(damaged(file.len() - 5, |byte| !byte).ends_with("does not match"));
     assert!(open("log.swf.gz", &file[..1]).is_err());
     for cut in [5, 12, 100, file.len() - 1] {
         assert!(refused(&file[..cut]).ends_with("it was cut"), "{cut}");

@@ -1,7 +1,6 @@
 //! The event queue of the laboratory's timed systems, [`super::store`] and [`super::threat`], with the timers of their replicas.
 
 use crate::clock::{Duration, Time};
-use crate::consensus::{Effect, Protocol};
 use crate::rng::Rng;
 use std::collections::BTreeMap;
 
@@ -53,22 +52,25 @@ impl<E, T: Copy + Ord> Agenda<E, T> {
         self.timers.retain(|(own, _), _| *own != lane);
     }
 
-    /// Sets or cancels a timer, if the effect asks for that. `event` makes what comes due from the timer and its number.
-    pub fn keep_timers<P: Protocol<Timer = T>>(
+    /// Replaces a replica's timer by one whose delay is drawn evenly from `min..=max`. `event` makes what comes due from the timer
+    /// and its number.
+    pub fn set_timer(
         &mut self,
-        (now, lane): (Time, usize),
-        effect: &Effect<P>,
+        now: Time,
+        (lane, timer): (usize, T),
+        [min, max]: [Duration; 2],
         mut rng: Rng,
         event: fn(T, u64) -> E,
     ) {
-        let (Effect::SetTimer { timer, .. } | Effect::CancelTimer(timer)) = *effect else { return };
+        self.cancel_timer(lane, timer);
+        let due = (now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)), USUAL, self.fresh());
+        self.events.insert(due, (lane, event(timer, due.2)));
+        self.timers.insert((lane, timer), due);
+    }
+
+    pub fn cancel_timer(&mut self, lane: usize, timer: T) {
         if let Some(due) = self.timers.remove(&(lane, timer)) {
             self.events.remove(&due);
-        }
-        if let Effect::SetTimer { min, max, .. } = *effect {
-            let due = (now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)), USUAL, self.fresh());
-            self.events.insert(due, (lane, event(timer, due.2)));
-            self.timers.insert((lane, timer), due);
         }
     }
 

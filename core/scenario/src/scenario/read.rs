@@ -218,7 +218,7 @@ fn covers(set: &str, path: &str) -> bool {
 /// Writes `value` to the place that `path` names, making the maps on the way that are not there.
 fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
     let wrong = |message: String| ScenarioError { path: short(path), ..ScenarioError::whole(message) };
-    let mut value = yaml::parse(value).map_err(|flaw| wrong(format!("{:?}: {flaw}", short(value))))?;
+    let mut value = yaml::parse(value).map_err(|error| wrong(format!("{:?}: {error}", short(value))))?;
     unplace(&mut value);
     let dotted = dotted(path);
     let mut rest = dotted.as_str();

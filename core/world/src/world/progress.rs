@@ -71,7 +71,8 @@ impl World {
 
     fn unfinished(&self) -> Option<Unfinished> {
         let (first, oldest) = self.tasks.open().next()?;
-        let (mut survey, bound) = (Survey::new(self), self.progress_bound());
+        let mut survey = Survey::new(self);
+        let bound = self.progress_bound(&survey);
         // In a world that has fallen quiet the clock stands, and every wait is for ever.
         let is_over = !self.must_decide() && self.is_quiet();
         let is_overdue = |since: Time| is_over || self.now.since(since.max(self.counts.disturbed)) > bound;
@@ -97,8 +98,12 @@ impl World {
             overdue.map(|group| Group { tasks: group.tasks + behind.map_or(0, |it| it.tasks), ..group }).or(behind);
         let fault = late.and_then(|_| self.lasting_fault());
         let stuck = late.map(|group| Group { cause: fault.unwrap_or(group.cause), ..group }).or(blocked);
-        let Group { cause, since, first, .. } =
-            stuck.unwrap_or_else(|| Group { cause: self.busy_cause(bound), tasks: 0, since: oldest.arrival, first });
+        let Group { cause, since, first, .. } = stuck.unwrap_or_else(|| Group {
+            cause: self.busy_cause(&survey, bound),
+            tasks: 0,
+            since: oldest.arrival,
+            first,
+        });
         let mut unfinished = Unfinished {
             tasks,
             stuck: stuck.map_or(0, |group| group.tasks + if survey.is_busy { 0 } else { dependents }),
@@ -114,7 +119,7 @@ impl World {
     }
 
     /// Why tasks are unfinished of which none is stuck.
-    fn busy_cause(&self, bound: Duration) -> Cause {
+    fn busy_cause(&self, survey: &Survey, bound: Duration) -> Cause {
         let tally = self.tally();
         let Some((_, oldest)) = self.tasks.open().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.now.since(since) > bound;
@@ -124,7 +129,7 @@ impl World {
         };
         if is_long(self.last_completion) && self.tasks.open().any(begins_anew) {
             Cause::Restarted
-        } else if tally.running == 0 && tally.waiting > 0 && self.has_false_alarm() {
+        } else if tally.running == 0 && tally.waiting > 0 && survey.has_false_alarm {
             Cause::FalseAlarm
         } else if self.acting().is_some_and(|(leader, _)| self.is_congested(leader)) && is_long(oldest.arrival) {
             Cause::Congested
@@ -146,14 +151,14 @@ impl World {
     }
 
     /// Several elections, detections and round trips: each may have to be repeated, and each may draw the tail of its time.
-    fn progress_bound(&self) -> Duration {
+    fn progress_bound(&self, survey: &Survey) -> Duration {
         let policies = &self.regime.policies;
         let election = self.plane.as_ref().map_or(0, |plane| plane.params.patience()[1].0);
         let timeout = policies.detect.as_ref().map_or(0, |detect| detect.timeout.0);
         let periods = policies.detector.iter().flat_map(|detector| &detector.values().0);
         let periods = periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });
         let locality = self.setup.locality_wait.0;
-        let rejoin = if self.has_false_alarm() { self.time_to_rejoin().0 } else { 0 };
+        let rejoin = if survey.has_false_alarm { self.time_to_rejoin().0 } else { 0 };
         let terms = [
             (20, election),
             (2, timeout),

@@ -113,7 +113,7 @@ fn head(pen: &mut Pen, lang: Lang, face: &Face, condition: &str, at: Rect) {
     }
 }
 
-/// The mark of whoever does not reach every control node: a line that is broken.
+/// The mark of a node that is cut off from a control node: a broken line.
 pub fn cut(pen: &mut Pen, [x, y]: [f64; 2]) {
     pen.line([x - 7.0, y, x - 2.5, y], Look::line(Ink::Bad, 2.0));
     pen.line([x + 2.5, y, x + 7.0, y], Look::line(Ink::Bad, 2.0));

@@ -174,12 +174,12 @@ fn sizes(count: usize, width: f64, high: f64, view: &View, below: bool) -> Cards
         return Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height: 46.0, room };
     }
     let fits = (((width + GAP) / (118.0 + GAP)) as usize).max(1);
-    let request = match below {
+    let wanted = match below {
         true => count.div_ceil(count.div_ceil(fits).max(1)),
         false if count < FEW => 1,
         false => side_by_side(count).0,
     };
-    let columns = request.min(fits).max(1);
+    let columns = wanted.min(fits).max(1);
     let rows = count.div_ceil(columns).max(1) as f64;
     let least = if view.services.is_empty() { 104.0 } else { 122.0 };
     let height = ((high - (rows - 1.0) * GAP) / rows).clamp(least, 150.0);

@@ -52,7 +52,7 @@ pub fn described(
     }
     let Some(node) = at(object.node, &["spec", "template"]) else { return Ok(None) };
     let origin = Origin { namespace, name, controller: controller(&object.kind), node };
-    pod(&origin, admission, scheduler).map(Some).map_err(|flaw| flaw.within("template").within("spec"))
+    pod(&origin, admission, scheduler).map(Some).map_err(|error| error.within("template").within("spec"))
 }
 
 fn pod(origin: &Origin, admission: &mut Admission, scheduler: &mut Scheduler) -> Result<Pod, ReadError> {

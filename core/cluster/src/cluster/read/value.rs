@@ -45,7 +45,7 @@ pub fn holds(condition: &Node) -> bool {
 /// The amounts under a key: millicores, bytes or pieces, rounded up as Kubernetes does.
 pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
     let one = |pair: &Pair| {
-        let value = quantity(&pair.node).map_err(|flaw| flaw.within(&pair.key))?;
+        let value = quantity(&pair.node).map_err(|error| error.within(&pair.key))?;
         let value = if is_cpu(&pair.key) { value * 1_000.0 } else { value };
         // A product of doubles may lie just above the whole number that was written.
         let whole = if (value - value.round()).abs() <= value * 1e-15 { value.round() } else { value.ceil() };

@@ -31,7 +31,7 @@ pub(super) fn needs(service: &Pair, names: &BTreeSet<&str>, files: &mut Files) -
             Value::Map(_) => reader.map(node),
             _ => reader.list(node, |name| name),
         };
-        read.map_err(|flaw| flaw.within("depends_on"))?;
+        read.map_err(|error| error.within("depends_on"))?;
     }
     Ok(reader.needs)
 }
@@ -63,13 +63,13 @@ impl Reader<'_, '_> {
         let listed = each(node, |item| Ok((item.mark, text(item)?)))?;
         let mut listed = listed.iter().enumerate();
         listed.try_for_each(|(place, (mark, word))| {
-            self.add(*mark, name_of(word), Condition::Started).map_err(|flaw| flaw.within_list(place))
+            self.add(*mark, name_of(word), Condition::Started).map_err(|error| error.within_list(place))
         })
     }
 
     fn map(&mut self, node: &Node) -> Result<(), ReadError> {
         for pair in entries(node)? {
-            let within = |flaw: ReadError| flaw.within(&pair.key);
+            let within = |error: ReadError| error.within(&pair.key);
             let required = read(&pair.node, "required", flag).map_err(within)?.unwrap_or(true);
             let condition = read(&pair.node, "condition", |it| one_of(it, &CONDITIONS)).map_err(within)?;
             if field(&pair.node, "restart").is_some() {
@@ -93,7 +93,7 @@ impl Reader<'_, '_> {
         let node = &self.service.node;
         if let Some(links) = field(node, "links") {
             // `service:alias`
-            self.list(links, |link| link.split(':').next().unwrap_or(link)).map_err(|flaw| flaw.within("links"))?;
+            self.list(links, |link| link.split(':').next().unwrap_or(link)).map_err(|error| error.within("links"))?;
         }
         let modes = ["network_mode", "ipc", "pid", "net"].map(|key| read(node, key, text));
         let modes = modes.into_iter().collect::<Result<Vec<_>, _>>()?;

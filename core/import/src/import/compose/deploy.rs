@@ -48,12 +48,12 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
     if let Some(resources) = field(node, "resources") {
         for (key, amounts) in [("limits", &mut spec.limits), ("reservations", &mut spec.requests)] {
             read(resources, key, |part| read_amounts(part, amounts, ignored))
-                .map_err(|flaw| flaw.within("resources"))?;
+                .map_err(|error| error.within("resources"))?;
         }
         let devices = field(resources, "reservations").and_then(|part| field(part, "devices"));
         devices
             .map_or(Ok(()), |devices| self::devices(devices, spec))
-            .map_err(|flaw| flaw.within("devices").within("reservations").within("resources"))?;
+            .map_err(|error| error.within("devices").within("reservations").within("resources"))?;
     }
     read(node, "restart_policy", |part| restart::policy(part, &mut spec.restart, ignored))?;
     if let Some(update) = read(node, "update_config", |part| update(part, ignored))? {
@@ -137,7 +137,7 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
     let constraints = match field(node, "constraints") {
         // `disktype: ssd`, as the specification had it, too.
         Some(map @ Node { value: Value::Map(_), .. }) => {
-            let pairs = labels(map).map_err(|flaw| flaw.within("constraints"))?;
+            let pairs = labels(map).map_err(|error| error.within("constraints"))?;
             pairs.into_iter().map(|(key, value)| format!("{key}=={value}")).collect()
         }
         _ => read(node, "constraints", |list| each(list, text))?.unwrap_or_default(),

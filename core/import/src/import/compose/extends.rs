@@ -31,7 +31,7 @@ pub(super) fn resolve(root: &mut Node, path: &str, project: &mut Project, files:
         }
         let mut chain = Vec::new();
         let mut node = whole(services, pair, path, &mut chain, project, files)
-            .map_err(|flaw| flaw.within("extends").within(&pair.key).within("services"))?;
+            .map_err(|error| error.within("extends").within(&pair.key).within("services"))?;
         node.mark = pair.node.mark;
         room = room.checked_sub(values(&node)).ok_or_else(|| {
             ReadError::at(pair.node.mark, format!("what services extend comes to more than {VALUES} values"))
@@ -69,7 +69,7 @@ fn whole<'a>(
         Value::Map(_) => need(extends, "service", text)?,
         _ => text(extends)?,
     };
-    let file = field(extends, "file").map(text).transpose().map_err(|flaw| flaw.within("file"))?;
+    let file = field(extends, "file").map(text).transpose().map_err(|error| error.within("file"))?;
     let there = file.as_ref().map_or_else(|| path.to_owned(), |file| join(project.folder_of(path), file));
     if let Some(place) = chain.iter().position(|link| link.name == name && link.file == there) {
         let names: Vec<_> = chain[place..].iter().map(|link| &link.name).chain([&name]).map(|it| short(it)).collect();

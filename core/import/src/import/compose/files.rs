@@ -53,14 +53,14 @@ impl<'b> Files<'b> {
         }
         self.names.push(path.to_owned());
         let numbered = |mark: Mark| Mark { line: mark.line + file * FILE, ..mark };
-        let mut documents = yaml::documents(text).map_err(|flaw| {
-            let ScenarioError { line, column, path, mut message } = flaw.into();
+        let mut documents = yaml::documents(text).map_err(|error| {
+            let ScenarioError { line, column, path, mut message } = error.into();
             if text.lines().any(is_of_template) {
                 message =
                     format!("this is a template for a Compose file, with {{{{ }}}} or {{% %}} to fill in: {message}");
             }
-            let flaw = ReadError::at(numbered(Mark { line, column }), message);
-            if path.is_empty() { flaw } else { flaw.within(&path) }
+            let error = ReadError::at(numbered(Mark { line, column }), message);
+            if path.is_empty() { error } else { error.within(&path) }
         })?;
         if file > 0 {
             documents.iter_mut().for_each(|document| renumber(document, &numbered));

@@ -119,7 +119,7 @@ impl Project {
             _ => vec![list.clone()],
         };
         for (place, entry) in listed.iter().enumerate() {
-            let within = |flaw: ReadError| flaw.within_list(place).within("include");
+            let within = |error: ReadError| error.within_list(place).within("include");
             let entry = Entry::read(entry).map_err(within)?;
             if let Some(there) = self.included(&entry, files)? {
                 add_services(root, there);
@@ -205,7 +205,7 @@ impl Entry {
             _ => text(node).map(|path| vec![path]),
         };
         let part = |key: &str| match field(node, key) {
-            Some(part) => several(part).map_err(|flaw| flaw.within(key)),
+            Some(part) => several(part).map_err(|error| error.within(key)),
             None => Ok(Vec::new()),
         };
         let mark = node.mark;

@@ -92,7 +92,7 @@ fn is_port(node: &Node) -> bool {
 pub fn resources(node: &Node) -> Result<Resources, ReadError> {
     let said = entries(node)?.iter().filter(|pair| !matches!(pair.node.value, Value::Null));
     let amount = |name: &str, node: &Node| {
-        let amount = quantity(node).map_err(|flaw| flaw.within(name))?;
+        let amount = quantity(node).map_err(|error| error.within(name))?;
         Ok(if matches!(name, "memory" | "ephemeral-storage") { amount / MEBIBYTE } else { amount })
     };
     said.map(|pair| Ok((pair.key.to_string(), amount(&pair.key, &pair.node)?))).try_gather()

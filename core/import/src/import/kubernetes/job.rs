@@ -118,7 +118,7 @@ fn tasks(object: &Object, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
         for (place, task) in need(spec, "tasks", |tasks| Ok(items(tasks)?.to_vec()))?.iter().enumerate() {
             let own = read(task, "name", text)?.unwrap_or_else(|| format!("task{place}"));
             let one = part(format!("{name}-{own}"), task, cx);
-            let mut one = one.map_err(|flaw| flaw.within_list(place).within("tasks"))?;
+            let mut one = one.map_err(|error| error.within_list(place).within("tasks"))?;
             one.class = one.class.or_else(|| class.clone());
             made.push(one);
         }
@@ -134,9 +134,9 @@ fn roles(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, ReadErr
     let mut made = Vec::new();
     for role in entries(&specs.node)? {
         let one = part(format!("{name}-{}", role.key.to_lowercase()), &role.node, cx);
-        made.push(one.map_err(|flaw| flaw.within(&role.key).within(&specs.key).within("spec"))?);
+        made.push(one.map_err(|error| error.within(&role.key).within(&specs.key).within("spec"))?);
     }
-    read(spec, "runPolicy", |policy| hold(&mut made, policy, cx)).map_err(|flaw| flaw.within("spec"))?;
+    read(spec, "runPolicy", |policy| hold(&mut made, policy, cx)).map_err(|error| error.within("spec"))?;
     Ok(Some(made))
 }
 
@@ -170,7 +170,7 @@ fn set(object: &Object, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
                 service.parallelism = service.parallelism.map(|at_once| at_once.saturating_mul(times).clamp(1, most));
                 Ok::<_, ReadError>(made)
             };
-            made.push(read_one().map_err(|flaw| flaw.within_list(place).within("replicatedJobs"))?);
+            made.push(read_one().map_err(|error| error.within_list(place).within("replicatedJobs"))?);
         }
         hold(&mut made, spec, cx)?;
         note_others(spec, &["replicatedJobs", "suspend", "ttlSecondsAfterFinished"], "a JobSet", &mut cx.ignored)?;

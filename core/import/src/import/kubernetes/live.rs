@@ -52,9 +52,9 @@ pub fn sort<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n,
     let mut makers = BTreeMap::new();
     let mut owners = Vec::new();
     for (place, object) in objects.iter().enumerate() {
-        owners.push(object.owner().map_err(|flaw| object.locate(flaw))?);
+        owners.push(object.owner().map_err(|error| object.locate(error))?);
         if MAKERS.contains(&object.kind.as_str()) && object.group != job::VOLCANO {
-            makers.insert(object.key().map_err(|flaw| object.locate(flaw))?, place);
+            makers.insert(object.key().map_err(|error| object.locate(error))?, place);
         }
     }
     let owned: BTreeSet<&Key> = owners.iter().flatten().collect();
@@ -81,7 +81,7 @@ pub fn sort<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n,
             continue;
         }
         let spec = field(object.node, "spec");
-        let node = spec.map(|spec| read(spec, "nodeName", text)).transpose().map_err(|flaw| object.locate(flaw))?;
+        let node = spec.map(|spec| read(spec, "nodeName", text)).transpose().map_err(|error| object.locate(error))?;
         let pod = Pod { object, node: node.flatten().filter(|name| !name.is_empty()) };
         match &owners[place] {
             None if field(object.node, "status").is_none() => {}
@@ -121,7 +121,7 @@ fn has_finished(object: &Object) -> Result<bool, ReadError> {
                 || metadata.is_some_and(|metadata| field(metadata, "deletionTimestamp").is_some())
         }
         "Job" => match status.and_then(|status| field(status, "conditions")) {
-            Some(conditions) => items(conditions).map_err(|flaw| object.locate(flaw))?.iter().any(is_true),
+            Some(conditions) => items(conditions).map_err(|error| object.locate(error))?.iter().any(is_true),
             None => false,
         },
         _ => false,
@@ -182,7 +182,7 @@ pub fn settle(
     }
     let Some(first) = pods.first() else { return Ok(()) };
     // What admission has added to pods is in them and not in the template.
-    let real = pod(first.object.name()?, first.object.node, cx).map_err(|flaw| first.object.locate(flaw))?.service;
+    let real = pod(first.object.name()?, first.object.node, cx).map_err(|error| first.object.locate(error))?.service;
     (service.requests, service.priority) = (real.requests, real.priority);
     place(made, pods, nodes, cx);
     Ok(())
@@ -223,7 +223,7 @@ pub fn adopt(maker: &Key, pods: Vec<Pod>, nodes: &BTreeSet<String>, cx: &mut Con
             pods.push(one);
             continue;
         }
-        let made = pod(maker.name.clone(), one.object.node, cx).map_err(|flaw| one.object.locate(flaw))?;
+        let made = pod(maker.name.clone(), one.object.node, cx).map_err(|error| one.object.locate(error))?;
         match groups.iter_mut().find(|(known, _)| known.service.requests == made.service.requests) {
             Some((_, pods)) => pods.push(one),
             None => groups.push((made, vec![one])),

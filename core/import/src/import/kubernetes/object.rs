@@ -28,8 +28,8 @@ pub struct Key {
 
 impl Object<'_, '_> {
     /// An error in this object, seen from the file.
-    pub fn locate(&self, flaw: ReadError) -> ReadError {
-        locate(&self.path, flaw)
+    pub fn locate(&self, error: ReadError) -> ReadError {
+        locate(&self.path, error)
     }
 
     /// Its name, which has to be there, or the beginning of it that its cluster would complete.
@@ -62,7 +62,7 @@ impl Object<'_, '_> {
         let key = |owner| {
             Ok(Key { namespace: self.namespace()?, kind: need(owner, "kind", text)?, name: need(owner, "name", text)? })
         };
-        key(owner).map(Some).map_err(|flaw: ReadError| flaw.within("ownerReferences").within("metadata"))
+        key(owner).map(Some).map_err(|error: ReadError| error.within("ownerReferences").within("metadata"))
     }
 }
 
@@ -72,13 +72,13 @@ pub fn objects<'n, 'a>(documents: &'n [Node<'a>]) -> Result<Vec<Object<'n, 'a>>,
     for (place, document) in documents.iter().enumerate() {
         let mut path = if documents.len() > 1 { vec![format!("document {}", place + 1)] } else { Vec::new() };
         // Where something is wrong, the path still leads there.
-        add(document, None, &mut path, 0, &mut found).map_err(|flaw| locate(&path, flaw))?;
+        add(document, None, &mut path, 0, &mut found).map_err(|error| locate(&path, error))?;
     }
     Ok(found)
 }
 
-fn locate(path: &[String], flaw: ReadError) -> ReadError {
-    path.iter().rev().fold(flaw, |flaw, step| flaw.within(step))
+fn locate(path: &[String], error: ReadError) -> ReadError {
+    path.iter().rev().fold(error, |error, step| error.within(step))
 }
 
 /// Adds an object, or all that it holds. `kind` is what those in a list are that do not say it.

@@ -17,7 +17,7 @@ pub fn fill(document: &mut Node) -> Result<(), ReadError> {
         Ok((name.clone(), value.unwrap_or_else(|| name.to_lowercase())))
     };
     let values: BTreeMap<String, String> =
-        each(parameters, parameter).map_err(|flaw| flaw.within("parameters"))?.into_iter().collect();
+        each(parameters, parameter).map_err(|error| error.within("parameters"))?.into_iter().collect();
     fill_in(document, &values);
     Ok(())
 }

@@ -81,7 +81,7 @@ fn pod_affinity(node: &Node, cx: &mut Context) -> Result<PodAffinity, ReadError>
     let mut affinity = PodAffinity::default();
     read(node, REQUIRED, |list| {
         for (place, it) in items(list)?.iter().enumerate() {
-            affinity.required.push(pod_term(it, cx).map_err(|flaw| flaw.within_list(place))?);
+            affinity.required.push(pod_term(it, cx).map_err(|error| error.within_list(place))?);
         }
         Ok(())
     })?;
@@ -89,8 +89,8 @@ fn pod_affinity(node: &Node, cx: &mut Context) -> Result<PodAffinity, ReadError>
         for (place, it) in items(list)?.iter().enumerate() {
             let term = need(it, "podAffinityTerm", |term| pod_term(term, cx));
             let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } =
-                term.map_err(|flaw| flaw.within_list(place))?;
-            let weight = need(it, "weight", weight).map_err(|flaw| flaw.within_list(place))?;
+                term.map_err(|error| error.within_list(place))?;
+            let weight = need(it, "weight", weight).map_err(|error| error.within_list(place))?;
             affinity.preferred.push(PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys });
         }
         Ok(())

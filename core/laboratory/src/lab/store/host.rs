@@ -169,10 +169,15 @@ impl Sim<'_> {
     /// Sets timers at once; the rest waits until what was written before it is durable.
     fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_idle: bool) {
         let effects = out.into_effects();
-        for effect in effects.iter().filter(|effect| matches!(effect, Effect::SetTimer { .. } | Effect::CancelTimer(_)))
-        {
-            let rng = self.dice(Dice::Timer, lane);
-            self.agenda.keep_timers((self.now, lane), effect, rng, Event::Timer);
+        for effect in &effects {
+            match *effect {
+                Effect::SetTimer { timer, min, max } => {
+                    let rng = self.dice(Dice::Timer, lane);
+                    self.agenda.set_timer(self.now, (lane, timer), [min, max], rng, Event::Timer);
+                }
+                Effect::CancelTimer(timer) => self.agenda.cancel_timer(lane, timer),
+                _ => {}
+            }
         }
         let writes = effects.iter().any(|effect| matches!(effect, Effect::Persist(_)));
         let sync = match self.plan {

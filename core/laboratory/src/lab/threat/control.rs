@@ -128,10 +128,11 @@ impl Sim<'_> {
                     };
                     self.send(lane, self.threat.clients.len() + to.index(), Body::Raft(message), origin);
                 }
-                Effect::SetTimer { .. } | Effect::CancelTimer(_) => {
-                    let rng = self.timer_rng(lane);
-                    self.agenda.keep_timers((Time(self.now), lane), &effect, rng, |timer, _| Event::Timer(timer));
+                Effect::SetTimer { timer, min, max } => {
+                    let (now, rng) = (Time(self.now), self.timer_rng(lane));
+                    self.agenda.set_timer(now, (lane, timer), [min, max], rng, |timer, _| Event::Timer(timer));
                 }
+                Effect::CancelTimer(timer) => self.agenda.cancel_timer(lane, timer),
                 Effect::Apply { first, entries } => {
                     for (place, entry) in entries.iter().enumerate() {
                         if let Some(command) = entry.command() {

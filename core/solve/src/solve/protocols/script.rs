@@ -5,7 +5,7 @@ use crate::consensus::multi_paxos::{self, MultiPaxos};
 use crate::consensus::raft::{self, Raft};
 use crate::consensus::vr::{self, Vr};
 use crate::consensus::zab::{self, Zab};
-use crate::consensus::{CONTROL_NODES, Payload, Protocol, ReplicaSet, Request, Role, Stamp, Status};
+use crate::consensus::{CONTROL_NODES, Protocol, ReplicaSet, Request, Role, Stamp, Status};
 use crate::ids::ReplicaId;
 use serde_json::json;
 use std::collections::{BTreeMap, VecDeque};
@@ -32,7 +32,7 @@ impl<P: Protocol<Command = String>> Cluster<P> {
         step(server);
         self.messages.extend(server.sent().map(|(to, message)| (id, to, message.clone())));
         for (index, entry) in server.applied() {
-            if let Payload::Command { command, .. } = &entry.payload {
+            if let Some(command) = entry.command() {
                 self.committed.insert(index, command.clone());
             }
         }

@@ -40,6 +40,8 @@ pub(super) struct Survey<'a> {
     pub is_busy: bool,
     /// When one last did.
     active: Time,
+    /// True while the dispatcher takes a worker for down that is well.
+    pub has_false_alarm: bool,
     lost_quorum: Option<Cause>,
     gangs: Option<Cause>,
     /// The last answer of [`World::placing_obstacle`] that went over all workers, for the many tasks that are alike.
@@ -72,7 +74,20 @@ impl<'a> Survey<'a> {
         let is_busy = world.workers.iter().any(|worker| worker.advances());
         let active = world.workers.iter().map(|worker| worker.metered).fold(world.last_report(), Time::max);
         let gangs = world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
-        Self { world, places, first, is_busy, active, lost_quorum: world.lost_quorum(), gangs, known: None }
+        let members = world.acting().map_or(&[][..], |(_, dispatcher)| &dispatcher.members);
+        let has_false_alarm =
+            members.iter().zip(&world.workers).any(|(member, worker)| member.suspected && worker.is_well());
+        Self {
+            world,
+            places,
+            first,
+            is_busy,
+            active,
+            has_false_alarm,
+            lost_quorum: world.lost_quorum(),
+            gangs,
+            known: None,
+        }
     }
 
     pub fn wait_of(&mut self, id: TaskId, task: &Task) -> Wait {
@@ -94,7 +109,7 @@ impl<'a> Survey<'a> {
         let is_down = self.world.plane.is_some() && !available.is_on() && available.changed() <= since + SLACK;
         match () {
             () if is_down => Cause::NoCommit,
-            () if self.world.has_false_alarm() => Cause::FalseAlarm,
+            () if self.has_false_alarm => Cause::FalseAlarm,
             () => Cause::Idle,
         }
     }
@@ -158,12 +173,6 @@ impl<'a> Survey<'a> {
 }
 
 impl World {
-    /// True while the dispatcher takes a worker for down that is well.
-    pub(super) fn has_false_alarm(&self) -> bool {
-        let members = self.acting().map_or(&[][..], |(_, dispatcher)| &dispatcher.members);
-        members.iter().zip(&self.workers).any(|(member, worker)| member.suspected && worker.is_well())
-    }
-
     /// When a worker's report was last recorded.
     fn last_report(&self) -> Time {
         self.last_completion.max(self.counts.returned_at)
