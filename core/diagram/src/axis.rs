@@ -1,8 +1,8 @@
 //! Time from left to right: to scale, or with equal room between the moments at which something happens.
 
+use crate::canvas::Canvas;
 use crate::clock::Clock;
-use crate::pen::{Ink, Look, Pen};
-use crate::typeset::Font;
+use crate::svg::{Font, Ink, Look};
 
 /// Of a pause, against that of a stretch in which something goes on.
 const PAUSE_WIDTH: f64 = 0.25;
@@ -52,7 +52,7 @@ impl Axis {
     }
 
     /// Labels below the height `y`, where there is room.
-    pub fn draw(&self, pen: &mut Pen, clock: Clock, y: f64) {
+    pub fn draw(&self, pen: &mut Canvas, clock: Clock, y: f64) {
         let font = Font::plain(11.5);
         let (first, last) = (self.knots[0], self.knots[self.knots.len() - 1]);
         let most = (((self.right - self.left) / 56.0) as usize).max(2);
@@ -61,10 +61,10 @@ impl Axis {
         for tick in ticks {
             let (x, label) = (self.x(tick), clock.rough_tick(tick, (first, last)));
             let half = font.width(&label) / 2.0;
-            if x - half >= free && label != before && pen.label(&[(x, y + 13.0)], font, Ink::SOFT, &label) {
+            if x - half >= free && label != before && pen.label(&[(x, y + 13.0)], font, Ink::Soft, &label) {
                 before = label;
                 free = x.max(half) + half + if self.is_to_scale() { 8.0 } else { 28.0 };
-                pen.line(&[(x, y), (x, y + 4.0)], Look::line(Ink::STRONG, 1.0));
+                pen.polyline(&[(x, y), (x, y + 4.0)], Look::line(Ink::Strong, 1.0));
             }
         }
     }

@@ -1,11 +1,11 @@
 //! The chance that a run goes wrong, by the moment from which its futures were sampled.
 
 use crate::axis::Axis;
+use crate::canvas::Canvas;
 use crate::clock::Clock;
 use crate::frame::{self, Picture};
-use crate::pen::{Area, Ink, Look, Pen};
+use crate::svg::{Area, Font, Ink, Look};
 use crate::text::{say, shortened};
-use crate::typeset::Font;
 use crate::{Chance, Drawing, Language, Options, Scale, Stop, Story};
 
 /// The most moments that are drawn, and the most causes that are told of one.
@@ -42,19 +42,19 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let point = |chance: &Chance| (axis.x(chance.at), BOTTOM - (BOTTOM - TOP) * share(chance));
     for (y, label) in [(TOP, "100%"), (f64::midpoint(TOP, BOTTOM), "50%"), (BOTTOM, "0%")] {
         let font = Font::plain(11.5);
-        pen.line(&[(axis.left, y), (axis.right, y)], Look::line(Ink::LINE, 1.0));
-        pen.text((axis.left - 8.0 - font.width(label), y), font, Ink::SOFT, label);
+        pen.polyline(&[(axis.left, y), (axis.right, y)], Look::line(Ink::Line, 1.0));
+        pen.text((axis.left - 8.0 - font.width(label), y), font, Ink::Soft, label);
     }
     let stride = curve.len().div_ceil(MOMENTS_MAX);
     let is_shown = |place: usize| place.is_multiple_of(stride) || place + 1 == curve.len() || Some(place) == turn;
     let shown: Vec<_> = (0..curve.len()).filter(|&place| is_shown(place)).collect();
     let points: Vec<_> = shown.iter().map(|&place| point(&curve[place])).collect();
     let outline = [&points[..], &[(axis.right, BOTTOM), (points[0].0, BOTTOM)]].concat();
-    pen.line(&outline, Look::fill(Ink::ACCENT).pale(0.12));
+    pen.polyline(&outline, Look::fill(Ink::Accent).pale(0.12));
     if let Some(turn) = turn {
         pen.part("line", |pen| draw_turn(pen, &curve[turn], &axis, clock));
     }
-    pen.line(&points, Look::line(Ink::ACCENT, 2.0));
+    pen.polyline(&points, Look::line(Ink::Accent, 2.0));
     let radius = ((axis.right - axis.left) / shown.len() as f64 / 3.0).clamp(1.5, 4.0);
     let stop = |(id, &place): (usize, &usize)| {
         let chance = &curve[place];
@@ -62,8 +62,8 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
         let note = note.map(|name| say!(language, "This is the {name}.", "这里是{name}。"));
         let sentence = language.paragraph([odds(chance, clock), since(chance, language), note.unwrap_or_default()]);
         let stop = Stop { id, row: 0, at: chance.at, sentence };
-        let (ink, radius) = if Some(place) == turn { (Ink::BAD, 5.0) } else { (Ink::ACCENT, radius) };
-        let fill = if chance.causes.is_empty() { Ink::PANEL } else { ink };
+        let (ink, radius) = if Some(place) == turn { (Ink::Bad, 5.0) } else { (Ink::Accent, radius) };
+        let fill = if chance.causes.is_empty() { Ink::Panel } else { ink };
         pen.stop(&stop, |pen| pen.circle(point(chance), radius, Look::fill(fill).edge(ink, 1.5)));
         stop
     };
@@ -77,15 +77,15 @@ pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     frame::finish(Picture { pen, height: BOTTOM + 28.0, stops, window: whole, whole, legend }, &story, options)
 }
 
-fn draw_turn(pen: &mut Pen, chance: &Chance, axis: &Axis, clock: Clock) {
+fn draw_turn(pen: &mut Canvas, chance: &Chance, axis: &Axis, clock: Clock) {
     let x = axis.x(chance.at);
     let words = turn_name(chance, clock.language);
     if is_certain(chance) {
-        pen.rect(Area::new(x, TOP, axis.right - x, BOTTOM - TOP), 0.0, Look::fill(Ink::BAD_WASH));
+        pen.rect(Area::new(x, TOP, axis.right - x, BOTTOM - TOP), 0.0, Look::fill(Ink::BadWash));
     }
-    pen.line(&[(x, TOP - 10.0), (x, BOTTOM + 8.0)], Look::line(Ink::BAD, 2.5));
-    pen.label(&[(x, TOP - 19.0)], Font::bold(12.5), Ink::BAD, &words);
-    pen.label(&[(x, BOTTOM + 17.0)], Font::bold(11.5), Ink::BAD, &clock.tick(chance.at));
+    pen.polyline(&[(x, TOP - 10.0), (x, BOTTOM + 8.0)], Look::line(Ink::Bad, 2.5));
+    pen.label(&[(x, TOP - 19.0)], Font::bold(12.5), Ink::Bad, &words);
+    pen.label(&[(x, BOTTOM + 17.0)], Font::bold(11.5), Ink::Bad, &clock.tick(chance.at));
 }
 
 fn turn_name(chance: &Chance, language: Language) -> String {

@@ -1,20 +1,17 @@
 //! What surrounds a picture: in a page only the `svg` element, alone also the story and the legend.
 
-use crate::pen::{Area, Ink, Look, Pen, Px, escaped};
-use crate::typeset::Font;
+use crate::canvas::Canvas;
+use crate::svg::{Area, FACE, Font, Ink, Look, escaped, number};
 use crate::{Drawing, Language, Options, Stop, Story, Theme};
 
 const MARGIN: f64 = 16.0;
 /// The most lines of one paragraph, and the most reasons and facts of a picture.
 const LINES_MAX: usize = 12;
 const ITEMS_MAX: usize = 16;
-/// The page's faces, but for `system-ui`, which on Linux is often wider than labels have room for.
-const FACE: &str = "Inter, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'Noto Sans', 'PingFang SC', \
-                    'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
 /// A picture without its frame.
 pub(crate) struct Picture {
-    pub pen: Pen,
+    pub pen: Canvas,
     pub height: f64,
     pub stops: Vec<Stop>,
     pub window: (i64, i64),
@@ -27,45 +24,45 @@ impl Picture {
     /// A sentence in the place of a picture.
     pub fn empty(options: &Options, sentence: &str) -> Self {
         let mut pen = pen(options);
-        let height = paragraph(&mut pen, (0.0, 12.0), Font::plain(13.0), Ink::SOFT, sentence) + 12.0;
+        let height = paragraph(&mut pen, (0.0, 12.0), Font::plain(13.0), Ink::Soft, sentence) + 12.0;
         Self { pen, height, stops: Vec::new(), window: (0, 0), whole: (0, 0), legend: Vec::new() }
     }
 }
 
 /// A pen as wide as the picture inside the frame.
-pub(crate) fn pen(options: &Options) -> Pen {
+pub(crate) fn pen(options: &Options) -> Canvas {
     let margins = if options.theme == Theme::Page { 0.0 } else { 2.0 * MARGIN };
-    Pen::new(options.theme, width(options) - margins)
+    Canvas::new(options.theme, width(options) - margins)
 }
 
 pub(crate) fn finish(picture: Picture, story: &Story, options: &Options) -> Drawing {
     let legend = options.language.paragraph(picture.legend);
     let (width, title) = (width(options), escaped(&story.headline));
     let (height, attributes, content) = if options.theme == Theme::Page {
-        (picture.height, format!(r#" aria-label="{title}""#), picture.pen.out)
+        (picture.height, format!(r#" aria-label="{title}""#), picture.pen.written())
     } else {
         let mut pen = pen(options);
         let y = paragraph(
             &mut pen,
             (0.0, MARGIN),
             Font::bold(if width < 500.0 { 16.0 } else { 19.0 }),
-            Ink::TEXT,
+            Ink::Text,
             &story.headline,
         );
-        let top = paragraph(&mut pen, (0.0, y + 2.0), Font::plain(13.5), Ink::SOFT, &story.summary) + 12.0;
+        let top = paragraph(&mut pen, (0.0, y + 2.0), Font::plain(13.5), Ink::Soft, &story.summary) + 12.0;
         let height = footer(&mut pen, top + picture.height + 10.0, story, &legend, options.language) + MARGIN;
-        let mut ground = Pen::new(options.theme, width);
-        ground.rect(Area::new(0.0, 0.0, width, height.ceil()), 0.0, Look::fill(Ink::GROUND));
+        let mut ground = Canvas::new(options.theme, width);
+        ground.rect(Area::new(0.0, 0.0, width, height.ceil()), 0.0, Look::fill(Ink::Ground));
         let reasons = story.reasons.iter().flat_map(|(question, answer)| [question.clone(), answer.clone()]);
         let told = escaped(&options.language.paragraph([story.summary.clone()].into_iter().chain(reasons)));
-        let (ground, words, inside, top) = (ground.out, pen.out, picture.pen.out, Px(top));
+        let (ground, words, inside, top) = (ground.written(), pen.written(), picture.pen.written(), number(top));
         let content = format!(
             "<title>{title}</title>\n<desc>{told}</desc>\n{ground}\n<g transform=\"translate({MARGIN} 0)\">{words}</g>\n\
              <g transform=\"translate({MARGIN} {top})\">{inside}</g>"
         );
         (height, String::new(), content)
     };
-    let (width, height) = (Px(width), Px(height.ceil()));
+    let (width, height) = (number(width), number(height.ceil()));
     let language = if options.language == Language::En { "en" } else { "zh-Hans" };
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
@@ -79,25 +76,26 @@ fn width(options: &Options) -> f64 {
 }
 
 /// Questions stand beside their answers where there is room, and above them elsewhere.
-fn footer(pen: &mut Pen, mut y: f64, story: &Story, legend: &str, language: Language) -> f64 {
+fn footer(pen: &mut Canvas, mut y: f64, story: &Story, legend: &str, language: Language) -> f64 {
     let (asks, answers) = (Font::bold(13.5), Font::plain(13.5));
     let reasons = &story.reasons[..story.reasons.len().min(ITEMS_MAX)];
     let column = reasons.iter().map(|(question, _)| asks.width(question) + 16.0).fold(0.0, f64::max);
-    let rule = |pen: &mut Pen, y: f64| pen.line(&[(0.0, y), (pen.width, y)], Look::line(Ink::LINE, 1.0));
+    let width = pen.width;
+    let rule = |pen: &mut Canvas, y: f64| pen.polyline(&[(0.0, y), (width, y)], Look::line(Ink::Line, 1.0));
     for (question, answer) in reasons {
         rule(pen, y);
-        let below = paragraph(pen, (0.0, y + 9.0), asks, Ink::TEXT, question);
+        let below = paragraph(pen, (0.0, y + 9.0), asks, Ink::Text, question);
         let start = if column < pen.width * 0.4 { (column, y + 9.0) } else { (0.0, below) };
-        y = paragraph(pen, start, answers, Ink::TEXT, answer) + 9.0;
+        y = paragraph(pen, start, answers, Ink::Text, answer) + 9.0;
     }
     rule(pen, y);
     let facts = language.paragraph(story.facts.iter().take(ITEMS_MAX).cloned());
-    y = paragraph(pen, (0.0, y + 9.0), Font::plain(12.0), Ink::TEXT, &facts);
-    paragraph(pen, (0.0, y + 2.0), Font::plain(12.0), Ink::SOFT, legend)
+    y = paragraph(pen, (0.0, y + 9.0), Font::plain(12.0), Ink::Text, &facts);
+    paragraph(pen, (0.0, y + 2.0), Font::plain(12.0), Ink::Soft, legend)
 }
 
 /// Writes from a corner to the right edge, and returns the height at which the paragraph ends.
-fn paragraph(pen: &mut Pen, (x, mut y): (f64, f64), font: Font, ink: Ink, text: &str) -> f64 {
+fn paragraph(pen: &mut Canvas, (x, mut y): (f64, f64), font: Font, ink: Ink, text: &str) -> f64 {
     for line in font.wrap(text, pen.width - x, LINES_MAX) {
         pen.text((x, y + font.size * 0.7), font, ink, &line);
         y += font.size * 1.4;

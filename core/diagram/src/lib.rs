@@ -18,7 +18,7 @@
 //! | [`Text`], [`Recording`], [`Drawing`] | words in both languages; what goes in; what comes out |
 //! | [`read()`] | histories, ShiViz logs and OpenTelemetry traces |
 //! | `clock`, `words`, [`definition()`], [`Story`] | times, operations, promises and verdicts in words |
-//! | `typeset`, `pen`, `frame`, `axis`, `window` | the width of text; SVG; what surrounds a picture; time in pixels; how much is shown |
+//! | `svg`, `canvas`, `frame`, `axis`, `window` | the pen; places for labels; what surrounds a picture; time in pixels; how much is shown |
 //! | `operations`, `messages`, [`chances()`] | the three pictures |
 //! | [`Judged`] | a recording with its verdict, from which stories and pictures are asked |
 
@@ -30,8 +30,11 @@ mod clock;
 mod words;
 mod definition;
 mod story;
-mod typeset;
-mod pen;
+// Public for the playground and the command line; it promises nothing.
+#[doc(hidden)]
+#[allow(missing_docs, clippy::must_use_candidate, clippy::return_self_not_must_use)]
+pub mod svg;
+mod canvas;
 mod frame;
 mod axis;
 mod window;
@@ -44,8 +47,8 @@ pub use chances::{chances, point_of_no_return};
 pub use definition::definition;
 pub use drawing::{Drawing, Options, Stop, Theme, View};
 pub use judged::Judged;
-pub use pen::escaped;
 pub use read::read;
 pub use recording::{Broken, Chance, Mark, Message, Recording, Scale, Span, Tone};
 pub use story::Story;
+pub use svg::escaped;
 pub use text::{Language, Text};

@@ -7,11 +7,11 @@ mod notes;
 mod layout;
 mod arrows;
 
+use crate::canvas::Canvas;
 use crate::clock::Clock;
 use crate::frame::{self, Picture};
-use crate::pen::{Area, Ink, Look, Pen};
+use crate::svg::{Area, Font, Ink, Look};
 use crate::text::{say, shortened};
-use crate::typeset::Font;
 use crate::{Mark, Message, Options, Recording, Scale, Stop, Text, Tone, window};
 use arrows::Arrow;
 use layout::{Event, Layout};
@@ -62,40 +62,40 @@ pub(crate) fn draw(recording: &Recording, cited: &[Mark], focus: Vec<i64>, optio
 }
 
 /// Names that are wider than their columns take turns on two lines. Returns the height below them.
-fn draw_names(pen: &mut Pen, columns: Columns, names: &[String], y: f64) -> f64 {
+fn draw_names(pen: &mut Canvas, columns: Columns, names: &[String], y: f64) -> f64 {
     let fit = |font: Font| names.iter().all(|name| font.width(name) <= columns.width - 2.0);
     let font = if fit(NAME_FONT) { NAME_FONT } else { Font::bold(10.5) };
     let lines = if fit(font) { 1 } else { 2 };
     for (column, name) in names.iter().enumerate() {
         let x = columns.x(column);
         let room = (columns.width * lines as f64).min(2.0 * x).min(2.0 * (pen.width - x)) - 1.0;
-        pen.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), font, Ink::TEXT, &font.cut(name, room));
+        pen.centred((x, y + 11.0 + 16.0 * (column % lines) as f64), font, Ink::Text, &font.cut(name, room));
     }
     y + 6.0 + 16.0 * lines as f64
 }
 
 impl Diagram<'_> {
-    fn draw_grid(&self, pen: &mut Pen, top: f64) {
+    fn draw_grid(&self, pen: &mut Canvas, top: f64) {
         let (mut free, mut before) = (0.0, String::new());
         let has_rules = self.clock.scale == Scale::Steps && self.layout.moments.len() <= 60;
         for &(time, y) in &self.layout.moments {
             let tick = self.clock.rough_tick(time, self.scene.window);
             if y >= free && tick != before && TIME_FONT.width(&tick) < self.columns.left {
                 let end = if has_rules { pen.width } else { self.columns.left };
-                pen.line(&[(0.0, y), (end, y)], Look::line(Ink::LINE, 1.0));
-                pen.text((0.0, y + 8.0), TIME_FONT, Ink::SOFT, &tick);
+                pen.polyline(&[(0.0, y), (end, y)], Look::line(Ink::Line, 1.0));
+                pen.text((0.0, y + 8.0), TIME_FONT, Ink::Soft, &tick);
                 before = tick;
                 free = y + if has_rules { 13.0 } else { 44.0 };
             }
         }
         for column in 0..self.columns.count {
             let x = self.columns.x(column);
-            pen.line(&[(x, top), (x, self.layout.bottom)], Look::line(Ink::STRONG, 1.0));
+            pen.polyline(&[(x, top), (x, self.layout.bottom)], Look::line(Ink::Strong, 1.0));
         }
     }
 
     /// Stops are numbered by time, and drawn with the notes over the arrows.
-    fn draw_stops(&self, pen: &mut Pen) -> Vec<Stop> {
+    fn draw_stops(&self, pen: &mut Canvas) -> Vec<Stop> {
         let (mut events, mut stops) = (Vec::new(), Vec::new());
         for &(at, event) in &self.layout.events {
             if let Some((lane, sentence)) = self.told(event) {
@@ -151,27 +151,28 @@ impl Diagram<'_> {
     }
 
     /// A span that begins within others on its lane stands a little to their right.
-    fn draw_span(&self, pen: &mut Pen, index: usize) {
+    fn draw_span(&self, pen: &mut Canvas, index: usize) {
         let span = self.scene.spans[index];
         let around = self.scene.spans[..index].iter().filter(|other| other.lane == span.lane && other.to > span.from);
         let x = self.columns.x(self.scene.column(span.lane)) + 4.0 * around.count().min(3) as f64;
         let from = self.layout.heights[&Event::Begin(index)];
         let to = self.layout.heights.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
         let (area, ink) = (Area::new(x - 4.0, from, 8.0, to - from), Ink::of(span.tone));
-        pen.rect(area, 1.0, Look::fill(Ink::PANEL));
+        pen.rect(area, 1.0, Look::fill(Ink::Panel));
         pen.rect(area, 1.0, Look::fill(ink).pale(0.22));
         pen.rect(area, 1.0, notes::outline(Look::default(), span.tone));
     }
 
-    fn draw_broken(&self, pen: &mut Pen) {
+    fn draw_broken(&self, pen: &mut Canvas) {
         let y = self.layout.heights[&Event::Broken];
         let words = say!(self.clock.language, "here the promise is broken", "承诺在此被打破");
-        pen.line(&[(self.columns.left, y), (pen.width, y)], Look::line(Ink::BAD, 2.5));
-        pen.tag(&[(f64::midpoint(self.columns.left, pen.width), y + 11.0)], Font::bold(12.5), Ink::BAD, &words);
+        let width = pen.width;
+        pen.polyline(&[(self.columns.left, y), (width, y)], Look::line(Ink::Bad, 2.5));
+        pen.tag(&[(f64::midpoint(self.columns.left, pen.width), y + 11.0)], Font::bold(12.5), Ink::Bad, &words);
     }
 
     /// Messages that arrive have the first claim on the free places.
-    fn draw_labels(&self, pen: &mut Pen) {
+    fn draw_labels(&self, pen: &mut Canvas) {
         let mut labelled = Vec::new();
         let (arriving, others): (Vec<_>, Vec<_>) =
             self.arrows.iter().zip(&self.scene.messages).partition(|(it, _)| it.arrives());

@@ -15,10 +15,10 @@ mod legend;
 pub(crate) use index::Index;
 pub(crate) use order::up_to_the_line;
 
+use crate::canvas::Canvas;
 use crate::frame::{self, Picture};
-use crate::pen::{Area, Ink, Look, Pen};
+use crate::svg::{Area, Font, Ink, Look};
 use crate::text::say;
-use crate::typeset::Font;
 use crate::words::{Words, key_name};
 use crate::{Mark, Options, Recording, Stop, Text, Tone};
 use bars::Kind;
@@ -81,10 +81,10 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     let line = scene.line.filter(|line| *line <= scene.window.1);
     let end = line.map_or(right, |line| scene.axis.x(line));
 
-    pen.rect(Area::new(end, plan.top, right - end, floor - plan.top), 0.0, Look::fill(Ink::TEXT).pale(0.06));
+    pen.rect(Area::new(end, plan.top, right - end, floor - plan.top), 0.0, Look::fill(Ink::Text).pale(0.06));
     for (&client, &y) in scene.rows.iter().zip(&plan.rows) {
-        pen.line(&[(left, y), (right, y)], Look::line(Ink::LINE, 1.0));
-        pen.text((0.0, y), ROW_FONT, Ink::TEXT, &ROW_FONT.cut(&case.words.row(client), left - 8.0));
+        pen.polyline(&[(left, y), (right, y)], Look::line(Ink::Line, 1.0));
+        pen.text((0.0, y), ROW_FONT, Ink::Text, &ROW_FONT.cut(&case.words.row(client), left - 8.0));
     }
     if !band.is_empty() {
         draw_plumb_lines(&mut pen, case, &scene, &plan);
@@ -106,7 +106,7 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     arrows.iter().for_each(|(curve, label)| arrows::draw_label(&mut pen, *curve, label));
     draw_callouts(&mut pen, case, &scene, &plan);
     faults.iter().for_each(|fault| fault.draw_label(&mut pen, case, &scene, plan.rows[fault.row]));
-    pen.line(&[(left, floor + 2.0), (right, floor + 2.0)], Look::line(Ink::LINE, 1.0));
+    pen.polyline(&[(left, floor + 2.0), (right, floor + 2.0)], Look::line(Ink::Line, 1.0));
     scene.axis.draw(&mut pen, case.words.clock, floor + 2.0);
 
     let mut legend = legend::shapes(case, &scene, &plan);
@@ -120,7 +120,7 @@ pub(crate) fn draw(recording: &Recording, case: &Case, options: &Options) -> Pic
     Picture { pen, height: floor + 26.0, stops, window: scene.window, whole: scene.whole, legend }
 }
 
-fn draw_bars(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan, inks: &[Ink]) -> Vec<Stop> {
+fn draw_bars(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan, inks: &[Ink]) -> Vec<Stop> {
     // The story follows the order, then comes to what breaks it, then to the rest.
     let mut sequence: Vec<_> = (0..scene.bars.len()).collect();
     if !case.verdict.order.is_empty() {
@@ -138,7 +138,7 @@ fn draw_bars(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan, inks: &[Ink
             sentence: bars::sentence(case, bar),
         };
         let kind = bars::kind(case, scene, bar);
-        let draw = |pen: &mut Pen| bars::draw(pen, scene, bar, (kind, inks[place]), &plan.labels[place]);
+        let draw = |pen: &mut Canvas| bars::draw(pen, scene, bar, (kind, inks[place]), &plan.labels[place]);
         pen.stop(&stop, |pen| if kind == Kind::Culprit { pen.part("culprit", draw) } else { draw(pen) });
         stop
     };
@@ -146,54 +146,54 @@ fn draw_bars(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan, inks: &[Ink
 }
 
 /// From each point down to the band; in a crowded picture only from those that change it.
-fn draw_plumb_lines(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan) {
+fn draw_plumb_lines(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
     for point in &plan.points {
         let bar = &scene.bars[point.bar];
         if plan.points.len() <= 24 || bars::changes(case.words.operation(bar.operation)) {
-            let look = Look::line(Ink::STRONG, 1.0).dash("2 3").pale(if plan.points.len() <= 24 { 1.0 } else { 0.5 });
-            pen.line(&[(point.x, bar.area.bottom()), (point.x, plan.bottom + 2.0)], look);
+            let look = Look::line(Ink::Strong, 1.0).dash("2 3").pale(if plan.points.len() <= 24 { 1.0 } else { 0.5 });
+            pen.polyline(&[(point.x, bar.area.bottom()), (point.x, plan.bottom + 2.0)], look);
         }
     }
 }
 
-fn draw_points(pen: &mut Pen, scene: &Scene, plan: &Plan) {
+fn draw_points(pen: &mut Canvas, scene: &Scene, plan: &Plan) {
     // An operation without an answer can take effect after its client has gone on.
     for (point, area) in plan.points.iter().map(|point| (point, scene.bars[point.bar].area)) {
         if point.x > area.right() + 1.0 {
             let (x, y) = (area.middle().0, area.bottom() + if plan.has_numbers { 10.5 } else { 4.0 });
-            pen.line(&[(x, area.bottom()), (x, y), (point.x, y)], Look::line(Ink::TEXT, 1.0).dash("4 3"));
+            pen.polyline(&[(x, area.bottom()), (x, y), (point.x, y)], Look::line(Ink::Text, 1.0).dash("4 3"));
         }
     }
     for point in &plan.points {
         let y = scene.bars[point.bar].area.bottom();
         match plan.has_numbers && point.has_room {
             true => order::draw_number(pen, (point.x, y + 2.0 + NUMBER_HEIGHT / 2.0), point.number),
-            false => pen.circle((point.x, y + 1.0), 2.6, Look::fill(Ink::TEXT).edge(Ink::PANEL, 0.8)),
+            false => pen.circle((point.x, y + 1.0), 2.6, Look::fill(Ink::Text).edge(Ink::Panel, 0.8)),
         }
     }
 }
 
-fn draw_line(pen: &mut Pen, case: &Case, (time, x): (i64, f64), (top, floor): (f64, f64)) {
+fn draw_line(pen: &mut Canvas, case: &Case, (time, x): (i64, f64), (top, floor): (f64, f64)) {
     let (font, words) =
         (Font::bold(12.5), say!(case.words.language, "from here no order is left", "此后再无可行的顺序"));
-    pen.line(&[(x, top - 4.0), (x, floor + 6.0)], Look::line(Ink::BAD, 2.5));
-    pen.label(&[(x, top - 13.0)], font, Ink::BAD, &words);
-    pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Ink::BAD, &case.words.clock.tick(time));
+    pen.polyline(&[(x, top - 4.0), (x, floor + 6.0)], Look::line(Ink::Bad, 2.5));
+    pen.label(&[(x, top - 13.0)], font, Ink::Bad, &words);
+    pen.label(&[(x, floor + 15.0)], Font::bold(11.5), Ink::Bad, &case.words.clock.tick(time));
 }
 
-fn draw_callouts(pen: &mut Pen, case: &Case, scene: &Scene, plan: &Plan) {
+fn draw_callouts(pen: &mut Canvas, case: &Case, scene: &Scene, plan: &Plan) {
     for bar in plan.callouts.iter().map(|&bar| &scene.bars[bar]) {
         let label = bars::FONT.cut(&bars::label(case, bar.operation), (pen.width * 0.7).min(320.0));
         let (half, y) = (bars::FONT.width(&label) / 2.0, bar.area.y - 11.0);
         let (middle, ends, begins) = (bar.area.middle().0, bar.area.right() - half - 4.0, bar.area.x + half);
         let (ink, places) = match case.index.culprits.contains(&bar.operation) {
-            true => (Ink::BAD, if scene.line.is_some() { [ends, middle, begins] } else { [middle, ends, begins] }),
-            false => (Ink::TEXT, [middle, ends, begins]),
+            true => (Ink::Bad, if scene.line.is_some() { [ends, middle, begins] } else { [middle, ends, begins] }),
+            false => (Ink::Text, [middle, ends, begins]),
         };
         // A label that meets another one yields to a shorter form of itself.
         let short = bars::FONT.cut(&label, bar.area.width.max(half));
         if [label, short].iter().any(|label| pen.tag(&places.map(|x| (x, y)), bars::FONT, ink, label)) {
-            pen.line(&[(middle, y + 6.0), (middle, bar.area.y)], Look::line(ink, 1.5));
+            pen.polyline(&[(middle, y + 6.0), (middle, bar.area.y)], Look::line(ink, 1.5));
         }
     }
 }

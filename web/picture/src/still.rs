@@ -4,8 +4,6 @@
 //! page draws, with the page's own places, tracks, faces and words; only the pen is another. A figure has its title and a
 //! transcript in words inside, no script, and nothing that it would load.
 
-mod ink;
-mod pen;
 mod words;
 mod sample;
 mod ring;
@@ -20,8 +18,8 @@ mod story;
 mod told;
 mod order;
 
-pub use ink::Dress;
 pub use order::{Data, Order};
+pub use switchyard_diagram::svg::Dress;
 pub use words::width_of;
 
 use crate::frame::Frame;
@@ -31,10 +29,9 @@ use crate::numbers::stamp;
 use crate::player::Player;
 use crate::text::{Lang, Text, scenario_title};
 use crate::wording;
-use ink::Ink;
-use pen::{Pen, Type};
 use switchyard::builtin;
 use switchyard::clock::Time;
+use switchyard_diagram::svg::{Ink, Look, Pen, Type};
 use words::{fitted, wrapped};
 
 /// What a figure shows.
@@ -206,7 +203,7 @@ fn sentence(frame: &Frame, lang: Lang) -> String {
 fn caption(pen: &mut Pen, lang: Lang, title: &str, sentence: &str, link: Option<&str>, top: f64, width: f64) -> f64 {
     const MARGIN: f64 = 24.0;
     let room = width - 2.0 * MARGIN;
-    pen.line([MARGIN, top, width - MARGIN, top], pen::Look::line(Ink::Line, 1.0));
+    pen.line([MARGIN, top, width - MARGIN, top], Look::line(Ink::Line, 1.0));
     let mut y = top + 24.0;
     for line in wrapped(title, 14.0, room, 2) {
         pen.text(MARGIN, y, Type::new(14.0, Ink::Text).bold(), &line);

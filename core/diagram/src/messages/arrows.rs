@@ -3,10 +3,10 @@
 use super::layout::{Event, Layout, STUB_FALL};
 use super::scene::{Columns, Scene};
 use crate::Message;
+use crate::canvas::Canvas;
 use crate::clock::Clock;
-use crate::pen::{Ink, Look, Pen};
+use crate::svg::{Font, Ink, Look};
 use crate::text::{say, shortened};
-use crate::typeset::Font;
 
 const FONT: Font = Font::plain(10.5);
 
@@ -35,7 +35,7 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
     for (index, message) in scene.messages.iter().enumerate() {
         let kind = message.label.split([' ', '(']).next().unwrap_or_default();
         let known = kinds.iter().position(|known| *known == kind);
-        let ink = if kind.is_empty() { Ink::SOFT } else { Ink::class(known.unwrap_or(kinds.len())) };
+        let ink = if kind.is_empty() { Ink::Soft } else { Ink::value(known.unwrap_or(kinds.len())) };
         kinds.extend((known.is_none() && !kind.is_empty()).then_some(kind));
         let (start, goal) = (columns.x(scene.column(message.from)), columns.x(scene.column(message.to)));
         // The stubs of a broadcast coincide, one to each side.
@@ -59,21 +59,21 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
 }
 
 impl Arrow {
-    pub fn draw(&self, pen: &mut Pen) {
+    pub fn draw(&self, pen: &mut Canvas) {
         let (Self { from, to, ink, .. }, look) = (*self, Look::line(self.ink, 1.3));
         match self.end {
             End::Arrives => {
-                pen.line(&[from, to], look);
+                pen.polyline(&[from, to], look);
                 pen.head(from, to, ink);
             }
             End::Returns => {
                 pen.curve([from, (from.0 + 22.0, from.1), (to.0 + 22.0, to.1), to], look);
                 pen.head((to.0 + 22.0, to.1), to, ink);
             }
-            End::Later => pen.line(&[from, to], look),
+            End::Later => pen.polyline(&[from, to], look),
             End::Never => {
-                pen.line(&[from, to], look.dash("3 2").pale(0.55));
-                pen.circle(to, 2.2, Look::fill(Ink::PANEL).edge(ink, 1.0).pale(0.7));
+                pen.polyline(&[from, to], look.dash("3 2").pale(0.55));
+                pen.circle(to, 2.2, Look::fill(Ink::Panel).edge(ink, 1.0).pale(0.7));
             }
         }
         pen.circle(from, 1.8, Look::fill(ink));
@@ -89,7 +89,7 @@ impl Arrow {
     }
 
     /// Just above the line, as near to the sender as there is room.
-    pub fn label(&self, pen: &mut Pen, columns: Columns, label: &str) -> bool {
+    pub fn label(&self, pen: &mut Canvas, columns: Columns, label: &str) -> bool {
         let label = FONT.cut(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
         let (dx, dy, half) = (self.to.0 - self.from.0, self.to.1 - self.from.1, FONT.width(&label) / 2.0 + 2.0);
         let inside = |x: f64| x.max(columns.left + half);

@@ -1,9 +1,9 @@
 //! The words of marks and spans, each in an outline that shows its tone.
 
 use super::scene::Columns;
-use crate::pen::{Area, Ink, Look, Pen};
+use crate::canvas::Canvas;
+use crate::svg::{Area, Font, Ink, Look};
 use crate::text::{say, shortened};
-use crate::typeset::Font;
 use crate::{Language, Tone};
 
 const NOTE_LINE: f64 = 13.5;
@@ -47,18 +47,18 @@ pub(super) fn place(columns: Columns, column: usize, (text, tone): (&str, Tone),
     Note { area, font, lines, pin }
 }
 
-pub(super) fn draw(pen: &mut Pen, note: &Note, tone: Tone, radius: f64) {
+pub(super) fn draw(pen: &mut Canvas, note: &Note, tone: Tone, radius: f64) {
     let (fill, letters) = match tone {
-        Tone::Plain => (Ink::PANEL, Ink::TEXT),
-        Tone::Good => (Ink::GOOD, Ink::ON_CLASS),
-        Tone::Fault => (Ink::PANEL, Ink::of(tone)),
-        Tone::Bad => (Ink::BAD_WASH, Ink::BAD),
+        Tone::Plain => (Ink::Panel, Ink::Text),
+        Tone::Good => (Ink::Good, Ink::OnClass),
+        Tone::Fault => (Ink::Panel, Ink::of(tone)),
+        Tone::Bad => (Ink::BadWash, Ink::Bad),
     };
     if let Some(x) = note.pin {
         pen.circle(
             (x, note.area.middle().1),
             3.5,
-            Look::fill(if tone == Tone::Plain { Ink::TEXT } else { Ink::of(tone) }),
+            Look::fill(if tone == Tone::Plain { Ink::Text } else { Ink::of(tone) }),
         );
     }
     pen.rect(note.area, radius, outline(Look::fill(fill), tone));
@@ -75,10 +75,10 @@ pub(super) fn draw(pen: &mut Pen, note: &Note, tone: Tone, radius: f64) {
 
 pub(super) fn outline(look: Look, tone: Tone) -> Look {
     match tone {
-        Tone::Plain => look.edge(Ink::STRONG, 1.0),
-        Tone::Good => look.edge(Ink::GOOD, 1.0),
+        Tone::Plain => look.edge(Ink::Strong, 1.0),
+        Tone::Good => look.edge(Ink::Good, 1.0),
         Tone::Fault => look.edge(Ink::of(tone), 1.4).dash("4 2"),
-        Tone::Bad => look.edge(Ink::BAD, 2.5),
+        Tone::Bad => look.edge(Ink::Bad, 2.5),
     }
 }
 

@@ -2,8 +2,8 @@
 
 use super::Case;
 use super::scene::{Bar, Scene};
-use crate::pen::{Ink, Look, Pen};
-use crate::typeset::Font;
+use crate::canvas::Canvas;
+use crate::svg::{Font, Ink, Look};
 use crate::words::key_name;
 use switchyard_history::verdict::Dependency;
 
@@ -28,14 +28,14 @@ pub(super) fn arrows(case: &Case, scene: &Scene) -> Vec<(Curve, String)> {
     links.filter_map(arrow).collect()
 }
 
-pub(super) fn draw_line(pen: &mut Pen, curve: Curve) {
-    pen.curve(curve, Look::line(Ink::BAD, 1.8));
-    pen.head(along(curve, 0.92), curve[3], Ink::BAD);
+pub(super) fn draw_line(pen: &mut Canvas, curve: Curve) {
+    pen.curve(curve, Look::line(Ink::Bad, 1.8));
+    pen.head(along(curve, 0.92), curve[3], Ink::Bad);
 }
 
-pub(super) fn draw_label(pen: &mut Pen, curve: Curve, label: &str) {
+pub(super) fn draw_label(pen: &mut Canvas, curve: Curve, label: &str) {
     let (font, places) = (Font::bold(11.5), [0.5, 0.4, 0.6, 0.3, 0.7, 0.2].map(|part| along(curve, part)));
-    pen.tag(&places, font, Ink::BAD, &font.cut(label, 90.0));
+    pen.tag(&places, font, Ink::Bad, &font.cut(label, 90.0));
 }
 
 fn along([a, b, c, d]: Curve, t: f64) -> (f64, f64) {

@@ -2,9 +2,9 @@
 
 use super::Case;
 use super::scene::{Bar, Scene, end};
-use crate::pen::{Area, Ink, Look, Pen};
+use crate::canvas::Canvas;
+use crate::svg::{Area, Font, Ink, Look};
 use crate::text::say;
-use crate::typeset::Font;
 use switchyard_history::{Access, Action, Operation, Outcome, Value};
 
 pub(super) const FONT: Font = Font::bold(12.0);
@@ -93,19 +93,19 @@ fn face(scene: &Scene, bar: &Bar) -> Area {
     }
 }
 
-pub(super) fn draw(pen: &mut Pen, scene: &Scene, bar: &Bar, (kind, ink): (Kind, Ink), lines: &[String]) {
-    let (area, paper) = (bar.area, Look::fill(Ink::PANEL));
+pub(super) fn draw(pen: &mut Canvas, scene: &Scene, bar: &Bar, (kind, ink): (Kind, Ink), lines: &[String]) {
+    let (area, paper) = (bar.area, Look::fill(Ink::Panel));
     let edge = if area.width < 12.0 { 1.2 } else { 1.8 };
     let (look, letters) = match kind {
-        Kind::Changes => (Look::fill(ink).edge(ink, edge), Ink::ON_CLASS),
-        Kind::Looks => (paper.edge(ink, edge), Ink::TEXT),
-        Kind::Open => (paper.edge(if bar.place.is_some() { ink } else { Ink::STRONG }, 1.4).dash("4 3"), Ink::SOFT),
-        Kind::Failed => (paper.edge(Ink::STRONG, 1.0), Ink::SOFT),
-        Kind::Culprit => (Look::fill(Ink::BAD_WASH).edge(Ink::BAD, 3.0), Ink::BAD),
+        Kind::Changes => (Look::fill(ink).edge(ink, edge), Ink::OnClass),
+        Kind::Looks => (paper.edge(ink, edge), Ink::Text),
+        Kind::Open => (paper.edge(if bar.place.is_some() { ink } else { Ink::Strong }, 1.4).dash("4 3"), Ink::Soft),
+        Kind::Failed => (paper.edge(Ink::Strong, 1.0), Ink::Soft),
+        Kind::Culprit => (Look::fill(Ink::BadWash).edge(Ink::Bad, 3.0), Ink::Bad),
     };
     pen.rect(area, (area.width / 4.0).min(3.0), look);
     if kind == Kind::Failed {
-        pen.line(&[(area.x, area.bottom()), (area.right(), area.y)], Look::line(Ink::STRONG, 1.0));
+        pen.polyline(&[(area.x, area.bottom()), (area.right(), area.y)], Look::line(Ink::Strong, 1.0));
     }
     let (x, y) = face(scene, bar).middle();
     for (place, line) in lines.iter().enumerate() {

@@ -2,9 +2,9 @@
 
 use super::Case;
 use super::scene::Scene;
-use crate::pen::{Ink, Look, Pen};
+use crate::canvas::Canvas;
+use crate::svg::{Font, Ink, Look};
 use crate::text::{say, shortened};
-use crate::typeset::Font;
 use crate::{Recording, Span, Stop, Tone};
 
 const FAULTS_MAX: usize = 20;
@@ -36,12 +36,12 @@ impl Fault<'_> {
         Stop { id, row: self.row, at: span.from, sentence }
     }
 
-    pub fn draw_line(&self, pen: &mut Pen, scene: &Scene, y: f64) {
+    pub fn draw_line(&self, pen: &mut Canvas, scene: &Scene, y: f64) {
         let ends = [self.span.from, self.span.to].map(|time| (scene.axis.x(time), y));
-        pen.line(&ends, Look::line(Ink::of(Tone::Fault), 5.0).dash("2 3"));
+        pen.polyline(&ends, Look::line(Ink::of(Tone::Fault), 5.0).dash("2 3"));
     }
 
-    pub fn draw_label(&self, pen: &mut Pen, case: &Case, scene: &Scene, y: f64) {
+    pub fn draw_label(&self, pen: &mut Canvas, case: &Case, scene: &Scene, y: f64) {
         let (from, to) = (scene.axis.x(self.span.from), scene.axis.x(self.span.to));
         let label = FONT.cut(&shortened(self.span.text.of(case.words.language), 60), (to - from).max(50.0));
         pen.tag(&[0.5, 0.3, 0.7].map(|part| (from + (to - from) * part, y)), FONT, Ink::of(Tone::Fault), &label);

@@ -1,7 +1,7 @@
 //! What every picture of a history needs to know, gathered once.
 
-use crate::pen::Ink;
 use crate::story::likeliest;
+use crate::svg::Ink;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::verdict::{Dependency, Finding, Obstacle};
 use switchyard_history::{Action, Consistency, History, Operation, Value, Verdict};
@@ -109,9 +109,9 @@ fn inks(history: &History) -> Vec<Ink> {
     let mut inks = Vec::with_capacity(history.operations.len());
     for operation in &history.operations {
         let values =
-            keys.entry(&operation.key).or_insert_with(|| [(history.initial_of(&operation.key), Ink::NEUTRAL)].into());
-        let next = Ink::class(values.len() - 1);
-        inks.push(value(operation).map_or(Ink::NEUTRAL, |value| *values.entry(value).or_insert(next)));
+            keys.entry(&operation.key).or_insert_with(|| [(history.initial_of(&operation.key), Ink::Class7)].into());
+        let next = Ink::value(values.len() - 1);
+        inks.push(value(operation).map_or(Ink::Class7, |value| *values.entry(value).or_insert(next)));
     }
     inks
 }

@@ -3,8 +3,8 @@
 use super::Case;
 use super::bars::changes;
 use super::scene::{Bar, ROW_FONT, Scene};
-use crate::pen::{Area, Ink, Look, Pen};
-use crate::typeset::Font;
+use crate::canvas::Canvas;
+use crate::svg::{Area, Font, Ink, Look};
 use switchyard_history::{History, Model, Operation, Value, Verdict};
 
 const NUMBER_FONT: Font = Font::bold(11.0);
@@ -90,7 +90,7 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink
         ink,
         labels: [case.words.state(key, state), case.words.state(&Value::Nil, state)],
     };
-    let (mut state, mut ink) = (history.start(key), Ink::NEUTRAL);
+    let (mut state, mut ink) = (history.start(key), Ink::Class7);
     let before = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..before] {
         history.model.apply(&mut state, &history.operations[operation]);
@@ -119,9 +119,9 @@ pub(super) fn band(case: &Case, scene: &Scene, points: &[Point], inks: &mut [Ink
     band
 }
 
-pub(super) fn draw_band(pen: &mut Pen, band: &[Stretch], name: &str, area: Area) {
+pub(super) fn draw_band(pen: &mut Canvas, band: &[Stretch], name: &str, area: Area) {
     let (font, middle) = (Font::bold(12.0), area.middle().1);
-    pen.text((0.0, middle), ROW_FONT, Ink::TEXT, &ROW_FONT.cut(name, area.x - 8.0));
+    pen.text((0.0, middle), ROW_FONT, Ink::Text, &ROW_FONT.cut(name, area.x - 8.0));
     let ends = band.iter().skip(1).map(|next| next.from).chain([area.right()]);
     for (stretch, to) in band.iter().zip(ends) {
         let width = to.min(area.right()) - stretch.from;
@@ -130,15 +130,15 @@ pub(super) fn draw_band(pen: &mut Pen, band: &[Stretch], name: &str, area: Area)
         if let Some(label) =
             stretch.labels.iter().find(|label| !label.is_empty() && font.width(label) + 3.0 <= area.width)
         {
-            pen.centred(area.middle(), font, Ink::ON_CLASS, label);
+            pen.centred(area.middle(), font, Ink::OnClass, label);
         }
     }
 }
 
-pub(super) fn draw_number(pen: &mut Pen, middle: (f64, f64), number: usize) {
+pub(super) fn draw_number(pen: &mut Canvas, middle: (f64, f64), number: usize) {
     let area = Area::around(middle, number_width(number), NUMBER_HEIGHT);
-    pen.rect(area, NUMBER_HEIGHT / 2.0, Look::fill(Ink::TEXT));
-    pen.centred(middle, NUMBER_FONT, Ink::PANEL, &number.to_string());
+    pen.rect(area, NUMBER_HEIGHT / 2.0, Look::fill(Ink::Text));
+    pen.centred(middle, NUMBER_FONT, Ink::Panel, &number.to_string());
     pen.take(area);
 }
 

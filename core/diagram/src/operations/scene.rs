@@ -3,8 +3,7 @@
 use super::Case;
 use crate::Options;
 use crate::axis::Axis;
-use crate::pen::Area;
-use crate::typeset::Font;
+use crate::svg::{Area, Font};
 use crate::window::Budget;
 use crate::words::{key_name, spans_keys};
 use std::collections::{BTreeMap, BTreeSet};

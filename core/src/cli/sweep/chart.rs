@@ -3,70 +3,64 @@
 use super::conclusion::{Comparison, Conclusion};
 use super::report;
 use switchyard::export::database::interval::{Axis, numbers, spread};
-use switchyard_diagram::escaped;
+use switchyard_diagram::svg::{Dress, Font, Ink, Look, Pen, Type};
 
-/// Pixels. A letter is at most about so wide.
-const ROW: usize = 24;
-const LETTER: usize = 8;
-const PLOT: usize = 400;
-const MARGIN: usize = 16;
-const NUMBERS: usize = 190;
-/// The colour of a setting that falls short.
-const SHORT: &str = "#b3261e";
+/// Pixels.
+const ROW: f64 = 24.0;
+const PLOT: f64 = 400.0;
+const MARGIN: f64 = 16.0;
+const NUMBERS: f64 = 190.0;
+const SIZE: f64 = 13.0;
 
 pub fn svg(conclusion: &Conclusion) -> String {
-    let longest = conclusion.design.settings.iter().map(|setting| setting.name.chars().count()).max();
-    let left = 2 * MARGIN + LETTER * longest.unwrap_or(0);
-    let (title, extent) = (escaped(&conclusion.design.title), report::extent(conclusion));
-    let mut body = format!("<text x='{MARGIN}' y='28' font-size='16' font-weight='bold'>{title}</text>\n");
-    body += &format!("<text x='{MARGIN}' y='48' fill='#555'>{}</text>\n", escaped(&extent));
-    let mut top = 2 * ROW;
+    let names = conclusion.design.settings.iter().map(|setting| Font::plain(SIZE).width(&setting.name));
+    let left = 2.0 * MARGIN + names.fold(0.0, f64::max);
+    let (title, extent) = (&conclusion.design.title, report::extent(conclusion));
+    let mut pen = Pen::painting(Dress::Light.paint());
+    pen.text(MARGIN, 28.0, Type::new(16.0, Ink::Text).bold(), title);
+    pen.text(MARGIN, 48.0, Type::new(SIZE, Ink::Soft), &extent);
+    let mut top = 2.0 * ROW;
     for comparison in &conclusion.comparisons {
-        top += 3 * ROW / 2;
-        body += &format!("<g transform='translate(0 {top})'>\n{}</g>\n", panel(comparison, left));
-        top += ROW * (comparison.rows.len() + 1);
+        top += 1.5 * ROW;
+        pen.moved(0.0, top, 1.0, |pen| panel(pen, comparison, left));
+        top += ROW * (comparison.rows.len() + 1) as f64;
     }
     let undone = report::undone(conclusion);
     for line in &undone {
         top += ROW;
-        body += &format!("<text x='{MARGIN}' y='{top}' fill='{SHORT}'>{}</text>\n", escaped(line));
+        pen.text(MARGIN, top, Type::new(SIZE, Ink::Bad), line);
     }
-    let headlines = conclusion.comparisons.iter().map(report::headline).chain(undone);
-    let headlines = headlines.chain([extent, conclusion.design.title.clone()]);
-    let width =
-        headlines.map(|line| 2 * MARGIN + LETTER * line.chars().count()).fold(left + PLOT + NUMBERS, usize::max);
-    let height = top + ROW;
-    format!(
-        "<svg xmlns='http://www.w3.org/2000/svg' width='{width}' height='{height}' viewBox='0 0 {width} {height}' \
-         font-family='sans-serif' font-size='13' role='img'>\n<title>{title}</title>\n\
-         <rect width='100%' height='100%' fill='white'/>\n{body}</svg>\n"
-    )
+    let lines = conclusion.comparisons.iter().map(report::headline).chain(undone).chain([extent.clone()]);
+    let widths = lines.map(|line| Font::bold(SIZE).width(&line)).chain([Font::bold(16.0).width(title)]);
+    let width = widths.map(|width| 2.0 * MARGIN + width).fold(left + PLOT + NUMBERS, f64::max);
+    pen.finish([width.ceil(), top + ROW], Ink::Panel, "en", title, &extent)
 }
 
-fn panel(comparison: &Comparison, left: usize) -> String {
-    let mut svg = format!("<text x='{MARGIN}' font-weight='bold'>{}</text>\n", escaped(&report::headline(comparison)));
-    let Some(axis) = Axis::of(comparison.rows.iter().map(|row| row.estimate)) else { return svg };
-    let x = |value: f64| format!("{:.1}", left as f64 + PLOT as f64 * axis.share(value));
-    let bottom = ROW * comparison.rows.len() + ROW / 2;
+fn panel(pen: &mut Pen, comparison: &Comparison, left: f64) {
+    let plain = Type::new(SIZE, Ink::Text);
+    pen.text(MARGIN, 0.0, plain.bold(), &report::headline(comparison));
+    let Some(axis) = Axis::of(comparison.rows.iter().map(|row| row.estimate)) else { return };
+    let x = |value: f64| left + PLOT * axis.share(value);
+    let bottom = ROW * (comparison.rows.len() as f64 + 0.5);
     for (tick, label) in axis.ticks() {
-        let (x, y) = (x(*tick), bottom + 14);
-        svg += &format!("<path d='M{x} 10V{bottom}' stroke='#ddd'/>");
-        svg += &format!("<text x='{x}' y='{y}' text-anchor='middle' font-size='11' fill='#555'>{label}</text>\n");
+        pen.line([x(*tick), 10.0, x(*tick), bottom], Look::line(Ink::Line, 1.0));
+        pen.text(x(*tick), bottom + 14.0, Type::new(11.0, Ink::Soft).middle(), label);
     }
     for (place, row) in comparison.rows.iter().enumerate() {
-        let (y, right) = (ROW * (place + 1), left + PLOT + MARGIN);
-        let colour = match comparison.winner {
-            Some(winner) if winner == row.setting => "#0b7a4b",
-            _ if row.is_barred => SHORT,
-            _ => "#33475b",
+        let y = ROW * (place + 1) as f64;
+        let ink = match comparison.winner {
+            Some(winner) if winner == row.setting => Ink::Good,
+            _ if row.is_barred => Ink::Bad,
+            _ => Ink::Class7,
         };
-        svg += &format!("<text x='{MARGIN}' y='{y}' dy='4'>{}</text>", escaped(row.setting));
+        pen.text(MARGIN, y + 4.0, plain, row.setting);
         let [mean, low, high] = numbers(row.estimate).map(|value| value.map(x));
         if let Some((low, high)) = low.zip(high) {
-            svg += &format!("<path d='M{low} {y}H{high}' stroke='{colour}' stroke-width='2'/>");
+            pen.line([low, y, high, y], Look::line(ink, 2.0));
         }
-        svg.extend(mean.map(|mean| format!("<circle cx='{mean}' cy='{y}' r='4' fill='{colour}'/>")));
-        svg += &format!("<text x='{right}' y='{y}' dy='4'>{}</text>\n", spread(row.estimate));
+        if let Some(mean) = mean {
+            pen.circle(mean, y, 4.0, Look::fill(ink));
+        }
+        pen.text(left + PLOT + MARGIN, y + 4.0, plain, &spread(row.estimate));
     }
-    svg
 }

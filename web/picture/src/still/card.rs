@@ -1,13 +1,12 @@
 //! A worker on a still stage: the page's card, drawn.
 
-use super::ink::Ink;
-use super::pen::{Look, Pen, Type};
 use super::sample::{Legend, Sample, chip, container, mean};
 use super::words::{self, fitted};
 use crate::layout::card::{Chip, Face};
 use crate::layout::geometry::Rect;
 use crate::text::{Lang, Text};
 use switchyard::view::{Health, WorkerView};
+use switchyard_diagram::svg::{Ink, Look, Pen, Type};
 
 /// Draws a card that fills `at`.
 pub fn card(

@@ -1,14 +1,13 @@
 //! Figures over time: who waits and runs, how long tasks take, how busy the nodes are, how much gets done. The same charts
 //! as the page's.
 
-use super::ink::Ink;
-use super::pen::{Look, Pen, Type};
 use super::words::width_of;
 use crate::frame::Frame;
 use crate::layout::chart::{self, Chart, join, path};
 use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard::clock::Time;
+use switchyard_diagram::svg::{Ink, Look, Pen, Type};
 
 const MARGIN: f64 = 20.0;
 const GAP: f64 = 32.0;

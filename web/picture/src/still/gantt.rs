@@ -1,7 +1,5 @@
 //! What ran when: a row for each node, a bar for each stretch of running, up to the moment the figure is of.
 
-use super::ink::Ink;
-use super::pen::{Look, Pen, Type};
 use super::sample::{self, Legend, Sample, mean};
 use super::words::{fitted, width_of};
 use crate::frame::Frame;
@@ -10,6 +8,7 @@ use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard::clock::{Duration, Time};
 use switchyard::view::{Outcome, Span, Stretch};
+use switchyard_diagram::svg::{Ink, Look, Pen, Type};
 
 const MARGIN: f64 = 20.0;
 const TOP: f64 = 16.0;

@@ -1,8 +1,6 @@
 //! Space and time: a lane for everybody who takes part, and every message a slanted line. The rows, the messages and what
 //! lies behind them are those of the page's panel; the picture ends at the moment it is of.
 
-use super::ink::Ink;
-use super::pen::{Look, Pen, Type, number};
 use super::sample::{self, Legend, Sample, mean};
 use super::words::fitted;
 use crate::frame::Frame;
@@ -15,6 +13,7 @@ use std::collections::BTreeMap;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::Role;
 use switchyard::trace::MessageKind;
+use switchyard_diagram::svg::{Ink, Look, Pen, Type, number};
 
 const MARGIN: f64 = 20.0;
 const NAMES: f64 = 84.0;

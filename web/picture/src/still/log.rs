@@ -1,8 +1,6 @@
 //! The logs of all control nodes in one table: a row for each node, a column for each index, the colour of a cell the term
 //! of its entry. The newest columns that fit are drawn.
 
-use super::ink::Ink;
-use super::pen::{Look, Pen, Type};
 use super::sample::{self, Legend, Sample, mean};
 use super::words::fitted;
 use crate::frame::Frame;
@@ -10,6 +8,7 @@ use crate::layout::log::{Shown, entry};
 use crate::text::{Lang, Text};
 use crate::wording::vocabulary::Vocabulary;
 use switchyard::view::{ControlView, Health};
+use switchyard_diagram::svg::{Ink, Look, Pen, Type};
 
 const MARGIN: f64 = 20.0;
 const NAMES: f64 = 84.0;

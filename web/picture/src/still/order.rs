@@ -1,6 +1,5 @@
 //! What leaves the page as a file, as it is asked of the background worker: a figure, or data, of a run in a link.
 
-use super::ink::Dress;
 use super::{Kind, Request, draw};
 use crate::player::Player;
 use crate::text::{Lang, Text};
@@ -19,6 +18,7 @@ use switchyard::trace::Sink;
 use switchyard::world::World;
 use switchyard::{builtin, link};
 use switchyard_database::{Unsaved, save};
+use switchyard_diagram::svg::Dress;
 
 /// A table or a log of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,5 @@
 //! Protocols side by side: their rings, and the table of their words and costs.
 
-use super::ink::Ink;
-use super::pen::{Look, Pen, Type};
 use super::words::{fitted, wrapped};
 use super::{ring, stage};
 use crate::frame::Frame;
@@ -9,6 +7,7 @@ use crate::layout::geometry::Rect;
 use crate::layout::protocols::{self, Cell, Row};
 use crate::layout::tracks::Plan;
 use crate::text::{Lang, Text};
+use switchyard_diagram::svg::{Ink, Look, Pen, Type};
 
 const MARGIN: f64 = 24.0;
 const LINE: f64 = 16.0;

@@ -1,7 +1,5 @@
 //! The control plane on a still stage: the ring with its glyphs, or one disc.
 
-use super::ink::Ink;
-use super::pen::{Look, Pen, Type, number};
 use super::sample::{self, Legend, Sample, mean};
 use super::words::width_of;
 use crate::frame::Frame;
@@ -14,6 +12,7 @@ use std::f64::consts::TAU;
 use switchyard::consensus::Role;
 use switchyard::trace::Site;
 use switchyard::view::{ControlView, Health};
+use switchyard_diagram::svg::{Ink, Look, Pen, Type, number};
 
 /// The boxes of the nodes in a ring that fills `area`.
 pub fn places(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {

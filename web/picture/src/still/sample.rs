@@ -1,7 +1,5 @@
 //! Small marks: what stands for a task and for a message, and the legend that says what they mean.
 
-use super::ink::Ink;
-use super::pen::{self, Look, Pen, Type};
 use super::words::width_of;
 use crate::frame::Frame;
 use crate::layout::card::crate_class;
@@ -9,6 +7,7 @@ use crate::layout::message::{Hue, MINUS, PLUS, shape_of};
 use crate::text::{Lang, Text};
 use switchyard::trace::MessageKind;
 use switchyard::view::{ClassView, ContainerStatus};
+use switchyard_diagram::svg::{self, Ink, Look, Pen, Type};
 
 /// The shape and colour of a class of tasks, so large, around a point.
 pub fn chip(pen: &mut Pen, class: u16, [x, y]: [f64; 2], size: f64, look: fn(Ink) -> Look) {
@@ -17,7 +16,7 @@ pub fn chip(pen: &mut Pen, class: u16, [x, y]: [f64; 2], size: f64, look: fn(Ink
     let mut path = |data: &[(f64, f64)]| {
         let points = data.iter().enumerate().map(|(place, (dx, dy))| {
             let letter = if place == 0 { "M" } else { "L" };
-            format!("{letter}{} {}", pen::number(x + dx * half), pen::number(y + dy * half))
+            format!("{letter}{} {}", svg::number(x + dx * half), svg::number(y + dy * half))
         });
         let data = points.collect::<String>() + "Z";
         pen.path(&data, look);
@@ -181,6 +180,6 @@ pub fn container(pen: &mut Pen, status: ContainerStatus, service: u16, [x, y]: [
 
 /// A cross: something was lost, or broke.
 pub fn cross(pen: &mut Pen, [x, y]: [f64; 2], arm: f64, width: f64) {
-    let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(pen::number);
+    let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(svg::number);
     pen.path(&format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"), Look::line(Ink::Bad, width));
 }

@@ -2,8 +2,6 @@
 //!
 //! Places are reckoned here where the page leaves them to its style sheet; tracks, glyphs and faces are the page's own.
 
-use super::ink::Ink;
-use super::pen::{Look, Pen, Type};
 use super::sample::{self, Legend, Sample, chip, mean};
 use super::words::fitted;
 use super::{card, ring};
@@ -21,6 +19,7 @@ use crate::wording::container::status_text;
 use switchyard::scenario::Binding;
 use switchyard::trace::{MessageKind, Site};
 use switchyard::view::{Health, MessageView, View, WorkerView};
+use switchyard_diagram::svg::{Ink, Look, Pen, Type};
 
 const MARGIN: f64 = 24.0;
 /// The width of the column of clients and gateway.

@@ -3,8 +3,6 @@
 //! Which moments those are is read off the trace: of each kind of turning point the first, then the second, and so on, as
 //! many as there is room for, in the order of time. The same trace gives the same storyboard.
 
-use super::ink::{Dress, Ink};
-use super::pen::{Look, Pen, Type};
 use super::stage::stage;
 use super::words::wrapped;
 use crate::frame::Frame;
@@ -17,6 +15,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::{Milestone, Role};
 use switchyard::ids::Seq;
 use switchyard::trace::{DropReason, Event, EventKind, Trace};
+use switchyard_diagram::svg::{Dress, Ink, Look, Pen, Type};
 
 const MARGIN: f64 = 20.0;
 const GAP: f64 = 18.0;

@@ -6,7 +6,7 @@ use crate::text::is_wide;
 
 /// Size and weight of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Font {
+pub struct Font {
     pub size: f64,
     pub bold: bool,
 }
@@ -34,7 +34,8 @@ impl Font {
             used += self.advance(*letter);
             used <= room
         };
-        text.chars().take_while(fits).collect::<String>().trim_end().to_owned() + "…"
+        let kept: String = text.chars().take_while(fits).collect();
+        if kept.is_empty() { kept } else { kept.trim_end().to_owned() + "…" }
     }
 
     /// Lines no wider than `room`. The last of `most` lines ends in an ellipsis if there is more.

@@ -1,4 +1,4 @@
-//! The colours of a still figure, by the names that the style sheet of the page gives them.
+//! Colours, by the names that the style sheet of the page gives them.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -29,9 +29,19 @@ impl Dress {
         }
     }
 
-    /// Writes the rules of the colours that were used. Each names the figure's own class: figures of several dresses may
+    /// The values of its colours.
+    pub fn paint(self) -> fn(Ink) -> &'static str {
+        match self {
+            Self::Light => |ink| ink.hex(Self::Light),
+            Self::Dark => |ink| ink.hex(Self::Dark),
+            Self::Print => |ink| ink.hex(Self::Print),
+        }
+    }
+
+    /// The style rules of the colours that were used. Each names the figure's own class: figures of several dresses may
     /// stand in one page.
-    pub(super) fn rules(self, out: &mut String, fills: &BTreeSet<Ink>, strokes: &BTreeSet<Ink>) {
+    pub(super) fn rules(self, fills: &BTreeSet<Ink>, strokes: &BTreeSet<Ink>) -> String {
+        let mut out = String::new();
         let root = format!(".switchyard-{}", self.key());
         let pins = |dress: Self| -> String {
             let used = fills.union(strokes);
@@ -51,6 +61,7 @@ impl Dress {
         if self != Self::Print {
             let _ = writeln!(out, "@media print{{{root}{{{}}}}}", pins(Self::Print));
         }
+        out
     }
 }
 
@@ -74,8 +85,13 @@ macro_rules! inks {
                 match self { $(Self::$name => $token),* }
             }
 
+            /// The colour as the page gives it, in whichever theme.
+            pub fn variable(self) -> &'static str {
+                match self { $(Self::$name => concat!("var(--", $token, ")")),* }
+            }
+
             /// The colour itself.
-            pub(super) fn hex(self, dress: Dress) -> &'static str {
+            pub(crate) fn hex(self, dress: Dress) -> &'static str {
                 let [light, dark, print] = match self { $(Self::$name => [$light, $dark, $print]),* };
                 match dress {
                     Dress::Light => light,
@@ -89,6 +105,7 @@ macro_rules! inks {
 
 // Terms and classes of tasks keep their numbers and shapes on paper, where greys have to do.
 inks! {
+    Ground "ground" "ground" "#faf9f6" "#12151b" "#ffffff";
     Stage "stage" "stage" "#f5f3ee" "#151920" "#ffffff";
     Panel "panel" "panel" "#ffffff" "#191d25" "#ffffff";
     Text "ink" "ink" "#1c2330" "#e8eaee" "#000000";
@@ -98,6 +115,8 @@ inks! {
     Strong "strong" "line-strong" "#8b8778" "#6d7787" "#555555";
     Accent "accent" "accent" "#2f55d4" "#8ea6ff" "#000000";
     Bad "bad" "bad" "#b3261e" "#ff8d84" "#000000";
+    AccentWash "accent-wash" "accent-wash" "#eef1fd" "#222a42" "#eeeeee";
+    BadWash "bad-wash" "bad-wash" "#fbeae8" "#3a2225" "#eeeeee";
     Wash "wash" "figure-wash" "#2f55d4" "#8ea6ff" "#ffffff";
     Good "good" "good" "#1f7a31" "#6fc982" "#000000";
     Term0 "t0" "term-0" "#2a74d0" "#6c9dd5" "#4d4d4d";
@@ -107,6 +126,7 @@ inks! {
     Term4 "t4" "term-4" "#0550a3" "#7acce0" "#5e5e5e";
     Term5 "t5" "term-5" "#891863" "#f38eaf" "#3a3a3a";
     OnTerm "on" "on-term-ink" "#ffffff" "#12151b" "#ffffff";
+    OnClass "on-class" "on-class" "#ffffff" "#12151b" "#ffffff";
     Class0 "c0" "class-0" "#2139b6" "#6d7ae0" "#5a5a5a";
     Class1 "c1" "class-1" "#bd5714" "#eab138" "#9a9a9a";
     Class2 "c2" "class-2" "#8b023e" "#e782a6" "#111111";
@@ -140,8 +160,9 @@ mod tests {
     use super::*;
 
     #[test]
+    #[cfg(not(target_arch = "wasm32"))]
     fn the_colours_are_those_of_the_style_sheet() {
-        let sheet = include_str!("../../../../static/tokens.css");
+        let sheet = std::fs::read_to_string("../../static/tokens.css").unwrap();
         let (light, rest) = sheet.split_once("@media (prefers-color-scheme: dark)").unwrap();
         let (_, dark) = rest.split_once(":root[data-theme=\"dark\"]").unwrap();
         // How busy a card is, is white on paper: no token of the page is.

@@ -1,0 +1,148 @@
+//! A pen that remembers where text stands, so that a label can ask for a free place.
+
+use crate::svg::{Area, Dress, Element, Font, Ink, Look, Pen, Type};
+use crate::{Stop, Theme, Tone};
+use std::ops::{Deref, DerefMut};
+
+impl Ink {
+    /// For values and kinds of messages. `Class2` is left out: it is too near the red of a violation.
+    pub(crate) fn value(number: usize) -> Self {
+        [Self::Class0, Self::Class1, Self::Class3, Self::Class5, Self::Class4, Self::Class6][number % 6]
+    }
+
+    pub(crate) fn of(tone: Tone) -> Self {
+        match tone {
+            Tone::Plain => Self::Soft,
+            Tone::Good => Self::Good,
+            Tone::Fault => Self::Class1,
+            Tone::Bad => Self::Bad,
+        }
+    }
+}
+
+/// A pen, and the areas that labels keep off.
+pub(crate) struct Canvas {
+    pen: Pen,
+    /// What is behind the picture.
+    paper: Ink,
+    pub width: f64,
+    taken: Vec<Area>,
+}
+
+impl Canvas {
+    pub fn new(theme: Theme, width: f64) -> Self {
+        let paint: fn(Ink) -> &'static str = match theme {
+            Theme::Page => Ink::variable,
+            Theme::Light => Dress::Light.paint(),
+            Theme::Dark => Dress::Dark.paint(),
+            // Values are told apart by their colours, on paper too.
+            Theme::Print => |ink| match ink {
+                Ink::Ground | Ink::Text | Ink::Soft | Ink::Line => ink.hex(Dress::Print),
+                _ => ink.hex(Dress::Light),
+            },
+        };
+        let paper = if theme == Theme::Page { Ink::Panel } else { Ink::Ground };
+        Self { pen: Pen::painting(paint), paper, width, taken: Vec::new() }
+    }
+
+    /// What was drawn, as XML.
+    pub fn written(mut self) -> String {
+        let mut out = String::new();
+        self.pen.take().iter().for_each(|element| element.write(&mut out));
+        out
+    }
+
+    pub fn circle(&mut self, (x, y): (f64, f64), radius: f64, look: Look) {
+        self.pen.circle(x, y, radius, look);
+    }
+
+    /// A text that begins at `x`, and has its middle at the height `y`.
+    pub fn text(&mut self, (x, y): (f64, f64), font: Font, ink: Ink, text: &str) {
+        self.take(Area::new(x, y - font.size * 0.6, font.width(text), font.size * 1.2));
+        self.pen.text(x, baseline(y, font), kind(font, ink), text);
+    }
+
+    /// A text around a point.
+    pub fn centred(&mut self, (x, y): (f64, f64), font: Font, ink: Ink, text: &str) {
+        self.take(Area::around((x, y), font.width(text), font.size * 1.2));
+        self.pen.text(x, baseline(y, font), kind(font, ink).middle(), text);
+    }
+
+    /// A text at the first of `places` that is free, moved sideways into the picture. It is left out if none is.
+    pub fn label(&mut self, places: &[(f64, f64)], font: Font, ink: Ink, text: &str) -> bool {
+        let Some(area) = self.place(places, font, text) else { return false };
+        self.centred(area.middle(), font, ink, text);
+        true
+    }
+
+    /// The same over lines, which it hides.
+    pub fn tag(&mut self, places: &[(f64, f64)], font: Font, ink: Ink, text: &str) -> bool {
+        let Some(area) = self.place(places, font, text) else { return false };
+        self.pen.rect(area, 3.0, Look::fill(self.paper).pale(0.9));
+        self.centred(area.middle(), font, ink, text);
+        self.take(area);
+        true
+    }
+
+    /// The same among lines, which it hides only close to its letters.
+    pub fn haloed(&mut self, places: &[(f64, f64)], font: Font, ink: Ink, text: &str) -> bool {
+        let Some(area) = self.place(places, font, text) else { return false };
+        let (x, y) = area.middle();
+        self.pen.haloed((x, baseline(y, font)), kind(font, ink).middle(), self.paper, text);
+        self.take(area);
+        true
+    }
+
+    /// Keeps labels off an area.
+    pub fn take(&mut self, area: Area) {
+        self.taken.push(area);
+    }
+
+    pub fn is_free(&self, area: Area) -> bool {
+        !self.taken.iter().any(|taken| taken.meets(area))
+    }
+
+    /// What `draw` draws, as the element of a stop.
+    pub fn stop(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
+        let (first, children) = (self.count(), vec![Element::saying("title", &stop.sentence)]);
+        draw(self);
+        self.gather(first, Element { children, ..Element::new("g").with("data-stop", stop.id.to_string()) });
+    }
+
+    /// What `draw` draws, under a name by which a page or a test finds it.
+    pub fn part(&mut self, name: &str, draw: impl FnOnce(&mut Self)) {
+        let first = self.count();
+        draw(self);
+        self.gather(first, Element::new("g").with("data-part", name));
+    }
+
+    fn place(&self, places: &[(f64, f64)], font: Font, text: &str) -> Option<Area> {
+        let width = font.width(text) + 4.0;
+        let inside = |&(x, y): &(f64, f64)| {
+            Area::around((x.min(self.width - width / 2.0).max(width / 2.0), y), width, font.size * 1.2)
+        };
+        places.iter().map(inside).find(|area| !text.is_empty() && width <= self.width && self.is_free(*area))
+    }
+}
+
+impl Deref for Canvas {
+    type Target = Pen;
+
+    fn deref(&self) -> &Pen {
+        &self.pen
+    }
+}
+
+impl DerefMut for Canvas {
+    fn deref_mut(&mut self) -> &mut Pen {
+        &mut self.pen
+    }
+}
+
+fn kind(font: Font, ink: Ink) -> Type {
+    Type { bold: font.bold, ..Type::new(font.size, ink) }
+}
+
+fn baseline(middle: f64, font: Font) -> f64 {
+    middle + font.size * 0.35
+}

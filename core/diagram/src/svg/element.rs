@@ -1,0 +1,92 @@
+//! An element of SVG as data, and as text.
+
+use std::fmt::Write as _;
+
+/// An element with its content. Values and text are plain: they are escaped when they are written.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Element {
+    pub name: &'static str,
+    pub attributes: Vec<(&'static str, String)>,
+    pub text: String,
+    pub children: Vec<Element>,
+}
+
+impl Element {
+    pub fn new(name: &'static str) -> Self {
+        Self { name, ..Self::default() }
+    }
+
+    pub fn with(mut self, attribute: &'static str, value: impl Into<String>) -> Self {
+        self.attributes.push((attribute, value.into()));
+        self
+    }
+
+    /// An element of nothing but text.
+    pub fn saying(name: &'static str, text: &str) -> Self {
+        Self { name, text: text.to_owned(), ..Self::default() }
+    }
+
+    pub fn attribute(&self, name: &str) -> Option<&str> {
+        self.attributes.iter().find(|(own, _)| *own == name).map(|(_, value)| value.as_str())
+    }
+
+    /// Appends the element as XML.
+    pub fn write(&self, out: &mut String) {
+        let _ = write!(out, "<{}", self.name);
+        for (name, value) in &self.attributes {
+            let _ = write!(out, " {name}=\"{}\"", escaped(value));
+        }
+        if self.text.is_empty() && self.children.is_empty() {
+            return out.push_str("/>\n");
+        }
+        out.push_str(if self.children.is_empty() { ">" } else { ">\n" });
+        out.push_str(&escaped(&self.text));
+        self.children.iter().for_each(|child| child.write(out));
+        let _ = writeln!(out, "</{}>", self.name);
+    }
+}
+
+/// A number as SVG reads it, to a hundredth.
+pub fn number(value: f64) -> String {
+    let hundredths = (value * 100.0).round() as i64;
+    let (sign, hundredths) = (if hundredths < 0 { "-" } else { "" }, hundredths.unsigned_abs());
+    match (hundredths / 100, hundredths % 100) {
+        (whole, 0) => format!("{sign}{whole}"),
+        (whole, part) if part % 10 == 0 => format!("{sign}{whole}.{}", part / 10),
+        (whole, part) => format!("{sign}{whole}.{part:02}"),
+    }
+}
+
+/// A text as it may stand in an element or an attribute of SVG or HTML, on one line. Characters that XML forbids become U+FFFD.
+#[must_use]
+pub fn escaped(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for character in text.chars() {
+        match character {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            '\'' => out.push_str("&#39;"),
+            '\t' | '\n' | '\r' => out.push(' '),
+            '\0'..='\x1f' | '\x7f'..='\u{9f}' | '\u{fffe}' | '\u{ffff}' => out.push('\u{fffd}'),
+            other => out.push(other),
+        }
+    }
+    out
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn nothing_gets_out_of_a_text() {
+        assert_eq!(escaped("<b a=\"1\">&'\u{1}\n"), "&lt;b a=&quot;1&quot;&gt;&amp;&#39;\u{fffd} ");
+    }
+
+    #[test]
+    fn numbers_are_short_and_never_exponents() {
+        assert_eq!([0.1 + 0.2, -0.001, 12.046, 1e7, -3.5].map(number), ["0.3", "0", "12.05", "10000000", "-3.5"]);
+    }
+}
