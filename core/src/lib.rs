@@ -44,7 +44,7 @@
 //! | `session` | [`session`], [`builtin`], [`link`], [`causality`], [`race`], [`cost`], [`exercise`], [`export`] | runs that are rewound, branched, shared, explained, raced, graded and exported; the built-in scenarios | importers |
 //! | `solve` | [`solve`] | textbook exercises: cases in, answers out | sessions, importers |
 //! | `laboratory` | [`lab`] | stores with their histories, protocols step by step, searches for counterexamples | importers |
-//! | `playground` | [`jobs`] | a table of jobs on one processor; the page is built on this crate | `solve` and `lab`, so the page does not wait for them |
+//! | `playground` | [`jobs`], [`subject`] | a table of jobs on one processor; what a scenario is about; the page is built on this crate | `solve` and `lab`, so the page does not wait for them |
 //! | `history`, `diagram`, `explore` | their own | checkers of histories, their pictures, a model checker | the simulator |
 //!
 //! A leaf sees its family's trait and plain values, nothing of the world. To add a policy, write one file with an
@@ -56,6 +56,6 @@ pub use switchyard_playground::{
     admit, balance, batch, builtin, causality, check, clock, cluster, consensus, cost, detect, dist, exercise, expect,
     export, failure, graph, guard, heal, hint, ids, import, jobs, kube, ledger, link, optimize, partition, pending,
     place, policy, predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, standby, stats,
-    swarm, trace, view, world,
+    subject, swarm, trace, view, world,
 };
 pub use switchyard_solve::solve;

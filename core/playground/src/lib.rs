@@ -1,4 +1,4 @@
-//! The part of the library that the page is built on, and its table of jobs.
+//! The part of the library that the page is built on, its table of jobs, and the subjects of scenarios.
 //!
 //! It must not know `solve` and `lab`, so that the page does not wait for them to compile.
 //! Programs use it through the crate `switchyard`, which has the map; on its own it promises no compatibility.
@@ -7,6 +7,7 @@ pub use switchyard_cluster::*;
 pub use switchyard_session::*;
 
 pub mod jobs;
+pub mod subject;
 
 #[cfg(all(test, target_arch = "wasm32"))]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);

@@ -137,9 +137,10 @@ fn param(param: &Param) -> Value {
 fn scenarios() -> Vec<Item> {
     let item = |(key, _): &(&'static str, &str)| {
         let scenario = builtin::scenario(key).unwrap_or_default();
+        let subject = switchyard::subject::Subject::of(&scenario).key();
         Item {
             below: vec![scenario.summary.clone()],
-            json: json!({"key": key, "title": scenario.title, "summary": scenario.summary}),
+            json: json!({"key": key, "title": scenario.title, "summary": scenario.summary, "subject": subject}),
             ..plain(key, &scenario.title)
         }
     };

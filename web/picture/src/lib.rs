@@ -15,6 +15,7 @@
 //! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
 //! | [`wording`] | events and states as sentences |
 //! | [`layout`] | where things stand: stage, ring, cards, Gantt chart, space-time diagram, charts |
+//! | [`subject`] | a picture for each subject of a scenario, with its caption and its knob |
 //! | [`still`] | figures as SVG |
 //! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; figures in other pages |
 
@@ -37,6 +38,7 @@ pub mod scan;
 pub mod player;
 pub mod wording;
 pub mod layout;
+pub mod subject;
 pub mod still;
 pub mod panel;
 pub mod views;

@@ -94,10 +94,12 @@ mod batch;
 mod cluster;
 #[macro_use]
 mod database;
+#[macro_use]
+mod subject;
 
 /// The last of the chain: it has them all.
 macro_rules! gathered {
     ([] $($sections:tt)*) => { catalogue! { $($sections)* } };
 }
 
-frame! { [stage time inspector panels plane disks containers events race jobs files embed present protocols resilience elastic batch cluster database gathered] }
+frame! { [stage time inspector panels plane disks containers events race jobs files embed present protocols resilience elastic batch cluster database subject queue_picture balance_picture ring_picture packing_picture job_picture autoscale_picture requests_picture detector_picture paxos_picture logs_picture gathered] }

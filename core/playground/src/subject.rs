@@ -1,0 +1,124 @@
+//! The subject of a scenario, which chooses its picture. It follows from what the scenario contains, so every file has one.
+
+use crate::scenario::{Binding, Input, Scenario};
+
+/// What a scenario is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Subject {
+    /// The whole system: gateway, control plane and workers.
+    Cluster,
+    /// A queue discipline on one node.
+    Queue,
+    /// Load balancing over several nodes.
+    Balance,
+    /// Hashing and shards.
+    Ring,
+    /// Placement, backfilling, gangs and shares of teams.
+    Packing,
+    /// Graphs and bags of tasks, and jobs in stages.
+    Job,
+    /// Autoscalers, node pools and rolling updates.
+    Autoscale,
+    /// Timeouts, retries, guards and load shedding.
+    Requests,
+    /// Failure detectors, spares and zones.
+    Detector,
+    /// Single-decree Paxos.
+    Paxos,
+    /// Replicated logs and their disks.
+    Logs,
+}
+
+/// Queue disciplines that divide the room of nodes.
+const PACKING_QUEUES: [&str; 4] = ["easy", "conservative", "drf", "max_min"];
+
+impl Subject {
+    /// The subject of a scenario: the first rule that applies.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Self {
+        let scripted = |is: fn(&Input) -> bool| scenario.script.iter().any(|step| is(&step.input));
+        match () {
+            () if scenario.compare.is_some() => Self::Cluster,
+            () if scenario.autoscale.is_some() || scripted(|input| matches!(input, Input::Update(_))) => {
+                Self::Autoscale
+            }
+            () if scenario.data.is_some() => Self::Ring,
+            () if scenario.batch.is_some() => of_batch(scenario),
+            () if scenario.is_replicated() => of_replicas(scenario),
+            () => of_policies(scenario),
+        }
+    }
+
+    /// Its name in `switchyard list scenario --json`.
+    #[must_use]
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::Cluster => "cluster",
+            Self::Queue => "queue",
+            Self::Balance => "balance",
+            Self::Ring => "ring",
+            Self::Packing => "packing",
+            Self::Job => "job",
+            Self::Autoscale => "autoscale",
+            Self::Requests => "requests",
+            Self::Detector => "detector",
+            Self::Paxos => "paxos",
+            Self::Logs => "logs",
+        }
+    }
+}
+
+// The rules below are out of line: a first view of the page runs few of them.
+#[inline(never)]
+fn of_batch(scenario: &Scenario) -> Subject {
+    let is_packed = scenario.batch.as_ref().is_some_and(|batch| {
+        !batch.queues.is_empty() || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
+    });
+    if is_packed { Subject::Packing } else { Subject::Job }
+}
+
+fn of_replicas(scenario: &Scenario) -> Subject {
+    let is_about_logs = |input: &Input| {
+        matches!(input, Input::LyingDisk { .. } | Input::CorruptDisk { .. } | Input::Snapshot(_) | Input::FillDisk(_))
+    };
+    match () {
+        () if scenario.control.as_ref().is_some_and(|control| control.key() == "paxos") => Subject::Paxos,
+        () if !scenario.logs.is_empty() || scenario.script.iter().any(|step| is_about_logs(&step.input)) => {
+            Subject::Logs
+        }
+        () => Subject::Cluster,
+    }
+}
+
+#[inline(never)]
+fn of_policies(scenario: &Scenario) -> Subject {
+    let (policies, sources) = (&scenario.policies, &scenario.workload);
+    let tasks = || sources.iter().flat_map(|source| &source.tasks);
+    let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
+    let is_late = policies.binding == Binding::Late;
+    let has_clients = policies.client.is_some()
+        || policies.retry.is_some()
+        || !policies.guard.is_empty()
+        || !policies.admit.is_empty();
+    let has_sizes = sources.iter().any(|source| source.cpu.is_some()) || tasks().any(|task| task.cpu.is_some());
+    let is_bag = sources.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
+    let is_crashed = scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_)));
+    let has_regions = scenario.nodes.iter().any(|node| node.region.is_some());
+    match () {
+        () if scenario.services.iter().any(|service| service.fails.is_some()) => Subject::Autoscale,
+        () if !scenario.services.is_empty() => Subject::Cluster,
+        () if policies.standby.is_some() || policies.detector.is_some() => Subject::Detector,
+        () if sources.is_empty() => Subject::Cluster,
+        () if !policies.heal.is_empty() && policies.detect.is_some() && !has_clients => Subject::Cluster,
+        () if !policies.heal.is_empty() && nodes > 1 => Subject::Balance,
+        () if has_clients => Subject::Requests,
+        () if tasks().any(|task| !task.after.is_empty()) => Subject::Job,
+        () if !is_late && nodes > 1 && sources.iter().any(|source| source.keys.is_some()) => Subject::Ring,
+        () if is_late && (has_sizes || PACKING_QUEUES.contains(&policies.queue.key())) => Subject::Packing,
+        () if nodes <= 1 => Subject::Queue,
+        () if is_late && is_bag => Subject::Job,
+        () if is_crashed && policies.detect.is_some() && !has_regions => Subject::Cluster,
+        () => Subject::Balance,
+    }
+}

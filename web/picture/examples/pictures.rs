@@ -1,0 +1,55 @@
+//! Writes pictures of subjects as SVG, to look at while they are made.
+//!
+//! `cargo run -p switchyard-picture --example pictures -- FOLDER 1344x560,358x460 [dark] [zh] NAME[@SECONDS]...`
+//!
+//! A name is a built-in scenario, a subject, or a file. The moment is by default at 60 % of the run.
+
+use std::{env, error::Error, fs, path::Path};
+use switchyard_diagram::svg::{Dress, Ink, Pen, Type};
+use switchyard_picture::subject::{Canvas, Picture};
+use switchyard_picture::{player::Player, text::Lang};
+use switchyard_playground::{builtin, clock::Time, scenario::Scenario, subject::Subject};
+
+fn main() -> Result<(), Box<dyn Error>> {
+    let arguments: Vec<_> = env::args().skip(1).collect();
+    let [folder, sizes, names @ ..] = &arguments[..] else { return Err("a folder, sizes and names are needed".into()) };
+    let has = |word: &str| names.iter().any(|name| name == word);
+    let (dress, lang) =
+        (if has("dark") { Dress::Dark } else { Dress::Light }, if has("zh") { Lang::Zh } else { Lang::En });
+    fs::create_dir_all(folder)?;
+    for name in names {
+        let (wanted, seconds) = name.split_once('@').map_or((name.as_str(), None), |(name, at)| (name, Some(at)));
+        for (key, scenario) in scenarios(wanted)? {
+            let Some(picture) = Picture::of(&scenario) else { continue };
+            let mut player = Player::new(scenario)?;
+            player.seek(seconds.map_or(Ok(Time::NEVER), |at| at.parse().map(|at: f64| Time((at * 1e6) as u64)))?);
+            if seconds.is_none() {
+                let end = player.frame().view.now;
+                player.seek(Time(end.0 / 5 * 3));
+            }
+            let frame = player.frame();
+            let caption = (picture.caption)(&frame, lang);
+            println!("{key} at {} µs: {} | {}", frame.view.now.0, caption.said, caption.more);
+            for size in sizes.split(',') {
+                let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
+                let (canvas, mut pen) =
+                    (Canvas::new(&frame, lang, [width.parse()?, height.parse()?]), Pen::painting(dress.paint()));
+                let mut height = canvas.area.height;
+                pen.moved(16.0, 16.0, 1.0, |pen| height = height.max((picture.draw)(pen, &canvas)));
+                pen.text(16.0, height + 38.0, Type::new(13.0, Ink::Soft), &format!("{key}: {}", caption.said));
+                let svg = pen.finish([canvas.area.width + 32.0, height + 50.0], Ink::Stage, lang.tag(), &key, "");
+                let moment = seconds.map_or(String::new(), |at| format!("@{at}"));
+                fs::write(Path::new(folder).join(format!("{size}-{key}{moment}.svg")), svg)?;
+            }
+        }
+    }
+    Ok(())
+}
+
+fn scenarios(name: &str) -> Result<Vec<(String, Scenario)>, Box<dyn Error>> {
+    if let Some(stem) = Path::new(name).file_stem().filter(|_| Path::new(name).is_file()) {
+        return Ok(vec![(stem.to_string_lossy().into_owned(), Scenario::parse(&fs::read_to_string(name)?)?)]);
+    }
+    let all = builtin::SCENARIOS.iter().filter_map(|(key, _)| Some(((*key).to_owned(), builtin::scenario(key)?)));
+    Ok(all.filter(|(key, scenario)| key == name || Subject::of(scenario).key() == name).collect())
+}

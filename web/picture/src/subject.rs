@@ -1,0 +1,66 @@
+//! A picture for each [`Subject`], with its caption, its description and its knob.
+//!
+//! A picture is a pure function of one [`Frame`]: it keeps nothing, so it rewinds with the run, and the page, the lecture, an embed
+//! and a still draw the same. The page draws it for every animation frame, so it looks at a bounded part of the run, and
+//! summarises what is too much to draw. A picture is a leaf here, a file of texts, and a line in [`Picture::of`].
+
+mod canvas;
+#[cfg(test)]
+mod check;
+mod knob;
+mod parts;
+mod plot;
+
+mod queue;
+mod balance;
+mod ring;
+mod packing;
+mod job;
+mod autoscale;
+mod requests;
+mod detector;
+mod paxos;
+mod logs;
+
+pub use canvas::{Canvas, Touch};
+pub use knob::{Choice, Knob};
+
+use crate::frame::Frame;
+use crate::text::Lang;
+use crate::wording::story::Story;
+use switchyard::scenario::Scenario;
+use switchyard::subject::Subject;
+use switchyard_diagram::svg::Pen;
+
+/// The picture of a subject.
+#[derive(Clone, Copy)]
+pub struct Picture {
+    /// Draws within the canvas, and returns the height that it took: more than the canvas has only where less cannot be read.
+    pub draw: fn(&mut Pen, &Canvas) -> f64,
+    /// What just happened to the subject; at the end of the run its result, with the number.
+    pub caption: fn(&Frame, Lang) -> Story,
+    /// What is drawn, in sentences for a screen reader.
+    pub describe: fn(&Frame, Lang) -> Vec<String>,
+    /// The setting that matters most in a scenario.
+    pub knob: fn(&Scenario, Lang) -> Option<Knob>,
+}
+
+impl Picture {
+    /// The picture of a scenario; none where the whole cluster is its subject.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Option<Self> {
+        Some(match Subject::of(scenario) {
+            Subject::Queue => queue::PICTURE,
+            Subject::Balance => balance::PICTURE,
+            Subject::Ring => ring::PICTURE,
+            Subject::Packing => packing::PICTURE,
+            Subject::Job => job::PICTURE,
+            Subject::Autoscale => autoscale::PICTURE,
+            Subject::Requests => requests::PICTURE,
+            Subject::Detector => detector::PICTURE,
+            Subject::Paxos => paxos::PICTURE,
+            Subject::Logs => logs::PICTURE,
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,92 @@
+//! What a picture is drawn from and on, and the groups that move or can be touched.
+
+use crate::frame::Frame;
+use crate::text::{Lang, Text};
+use switchyard::clock::Time;
+use switchyard::ids::{ContainerId, NodeId, ReplicaId, TaskId};
+use switchyard_diagram::svg::{Area, Element, Pen, number};
+
+/// The moment, the language and the room of a picture.
+pub struct Canvas<'a> {
+    /// The moment.
+    pub frame: &'a Frame,
+    /// The language.
+    pub lang: Lang,
+    /// The room, from the origin, in CSS pixels.
+    pub area: Area,
+}
+
+impl<'a> Canvas<'a> {
+    /// A canvas of this width and height, each at least what the smallest layout needs.
+    #[must_use]
+    pub fn new(frame: &'a Frame, lang: Lang, [width, height]: [f64; 2]) -> Self {
+        Self { frame, lang, area: Area::new(0.0, 0.0, width.max(288.0), height.max(220.0)) }
+    }
+
+    /// True on a phone, where parts stand below each other.
+    pub(super) fn is_narrow(&self) -> bool {
+        self.area.width < 600.0
+    }
+
+    /// True in an embed, where only the main part and its number fit.
+    pub(super) fn is_low(&self) -> bool {
+        self.area.height < 340.0
+    }
+
+    pub(super) fn say(&self, text: Text) -> &'static str {
+        self.lang.say(text)
+    }
+
+    pub(super) fn fill(&self, text: Text, values: &[&str]) -> String {
+        self.lang.fill(text, values)
+    }
+}
+
+/// What a click on a part of a picture asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Touch {
+    /// The inspector of a worker, where it can be crashed or slowed.
+    Worker(NodeId),
+    /// That of a control node.
+    Replica(ReplicaId),
+    /// That of a task.
+    Task(TaskId),
+    /// That of a container.
+    Container(ContainerId),
+    /// Another moment.
+    Seek(Time),
+}
+
+impl Touch {
+    /// The touch of an element that [`touchable`] made.
+    #[must_use]
+    pub fn of(element: &Element) -> Option<Self> {
+        let (kind, number) = element.attribute("data-touch")?.split_once('-')?;
+        Some(match kind {
+            "worker" => Self::Worker(NodeId(number.parse().ok()?)),
+            "replica" => Self::Replica(ReplicaId(number.parse().ok()?)),
+            "task" => Self::Task(TaskId(number.parse().ok()?)),
+            "container" => Self::Container(ContainerId(number.parse().ok()?)),
+            _ => Self::Seek(Time(number.parse().ok()?)),
+        })
+    }
+}
+
+/// What `draw` draws, as a button with this label.
+pub(super) fn touchable(pen: &mut Pen, touch: Touch, label: &str, draw: impl FnOnce(&mut Pen)) {
+    let word = match touch {
+        Touch::Worker(id) => format!("worker-{}", id.0),
+        Touch::Replica(id) => format!("replica-{}", id.0),
+        Touch::Task(id) => format!("task-{}", id.0),
+        Touch::Container(id) => format!("container-{}", id.0),
+        Touch::Seek(at) => format!("seek-{}", at.0),
+    };
+    pen.within(Element::new("g").with("data-touch", word).with("aria-label", label), draw);
+}
+
+/// What `draw` draws relative to a point, under a key that is unique in the picture. Tests find it by the key. The page lets it
+/// glide when the point changes, as long as it stays in the same group: so a part that moves with time is drawn without a key.
+pub(super) fn item(pen: &mut Pen, key: &str, (x, y): (f64, f64), draw: impl FnOnce(&mut Pen)) {
+    let place = format!("translate({} {})", number(x), number(y));
+    pen.within(Element::new("g").with("data-key", key).with("transform", place), draw);
+}

@@ -1,0 +1,7 @@
+//! The picture `autoscale`.
+
+sections! { $ autoscale_picture:
+    {
+    AutoscalePicture: "autoscale", "autoscale";
+    }
+}

@@ -1,0 +1,7 @@
+//! The picture `balance`.
+
+sections! { $ balance_picture:
+    {
+    BalancePicture: "balance", "balance";
+    }
+}

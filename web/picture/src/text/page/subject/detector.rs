@@ -1,0 +1,7 @@
+//! The picture `detector`.
+
+sections! { $ detector_picture:
+    {
+    DetectorPicture: "detector", "detector";
+    }
+}

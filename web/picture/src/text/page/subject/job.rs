@@ -1,0 +1,7 @@
+//! The picture `job`.
+
+sections! { $ job_picture:
+    {
+    JobPicture: "job", "job";
+    }
+}

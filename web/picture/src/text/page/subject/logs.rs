@@ -1,0 +1,7 @@
+//! The picture `logs`.
+
+sections! { $ logs_picture:
+    {
+    LogsPicture: "logs", "logs";
+    }
+}

@@ -1,0 +1,7 @@
+//! The picture `packing`.
+
+sections! { $ packing_picture:
+    {
+    PackingPicture: "packing", "packing";
+    }
+}

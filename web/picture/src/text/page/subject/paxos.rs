@@ -1,0 +1,7 @@
+//! The picture `paxos`.
+
+sections! { $ paxos_picture:
+    {
+    PaxosPicture: "paxos", "paxos";
+    }
+}

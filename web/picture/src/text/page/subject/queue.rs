@@ -1,0 +1,7 @@
+//! The picture `queue`.
+
+sections! { $ queue_picture:
+    {
+    QueuePicture: "queue", "queue";
+    }
+}

@@ -1,0 +1,7 @@
+//! The picture `requests`.
+
+sections! { $ requests_picture:
+    {
+    RequestsPicture: "requests", "requests";
+    }
+}

@@ -1,0 +1,7 @@
+//! The picture `ring`.
+
+sections! { $ ring_picture:
+    {
+    RingPicture: "ring", "ring";
+    }
+}
