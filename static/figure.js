@@ -50,7 +50,7 @@ sheet.replaceSync(style);
 
 class SwitchyardFigure extends HTMLElement {
   static observedAttributes = ["scenario", "height", "consistency", ...passed];
-  // Style sheets see one state: `:state(running)`.
+  // Style sheets see one state: the attribute `running`, and `:state(running)`.
   #internals = this.attachInternals();
   #asked = new Map();
   #number = 0;
@@ -179,8 +179,14 @@ class SwitchyardFigure extends HTMLElement {
     const held = this.shadowRoot.activeElement === this.#parts.start;
     this.#frame.className = "";
     this.#parts.start.hidden = this.#parts.still.hidden = true;
-    this.#internals.states?.add("running");
+    this.#mark(true);
     if (held) this.#frame.focus();
+  }
+
+  #mark(running) {
+    this.toggleAttribute("running", running);
+    // Before Chrome 125, a state of this name throws.
+    if (CSS.supports("selector(:state(running))")) this.#internals.states[running ? "add" : "delete"]("running");
   }
 
   #is(name) {
@@ -243,7 +249,7 @@ class SwitchyardFigure extends HTMLElement {
     this.#asked.clear();
     Object.assign(this.#parts.start, { disabled: false, textContent: this.words.start });
     this.#parts.start.hidden = this.#parts.still.hidden = false;
-    this.#internals.states?.delete("running");
+    this.#mark(false);
   }
 }
 

@@ -73,7 +73,7 @@ async function start() {
   const keep = async (group) => (await workers.ready).active?.postMessage({ keep: group });
   keep(language());
   // A program that has run is kept.
-  if (document.querySelector("#playground, switchyard-figure:state(running)")) keep("program");
+  if (document.querySelector("#playground, switchyard-figure[running]")) keep("program");
   else document.addEventListener("ready", () => keep("program"), { capture: true, once: true });
 }
 

@@ -1,4 +1,4 @@
-//! A still figure of every built-in scenario, which a figure's page shows where its program cannot run.
+//! Stills of every built-in scenario, of its stage and of its subject, which a figure's page shows where its program cannot run.
 
 use anyhow::{Context as _, Result};
 use std::fs;
@@ -6,7 +6,8 @@ use std::path::Path;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard_picture::player::Player;
-use switchyard_picture::still::{Request, draw};
+use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_picture::subject::Picture;
 
 /// The latest moment that is drawn: by then something happens everywhere.
 const LATEST: Time = Time(12_500_000);
@@ -22,9 +23,14 @@ pub fn build(folder: &Path) -> Result<()> {
         let mut player = Player::new(scenario).map_err(|why| anyhow::anyhow!("{key}: {why}"))?;
         let until = player.session().borrow().until();
         let at = Time(until.0 / 2).min(LATEST);
-        let file = folder.join(format!("{key}.svg"));
-        let svg = draw(&mut player, at, &Request::default());
-        fs::write(&file, svg).with_context(|| format!("{} cannot be written", file.display()))?;
+        let has_picture = Picture::of(player.session().borrow().scenario()).is_some();
+        for (kind, ending) in
+            [(Kind::Stage, "svg")].into_iter().chain(has_picture.then_some((Kind::Subject, "subject.svg")))
+        {
+            let file = folder.join(format!("{key}.{ending}"));
+            let svg = draw(&mut player, at, &Request { kind, ..Request::default() });
+            fs::write(&file, svg).with_context(|| format!("{} cannot be written", file.display()))?;
+        }
     }
     Ok(())
 }

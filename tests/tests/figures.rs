@@ -32,7 +32,9 @@ fn figure(key: &str, millis: u64, request: &Request) -> String {
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, dress, lang)| {
-        Kind::ALL.into_iter().map(move |kind| {
+        let has_picture =
+            switchyard_picture::subject::Picture::of(&builtin::scenario(key).expect("it is built in")).is_some();
+        Kind::ALL.into_iter().filter(move |kind| has_picture || *kind != Kind::Subject).map(move |kind| {
             let request = Request { kind, dress: *dress, lang: *lang, ..Request::default() };
             (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
         })

@@ -14,13 +14,27 @@ pub fn fragment() -> String {
     hash.strip_prefix('#').unwrap_or_default().to_owned()
 }
 
-/// The exercise that the address asks for, after its `?` or its `#`.
+/// The exercise that the address asks for.
 #[must_use]
 pub fn exercise() -> Option<String> {
+    parameter("exercise")
+}
+
+/// What may be the key of a scenario: `#KEY`, `#scenario=KEY`, or `?scenario=KEY` where no fragment follows.
+#[must_use]
+pub fn scenario() -> Option<String> {
+    match fragment() {
+        fragment if fragment.is_empty() => parameter("scenario"),
+        fragment => Some(fragment.strip_prefix("scenario=").unwrap_or(&fragment).to_owned()),
+    }
+}
+
+/// A parameter after the `?` or the `#`.
+fn parameter(name: &str) -> Option<String> {
     let asked = [location()?.search().ok()?, location()?.hash().ok()?];
     let params =
         asked.iter().filter_map(|part| UrlSearchParams::new_with_str(part.trim_start_matches(['?', '#'])).ok());
-    params.into_iter().find_map(|params| params.get("exercise"))
+    params.into_iter().find_map(|params| params.get(name))
 }
 
 /// The whole link with `fragment`.
@@ -67,6 +81,13 @@ pub fn write(fragment: &str) {
     if let Some(history) = history {
         // A browser may refuse too many changes a minute; the next one will get through.
         let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&link(fragment)));
+    }
+}
+
+/// The same with a new entry in the history.
+pub fn push(fragment: &str) {
+    if let Some(history) = browser::window().and_then(|window| window.history().ok()) {
+        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&link(fragment)));
     }
 }
 

@@ -7,6 +7,7 @@ mod database;
 mod embedding;
 mod jobs;
 mod keeping;
+mod knob;
 mod past;
 mod present;
 mod racing;
@@ -41,6 +42,7 @@ use crate::shell::topbar::top_bar;
 use crate::shell::transport::transport;
 use crate::shell::{files, keyboard};
 use crate::stage::paint::Painter;
+use crate::stage::picture::PicturePainter;
 use crate::stage::stage;
 use crate::state::action::Situation;
 use crate::state::tiles::Tiles;
@@ -104,6 +106,8 @@ pub enum Msg {
 enum Stages {
     None,
     One,
+    /// The picture of a subject.
+    Picture,
     /// Of two branches.
     Two,
     /// A ring for each protocol.
@@ -121,6 +125,9 @@ pub struct App {
     painter_there: Painter,
     /// Paint the rings of the protocols that are compared.
     lane_painters: Vec<Painter>,
+    picture: PicturePainter,
+    /// When the picture may be drawn again, in milliseconds.
+    picture_ms: f64,
     pulse: Pulse,
     resizing: Option<Resizing>,
     /// What was drawn last, and whether it was presented.
@@ -178,6 +185,8 @@ impl Component for App {
             painter: Painter::new(Side::Here),
             painter_there: Painter::new(Side::There),
             lane_painters: Vec::new(),
+            picture: PicturePainter::default(),
+            picture_ms: 0.0,
             pulse: Pulse::new(cx.link().callback(Msg::Tick)),
             resizing: None,
             stages: (Stages::None, false),
@@ -369,13 +378,14 @@ impl Component for App {
         }
         // The stage goes when a race comes, and is another one when it is back, or when another stands beside it.
         let presents = self.ui.present.is_some();
+        let one = if self.ui.shows_picture(&self.frame) { Stages::Picture } else { Stages::One };
         let stages = match Mode::of(&self.frame, &self.ui) {
-            _ if presents && self.frame.protocols.is_empty() => Stages::One,
+            _ if presents && self.frame.protocols.is_empty() => one,
             _ if presents => Stages::Protocols,
             Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) => Stages::None,
             Mode::Compare(_) => Stages::Two,
             Mode::Protocols => Stages::Protocols,
-            Mode::Run => Stages::One,
+            Mode::Run => one,
         };
         if (stages, presents) != self.stages {
             self.stages = (stages, presents);
@@ -440,12 +450,28 @@ impl App {
             self.frame = self.player.frame();
             self.announcer.follow(&self.frame, self.ui.lang, self.drawing_ms);
         }
+        if !due && self.stages.0 == Stages::Picture && began >= self.picture_ms {
+            self.move_picture();
+        }
         if !self.player.playing() {
             self.tell_hit(cx);
-            self.address_later(cx);
+            // A run that was only watched to its end keeps the address with its name.
+            if !self.frame.at_end() || switchyard::link::is_link(&self.written) || self.written.is_empty() {
+                self.address_later(cx);
+            }
         }
         self.beat();
         due
+    }
+
+    /// Draws the picture between two drawings of the page, in at most half of the time.
+    #[inline(never)]
+    fn move_picture(&mut self) {
+        let began = browser::now_ms();
+        if let Some(document) = browser::document().filter(|_| !browser::motion_is_unwelcome()) {
+            self.picture.paint(&document, &self.player.frame(), &self.ui, false);
+        }
+        self.picture_ms = began + 2.0 * (browser::now_ms() - began);
     }
 
     /// Asks for the next animation frame while time passes, and while lanes catch up.
@@ -471,6 +497,9 @@ impl App {
         let (now, is_new) = (view.now, layout != self.layout);
         if self.stages.0 == Stages::Protocols {
             self.paint_lanes(&document, is_new);
+        }
+        if self.stages.0 == Stages::Picture {
+            self.picture.paint(&document, &self.frame, &self.ui, is_new);
         }
         if is_new {
             self.layout = layout;

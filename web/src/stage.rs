@@ -2,7 +2,7 @@
 //!
 //! Everything here that a person can read, focus or click is a component; what moves is painted by [`paint::Painter`] into
 //! the two drawings above and below the cards. The middle belongs to the control plane: one calm disc, or a [`ring`] of
-//! nodes where its ledger is replicated.
+//! nodes where its ledger is replicated. A scenario with a subject of its own shows that subject's [`picture`] instead.
 
 pub mod caption;
 mod look;
@@ -11,6 +11,8 @@ mod batch;
 mod swarm;
 pub mod field;
 pub mod paint;
+mod mirror;
+pub mod picture;
 pub mod ring;
 pub mod rove;
 mod worker_card;
@@ -38,12 +40,14 @@ use yew::{Html, classes, html};
 pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
-            { yard(scene) }
-            { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
-            if scene.frame.view.metrics.elastic.is_some() { { elastic::board(scene) } }
-            if scene.frame.view.metrics.batch.is_some() { { board(scene) } }
+            if scene.ui.shows_picture(&scene.frame) { { picture::picture(scene) } } else {
+                { yard(scene) }
+                { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
+                if scene.frame.view.metrics.elastic.is_some() { { elastic::board(scene) } }
+                if scene.frame.view.metrics.batch.is_some() { { board(scene) } }
+            }
             <Caption ..scene.clone() />
-            if scene.ui.closer() || scene.ui.embed.is_some() { { legend(scene) } }
+            if (scene.ui.closer() || scene.ui.embed.is_some()) && !scene.ui.shows_picture(&scene.frame) { { legend(scene) } }
         </section>
     }
 }

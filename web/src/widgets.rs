@@ -9,5 +9,6 @@ pub mod stylesheet;
 pub mod draft;
 pub mod sheet;
 pub mod glossary;
+pub mod knob;
 pub mod plot;
 pub mod pulse;

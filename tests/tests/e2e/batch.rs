@@ -7,7 +7,7 @@ use anyhow::Result;
 #[tokio::test]
 async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
     visit("jobs_show_their_stages", async |page| {
-        page.as_a_newcomer().await?;
+        page.as_a_newcomer_to_the_cluster().await?;
         open_at(page, "mapreduce", 210).await?;
         page.says("batch-job", &["map 64 of 64 done", "reduce 12 of 12 done", "done after"]).await?;
         open_at(page, "team-queues", 90).await?;

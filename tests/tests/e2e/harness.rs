@@ -94,15 +94,24 @@ impl Page {
         if cfg!(test) && !is_all() {
             page.before_pages(include_str!("throttle.js")).await?;
         }
-        // Most tests look closer, and count on times: they meet the page as somebody who has been here before.
-        page.before_pages("localStorage['switchyard.closer'] ??= 'yes'; localStorage['switchyard.eased'] ??= 'no'")
+        // Most tests look closer at the whole cluster, and count on times: they meet the page as somebody who has been here before.
+        page.before_pages("for (const [key, is] of [['closer', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
             .await?;
         Ok(page)
     }
 
     /// Lets the page be met for the first time.
     pub async fn as_a_newcomer(&self) -> Result<()> {
-        self.before_pages("for (const key of ['closer', 'eased']) localStorage.removeItem(`switchyard.${key}`)").await
+        self.before_pages(
+            "for (const key of ['closer', 'cluster', 'eased']) localStorage.removeItem(`switchyard.${key}`)",
+        )
+        .await
+    }
+
+    /// The same, but every scenario begins with the whole cluster and its boards.
+    pub async fn as_a_newcomer_to_the_cluster(&self) -> Result<()> {
+        self.as_a_newcomer().await?;
+        self.before_pages("localStorage['switchyard.cluster'] = 'yes'").await
     }
 
     /// Runs a script before those of each page that is opened from here on; where nothing is stored, it does nothing.

@@ -44,7 +44,7 @@ async fn the_first_page_reads_without_a_script() -> Result<()> {
 #[tokio::test]
 async fn the_hero_comes_alive_where_there_is_room_and_no_wish_for_calm() -> Result<()> {
     visit("first_page_hero", async |page| {
-        let running = "return document.querySelector('.hero switchyard-figure').matches(':state(running)')";
+        let running = "return document.querySelector('.hero switchyard-figure').matches('[running]:state(running)')";
         let frames = "return document.querySelector('.hero switchyard-figure').shadowRoot.querySelectorAll('iframe').length";
         media(page, &[("prefers-reduced-motion", "reduce")]).await?;
         open(page, "").await?;

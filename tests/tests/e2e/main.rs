@@ -15,6 +15,7 @@ mod harness;
 mod page;
 
 mod newcomer;
+mod pictures;
 mod present;
 mod jobs;
 mod opening;

@@ -23,7 +23,7 @@ pub async fn is_accessible(page: &Page, what: &str) -> Result<()> {
 #[tokio::test]
 async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
     visit("three_clicks", async |page| {
-        page.as_a_newcomer().await?;
+        page.as_a_newcomer_to_the_cluster().await?;
         for (width, height) in few(1, [(1440, 900), (390, 844)]) {
             page.size(width, height).await?;
             page.open("").await?;

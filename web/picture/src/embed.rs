@@ -67,16 +67,17 @@ impl Wanted {
                 None => Err(format!("{key} is {:?}: expected one of {}", hint::short(&text), known.join(", "))),
             },
         };
-        let mut embed = Embed { stage: false, panel: None, controls: is("controls", true)? };
+        let mut embed = Embed { stage: false, controls: is("controls", true)?, ..Embed::STAGE };
         for view in value("views")?.as_deref().unwrap_or("stage").split([',', ' ']).filter(|view| !view.is_empty()) {
             let tab = Tab::of_key(view);
             match tab {
                 Some(tab) if embed.panel.is_none() => embed.panel = Some(tab),
                 Some(_) => return Err(format!("views has more than one panel: {}", hint::short(view))),
                 None if view == "stage" => embed.stage = true,
+                None if view == "subject" => (embed.stage, embed.subject) = (true, true),
                 None => {
                     let tabs = Tab::ALL.map(Tab::key).join(", ");
-                    return Err(format!("views names {:?}: expected stage, {tabs}", hint::short(view)));
+                    return Err(format!("views names {:?}: expected subject, stage, {tabs}", hint::short(view)));
                 }
             }
         }
@@ -106,8 +107,9 @@ impl Wanted {
     /// The parameters that ask for this, without those that say what is usual anyway: [`Wanted::read`] gives the same.
     #[must_use]
     pub fn asked(&self) -> Vec<(&'static str, String)> {
+        let stage = if self.embed.subject { "subject" } else { "stage" };
         let views: Vec<_> =
-            self.embed.stage.then_some("stage").into_iter().chain(self.embed.panel.map(Tab::key)).collect();
+            self.embed.stage.then_some(stage).into_iter().chain(self.embed.panel.map(Tab::key)).collect();
         let views = views.join(",");
         let all = [
             ("scenario", Some(self.scenario.clone()).filter(|scenario| !scenario.is_empty())),
@@ -189,7 +191,7 @@ mod tests {
     #[test]
     fn an_address_says_what_is_wanted() {
         let plain = read(&[]).unwrap();
-        assert_eq!(plain.embed, Embed { stage: true, panel: None, controls: true });
+        assert_eq!(plain.embed, Embed::STAGE);
         assert_eq!(
             plain.open().unwrap().0.session().borrow().scenario().title,
             builtin::scenario("playground").unwrap().title
@@ -206,7 +208,7 @@ mod tests {
         let wanted = read(&pairs).unwrap();
         assert_eq!((wanted.theme, wanted.lang, wanted.autoplay), (Some(Theme::Dark), Some(Lang::Zh), true));
         let (player, shown) = wanted.open().unwrap();
-        assert_eq!(shown.embed, Some(Embed { stage: true, panel: Some(Tab::Lanes), controls: false }));
+        assert_eq!(shown.embed, Some(Embed { panel: Some(Tab::Lanes), controls: false, ..Embed::STAGE }));
         assert_eq!((player.session().borrow().now(), player.playing()), (Time(2_500_000), true));
         let own = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
         assert_eq!(own.open().unwrap().0.view().workers.len(), 3);
@@ -225,7 +227,7 @@ mod tests {
         let refused = |pairs: &[(&str, &str)]| read(pairs).and_then(|wanted| wanted.open().map(drop)).unwrap_err();
         assert_eq!(
             refused(&[("views", "stage,stag")]),
-            "views names \"stag\": expected stage, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
+            "views names \"stag\": expected subject, stage, resilience, services, graph, log, terms, lanes, queues, gantt, metrics, events"
         );
         assert_eq!(refused(&[("views", "gantt,log")]), "views has more than one panel: log");
         assert_eq!(refused(&[("theme", "pink")]), "theme is \"pink\": expected one of light, dark");

@@ -16,6 +16,7 @@ use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
 use switchyard::scenario::Step;
 use switchyard::session::{BranchId, BranchView, Contrast, Deed, Parting, Session};
+use switchyard::subject::Subject;
 use switchyard::trace::Trace;
 use switchyard::view::{ClassView, ContainerView, ControlView, Health, ServiceView, View, WorkerView};
 
@@ -48,6 +49,8 @@ pub struct Moment {
     pub side: Side,
     /// Which run this is: a number that changes whenever another scenario is loaded.
     pub run: u32,
+    /// What its scenario is about.
+    pub subject: Subject,
     /// The moment as the core shows it.
     pub view: View,
     /// True while time passes.

@@ -23,6 +23,7 @@ use switchyard::ids::Seq;
 use switchyard::race::Refused;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::session::{Advanced, Rejected, Session, Watch, contrast};
+use switchyard::subject::Subject;
 use switchyard::view::View;
 
 /// Events simulated between two looks at the clock.
@@ -36,6 +37,8 @@ const LONGEST_FRAME: Duration = Duration::from_millis(100);
 pub struct Player {
     session: Rc<RefCell<Session>>,
     run: u32,
+    /// Found once for each run: its rules read every task.
+    subject: Subject,
     playing: bool,
     speed: Speed,
     easing: Easing,
@@ -73,10 +76,12 @@ impl Player {
     pub fn with(session: Session) -> Self {
         let speed = speed_for(session.scenario());
         let timeline = Timeline::new(session.edition());
+        let subject = Subject::of(session.scenario());
         let session = Rc::new(RefCell::new(session));
         Self {
             session,
             run: 0,
+            subject,
             playing: true,
             speed,
             easing: Easing::default(),
@@ -322,6 +327,7 @@ impl Player {
         let moment = Moment {
             side: Side::Here,
             run: self.run,
+            subject: self.subject,
             playing: self.playing,
             speed: self.easing.of(self.speed),
             chosen_speed: self.speed,

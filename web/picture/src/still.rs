@@ -27,6 +27,7 @@ use crate::layout::protocols::{headline, names};
 use crate::layout::ring::middle_said;
 use crate::numbers::stamp;
 use crate::player::Player;
+use crate::subject::{Canvas, Picture};
 use crate::text::{Lang, Text, scenario_title};
 use crate::wording;
 use switchyard::builtin;
@@ -50,11 +51,14 @@ pub enum Kind {
     Charts,
     /// The stage at the moments that tell the run.
     Storyboard,
+    /// The picture of the scenario's subject; the stage where that is the whole cluster.
+    Subject,
 }
 
 impl Kind {
     /// All of them.
-    pub const ALL: [Self; 6] = [Self::Stage, Self::Lanes, Self::Gantt, Self::Log, Self::Charts, Self::Storyboard];
+    pub const ALL: [Self; 7] =
+        [Self::Stage, Self::Lanes, Self::Gantt, Self::Log, Self::Charts, Self::Storyboard, Self::Subject];
 
     /// Its name on the command line and in files.
     #[must_use]
@@ -66,6 +70,7 @@ impl Kind {
             Self::Log => "log",
             Self::Charts => "charts",
             Self::Storyboard => "storyboard",
+            Self::Subject => "subject",
         }
     }
 
@@ -79,6 +84,7 @@ impl Kind {
             Self::Log => Text::Log,
             Self::Charts => Text::Metrics,
             Self::Storyboard => Text::Storyboard,
+            Self::Subject => Text::Picture,
         }
     }
 }
@@ -126,6 +132,10 @@ impl Default for Request {
 pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     player.seek(at);
     let frame = player.settled_frame();
+    let picture = Picture::of_subject(frame.subject).filter(|_| request.kind == Kind::Subject);
+    if request.kind == Kind::Subject && picture.is_none() {
+        return draw(player, at, &Request { kind: Kind::Stage, ..request.clone() });
+    }
     let width = f64::from(request.width.clamp(*WIDTHS.start(), *WIDTHS.end()));
     let (lang, mut pen) = (request.lang, Pen::new(request.dress));
     let events = match request.kind {
@@ -136,12 +146,13 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
         _ => Vec::new(),
     };
     let title = format!("{} · {} · {}", title(&frame, lang), lang.say(request.kind.label()), stamp(frame.view.now));
-    let sentence = sentence(&frame, lang);
-    let told = told::told(player, &frame, request, &events);
+    let sentence = picture.map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).said);
+    let told = told::told(player, &frame, request, &events, sentence.clone());
     player.seek(at);
     let mut bottom = match request.kind {
         Kind::Stage if !frame.protocols.is_empty() => protocols::protocols(&mut pen, &frame, lang, width),
         Kind::Stage => stage::stage(&mut pen, &frame, lang, width, true),
+        Kind::Subject => picture.map_or(0.0, |picture| subject(&mut pen, picture, &frame, lang, width)),
         Kind::Lanes => lanes::lanes(&mut pen, &frame, lang, width),
         Kind::Gantt => gantt::gantt(&mut pen, &frame, lang, width),
         Kind::Log => log::log(&mut pen, &frame, lang, width),
@@ -157,8 +168,17 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
         true => caption(&mut pen, lang, &title, &sentence, link, bottom + 12.0, width),
         false => bottom,
     };
-    let ground = if request.kind == Kind::Stage { Ink::Stage } else { Ink::Panel };
+    let ground = if matches!(request.kind, Kind::Stage | Kind::Subject) { Ink::Stage } else { Ink::Panel };
     pen.finish([width, (below + 16.0).ceil()], ground, lang.tag(), &title, &told)
+}
+
+/// Draws a picture within margins; returns where it ends.
+fn subject(pen: &mut Pen, picture: Picture, frame: &Frame, lang: Lang, width: f64) -> f64 {
+    const MARGIN: f64 = 20.0;
+    let canvas = Canvas::new(frame, lang, [width - 2.0 * MARGIN, (width * 0.42).max(460.0)]);
+    let mut height = canvas.area.height;
+    pen.moved(MARGIN, MARGIN, 1.0, |pen| height = height.max((picture.draw)(pen, &canvas)));
+    MARGIN + height
 }
 
 /// The title of the run's scenario, in the figure's language where it is one of those that come with the program.

@@ -2,7 +2,7 @@
 //!
 //! A picture is a pure function of one [`Frame`]: it keeps nothing, so it rewinds with the run, and the page, the lecture, an embed
 //! and a still draw the same. The page draws it for every animation frame, so it looks at a bounded part of the run, and
-//! summarises what is too much to draw. A picture is a leaf here, a file of texts, and a line in [`Picture::of`].
+//! summarises what is too much to draw. A picture is a leaf here, a file of texts, and a line in [`Picture::of_subject`].
 
 mod canvas;
 #[cfg(test)]
@@ -49,7 +49,14 @@ impl Picture {
     /// The picture of a scenario; none where the whole cluster is its subject.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        Some(match Subject::of(scenario) {
+        Self::of_subject(Subject::of(scenario))
+    }
+
+    /// The same where the subject is known, as in a frame.
+    #[inline(never)]
+    #[must_use]
+    pub fn of_subject(subject: Subject) -> Option<Self> {
+        Some(match subject {
             Subject::Queue => queue::PICTURE,
             Subject::Balance => balance::PICTURE,
             Subject::Ring => ring::PICTURE,

@@ -86,6 +86,7 @@ verbs! {
     RaceTruth "race-truth" RaceTruth Page [];
     Jobs "jobs" JobsTitle Page ["y"];
     Cluster "cluster" ClusterTitle Page [];
+    SwitchStage "switch-stage" SwitchStage Page [];
     Present "present" PresentAction Page ["z"];
     Room "room" PresentRoom Page [];
     Blank "blank" PresentBlank Page [];

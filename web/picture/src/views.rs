@@ -8,6 +8,8 @@ use crate::still::Kind;
 pub struct Embed {
     /// Whether the stage is there.
     pub stage: bool,
+    /// Whether it begins with the picture of the scenario's subject, and not with the whole cluster.
+    pub subject: bool,
     /// The panel below it.
     pub panel: Option<Tab>,
     /// Whether there is a transport.
@@ -15,25 +17,33 @@ pub struct Embed {
 }
 
 impl Embed {
+    /// The whole cluster with the transport: what an address without `views` shows.
+    pub const STAGE: Self = Self { stage: true, subject: false, panel: None, controls: true };
+
     /// How the `data-embed` attribute spells what is there.
     #[must_use]
     pub fn parts(self) -> String {
-        let parts = [("stage", self.stage), ("panel", self.panel.is_some()), ("controls", self.controls)];
+        let parts = [
+            ("stage", self.stage),
+            ("subject", self.stage && self.subject),
+            ("panel", self.panel.is_some()),
+            ("controls", self.controls),
+        ];
         parts.iter().filter(|(_, there)| *there).map(|(part, _)| *part).collect::<Vec<_>>().join(" ")
     }
 
     /// The still figure of what is there.
     #[must_use]
     pub fn kind(self) -> Kind {
-        self.panel.filter(|_| !self.stage).map_or(Kind::Stage, Tab::still)
+        self.panel.filter(|_| !self.stage).map_or(if self.subject { Kind::Subject } else { Kind::Stage }, Tab::still)
     }
 
     /// What shows the same as a still figure.
     #[must_use]
     pub fn of(kind: Kind) -> Self {
-        let alone = |panel: Tab| Self { stage: false, panel: Some(panel), controls: true };
+        let alone = |panel: Tab| Self { stage: false, panel: Some(panel), ..Self::STAGE };
         let panel = Tab::ALL.into_iter().find(|panel| kind != Kind::Stage && alone(*panel).kind() == kind);
-        panel.map_or(Self { stage: true, panel: None, controls: true }, alone)
+        panel.map_or(Self { subject: kind == Kind::Subject, ..Self::STAGE }, alone)
     }
 
     /// How high it wants to be where it is so wide, in CSS pixels.

@@ -31,6 +31,8 @@ pub fn describe(command: &Command) -> String {
         Command::Scale(workers) => return format!("{workers} workers"),
         Command::Apply(text) => return format!("apply {} bytes", text.len()),
         Command::Open(name, bytes) => return format!("open {name}, {} bytes", bytes.len()),
+        Command::Knob(place) => return format!("knob {place}"),
+        Command::Picture(_) => "picture",
         Command::Share => "share",
         Command::Lay(_) => "sheet",
         Command::Race(_) | Command::RaceTruth | Command::Watch(_) | Command::Lanes(_) => "race",

@@ -48,6 +48,8 @@ pub fn first_run(ui: &mut Ui) -> Player {
     {
         return player;
     }
+    let named = address::scenario().and_then(|key| place_of(&key));
+    let fragment = if named.is_some() { String::new() } else { fragment };
     if !fragment.is_empty() {
         ui.cluster = Dump::of_link(&fragment);
     }
@@ -60,14 +62,22 @@ pub fn first_run(ui: &mut Ui) -> Player {
             }
         }
     }
-    let player = library::builtin(0).and_then(|scenario| Player::new(scenario).ok());
+    let player = library::builtin(named.unwrap_or(0)).and_then(|scenario| Player::new(scenario).ok());
     let mut player = player.expect("a test begins every built-in scenario");
+    if named.is_some() {
+        ui.tab = panel::fitting(ui.tab, &player.session().borrow());
+    }
     if ui.cluster.is_some() {
         player.set_playing(false);
     }
     (ui.builtin, ui.scale) = known(&player);
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     player
+}
+
+/// The place of the built-in scenario with this key.
+fn place_of(key: &str) -> Option<usize> {
+    library::builtins().position(|(known, _)| known == key)
 }
 
 /// The run of an exercise, at its start; `None` and a banner when there is none of this name.
@@ -127,7 +137,7 @@ impl App {
             Command::StopWhen(sentence) => self.stop_when(sentence),
             Command::Unstop(place) => self.player.forget_stop(place),
 
-            Command::Builtin(place) => _ = library::builtin(place).map(|scenario| self.begin(Ok(scenario), "")),
+            Command::Builtin(place) => self.choose(place),
             Command::Scale(workers) => self.begin_scaled(workers),
             Command::Begin(scenario, at) => self.begin_at(*scenario, at),
             Command::Apply(text) => self.apply(&text),
@@ -155,6 +165,8 @@ impl App {
             Command::Sweep(request) => self.change_sweep(cx, request),
 
             Command::Look(subject) => look(self.ui_mut(), subject),
+            Command::Picture(shown) => self.ui_mut().picture = Some(shown),
+            Command::Knob(place) => self.turn_knob(place),
             Command::Hold(subject) => self.ui_mut().hold(subject),
             Command::Show(tab) => self.ui_mut().show(tab),
             Command::Pin(pinned) => self.divide(Layout { pinned, ..self.ui.layout }),
@@ -184,6 +196,17 @@ impl App {
         match self.player.act(input) {
             Ok(_) => _ = self.race_again(),
             Err(rejected) => self.unless(Err(rejected)),
+        }
+    }
+
+    /// Begins a built-in scenario under its own address, to which the back button leads again.
+    fn choose(&mut self, place: usize) {
+        let (Some((key, _)), Some(scenario)) = (library::builtins().nth(place), library::builtin(place)) else {
+            return;
+        };
+        if self.begin(Ok(scenario), "") && self.ui.embed.is_none() {
+            address::push(key);
+            self.written = address::fragment();
         }
     }
 
@@ -316,6 +339,7 @@ impl App {
         (ui.builtin, ui.scale) = (builtin, scale);
         ui.subject = Subject::System;
         ui.held = [None; 2];
+        (ui.picture, ui.turned) = (None, None);
         (ui.jobs, ui.cluster) = (None, None);
         ui.forget_event();
         ui.banner = None;
@@ -367,7 +391,14 @@ impl App {
         let fragment = address::fragment();
         // What was about to be written is older than this.
         self.address = None;
-        self.written.clone_from(&fragment);
+        let was_named = place_of(&std::mem::replace(&mut self.written, fragment.clone())).is_some();
+        // The back button leads from the first scenario that was chosen to the default one.
+        let named =
+            address::scenario().and_then(|key| place_of(&key)).or((fragment.is_empty() && was_named).then_some(0));
+        if let Some(scenario) = named.and_then(library::builtin) {
+            self.begin(Ok(scenario), "");
+            return self.player.set_playing(!browser::motion_is_unwelcome());
+        }
         if fragment.is_empty() || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui) {
             return;
         }

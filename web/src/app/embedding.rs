@@ -7,6 +7,7 @@ use crate::shell::talk;
 use crate::shell::topbar::title;
 use crate::state::exercise::Task;
 use crate::state::{Banner, Command, Scene, Ui, share};
+use crate::widgets::knob::knob;
 use crate::{address, browser, crash_box};
 use gloo_events::EventListener;
 use std::rc::Rc;
@@ -197,6 +198,7 @@ pub fn foot(scene: &Scene) -> Html {
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
             <button class="plain" data-testid="reset" onclick={scene.on(Command::Reset)}>{ lang.say(Text::Reset) }</button>
+            if scene.ui.embed.is_some_and(|embed| embed.controls) { { knob(scene) } }
             if !address::site().is_empty() {
                 <a href={address::playground("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.say(Text::OpenOutside) }</a>
             }

@@ -9,12 +9,15 @@ use crate::inspector::why;
 use crate::panels::gantt::{Gantt, PRESENTED};
 use crate::shell::topbar::title;
 use crate::shell::transport::{merged, sign};
+use crate::stage::caption::Caption;
+use crate::stage::picture::picture;
 use crate::stage::yard;
 use crate::state::action::Situation;
 use crate::state::present::{Present, PresentRequest};
 use crate::state::{Command, Scene};
 use crate::widgets::headline::summary;
 use crate::widgets::icons::icon;
+use crate::widgets::knob::knob;
 use crate::widgets::stylesheet::Stylesheet;
 use std::collections::BTreeSet;
 use switchyard::clock::Time;
@@ -40,16 +43,20 @@ const NEAR: f64 = 0.025;
 /// The page in this mode.
 #[inline(never)]
 pub fn present(scene: &Scene, present: Present) -> Html {
-    let Story { said, more } = words(scene);
+    let has_picture = scene.ui.shows_picture(&scene.frame);
+    let said = words(scene).map_or_else(
+        || html! { <Caption ..scene.clone() /> },
+        |Story { said, more }| html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> },
+    );
     let view = &scene.frame.view;
     html! {
         <>
             <Stylesheet text={SHEET} />
             <main class="parts">
-                <div class="said" aria-live="polite"><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></div>
+                <div class="said" aria-live="polite">{ said }</div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.say(Text::Stage)} tabindex="-1">
-                    if scene.frame.protocols.is_empty() { { yard(scene) } } else { { rings(scene) } }
-                    if view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW {
+                    if has_picture { { picture(scene) } } else if scene.frame.protocols.is_empty() { { yard(scene) } } else { { rings(scene) } }
+                    if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW {
                         // Who runs when is what such a run is about.
                         <div class="chart-wide" ~style={format!("zoom:{}", decimal(browser::width() / PRESENTED, 3))}><Gantt ..scene.clone() /></div>
                     }
@@ -61,8 +68,20 @@ pub fn present(scene: &Scene, present: Present) -> Html {
     }
 }
 
+/// The words above the stage; none where a picture has its own caption. Questions about leaders and workers are the cluster's.
+fn words(scene: &Scene) -> Option<Story> {
+    let frame = &scene.frame;
+    let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.about);
+    match cue {
+        _ if !scene.ui.shows_picture(frame) => Some(question(scene)),
+        Some(About::Next(_) | About::Stop(_) | About::Came(..)) if !frame.view.over => Some(question(scene)),
+        _ if frame.view.now == Time::ZERO => Some(Story { said: title(scene), more: summary(scene) }),
+        _ => None,
+    }
+}
+
 /// The question that is open, or what was decided last.
-fn words(scene: &Scene) -> Story {
+fn question(scene: &Scene) -> Story {
     let (frame, lang) = (&scene.frame, scene.ui.lang);
     if !frame.protocols.is_empty() {
         let said = protocols::headline(&frame.protocols, lang).unwrap_or_else(|| title(scene));
@@ -171,6 +190,8 @@ fn foot(scene: &Scene) -> Html {
                 }) }
                 <span class="playhead" id="playhead"></span>
             </div>
+            { knob(scene) }
+            if scene.ui.has_picture(frame) { { button(scene, "switch-stage") } }
             { for ["cue-back", "cue-on", "room", "present"].map(|key| button(scene, key)) }
         </footer>
     }
@@ -183,6 +204,7 @@ fn button(scene: &Scene, key: &'static str) -> Html {
         "cue-back" => "step-back",
         "cue-on" => "step",
         "room" => "theme",
+        "switch-stage" => "protocols",
         _ => "close",
     };
     let label = if key == "present" { Text::PresentEnd } else { action.label };
@@ -190,6 +212,6 @@ fn button(scene: &Scene, key: &'static str) -> Html {
     let title = format!("{}{}", scene.say(label), keys.map_or(String::new(), |key| format!(" ({})", shown(key))));
     let onclick = command.map_or_else(|_| Callback::noop(), |command| scene.on(command));
     html! {
-        <button key={key} class="round" data-testid={key} {title} aria-label={scene.say(label)} {onclick}>{ icon(sign) }</button>
+        <button class="round" data-testid={key} {title} aria-label={scene.say(label)} {onclick}>{ icon(sign) }</button>
     }
 }

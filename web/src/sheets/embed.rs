@@ -167,7 +167,7 @@ impl Component for Dialog {
             title: still::title(&scene.frame, scene.ui.lang),
             now: true,
             form: Form::Element,
-            embed: Embed { stage: true, panel: None, controls: true },
+            embed: Embed { subject: scene.ui.shows_picture(&scene.frame), ..Embed::STAGE },
             autoplay: false,
             theme: None,
             lang: None,
@@ -340,6 +340,9 @@ impl Dialog {
     /// The address of the picture, as the snippet has it.
     fn pictured(&self) -> String {
         match (self.place(), self.key, &self.drawn) {
+            (Place::Site, Some(key), _) if self.embed.subject => {
+                format!("{}embed/stills/{key}.subject.svg", address::site())
+            }
             (Place::Site, Some(key), _) => format!("{}embed/stills/{key}.svg", address::site()),
             (Place::Inline, _, Some(drawn)) => inline(drawn),
             _ => PICTURE_FILE.to_owned(),

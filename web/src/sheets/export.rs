@@ -76,7 +76,7 @@ impl Component for Export {
         let mut export = Self {
             run,
             moment: stamp(session.now()).replace(':', "-"),
-            kind: Kind::Stage,
+            kind: if cx.props().ui.shows_picture(&cx.props().frame) { Kind::Subject } else { Kind::Stage },
             dress: Dress::Light,
             scale: 2,
             caption: true,
@@ -139,7 +139,7 @@ impl Component for Export {
             .map(|(dress, text)| (dress.key().to_owned(), scene.say(text).to_owned()))
             .collect();
         let scales = SCALES.map(|scale| (scale.to_string(), format!("{scale}×")));
-        let of_kind = link.callback(|place: usize| Msg::Kind(Kind::ALL[place.min(5)]));
+        let of_kind = link.callback(|place: usize| Msg::Kind(Kind::ALL[place.min(Kind::ALL.len() - 1)]));
         let of_dress = link.callback(|place: usize| Msg::Dress(Dress::ALL[place.min(2)]));
         let of_scale = link.callback(|place: usize| Msg::Scale(SCALES[place.min(3)]));
         let none = self.drawn.is_none();

@@ -30,6 +30,7 @@ pub fn menu(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let theme = scene.fill(Text::Theme, &[scene.say(ui.theme.label())]);
     let eased = Layout { eased: !ui.layout.eased, ..ui.layout };
+    let cluster_first = Layout { cluster_first: !ui.layout.cluster_first, ..ui.layout };
     let closer = Layout { closer: !ui.layout.closer, ..ui.layout };
     let look = if ui.layout.closer { Text::LessClose } else { Text::LookCloser };
     html! {
@@ -43,6 +44,8 @@ pub fn menu(scene: &Scene) -> Html {
                     { icon("theme") }<span>{ theme }</span></button></li>
                 <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.eased.to_string()} onclick={chosen(scene, Command::Divide(eased))}>
                     { icon("slower") }<span>{ scene.say(Text::SlowElections) }</span>{ if ui.layout.eased { "✓" } else { "" } }</button></li>
+                <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.cluster_first.to_string()} onclick={chosen(scene, Command::Divide(cluster_first))}>
+                    { icon("protocols") }<span>{ scene.say(Text::AlwaysCluster) }</span>{ if ui.layout.cluster_first { "✓" } else { "" } }</button></li>
             </ul>
         </Leaf>
     }

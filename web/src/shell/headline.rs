@@ -9,6 +9,7 @@ use crate::widgets::headline::{line, race, summary};
 use switchyard::consensus::{Invariant, Role};
 use switchyard::ids::Seq;
 use switchyard::scenario::Input;
+use switchyard::trace::Violation;
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::breach;
@@ -25,7 +26,10 @@ struct Headline {
 
 /// The sentence and its button.
 pub fn headline(scene: &Scene) -> Html {
-    if scene.frame.view.metrics.resilience.is_some() && scene.frame.view.control.is_empty() {
+    if scene.frame.view.metrics.resilience.is_some()
+        && scene.frame.view.control.is_empty()
+        && scene.frame.view.broken.is_none()
+    {
         return resilience::headline(scene);
     }
     let Headline { said, offer } = Headline::of(scene);
@@ -47,23 +51,25 @@ impl Headline {
 
     fn of_moment(scene: &Scene) -> Self {
         let view = &scene.frame.view;
-        if let Some(question) =
-            mistake(view, scene.ui.lang).filter(|_| view.broken.is_some() || view.classes.is_empty())
-        {
-            return Self::of_mistake(scene, question);
+        if let Some(violation) = &view.broken {
+            return Self::of_violation(scene, violation);
+        }
+        if let Some(question) = mistake(view, scene.ui.lang).filter(|_| view.classes.is_empty()) {
+            return Self { said: question.to_owned(), offer: None };
         }
         match () {
+            // The picture tells what happens, and its knob is the thing to try.
+            () if scene.ui.shows_picture(&scene.frame) => Self { said: summary(scene), offer: None },
             () if view.control.len() > 1 => Self::of_ring(scene),
             () if view.workers.len() > 1 && !view.classes.is_empty() => Self::of_workers(scene),
             () => Self { said: summary(scene), offer: race(scene) },
         }
     }
 
-    /// A rule that is broken on purpose: the question, and then its answer.
+    /// A violated safety property goes before everything else.
     #[inline(never)]
-    fn of_mistake(scene: &Scene, question: &str) -> Self {
+    fn of_violation(scene: &Scene, violation: &Violation) -> Self {
         let view = &scene.frame.view;
-        let Some(violation) = &view.broken else { return Self { said: question.to_owned(), offer: None } };
         let said = breach(&scene.frame, scene.ui.lang, violation) + scene.say(Text::FullStop);
         Self { said, offer: Some((scene.say(Text::SeeWhy).to_owned(), view.broken_at.map(Command::Visit))) }
     }
@@ -91,8 +97,7 @@ impl Headline {
         match (frame.leader(), down.first()) {
             (leader, None) => Self { said: summary(scene), offer: crash(leader, Text::LeadCrash) },
             (Some(leader), Some(first)) => {
-                let lost = frame.view.broken.is_some() || frame.view.classes.is_empty();
-                let text = if lost { Text::LeadNew } else { Text::LeadNewWhole };
+                let text = if frame.view.classes.is_empty() { Text::LeadNew } else { Text::LeadNewWhole };
                 Self { said: lang.fill(text, &[&leader.name]), offer: back(first) }
             }
             (None, Some(first)) if up < majority && !is_leased() => {

@@ -4,8 +4,9 @@ use super::files;
 use crate::browser;
 use crate::sheets::menu;
 use crate::state::jobs::JobsRequest;
-use crate::state::{Command, Scene, when};
+use crate::state::{Command, Scene, Ui, when};
 use crate::widgets::icons::icon;
+use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
 use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
 use yew::{Event, Html, html};
@@ -78,18 +79,24 @@ fn chooser(scene: &Scene) -> Html {
 
 /// What the scenario that runs is called.
 pub fn title(scene: &Scene) -> String {
-    if scene.ui.cluster.is_some() {
-        return scene.say(Text::ClusterTitle).to_owned();
+    title_of(&scene.ui, &scene.frame)
+}
+
+/// The same, outside a component.
+pub fn title_of(ui: &Ui, frame: &Frame) -> String {
+    if ui.cluster.is_some() {
+        return ui.lang.say(Text::ClusterTitle).to_owned();
     }
-    if let Some(title) = scene.ui.task.as_ref().and_then(|task| task.title(scene.ui.lang)) {
+    if let Some(title) = ui.task.as_ref().and_then(|task| task.title(ui.lang)) {
         return title.to_owned();
     }
-    let builtin = scene.ui.builtin.and_then(|place| library::builtins().nth(place));
-    let known = builtin.map(|(key, title)| scenario_title(scene.ui.lang, key).unwrap_or(title).to_owned());
-    let own = || scene.frame.session().scenario().title.clone();
+    let place = ui.builtin.or(ui.turned.as_ref().and_then(|turned| turned.builtin));
+    let builtin = place.and_then(|place| library::builtins().nth(place));
+    let known = builtin.map(|(key, title)| scenario_title(ui.lang, key).unwrap_or(title).to_owned());
+    let own = || frame.session().scenario().title.clone();
     known
         .or_else(|| Some(own()).filter(|own| !own.is_empty()))
-        .unwrap_or_else(|| scene.say(Text::OwnScenario).to_owned())
+        .unwrap_or_else(|| ui.lang.say(Text::OwnScenario).to_owned())
 }
 
 fn opener(scene: &Scene) -> Html {

@@ -5,6 +5,7 @@
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
 use crate::widgets::icons::icon;
+use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::story::{Story, told};
 use yew::{Component, Context, Html, html};
@@ -19,20 +20,39 @@ pub struct Caption {
     since_ms: f64,
 }
 
+/// The caption of what the stage shows.
+fn story(scene: &Scene) -> Story {
+    let picture = scene.ui.shows_picture(&scene.frame).then(|| Picture::of_subject(scene.frame.subject)).flatten();
+    picture.map_or(told as fn(&_, _) -> _, |picture| picture.caption)(&scene.frame, scene.ui.lang)
+}
+
+/// The button that leads from the picture to the whole cluster, and back.
+#[inline(never)]
+fn switch(scene: &Scene) -> Html {
+    let is_shown = scene.ui.shows_picture(&scene.frame);
+    let (label, sign) = if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
+    html! {
+        <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.say(label)} onclick={scene.on(Command::Picture(!is_shown))}>
+            { icon(sign) }<span class="word">{ scene.say(label) }</span>
+        </button>
+    }
+}
+
 impl Component for Caption {
     type Message = ();
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
         let scene = cx.props();
-        Self { story: told(&scene.frame, scene.ui.lang), since_ms: browser::now_ms() }
+        Self { story: story(scene), since_ms: browser::now_ms() }
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
         let scene = cx.props();
-        let story = told(&scene.frame, scene.ui.lang);
+        let story = story(scene);
         let now = browser::now_ms();
-        let same = scene.frame.run == old.frame.run && scene.ui.lang == old.ui.lang;
+        let same =
+            scene.frame.run == old.frame.run && (scene.ui.lang, scene.ui.picture) == (old.ui.lang, old.ui.picture);
         let waits = scene.frame.playing && same && story.said != self.story.said && now - self.since_ms < READ_MS;
         if waits {
             return scene.ui != old.ui;
@@ -48,12 +68,16 @@ impl Component for Caption {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let Story { said, more } = &self.story;
+        if scene.ui.present.is_some() {
+            return html! { <><p data-testid="said">{ said }</p><p data-testid="said-more">{ more }</p></> };
+        }
         let layout = scene.ui.layout;
         let closer = Layout { closer: !layout.closer, ..layout };
         let label = if layout.closer { Text::LessClose } else { Text::LookCloser };
         html! {
             <div class="caption">
                 <p data-testid="narration"><strong>{ said }</strong>if !more.is_empty() { { " " }<span>{ more }</span> }</p>
+                if scene.ui.has_picture(&scene.frame) { { switch(scene) } }
                 if scene.ui.embed.is_none() && scene.ui.task.is_none() {
                     <button class="plain boxed" data-testid="closer" aria-pressed={layout.closer.to_string()} onclick={scene.on(Command::Divide(closer))}>
                         { scene.say(label) }{ icon(if layout.closer { "down" } else { "up" }) }

@@ -67,15 +67,17 @@ const BY_KEYS: &str = "data-keys";
 /// Notes that a member has the focus.
 pub fn hold(emit: &Callback<Command>, subject: Subject) -> Callback<FocusEvent> {
     emit.reform(move |event: FocusEvent| {
-        if let Some(member) = event.target_dyn_into::<Element>() {
-            // A well-formed name, which is all that a browser objects to.
-            let _ = match member.matches(":focus-visible").unwrap_or(false) {
-                true => member.set_attribute(BY_KEYS, ""),
-                false => member.remove_attribute(BY_KEYS),
-            };
-        }
+        note_focus(&event);
         Command::Hold(subject)
     })
+}
+
+/// Notes whether keys brought the focus.
+pub fn note_focus(event: &FocusEvent) {
+    if let Some(member) = event.target_dyn_into::<Element>() {
+        // A well-formed name, which is all that a browser objects to.
+        let _ = member.toggle_attribute_with_force(BY_KEYS, member.matches(":focus-visible").unwrap_or(false));
+    }
 }
 
 /// The arrows of a group: an element with `data-group`, in which every member has `data-member`.
@@ -90,7 +92,9 @@ pub fn keys(event: KeyboardEvent) {
     }
     let Some(group) = focused.closest("[data-group]").ok().flatten() else { return };
     let Ok(found) = group.query_selector_all("[data-member]") else { return };
-    let members: Vec<HtmlElement> = (0..found.length()).filter_map(|place| found.get(place)?.dyn_into().ok()).collect();
+    // Elements of drawings are focused alike, under another interface.
+    let members: Vec<HtmlElement> =
+        (0..found.length()).filter_map(|place| Some(found.get(place)?.unchecked_into())).collect();
     let places: Vec<_> = members.iter().map(middle).collect();
     let here = members.iter().position(|member| focused.is_same_node(Some(member)));
     event.prevent_default();

@@ -45,6 +45,8 @@ pub struct Situation<'a> {
     pub embedded: bool,
     /// Whether the run is presented.
     pub presents: bool,
+    /// Whether the stage shows a picture, where it can.
+    pub picture: Option<bool>,
 }
 
 impl<'a> Situation<'a> {
@@ -54,6 +56,7 @@ impl<'a> Situation<'a> {
         Self {
             frame,
             subject: ui.subject,
+            picture: ui.has_picture(frame).then(|| ui.shows_picture(frame)),
             lang: ui.lang,
             aim: ui.aim,
             embedded: ui.embed.is_some(),
@@ -140,6 +143,9 @@ fn rule(verb: Verb) -> fn(&Situation) -> Result<Command, String> {
         Verb::RaceTruth => race_truth,
         Verb::Jobs => jobs,
         Verb::Cluster => cluster,
+        Verb::SwitchStage => {
+            |s| s.picture.map_or_else(|| refuse(s, Text::NoPicture), |shown| Ok(Command::Picture(!shown)))
+        }
         Verb::Present => present,
         Verb::Room => |s| presenting(s, PresentRequest::Room),
         Verb::Blank => |s| presenting(s, PresentRequest::Blank),

@@ -67,6 +67,10 @@ pub enum Command {
     Look(Subject),
     /// This thing on the stage has the focus: the tab key leads back to it.
     Hold(Subject),
+    /// Shows the scenario's picture on the stage, or the whole cluster.
+    Picture(bool),
+    /// Turns the picture's knob to the value at this place.
+    Knob(usize),
     /// Shows a panel.
     Show(Tab),
     /// Puts a panel beside the chosen one, or takes it away.

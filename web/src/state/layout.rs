@@ -25,11 +25,13 @@ pub struct Layout {
     pub closer: bool,
     /// Whether time slows down by itself around elections.
     pub eased: bool,
+    /// True when every scenario begins with the whole cluster, and not with its picture.
+    pub cluster_first: bool,
 }
 
 impl Default for Layout {
     fn default() -> Self {
-        Self { pinned: None, height: None, split: 500, wide: true, closer: false, eased: true }
+        Self { pinned: None, height: None, split: 500, wide: true, closer: false, eased: true, cluster_first: false }
     }
 }
 
@@ -42,7 +44,8 @@ impl Layout {
         let split = number("split").unwrap_or(500).clamp(SPLITS[0], SPLITS[1]);
         let closer = browser::stored("closer").is_some_and(|word| word == "yes");
         let eased = browser::stored("eased").is_none_or(|word| word == "yes");
-        Self { pinned, height: number("panels"), split, wide: browser::is_wide(), closer, eased }
+        let cluster_first = browser::stored("cluster").is_some_and(|word| word == "yes");
+        Self { pinned, height: number("panels"), split, wide: browser::is_wide(), closer, eased, cluster_first }
     }
 
     /// Lets the browser remember it.
@@ -50,7 +53,7 @@ impl Layout {
         browser::store("pinned", self.pinned.map_or("", Tab::key));
         browser::store("panels", &self.height.map_or_else(String::new, |height| height.to_string()));
         browser::store("split", &self.split.to_string());
-        for (key, value) in [("closer", self.closer), ("eased", self.eased)] {
+        for (key, value) in [("closer", self.closer), ("eased", self.eased), ("cluster", self.cluster_first)] {
             browser::store(key, if value { "yes" } else { "no" });
         }
     }

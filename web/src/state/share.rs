@@ -32,6 +32,7 @@ pub fn link_of(session: &Session, ui: &Ui) -> Link {
     }
     let words = [
         ("tab", Some(ui.tab.key().to_owned()).filter(|_| ui.tab != Tab::default())),
+        ("stage", ui.picture.map(|picture| if picture { "subject" } else { "cluster" }.to_owned())),
         ("on", about(ui.subject)),
         ("event", ui.event.map(|event| event.0.to_string())),
         ("present", ui.present.map(|present| present.word().to_owned())),
@@ -81,6 +82,7 @@ pub fn showing(shown: Shown, player: &Player) -> Ui {
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::fitting(Tab::default(), &session)),
         subject: word("on").and_then(subject_of).unwrap_or_default(),
+        picture: word("stage").filter(|_| shown.embed.is_none()).map(|word| word == "subject"),
         event: word("event").and_then(|word| word.parse().ok()).map(Seq),
         present: word("present").map(|word| Present { dark: word == "dark", blank: false }),
         jobs: word("jobs").and_then(|rules| Jobs::of_scenario(session.scenario(), rules)),

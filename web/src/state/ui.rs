@@ -4,6 +4,7 @@ use super::cluster::Dump;
 use super::database::Opened;
 use super::exercise::Task;
 use super::jobs::Jobs;
+use super::knob::Turned;
 use super::layout::Layout;
 use super::offer::Offer;
 use super::present::Present;
@@ -130,6 +131,10 @@ pub struct Ui {
     pub builtin: Option<usize>,
     /// How many workers it has, when it is the default one, at this or another size.
     pub scale: Option<u16>,
+    /// Whether the stage shows the picture of this scenario or the whole cluster, where the reader has chosen.
+    pub picture: Option<bool>,
+    /// The picture's knob, when it was turned.
+    pub turned: Option<Turned>,
     /// True while a file is dragged over the page.
     pub dropping: bool,
     /// How the page is divided.
@@ -177,6 +182,19 @@ impl Ui {
     #[must_use]
     pub fn shows_protocols(&self, frame: &Frame) -> bool {
         !frame.protocols.is_empty() && frame.beside.is_none() && self.embed.is_none_or(|embed| embed.stage)
+    }
+
+    /// True when the stage can show a picture. Exercises and figures with `views=stage` are written for the whole cluster.
+    #[must_use]
+    pub fn has_picture(&self, frame: &Frame) -> bool {
+        frame.subject != switchyard::subject::Subject::Cluster
+            && self.embed.map_or(self.task.is_none(), |embed| embed.subject)
+    }
+
+    /// True when it does.
+    #[must_use]
+    pub fn shows_picture(&self, frame: &Frame) -> bool {
+        self.has_picture(frame) && self.picture.unwrap_or(self.embed.is_some() || !self.layout.cluster_first)
     }
 
     /// The theme that is shown: the room's while the run is presented.

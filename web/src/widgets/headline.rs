@@ -1,14 +1,16 @@
 //! The parts of a headline: the summary of a scenario, and a line with one button.
 
+use super::knob::knob;
 use crate::state::action::Situation;
 use crate::state::{Command, Scene};
 use switchyard_picture::text::{Lang, Text, scenario_summary};
 use switchyard_picture::{library, verbs};
 use yew::{Callback, Html, html};
 
-/// A sentence with its button.
+/// A sentence with its button, and the knob of the picture.
 pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
-    html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }</div> }
+    let knob = scene.ui.shows_picture(&scene.frame).then(|| knob(scene));
+    html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }{ knob }</div> }
 }
 
 /// The button beside the sentence. Without a command it is disabled.

@@ -20,6 +20,7 @@ impl Player {
         self.cues = None;
         // What was waited for may name what is not there any more.
         let session = self.session.borrow();
+        self.subject = switchyard::subject::Subject::of(session.scenario());
         let names = session.names();
         let kept = self.watch.predicates().filter(|predicate| predicate.check(&names).is_ok()).cloned();
         self.watch = Watch::new(kept.collect::<Vec<_>>());

@@ -6,6 +6,7 @@ use crate::layout::card::{Face, Room};
 use crate::layout::gantt::shown;
 use crate::numbers::stamp;
 use crate::player::Player;
+use crate::subject::Picture;
 use crate::text::{Lang, Text};
 use crate::wording;
 use crate::wording::vocabulary::Vocabulary;
@@ -16,10 +17,10 @@ use switchyard::view::Health;
 /// The most things of one sort that are told of.
 const MOST: usize = 24;
 
-/// The transcript.
-pub fn told(player: &mut Player, frame: &Frame, request: &Request, events: &[Seq]) -> String {
+/// The transcript, which begins with the caption's sentence.
+pub fn told(player: &mut Player, frame: &Frame, request: &Request, events: &[Seq], caption: String) -> String {
     let lang = request.lang;
-    let mut said = vec![super::sentence(frame, lang)];
+    let mut said = vec![caption];
     said.extend(super::mistakes(frame, lang));
     match request.kind {
         Kind::Stage if !frame.protocols.is_empty() => said.extend(protocols::told(&frame.protocols, lang)),
@@ -27,6 +28,9 @@ pub fn told(player: &mut Player, frame: &Frame, request: &Request, events: &[Seq
             said.extend(control(frame, lang));
             said.extend(workers(frame, lang));
             said.extend(messages(frame, lang));
+        }
+        Kind::Subject => {
+            said.extend(Picture::of_subject(frame.subject).into_iter().flat_map(|it| (it.describe)(frame, lang)))
         }
         Kind::Lanes => said.extend(latest(frame, lang)),
         Kind::Gantt => said.extend(bars(frame, lang)),

@@ -58,10 +58,10 @@ pub enum Touch {
 }
 
 impl Touch {
-    /// The touch of an element that [`touchable`] made.
+    /// Reads the attribute `data-touch`.
     #[must_use]
-    pub fn of(element: &Element) -> Option<Self> {
-        let (kind, number) = element.attribute("data-touch")?.split_once('-')?;
+    pub fn parse(word: &str) -> Option<Self> {
+        let (kind, number) = word.split_once('-')?;
         Some(match kind {
             "worker" => Self::Worker(NodeId(number.parse().ok()?)),
             "replica" => Self::Replica(ReplicaId(number.parse().ok()?)),

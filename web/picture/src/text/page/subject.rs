@@ -23,9 +23,12 @@ mod logs;
 
 sections! { $ subject:
     {
-    Picture: "Picture", "示意图";
     ShowCluster: "Whole cluster", "整个集群";
-    ShowPicture: "Back to the picture", "回到示意图";
+    Picture: "Picture", "示意图";
+    SwitchStage: "Switch between picture and whole cluster", "在示意图和整个集群之间切换";
+    NoPicture: "This scenario is about the whole cluster.", "这个场景讲的就是整个集群。";
+    AlwaysCluster: "Begin with the whole cluster", "默认显示整个集群";
+    KnobTurned: "{0}, with this setting changed: {1}, {2}.", "{0}，改动了一项设定：{1}，{2}。";
     KnobReruns: "Runs the same seed again", "用同一个种子重新运行";
     KnobOwn: "as written", "原设定";
     PictureMore: "+{0} more", "另有 {0} 个";

@@ -1,0 +1,119 @@
+//! The pictures of subjects on the page, in a lecture and in an embed, and the addresses of scenarios.
+
+use crate::harness::{Page, few, visit};
+use crate::resilience::is_accessible;
+use anyhow::{Context, Result, ensure};
+use fantoccini::{Locator, key::Key};
+use serde_json::json;
+use switchyard::{builtin, clock::Time, link, scenario::Scenario, subject::Subject};
+use switchyard_picture::{player::Player, subject::Picture, text::Lang};
+
+/// A scenario of each subject, and a moment in milliseconds at which its knob matters.
+const SHOWN: [(&str, u64); 10] = [
+    ("round-robin-quantum", 9_000),
+    ("two-choices", 20_000),
+    ("sessions-ketama", 30_000),
+    ("packing-first-fit", 20_000),
+    ("graph-heft", 30_000),
+    ("autoscaler-oscillates", 120_000),
+    ("metastable", 12_000),
+    ("detect-phi", 20_000),
+    ("paxos-duel", 900),
+    ("lying-disk", 6_400),
+];
+
+/// What the picture of a scenario says to a screen reader at a moment, as the library computes it.
+fn description(scenario: Scenario, at: Time) -> Result<String> {
+    let picture = Picture::of(&scenario).context("it has a picture")?;
+    let mut player = Player::new(scenario).map_err(anyhow::Error::msg)?;
+    player.seek(at);
+    Ok((picture.describe)(&player.frame(), Lang::En).join(" "))
+}
+
+async fn shows(page: &Page, subject: &str) -> Result<()> {
+    let drawn = "return document.querySelectorAll(`.picture[data-subject=${arguments[0]}] svg *`).length > 15";
+    page.until(subject, async || Ok(page.ask::<bool>(drawn, vec![json!(subject)]).await?.then_some(()))).await
+}
+
+#[tokio::test]
+async fn each_knob_runs_the_same_seed_again() -> Result<()> {
+    visit("each_knob_runs_the_same_seed_again", async |page| {
+        page.as_a_newcomer().await?;
+        page.open("").await?;
+        let checked = few(2, SHOWN);
+        for (key, millis) in SHOWN {
+            let (scenario, at) = (builtin::scenario(key).context("it is built in")?, Time(millis * 1_000));
+            let link = link::encode(&scenario, &[], at, None);
+            page.ask::<String>("return location.hash = arguments[0]", vec![json!(link)]).await?;
+            shows(page, Subject::of(&scenario).key()).await?;
+            let before = description(scenario.clone(), at)?;
+            page.says("description", &[&before]).await?;
+            let knob = Picture::of(&scenario).and_then(|it| (it.knob)(&scenario, Lang::En)).context("it has a knob")?;
+            let mut ends = Vec::new();
+            for (choice, press) in [(&knob.choices[0], Key::Home), (&knob.choices[knob.choices.len() - 1], Key::End)] {
+                ends.push((choice, press, description(choice.applied(&scenario)?, at)?));
+            }
+            let (choice, press, after) = ends
+                .into_iter()
+                .find(|end| end.2 != before)
+                .with_context(|| format!("the knob of {key} does nothing"))?;
+            page.find("knob").await?.send_keys(&press).await?;
+            page.says("knob-value", &[&choice.label]).await?;
+            page.says("description", &[&after]).await?;
+            if checked.contains(&(key, millis)) {
+                is_accessible(page, key).await?;
+            }
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_picture_is_touched_presented_and_one_click_from_the_cluster() -> Result<()> {
+    visit("a_picture_is_touched", async |page| {
+        page.as_a_newcomer().await?;
+        page.open_at("two-choices", Time(20_000_000)).await?;
+        shows(page, "balance").await?;
+        page.client.find(Locator::Css("[data-touch=worker-2]")).await?.send_keys(&Key::Enter).await?;
+        page.says("subject", &["w3"]).await?;
+        page.press(&[Key::Escape]).await?;
+        page.click("switch-stage").await?;
+        page.find("gateway").await?;
+        page.click("switch-stage").await?;
+        shows(page, "balance").await?;
+        page.size(1280, 720).await?;
+        page.type_text("z").await?;
+        page.find("said").await?;
+        shows(page, "balance").await?;
+
+        page.size(720, 400).await?;
+        page.client.goto(&format!("{}embed/#scenario=metastable&views=subject&at=12s", page.address)).await?;
+        shows(page, "requests").await?;
+        let fits = "return document.documentElement.scrollHeight <= innerHeight";
+        ensure!(page.ask::<bool>(fits, Vec::new()).await?, "an embed of 400 px scrolls");
+        page.client.goto("about:blank").await?;
+        page.client.goto(&format!("{}embed/#scenario=metastable&at=12s", page.address)).await?;
+        page.find("gateway").await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_address_of_a_scenario_survives_a_reload_and_the_back_button() -> Result<()> {
+    visit("the_address_of_a_scenario", async |page| {
+        page.as_a_newcomer().await?;
+        // Time stands still, so no run pauses and writes its link.
+        page.virtual_clock(50).await?;
+        page.open("#shard-join").await?;
+        shows(page, "ring").await?;
+        page.choose("scenario", "convoy-fcfs").await?;
+        shows(page, "queue").await?;
+        ensure!(page.client.current_url().await?.fragment() == Some("convoy-fcfs"), "the address has no name");
+        page.client.refresh().await?;
+        shows(page, "queue").await?;
+        page.client.back().await?;
+        shows(page, "ring").await
+    })
+    .await
+}

@@ -1,0 +1,135 @@
+//! The picture of a scenario's subject on the stage. Yew makes its box; a [`PicturePainter`] draws into it for every animation frame.
+
+use super::mirror::{Mirrored, mirror};
+use super::rove;
+use crate::browser;
+use crate::state::{Command, Scene, Subject, Ui, about};
+use crate::widgets::stylesheet::Stylesheet;
+use switchyard_diagram::svg::{Element, FACE, Ink, Pen, number};
+use switchyard_picture::frame::Frame;
+use switchyard_picture::subject::{Canvas, Picture, Touch};
+use switchyard_picture::text::Text;
+use wasm_bindgen::JsCast;
+use web_sys::{Document, Element as Dom, Event};
+use yew::{FocusEvent, Html, KeyboardEvent, MouseEvent, html};
+
+/// Its styles come with its code, so a first view fetches neither.
+const SHEET: &str = include_str!("../../../static/picture.css");
+/// The largest room that a picture is laid out for; in more it is magnified, as it is for the last row of a lecture hall.
+const LARGEST: [f64; 2] = [1_400.0, 560.0];
+const LARGEST_PRESENTED: [f64; 2] = [940.0, 380.0];
+/// While time passes, the description is written this often, in milliseconds.
+const DESCRIBED_MS: f64 = 1_000.0;
+
+/// The box of the picture.
+#[inline(never)]
+pub fn picture(scene: &Scene) -> Html {
+    let (clicked, pressed) = (scene.emit.clone(), scene.emit.clone());
+    let onclick = move |event: MouseEvent| command(&event).into_iter().for_each(|command| clicked.emit(command));
+    let onkeydown =
+        move |event: KeyboardEvent| match command(&event).filter(|_| ["Enter", " "].contains(&&*event.key())) {
+            Some(command) => {
+                event.prevent_default();
+                event.stop_propagation();
+                pressed.emit(command);
+            }
+            None => rove::keys(event),
+        };
+    html! {
+        <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.subject.key()} data-group="" {onclick} {onkeydown}
+            onfocusin={|event: FocusEvent| rove::note_focus(&event)}>
+            <Stylesheet text={SHEET} />
+            <svg id="drawing" role="group" aria-label={scene.say(Text::Picture)} font-family={FACE} />
+            <p class="unseen" id="description" data-testid="description"></p>
+        </div>
+    }
+}
+
+/// What the part of the picture that an event happened in asks for.
+fn command(event: &Event) -> Option<Command> {
+    let touched = event.target()?.dyn_into::<Dom>().ok()?.closest("[data-touch]").ok()??;
+    Some(match Touch::parse(&touched.get_attribute("data-touch")?)? {
+        Touch::Seek(at) => Command::Seek(at),
+        touch => Command::Look(selected(touch)?),
+    })
+}
+
+fn selected(touch: Touch) -> Option<Subject> {
+    Some(match touch {
+        Touch::Worker(id) => Subject::Worker(id),
+        Touch::Replica(id) => Subject::Replica(id),
+        Touch::Task(id) => Subject::Task(id),
+        Touch::Container(id) => Subject::Container(id),
+        Touch::Seek(_) => return None,
+    })
+}
+
+/// Draws the picture into its box.
+#[derive(Default)]
+pub struct PicturePainter {
+    /// The `svg` element, and its content.
+    drawing: Option<Dom>,
+    content: Vec<Mirrored>,
+    size: [f64; 2],
+    described_ms: f64,
+}
+
+impl PicturePainter {
+    /// Draws a frame. The box is measured only when it `may_differ`: that makes the browser lay the page out.
+    #[inline(never)]
+    pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_differ: bool) {
+        let Some((drawing, picture)) = document.get_element_by_id("drawing").zip(Picture::of_subject(frame.subject))
+        else {
+            return;
+        };
+        let is_new = self.drawing.replace(drawing.clone()).as_ref() != Some(&drawing);
+        if is_new {
+            self.content.clear();
+        }
+        if is_new || may_differ {
+            let (shape, [width, height]) =
+                (drawing.get_bounding_client_rect(), if ui.present.is_some() { LARGEST_PRESENTED } else { LARGEST });
+            let zoom = (shape.width() / width).min(shape.height() / height).max(1.0);
+            self.size = [shape.width() / zoom, shape.height() / zoom];
+        }
+        let (canvas, mut pen) = (Canvas::new(frame, ui.lang, self.size), Pen::painting(Ink::variable));
+        let height = (picture.draw)(&mut pen, &canvas).max(canvas.area.height);
+        let view_box = format!("0 0 {} {}", number(canvas.area.width), number(height));
+        if drawing.get_attribute("viewBox").as_ref() != Some(&view_box) {
+            let _ = drawing.set_attribute("viewBox", &view_box);
+        }
+        let mut elements = pen.take();
+        annotate(&mut elements, ui.subject, &mut true);
+        self.content = mirror(document, &drawing, std::mem::take(&mut self.content), elements);
+        if !frame.playing || browser::now_ms() - self.described_ms > DESCRIBED_MS {
+            self.described_ms = browser::now_ms();
+            let text = (picture.describe)(frame, ui.lang).join(" ");
+            let stale =
+                document.get_element_by_id("description").filter(|it| it.text_content().as_ref() != Some(&text));
+            stale.inspect(|description| description.set_text_content(Some(&text)));
+        }
+    }
+}
+
+/// Makes buttons of what can be touched, the first of them the stop of the tab key. Other text is hidden from screen readers,
+/// which have the description.
+fn annotate(elements: &mut [Element], chosen: Subject, is_first: &mut bool) {
+    for element in elements {
+        let touch = element.attribute("data-touch").and_then(Touch::parse);
+        let mut add = |name, value: &str| element.attributes.push((name, value.to_owned()));
+        let Some(touch) = touch else {
+            if element.name == "text" {
+                add("aria-hidden", "true");
+            }
+            annotate(&mut element.children, chosen, is_first);
+            continue;
+        };
+        add("role", "button");
+        add("data-member", "");
+        add("tabindex", rove::tabindex(std::mem::take(is_first)));
+        if let Some(subject) = selected(touch) {
+            add("data-about", &about(subject).unwrap_or_default());
+            add("aria-pressed", if subject == chosen { "true" } else { "false" });
+        }
+    }
+}
