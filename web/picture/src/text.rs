@@ -5,8 +5,21 @@
 //! the core's errors. Placeholders are `{0}`, `{1}`, so that each language puts them where its grammar wants them. What a
 //! person wrote (names of nodes, tasks, scenarios) is shown as it is.
 
+/// A text for each of some built-in scenarios, and the function `of` that finds it by the scenario's key.
+macro_rules! by_scenario {
+    ($($key:literal: $text:literal;)*) => {
+        /// Out of line: a page fetches the table when it shows something of it.
+        #[inline(never)]
+        pub(super) fn of(key: &str) -> Option<&'static str> {
+            const TABLE: &[(&str, &str)] = &[$(($key, $text)),*];
+            TABLE.iter().find(|line| line.0 == key).map(|line| line.1)
+        }
+    };
+}
+
 mod class;
 mod glossary;
+mod headline;
 mod page;
 mod policy;
 mod progress;
@@ -17,6 +30,7 @@ pub mod pseudo;
 
 pub use class::class_name;
 pub use glossary::meaning;
+pub use headline::scenario_headline;
 pub use page::Text;
 pub use policy::{param_help, param_name, policy_name, policy_summary};
 pub use progress::unfinished_sentence;
