@@ -25,7 +25,7 @@ sections! { $ batch:
     VerdictJobsDone: "Most jobs done: {1}, against {0}.", "完成的作业最多：{1} 个，最少的只有 {0} 个。";
     VerdictStarved: "Shortest wait for a guaranteed share: {0}, against {1}.", "等待保底份额的时间最短：{0}，最长的是 {1}。";
     VerdictJobs: "Shortest mean turnaround of jobs: {0}, against {1}.", "作业平均周转时间最短：{0}，最长的是 {1}。";
-    EvJobArrived: "Job {0} arrives; tasks to begin with: {1}", "作业 {0} 到达，先提交 {1} 个任务";
+    EvJobArrived: "Job “{0}” arrives; tasks in its first stage: {1}", "作业“{0}”到达，第一阶段有 {1} 个任务";
     EvStageBegan: "Job {0} goes on to stage {1}; tasks: {2}", "作业 {0} 进入阶段 {1}，共 {2} 个任务";
     EvGangAdmitted: "{1} tasks of job {0} get their nodes at once", "作业 {0} 的 {1} 个任务同时得到节点";
     EvGangHolding: "Job {0} holds room for {1} of the {2} tasks that must start together", "作业 {0} 需要 {2} 个任务同时启动，已占住 {1} 个位置";
@@ -38,7 +38,7 @@ sections! { $ batch:
     EvCopyLaunched: "{0} is slow, at {1} %, and gets a copy", "{0} 太慢，才完成 {1}%，为它启动一个副本";
     EvOvertaken: "{0} is cancelled: {1} was first", "{1} 先完成，{0} 被取消";
     EvTaskOfFailedJob: "{0} is cancelled: its job has failed", "所属作业已失败，{0} 被取消";
-    EvBatchJobDone: "Job {0} is done after {1}", "作业 {0} 完成，用时 {1}";
+    EvBatchJobDone: "Job “{0}” finishes, {1} after it arrived", "作业“{0}”完成，用时 {1}";
     EvBatchJobFailed: "Job {0} fails after {1}: one of its tasks was rejected", "作业 {0} 有任务被拒绝，在 {1} 后失败";
     }
 }

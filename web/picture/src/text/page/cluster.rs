@@ -72,11 +72,11 @@ sections! { $ cluster:
     ClusterOwnPod: "A manifest of your own", "自己写一份清单";
     ClusterRoomFor: "Room on each node", "各节点还能放几个";
     ClusterLimit: "Why the next one does not fit", "为什么不能再多";
-    ClusterStranded: "Stranded then", "放满后用不上的资源";
+    ClusterStranded: "Resources left unusable once these are placed", "放满后用不上的资源";
     ClusterUsage: "Requested today, of all that nodes have", "目前的请求量与可分配总量";
     ClusterRepackHow: "The least used nodes first, one pod at a time, within the disruption budgets.", "从最空的节点开始，每次迁移一个 Pod，不突破中断预算。";
     ClusterFreed: "Nodes that become empty", "能腾空的节点";
-    ClusterKept: "Nodes that a pod or a rule holds", "腾不空的节点";
+    ClusterKept: "Nodes that cannot be emptied", "腾不空的节点";
     // Sharing.
     ClusterShare: "Share this cluster", "分享这个集群";
     ClusterShareWhat: "The link holds the cluster itself, with only the fields that the answers depend on: no secrets, environments or commands. Nothing is uploaded.", "集群数据就在链接里，不经过任何服务器。其中只有计算用到的字段，不含 Secret、环境变量和启动命令。";

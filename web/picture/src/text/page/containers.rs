@@ -63,9 +63,9 @@ sections! { $ containers:
     EvContainerStopping: "{0} is to end: {1}", "{0} 将结束：{1}";
     EvContainerRemoved: "{0} is gone", "{0} 已移除";
     EvContainerDisplaced: "{0} is taken away from {1}: {2}", "{0} 从 {1} 移走：{2}";
-    EvServiceScaled: "{0} is now to have {1} containers", "{0} 的容器数改为 {1}";
-    EvServiceUpdated: "{0} is now to run version {1}", "{0} 要更新到版本 {1}";
-    EvServiceSettled: "{0} is ready: all its containers are, version {1}", "{0} 已全部就绪，版本 {1}";
+    EvServiceScaled: "the replica count of {0} is set to {1}", "{0} 的副本数设为 {1}";
+    EvServiceUpdated: "{0} begins its update to version {1}", "{0} 开始更新到版本 {1}";
+    EvServiceSettled: "all containers of {0} are ready, at version {1}", "{0} 已全部就绪，版本 {1}";
     EvServiceCompleted: "{0} has completed, version {1}", "{0} 已完成，版本 {1}";
     EvServiceFailed: "{0} has failed after {1} failures of its containers: the rest of it is stopped", "{0} 的容器共失败 {1} 次，任务失败：停止其余容器";
     NarrateContainers: "{0} of {1} containers are ready or have completed.", "{1} 个容器中有 {0} 个就绪或已完成。";

@@ -5,7 +5,7 @@ sections! { $ elastic:
     ScalingBoard: "Size, bill and data", "规模、账单与数据";
     ScalingReplicas: "containers wanted", "期望容器数";
     ScalingReversals: "changes of direction", "扩缩反转次数";
-    ScalingAdvice: "cpu to request", "建议 CPU 请求量";
+    ScalingAdvice: "recommended CPU request", "建议 CPU 请求量";
     ScalingNodes: "nodes in service", "在役节点";
     ScalingBill: "bill so far", "累计账单";
     ScalingP99: "p99 latency", "p99 时延";
@@ -38,7 +38,7 @@ sections! { $ elastic:
     EvNodeReplaced: "{0} is to go: a cheaper node has joined", "{0} 即将下线：更便宜的节点已经加入";
     EvSpotNotice: "The spot node {0} has its notice: the provider takes it back", "竞价节点 {0} 收到回收通知";
     EvNodeKept: "{0} stays: its drain took too long", "{0} 迟迟没有排空，继续保留";
-    EvRebalance: "The data is to lie on {0} nodes; copies to make: {1}", "数据将分布到 {0} 个节点上，需要复制 {1} 个副本";
+    EvRebalance: "Rebalancing over {0} nodes begins; shard copies to make: {1}", "开始在 {0} 个节点间再平衡，需要复制 {1} 个分片副本";
     EvShardCopying: "Shard {0} is being copied from {1} to {2}", "开始把分片 {0} 从 {1} 复制到 {2}";
     EvShardAborted: "The copy of shard {0} from {1} to {2} breaks off", "分片 {0} 从 {1} 到 {2} 的复制中断";
     EvShardMoved: "The shard map names {2} for shard {0}, in the place of {1}", "分片表改由 {2} 接替 {1} 持有分片 {0}";

@@ -73,7 +73,7 @@ sections! { $ frame:
     LanguageAction: "Other language: 中文", "其他语言：English";
     GroupPage: "Page", "页面";
     FocusFilter: "Go to the event filter", "转到事件筛选";
-    ShowHelp: "Show or hide this help", "显示或隐藏帮助";
+    ShowHelp: "Help and keyboard shortcuts", "帮助与快捷键";
     Deselect: "Close, or look at the whole system", "关闭，或查看整个系统";
     ShareAction: "Copy a link to this moment", "复制当前时刻的链接";
     EditAction: "Edit the scenario", "编辑场景";

@@ -108,7 +108,7 @@ sections! { $ inspector:
     RuleSlice: "Its time slice was over.", "时间片已用完。";
     RuleOrder: "The node does what the control plane orders.", "节点按控制平面的指令运行。";
     Among: "among {0}", "共 {0} 个候选";
-    OnlyChoice: "the only choice", "唯一的选择";
+    OnlyChoice: "only one candidate", "只有一个候选";
     AndMore: "and {0} more", "另有 {0} 个";
     Chosen: "chosen", "选中";
     RuledDown: "believed to be down", "已被判定为宕机";
