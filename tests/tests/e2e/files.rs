@@ -106,7 +106,7 @@ async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
         open_file(page, "log.swf", log.as_bytes()).await?;
         page.says("inspector", &["Test machine"]).await?;
         page.set_speed("+", "5000×").await?;
-        page.says("narration", &["The run is over: 228 tasks done, 0 rejected"]).await?;
+        page.says("narration", &["228 of 228 tasks done"]).await?;
         let end = page.moment().await?;
         ensure!(end.count("completed")? as usize == JOBS && !end.playing, "{end:?}");
         page.press(&[Key::Escape]).await?;
@@ -134,7 +134,7 @@ async fn a_dropped_file_is_opened() -> Result<()> {
         page.ask::<()>(drop, vec![json!("arrival,length\n0,2\n1,4\n")]).await?;
         page.says("inspector", &["jobs"]).await?;
         page.set_speed("+", "20×").await?;
-        page.says("narration", &["The run is over: 2 tasks done"]).await?;
+        page.says("narration", &["2 of 2 tasks done"]).await?;
         Ok(())
     })
     .await

@@ -100,7 +100,7 @@ async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
         page.says("inspector", &["search"]).await?;
         page.says("graph-says", &["43 tasks", "3 levels", "critical path, 10.1 s of work"]).await?;
         page.set_speed("+", "50×").await?;
-        page.says("narration", &["The run is over: 43 tasks done, 0 rejected"]).await?;
+        page.says("narration", &["43 of 43 tasks done"]).await?;
         ensure!(count(page, "done").await? == 43);
         // As many processors as there are tasks in the middle: the critical path is all the time it takes.
         page.click("vertex-report").await?;
@@ -129,7 +129,7 @@ async fn a_large_graph_is_drawn_as_squares_and_each_leads_to_its_task() -> Resul
         page.says("inspector", &["middle"]).await?;
         page.set_speed("+", "200×").await?;
         page.play(true).await?;
-        page.says("narration", &["The run is over: 302 tasks done"]).await.map(drop)
+        page.says("narration", &["302 of 302 tasks done"]).await.map(drop)
     })
     .await
 }

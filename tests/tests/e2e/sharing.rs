@@ -80,7 +80,7 @@ async fn a_run_that_ends_by_itself_is_in_the_address() -> Result<()> {
         page.open(&format!("#{}", link::encode(&scenario, &[], Time::ZERO, None))).await?;
         page.set_speed("+", "20×").await?;
         page.play(true).await?;
-        page.says("narration", &["The run is over"]).await?;
+        page.says("narration", &["3 of 3 tasks done"]).await?;
         let at = page.link().await?.at;
         ensure!(at > Time::ZERO, "the address is about the start");
         Ok(())

@@ -3,11 +3,13 @@
 mod adjustment;
 mod disk;
 mod job;
+mod ending;
 pub mod container;
 pub mod incident;
 mod promise;
 pub mod raft;
 pub mod story;
+pub mod standing;
 pub mod vocabulary;
 pub mod funnel;
 pub mod policy;
@@ -18,9 +20,9 @@ pub use promise::{breach, excuses, promise_text};
 
 use crate::frame::Frame;
 use crate::numbers::{decimal, length, stamp};
-use crate::text::{Lang, Text, policy_name, unfinished_sentence};
-use crate::timeline::Mark;
+use crate::text::{Lang, Text, policy_name};
 use switchyard::balance::Balance;
+use switchyard::clock::Duration;
 use switchyard::consensus::Term;
 use switchyard::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard::place::Place;
@@ -208,45 +210,43 @@ pub struct Narration {
 /// Simulated time for which news stays: at least this long, and longer when time runs fast.
 const NEWS_SECONDS: u64 = 4;
 
+/// For how much simulated time an event is news.
+fn news_lasts(frame: &Frame) -> Duration {
+    Duration(frame.speed.simulated(NEWS_SECONDS).max(NEWS_SECONDS * 500_000))
+}
+
 /// Tells the moment.
 #[must_use]
 pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let view = &frame.view;
     let tally = &view.tally;
     let calm = |text: String| Narration { text, news: false };
+    if view.over {
+        return calm(ending::ending(frame, lang).said);
+    }
     if frame.behind {
         return calm(lang.fill(Text::NarrateBehind, &[&frame.speed.label()]));
     }
     let trace = frame.trace();
     let seen = frame.timeline.last_before(view.next);
-    let fresh = frame.speed.simulated(NEWS_SECONDS).max(NEWS_SECONDS * 500_000);
-    if let Some(event) = seen.filter(|seen| view.now.since(seen.at).0 <= fresh).and_then(|seen| trace.get(seen.seq)) {
+    let fresh = news_lasts(frame);
+    if let Some(event) = seen.filter(|seen| view.now.since(seen.at) <= fresh).and_then(|seen| trace.get(seen.seq)) {
         return Narration { text: headline(frame, lang, event), news: true };
+    }
+    if view.next == Seq(0) {
+        // A caption stays until it can have been read, so this one is still true when things have begun to happen.
+        return calm(match view.control.len() {
+            2.. => lang.say(Text::NarrateStartVacant).to_owned(),
+            _ => lang.count(view.workers.len() as u64, Text::NarrateStartOne, Text::NarrateStart),
+        });
     }
     if let Some(story) = view.metrics.resilience.as_ref().and_then(|_| incident::clients_story(frame, lang)) {
         return calm(story);
     }
-    let hosting = !view.services.is_empty() && view.classes.is_empty();
-    if hosting && (view.over || view.next != Seq(0)) {
+    if !view.services.is_empty() && view.classes.is_empty() {
         let tally = &view.container_tally;
         let [ready, desired] = [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
         return calm(lang.fill(Text::NarrateContainers, &[&ready, &desired]));
-    }
-    if view.over
-        && let Some(stuck) = story::unfinished(frame).filter(|unfinished| unfinished.stuck > 0)
-    {
-        return calm(unfinished_sentence(lang, &stuck));
-    }
-    if view.over {
-        return calm(lang.fill(Text::NarrateOver, &[&tally.completed.to_string(), &tally.rejected.to_string()]));
-    }
-    if view.next == Seq(0) {
-        return calm(lang.say(Text::NarrateStart).to_owned());
-    }
-    let quiet = seen.is_none_or(|seen| seen.mark == Mark::Office && view.control.len() > 1);
-    if quiet && view.workers.len() > 1 {
-        let invite = if view.control.is_empty() { Text::NarrateInvite } else { Text::NarrateInviteLeader };
-        return calm(lang.say(invite).to_owned());
     }
     let [running, waiting, done] = [tally.running, tally.waiting, tally.completed].map(|count| count.to_string());
     calm(lang.fill(Text::NarrateCalm, &[&running, &waiting, &done]))

@@ -148,6 +148,15 @@ pub fn clients_story(frame: &Frame, lang: Lang) -> Option<String> {
         let up = frame.view.metrics.availability()?.up;
         return Some(lang.say(if up { Text::ServiceIsUp } else { Text::ServiceIsDown }).to_owned());
     };
-    let text = if figures.abandoned.is_empty() { Text::ClientsStory } else { Text::ClientsStoryWasted };
-    Some(lang.say(text).to_owned())
+    if figures.abandoned.is_empty() {
+        answers(frame, lang)
+    } else {
+        Some(lang.say(Text::ClientsStoryWasted).to_owned())
+    }
+}
+
+/// What has become of the clients' requests, in a run with clients.
+pub(super) fn answers(frame: &Frame, lang: Lang) -> Option<String> {
+    let figures = frame.view.metrics.clients()?;
+    Some(filled(lang, Text::ClientsStory, &[&figures.answered, &figures.requests, &figures.failed]))
 }

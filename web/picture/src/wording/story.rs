@@ -1,15 +1,20 @@
-//! An election told as it happens: whose timer ran out, who voted for whom, who leads.
+//! The caption of the whole system. An election is told as it happens: whose timer ran out, who voted for whom, who leads.
+//!
+//! An event is told only while the state still agrees with it; after that, [`standing`] speaks.
 
-use super::{counts, headline, narrate, sentence};
-use crate::frame::{Frame, Side};
+use super::ending::ending;
+use super::standing::{self, able_leader, after_crash, is_awake, leadership};
+use super::{counts, excuses, headline, narrate, news_lasts};
+use crate::frame::Frame;
 use crate::numbers::length;
-use crate::text::{Lang, Text, unfinished_sentence};
-use switchyard::clock::Duration;
-use switchyard::consensus::raft::Why;
+use crate::text::{Lang, Text};
+use crate::timeline::{Mark, mark_of, node_of};
+use switchyard::clock::{Duration, Time};
+use switchyard::consensus::raft::{Campaign, Why};
 use switchyard::consensus::{Milestone, Role};
-use switchyard::ids::ReplicaId;
-use switchyard::progress::Unfinished;
-use switchyard::trace::{Event, EventKind, Site};
+use switchyard::ids::{ReplicaId, Seq};
+use switchyard::trace::{Event, EventKind, MessageKind, Site};
+use switchyard::view::{ControlView, Health};
 
 /// How far back the story of an election is looked for, in events.
 const REACH: usize = 20_000;
@@ -28,38 +33,81 @@ pub struct Story {
 /// What stands below the stage at this moment.
 #[must_use]
 pub fn told(frame: &Frame, lang: Lang) -> Story {
-    let story = latest(frame, lang);
-    if frame.view.over { with_unfinished(frame, lang, story) } else { story }
+    if frame.view.over {
+        return ending(frame, lang);
+    }
+    let story = if frame.view.control.len() > 1 { of_control(frame, lang) } else { of_workers(frame, lang) };
+    if frame.view.broken.is_some() { with_violation(frame, lang, story) } else { story }
 }
 
-/// What the run has left undone. Other stages share its session and have views of their own, so they get nothing.
+/// A violated safety property goes before everything while it is news, and is repeated below whatever comes after it.
 #[inline(never)]
-pub(super) fn unfinished(frame: &Frame) -> Option<Unfinished> {
-    (frame.side == Side::Here).then(|| frame.session().world().progress().unfinished)?
-}
-
-/// At the end of a run, work that is stuck goes before the last news, and work in progress after it.
-#[inline(never)]
-fn with_unfinished(frame: &Frame, lang: Lang, story: Story) -> Story {
-    let Some(unfinished) = unfinished(frame) else { return story };
-    let sentence = unfinished_sentence(lang, &unfinished);
-    match unfinished.stuck {
-        0 => Story { more: sentence, ..story },
-        _ if unfinished.broken => Story { said: sentence, more: lang.say(Text::NoProgress).to_owned() },
-        _ => Story { said: sentence, more: String::new() },
+fn with_violation(frame: &Frame, lang: Lang, story: Story) -> Story {
+    let violation = standing::violation(frame, lang).unwrap_or_default();
+    let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
+    match at.is_some_and(|at| frame.view.now.since(at) <= news_lasts(frame)) {
+        true => Story { said: violation, more: excuses(frame, lang).into_iter().next().unwrap_or_default() },
+        false => Story { more: violation, ..story },
     }
 }
 
-fn latest(frame: &Frame, lang: Lang) -> Story {
-    let news = narrate(frame, lang);
-    // What happens to workers is told when it happens; then the story of who leads stands again.
-    let about_leader = frame.view.control.len() > 1
-        && frame.timeline.last_before(frame.view.next).is_none_or(|last| last.node.is_none());
-    let story = if news.news && !about_leader && !is_election_fresh(frame) { None } else { story(frame, lang) };
-    story.unwrap_or_else(|| {
-        let more = counts(frame, lang);
-        Story { more: if news.news || frame.view.control.len() > 1 { more } else { String::new() }, said: news.text }
-    })
+fn of_workers(frame: &Frame, lang: Lang) -> Story {
+    let (news, view) = (narrate(frame, lang), &frame.view);
+    let has_tasks_only = view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
+    match standing::workers(view, lang) {
+        _ if news.news => Story { said: news.text, more: counts(frame, lang) },
+        Some(said) if has_tasks_only && !frame.behind => Story { said, more: counts(frame, lang) },
+        _ => Story { said: news.text, more: String::new() },
+    }
+}
+
+/// Faults, reads and refusals are told when they happen, unless an election is under way; then the story
+/// of who leads stands again.
+fn of_control(frame: &Frame, lang: Lang) -> Story {
+    if frame.view.next == Seq(0) {
+        return Story { said: narrate(frame, lang).text, more: String::new() };
+    }
+    let (trace, lasts) = (frame.trace(), news_lasts(frame));
+    let past = trace.until(frame.view.next).rev().take(REACH);
+    let mut recent = past.take_while(|event| frame.view.now.since(event.at) <= lasts);
+    let news = recent.find(|event| turn(event).is_some() || is_news(event)).filter(|event| turn(event).is_none());
+    let is_contested = frame.leader().is_none() && frame.view.control.iter().any(is_candidate);
+    match news {
+        Some(event) if !(is_contested || is_of_worker(event) && is_election_fresh(frame)) => {
+            let more = if is_of_worker(event) { counts(frame, lang) } else { leadership(frame, lang) };
+            let said = match (&event.kind, frame.view.cuts.len()) {
+                // Cuts add up, and the event knows only its own.
+                (EventKind::NetworkCut { .. }, ways @ 2..) => lang.fill(Text::StandCut, &[&ways.to_string()]),
+                _ => headline(frame, lang, event),
+            };
+            Story { said, more }
+        }
+        _ => story(frame, lang).unwrap_or_else(|| as_it_stands(frame, lang)),
+    }
+}
+
+fn is_candidate(node: &ControlView) -> bool {
+    is_awake(node) && matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
+}
+
+fn is_news(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::ReadAnswered { .. } | EventKind::ReadRefused { .. } | EventKind::OrderRefused { .. } => true,
+        EventKind::Disk(_) => true,
+        EventKind::Consensus { note } => {
+            matches!(**note, Why::MembershipCommitted { .. } | Why::SnapshotInstalled { .. })
+        }
+        other => mark_of(other).is_some_and(|mark| mark != Mark::Office),
+    }
+}
+
+/// True for what happens to a worker and says nothing about who leads.
+fn is_of_worker(event: &Event) -> bool {
+    node_of(event).is_some() && !matches!(event.kind, EventKind::OrderRefused { .. })
+}
+
+fn as_it_stands(frame: &Frame, lang: Lang) -> Story {
+    Story { said: leadership(frame, lang), more: counts(frame, lang) }
 }
 
 /// True while time passes and the leadership has only just changed: a caption that waits to be read would skip the result.
@@ -78,58 +126,87 @@ pub fn story(frame: &Frame, lang: Lang) -> Option<Story> {
     }
     let trace = frame.trace();
     let past = || trace.until(frame.view.next).rev().take(REACH);
-    let (at, event) = past().find_map(|event| turn(event).map(|at| (at, event)))?;
-    let name = frame.replica_name(at);
+    let (node, event) = past().find_map(|event| Some((frame.replica(turn(event)?)?, event)))?;
+    let since = || past().take_while(|later| later.seq > event.seq);
     let story = match event.kind {
-        EventKind::ReplicaCrashed { .. } => Story {
-            said: lang.fill(Text::StoryCrashed, &[&name]),
-            more: lang
-                .say(match frame.leader() {
-                    None => Text::StoryCrashedLeader,
-                    // A lease does not rest on a majority.
-                    Some(leader) if leader.lease.is_some() => Text::StoryCrashedOther,
-                    Some(_) => Text::StoryCrashedFollower,
-                })
-                .to_owned(),
+        _ if !still_holds(frame, node, event) => match refusal(since(), node.id) {
+            Some(refusal) if is_awake(node) && has_lost(frame, node, event) => {
+                Story { said: lang.fill(Text::StoryLost, &[&node.name]), more: headline(frame, lang, refusal) }
+            }
+            _ => as_it_stands(frame, lang),
         },
-        EventKind::Protocol { .. } => {
-            let mut since = past().take_while(|later| later.seq > event.seq && frame.leader().is_none());
-            let last = since.find(|later| later.kind.milestone().is_some());
+        EventKind::ReplicaCrashed { .. } => {
+            Story { said: lang.fill(Text::StoryCrashed, &[&node.name]), more: after_crash(frame, lang) }
+        }
+        EventKind::Consensus { ref note } => match **note {
+            Why::BecameLeader { granted, voters, .. } => elected(frame, lang, event, [granted, voters]),
+            _ => stands(frame, lang, node, event),
+        },
+        _ => {
+            let last = since().take_while(|_| frame.leader().is_none()).find(|later| later.kind.milestone().is_some());
             let more = last.map_or_else(|| counts(frame, lang), |last| headline(frame, lang, last));
             Story { said: headline(frame, lang, event), more }
         }
-        EventKind::Consensus { ref note } => match **note {
-            Why::BecameLeader { granted, voters, .. } => {
-                let voters_for = voters_for(frame, lang, event);
-                let said = match voters_for.is_empty() {
-                    true => lang.fill(Text::StoryLeadsAlone, &[&name]),
-                    false => lang.fill(Text::StoryLeads, &[&name, &voters_for]),
-                };
-                let majority = lang.fill(Text::StoryMajority, &[&granted.to_string(), &voters.to_string()]);
-                Story { said, more: majority + &counts(frame, lang) }
-            }
-            Why::BecameCandidate { .. } | Why::BecamePreCandidate { .. } => {
-                let silent = silence(past(), at);
-                let said = match silent {
-                    Some(silence) => {
-                        lang.fill(Text::StoryStandsAfter, &[&name, &length(silence).replace(' ', "\u{a0}")])
-                    }
-                    None => lang.fill(Text::StoryStands, &[&name]),
-                };
-                let yes = list(frame, lang, &votes(past(), at));
-                let needed = (frame.view.control.len() / 2 + 1).to_string();
-                let more = match refusal(past().take_while(|later| later.seq > event.seq), at) {
-                    Some(refusal) => sentence(frame, lang, refusal),
-                    None if yes.is_empty() => lang.fill(Text::StoryAsks, &[&needed]),
-                    None => lang.fill(Text::StoryYes, &[&yes, &needed]),
-                };
-                Story { said, more }
-            }
-            _ => return None,
-        },
-        _ => return None,
     };
     Some(story)
+}
+
+/// True while a node is what this event made it, and a leader has no rival.
+fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
+    let leaders = frame.view.control.iter().filter(|node| node.replica.role == Role::Leader && is_awake(node));
+    match event.kind.milestone() {
+        Some(Milestone::Became(Role::Leader, _)) => {
+            able_leader(frame).is_some_and(|leader| leader.id == node.id)
+                && (leaders.count() == 1 || is_recent(frame, event))
+        }
+        Some(Milestone::Became(role, _)) => node.replica.role == role && is_awake(node),
+        _ => node.health == Health::Crashed,
+    }
+}
+
+/// True when this event began a campaign that has only just failed.
+fn has_lost(frame: &Frame, node: &ControlView, event: &Event) -> bool {
+    let stood = matches!(event.kind.milestone(), Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _)));
+    stood && node.replica.role == Role::Follower && is_recent(frame, event)
+}
+
+fn is_recent(frame: &Frame, event: &Event) -> bool {
+    frame.view.now.since(event.at) <= news_lasts(frame)
+}
+
+/// A node has become the leader with so many votes of so many.
+fn elected(frame: &Frame, lang: Lang, event: &Event, [granted, voters]: [u8; 2]) -> Story {
+    let (name, voters_for) = (super::site(frame, lang, event.site), voters_for(frame, lang, event));
+    let said = match voters_for.is_empty() {
+        true => lang.fill(Text::StoryLeadsAlone, &[&name]),
+        false => lang.fill(Text::StoryLeads, &[&name, &voters_for]),
+    };
+    let majority = lang.fill(Text::StoryMajority, &[&granted.to_string(), &voters.to_string()]);
+    Story { said, more: majority + &counts(frame, lang) }
+}
+
+/// A node asks for votes: why, and how far it is.
+fn stands(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> Story {
+    let trace = frame.trace();
+    let past = || trace.until(frame.view.next).rev().take(REACH);
+    let is_heir = matches!(&event.kind, EventKind::Consensus { note }
+        if matches!(**note, Why::BecameCandidate { campaign: Campaign::Transfer, .. }));
+    // A timer that is made to run out early was not waiting for a leader. Timeouts differ by a factor of two as a rule.
+    let timeout = node.election.map_or(Duration::ZERO, |timer| timer.due.since(timer.set));
+    let said = match silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
+        _ if is_heir => lang.fill(Text::StoryStandsAsHeir, &[&node.name]),
+        Some(silence) => lang.fill(Text::StoryStandsAfter, &[&node.name, &length(silence).replace(' ', "\u{a0}")]),
+        None => lang.fill(Text::StoryStands, &[&node.name]),
+    };
+    let yes = list(frame, lang, &votes(past(), node.id));
+    let needed = (node.replica.membership.voters.len() / 2 + 1).to_string();
+    let more = match refusal(past().take_while(|later| later.seq > event.seq), node.id) {
+        Some(refusal) => headline(frame, lang, refusal),
+        None if !standing::reaches_majority(&frame.view, node) => lang.fill(Text::StoryAsksInVain, &[&needed]),
+        None if yes.is_empty() => lang.fill(Text::StoryAsks, &[&needed]),
+        None => lang.fill(Text::StoryYes, &[&yes, &needed]),
+    };
+    Story { said, more }
 }
 
 /// Who voted for the node that this event made the leader, as people list them.
@@ -177,12 +254,16 @@ fn votes<'a>(past: impl Iterator<Item = &'a Event>, of: ReplicaId) -> Vec<Replic
 
 /// How long a node that stands for election had heard nothing from a leader when it first stood.
 fn silence<'a>(past: impl Iterator<Item = &'a Event>, at: ReplicaId) -> Option<Duration> {
+    const FROM_LEADERS: [MessageKind; 3] = [MessageKind::LeaderBeat, MessageKind::Append, MessageKind::Snapshot];
     let mut stood = None;
     for event in past.filter(|event| event.site == Site::Control(at)) {
-        let EventKind::Consensus { note } = &event.kind else { continue };
-        match **note {
-            Why::BecameCandidate { .. } | Why::BecamePreCandidate { .. } => stood = Some(event.at),
-            Why::AppendAccepted { .. } => return stood.map(|stood| stood.since(event.at)),
+        match (&event.kind, event.kind.milestone()) {
+            // A heartbeat that brings nothing new leaves no note, only its delivery.
+            (EventKind::MessageDelivered { what, .. }, _) if FROM_LEADERS.contains(what) => {
+                return stood.map(|stood: Time| stood.since(event.at));
+            }
+            (EventKind::ReplicaRestarted, _) | (_, Some(Milestone::Became(Role::Leader, _))) => return None,
+            (_, Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _))) => stood = Some(event.at),
             _ => {}
         }
     }
@@ -195,37 +276,4 @@ fn list(frame: &Frame, lang: Lang, ids: &[ReplicaId]) -> String {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::player::Player;
-    use switchyard::clock::Time;
-    use switchyard::scenario::Scenario;
-
-    /// What is told at a moment of a run with this script. Messages take 10 ms, and no timer runs out before 10 s.
-    fn told_at(script: &str, millis: u64) -> Story {
-        let text = format!(
-            "version: 1
-until: 20s
-control: {{raft: {{nodes: 3, election_timeout_min: 10s, election_timeout_max: 11s}}}}
-nodes: [{{count: 2}}]
-network: {{latency: {{fixed: 10ms}}}}
-{script}"
-        );
-        let mut player = Player::new(Scenario::parse(&text).unwrap()).unwrap();
-        player.seek(Time(millis * 1_000));
-        told(&player.frame(), Lang::En)
-    }
-
-    #[test]
-    fn a_refused_vote_is_told_with_its_reason() {
-        let story = told_at("logs: {n2: [1, 1], n3: [1, 1]}\nscript: [{at: 10ms, timeout: n1}]", 25);
-        assert!(story.said == "n1 asks for votes." && story.more.contains("log is behind"), "{story:?}");
-    }
-
-    #[test]
-    fn the_crash_of_a_worker_does_not_hide_a_fresh_result() {
-        let script = "script: [{at: 10ms, timeout: n1}, {at: 1s, crash: w1}, {at: 8s, crash: w2}]";
-        assert_eq!(told_at(script, 1_100).said, "n1 leads: n2 voted for it.");
-        assert!(told_at(script, 8_100).said.starts_with("w2 crashes"));
-    }
-}
+mod tests;

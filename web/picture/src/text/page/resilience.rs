@@ -54,7 +54,7 @@ sections! { $ resilience:
     Spare: "spare", "备机";
     Serving: "serving", "服务中";
     Abandoned: "its client has left", "客户端已不再等待";
-    ClientsStory: "A request counts when its answer reaches the client in time.", "答复按时送到客户端，请求才算成功。";
+    ClientsStory: "{0} of {1} requests answered in time, {2} failed.", "{1} 个请求中，{0} 个按时得到答复，{2} 个失败。";
     ClientsStoryWasted: "Grey tasks are wasted work: their clients have stopped waiting.", "灰色的任务是白做的：客户端已经不再等它们。";
     ServiceIsUp: "The service is up.", "服务正常。";
     ServiceIsDown: "The service is down.", "服务中断。";
@@ -74,7 +74,7 @@ sections! { $ resilience:
     TimeToDetect: "time to detect", "检测用时";
     FalseAlarms: "false alarms", "误报";
     DetectorMessages: "messages /node /s", "每节点每秒消息";
-    Suspicion: "Suspicion: at the top a worker is given up", "怀疑程度：到顶即判定宕机";
+    Suspicion: "Suspicion level: at the top, the worker is declared dead", "怀疑程度：到顶即判定宕机";
     HealRestarts: "restarted", "重启";
     HealReplacements: "replaced", "更换";
     HealMigrations: "task moved", "迁移任务";

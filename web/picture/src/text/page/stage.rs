@@ -44,18 +44,17 @@ sections! { $ stage:
     // Narration.
     NarrateCalm: "Running {0}, waiting {1}, done {2}.", "运行 {0} 个，等待 {1} 个，已完成 {2} 个。";
     FullStop: ".", "。";
-    NarrateStart: "The run is about to begin.", "运行即将开始。";
-    NarrateOver: "The run is over: {0} tasks done, {1} rejected.", "运行结束：完成 {0} 个任务，拒绝 {1} 个。";
+    NarrateStartVacant: "The run begins without a leader.", "运行开始时还没有领导者。";
+    NarrateStartOne: "The run begins with {0} worker.", "运行开始时有 {0} 个工作节点。";
+    NarrateStart: "The run begins with {0} workers.", "运行开始时有 {0} 个工作节点。";
     NarrateRequeued: "{0} does not answer any more: its {1} tasks are given out again", "{0} 失去联系：它的 {1} 个任务将重新分配";
     NarrateRequeuedOne: "{0} does not answer any more: its task is given out again", "{0} 失去联系：它的 1 个任务将重新分配";
-    NarrateInvite: "Click a worker, then crash it: no task is lost.", "点击一个工作节点，然后使其宕机：任务一个也不会丢。";
-    NarrateInviteLeader: "Click the leader, then crash it: another takes over, and no task is lost.", "点击领导者，然后使其宕机：另一个节点会接替它，任务一个也不会丢。";
     NarrateBehind: "This computer cannot keep up with {0}; the run is slower than asked.", "这台电脑跟不上 {0}，实际速度较慢。";
     }
 
     {
     // The sentence above the stage, the story below it, and the menu.
-    LeadPlayground: "A cluster at work: when its leader crashes, the others elect a new one, and no task is lost.", "集群正在运行：领导者宕机后，其余节点选出新的领导者，任务不会丢失。";
+    LeadPlayground: "A Raft cluster at work: when its leader crashes, the others elect a new one, and no task is lost.", "Raft 集群正在运行：领导者宕机后，其余节点选出新的领导者，任务不会丢失。";
     LeadOwn: "Your own scenario", "自定义场景";
     LeadCrash: "Crash the leader", "让领导者宕机";
     LeadCrashToo: "Crash {0} too", "让 {0} 也宕机";
@@ -76,6 +75,9 @@ sections! { $ stage:
     StoryCrashedFollower: "A majority is left, so everything goes on.", "多数节点仍在，一切照常。";
     StoryStands: "{0} asks for votes.", "{0} 请求投票。";
     StoryStandsAfter: "{0} heard nothing from a leader for {1}, so it asks for votes.", "{0} 有 {1} 没有收到领导者的消息，于是请求投票。";
+    StoryStandsAsHeir: "The leader hands over to {0}, which asks for votes at once.", "领导者把领导权移交给 {0}，它立即请求投票。";
+    StoryLost: "{0} asked for votes and was not elected.", "{0} 请求了投票，但没有当选。";
+    StoryAsksInVain: "It needs {0} votes, and cannot reach that many nodes.", "它需要 {0} 票，却联系不上这么多节点。";
     StoryAsks: "It needs {0} votes, its own among them.", "它需要 {0} 票，包括它自己的一票。";
     StoryYes: "{0} said yes. It needs {1} votes, its own among them.", "{0} 同意。它需要 {1} 票，包括它自己的一票。";
     StoryLeads: "{0} leads: {1} voted for it.", "{0} 成为领导者：{1} 投票给它。";
@@ -91,5 +93,56 @@ sections! { $ stage:
     Menu: "Menu", "菜单";
     SlowedDown: "slowed down", "已放慢";
     SlowElections: "Slow down for elections", "选举时放慢";
+    }
+
+    {
+    // How things stand.
+    StandLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";
+    StandLeadsTwo: "{0} leads in term {1}, but {2} still believes that it does.", "{0} 是任期 {1} 的领导者，而 {2} 仍以为自己是领导者。";
+    StandDeposed: "{0} still believes that it leads, though a later leader was elected.", "{0} 仍以为自己是领导者，其实之后已选出过新的领导者。";
+    StandFrozen: "The leader {0} is frozen.", "领导者 {0} 被冻结了。";
+    StandMinority: "The leader {0} reaches no majority, so it can commit nothing.", "领导者 {0} 联系不上多数节点，无法提交任何条目。";
+    StandVacant: "No node leads.", "目前没有领导者。";
+    StandNoMajority: "No node reaches a majority, so none can be elected.", "没有节点能联系上多数节点，选不出领导者。";
+    StandCut: "The network is cut: {0} one-way links carry nothing.", "网络被切断：{0} 个方向不通。";
+    StandBusy: "Busy workers: {0} of {1}.", "{1} 个工作节点中有 {0} 个在忙。";
+    StandOneDown: "{0} is down. Busy workers: {1} of the other {2}.", "{0} 已宕机，其余 {2} 个工作节点中有 {1} 个在忙。";
+    StandDown: "{0} of {1} workers are down.", "{1} 个工作节点中有 {0} 个宕机。";
+    StandViolated: "Safety is violated ({0}): {1}.", "安全性被破坏（{0}）：{1}。";
+    }
+
+    {
+    // The result of a run.
+    EndTasks: "{0} of {1} tasks done in {2}, with a mean wait of {3}.", "{1} 个任务完成了 {0} 个，用时 {2}，平均等待 {3}。";
+    EndNoneDone: "0 of {0} tasks done.", "{0} 个任务一个也没有完成。";
+    EndEmpty: "The run ends after {0} without any task.", "运行在 {0} 后结束，没有任何任务。";
+    EndRejectedOne: "{0} was rejected.", "{0} 个被拒绝。";
+    EndRejected: "{0} were rejected.", "{0} 个被拒绝。";
+    EndRequeuedOne: "{0} task had to be reassigned.", "任务重新分配了 {0} 次。";
+    EndRequeued: "Tasks had to be reassigned {0} times.", "任务重新分配了 {0} 次。";
+    EndOfficesOne: "The run had {0} leader, and {1} without one.", "共有 {0} 任领导者，没有领导者的时间为 {1}。";
+    EndOffices: "The run had {0} leaders, and {1} in all without one.", "先后有 {0} 任领导者，没有领导者的时间合计 {1}。";
+    EndStaleOne: "{0} read returned stale data.", "{0} 次读取返回了陈旧数据。";
+    EndStale: "{0} reads returned stale data.", "{0} 次读取返回了陈旧数据。";
+    EndRefusedOne: "Workers refused {0} order of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";
+    EndRefused: "Workers refused {0} orders of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";
+    EndWrongOne: "{0} corrupted result was recorded as correct.", "{0} 个损坏的结果被当作正确的记录下来。";
+    EndWrong: "{0} corrupted results were recorded as correct.", "{0} 个损坏的结果被当作正确的记录下来。";
+    EndDiscardedOne: "{0} corrupted result failed its checksum and was discarded.", "{0} 个损坏的结果校验失败，已被丢弃。";
+    EndDiscarded: "{0} corrupted results failed their checksums and were discarded.", "{0} 个损坏的结果校验失败，已被丢弃。";
+    EndRepairedOne: "{0} corrupted entry was repaired from a peer.", "{0} 个损坏的条目已从其他节点修复。";
+    EndRepaired: "{0} corrupted entries were repaired from peers.", "{0} 个损坏的条目已从其他节点修复。";
+    EndQuarantinedOne: "{0} task was quarantined.", "{0} 个任务被隔离。";
+    EndQuarantined: "{0} tasks were quarantined.", "{0} 个任务被隔离。";
+    EndRestartsOne: "{0} worker was restarted automatically.", "工作节点被自动重启了 {0} 次。";
+    EndRestarts: "Workers were restarted automatically {0} times.", "工作节点被自动重启了 {0} 次。";
+    EndReplacedOne: "{0} worker was replaced by a new one.", "{0} 个工作节点被新节点替换。";
+    EndReplaced: "{0} workers were replaced by new ones.", "{0} 个工作节点被新节点替换。";
+    EndMigratedOne: "{0} task was called back to move to another worker.", "任务迁移了 {0} 次。";
+    EndMigrated: "{0} tasks were called back to move to other workers.", "任务迁移了 {0} 次。";
+    EndEvictedOne: "Drains evicted {0} container.", "排空共驱逐了 {0} 个容器。";
+    EndEvicted: "Drains evicted {0} containers.", "排空共驱逐了 {0} 个容器。";
+    EndAvailable: "The service was up {0} % of the time; outages: {1}.", "服务的可用率为 {0}%，共中断 {1} 次。";
+    EndStopped: "All containers have stopped. {0} was the last service to become ready, after {1}.", "所有容器都已停止。最后就绪的服务是 {0}，用时 {1}。";
     }
 }

@@ -1,0 +1,99 @@
+//! How things stand at a moment, read from the view alone.
+//!
+//! An event stays in the caption after it happened, and the state may move on meanwhile. What is said here cannot be out
+//! of date, so the caption falls back on it.
+
+use super::vocabulary::{Vocabulary, profile};
+use super::{breach, filled, promise_text};
+use crate::frame::Frame;
+use crate::text::{Lang, Text};
+use switchyard::consensus::{Invariant, ReplicaSet, Role};
+use switchyard::trace::Site;
+use switchyard::view::{ControlView, Health, View};
+
+/// True while a node takes part: it is neither down nor frozen.
+#[must_use]
+pub fn is_awake(node: &ControlView) -> bool {
+    matches!(node.health, Health::Up | Health::Slow)
+}
+
+/// True when a node can exchange messages with a majority of the voters, itself among them.
+#[must_use]
+pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
+    let is_cut =
+        |from: &ControlView, to: &ControlView| view.cuts.contains(&(Site::Control(from.id), Site::Control(to.id)));
+    let reached =
+        || view.control.iter().filter(|other| is_awake(other) && !is_cut(node, other) && !is_cut(other, node));
+    let is_won = |voters: ReplicaSet| reached().filter(|other| voters.contains(other.id)).count() > voters.len() / 2;
+    let members = &node.replica.membership;
+    is_awake(node) && is_won(members.voters) && (!members.is_joint() || is_won(members.outgoing))
+}
+
+/// True when the leader is named by a lease, which does not rest on a majority.
+fn is_leased(view: &View) -> bool {
+    profile(view).is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))
+}
+
+/// True when a node could win an election.
+#[must_use]
+pub fn can_elect(view: &View) -> bool {
+    view.control.iter().any(|node| reaches_majority(view, node)) || is_leased(view)
+}
+
+/// The leader, while it can do a leader's work.
+pub(super) fn able_leader(frame: &Frame) -> Option<&ControlView> {
+    let has_support = |leader| reaches_majority(&frame.view, leader) || is_leased(&frame.view);
+    frame.leader().filter(|leader| is_awake(leader) && !leader.stale && has_support(leader))
+}
+
+/// Who leads, or why nobody does.
+#[must_use]
+pub fn leadership(frame: &Frame, lang: Lang) -> String {
+    let words = Vocabulary::of(&frame.view, lang);
+    let Some(leader) = frame.leader() else {
+        return lang.say(if can_elect(&frame.view) { Text::StandVacant } else { Text::StandNoMajority }).to_owned();
+    };
+    let believes = |node: &&ControlView| node.id != leader.id && node.replica.role == Role::Leader && is_awake(node);
+    let deposed = frame.view.control.iter().find(believes).map(|node| node.name.as_str());
+    let text = match deposed {
+        _ if leader.health == Health::Paused => Text::StandFrozen,
+        _ if leader.stale => Text::StandDeposed,
+        _ if able_leader(frame).is_none() => Text::StandMinority,
+        Some(_) => Text::StandLeadsTwo,
+        None => Text::StandLeads,
+    };
+    words.fill(text, &[&leader.name, &words.label(leader.replica.current_term), deposed.unwrap_or_default()])
+}
+
+/// What the crash of a control node means for the others.
+#[must_use]
+pub fn after_crash(frame: &Frame, lang: Lang) -> String {
+    let text = match able_leader(frame) {
+        Some(_) if is_leased(&frame.view) => Text::StoryCrashedOther,
+        Some(_) => Text::StoryCrashedFollower,
+        None if frame.leader().is_none() && can_elect(&frame.view) => Text::StoryCrashedLeader,
+        None => return leadership(frame, lang),
+    };
+    lang.say(text).to_owned()
+}
+
+/// How the workers are, where there are several.
+pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
+    let members = || view.workers.iter().filter(|worker| worker.health != Health::Removed);
+    let down = || members().filter(|worker| worker.health == Health::Crashed);
+    let (all, busy) = (members().count(), members().filter(|worker| !worker.running.is_empty()).count());
+    (all > 1).then(|| match (down().next(), down().count()) {
+        (None, _) => filled(lang, Text::StandBusy, &[&busy, &all]),
+        (Some(one), 1) => filled(lang, Text::StandOneDown, &[&one.name, &busy, &(all - 1)]),
+        (_, count) => filled(lang, Text::StandDown, &[&count, &all]),
+    })
+}
+
+/// The safety property that was violated, if one was, and by what.
+#[inline(never)]
+#[must_use]
+pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
+    let violation = frame.view.broken.as_ref()?;
+    let property = Vocabulary::of(&frame.view, lang).say(promise_text(violation.invariant));
+    Some(lang.fill(Text::StandViolated, &[&property, &breach(frame, lang, violation)]))
+}
