@@ -151,7 +151,8 @@ impl Player {
     /// Lets `elapsed` real time pass. `enough` says when this frame's share of the computer is used up. When the run is
     /// over, time stops.
     pub fn pass(&mut self, elapsed: Duration, mut enough: impl FnMut() -> bool) {
-        let due = self.easing.of(self.speed).advance(elapsed.min(LONGEST_FRAME), &mut self.carry);
+        let elapsed = elapsed.min(LONGEST_FRAME);
+        let due = self.easing.spend(elapsed, self.speed).advance(elapsed, &mut self.carry);
         // The run waits for its lanes: nobody sees them apart.
         if !self.catch_up(&mut enough) {
             self.behind = true;
@@ -254,6 +255,7 @@ impl Player {
     pub fn seek(&mut self, to: Time) {
         self.carry = Carry::default();
         self.goal = None;
+        self.easing.renew();
         self.session.borrow_mut().seek(to);
     }
 
@@ -267,6 +269,7 @@ impl Player {
         }
         // What comes next is another thing from here on.
         self.goal = None;
+        self.easing.renew();
         self.session.borrow_mut().act(input)
     }
 

@@ -1,10 +1,14 @@
 //! Time slows down while control nodes elect a leader: an election of 180 ms is over before it can be seen.
+//!
+//! An election that does not end would hold the run for minutes, so slow motion ends after [`HOLD`] of watching.
 
 use crate::race::LaneMoment;
 use crate::speed::Speed;
 use crate::timeline::{Mark, Timeline};
+use crate::wording::standing::can_elect;
 use switchyard::clock::Duration;
 use switchyard::consensus::Role;
+use switchyard::trace::Site;
 use switchyard::view::{Health, View};
 
 /// How long an election timeout takes to watch, at least: while control nodes wait for a leader, and while votes are on
@@ -15,6 +19,11 @@ const VOTING_US: u64 = 12_000_000;
 /// For how long the campaigns of lanes are slowed down.
 const CAMPAIGN: Duration = Duration::from_millis(240);
 
+/// The longest that slow motion lasts, in real time.
+const HOLD: Duration = Duration::from_millis(8_000);
+/// After so much real time without an election, the next is a new one. Leaders that fall at once make one long election.
+const CALM: Duration = Duration::SECOND;
+
 /// What slows time down.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Easing {
@@ -24,15 +33,35 @@ pub(super) struct Easing {
     slow: Option<Speed>,
     /// True when another speed was chosen during this election: that one counts.
     overruled: bool,
+    /// Real time that this election has been slowed down, and that has passed since there was one.
+    held: Duration,
+    calm: Duration,
 }
 
 impl Easing {
     /// The speed at which time runs when this one is chosen.
     pub fn of(&self, chosen: Speed) -> Speed {
         match self.slow {
-            Some(slow) if self.wanted && !self.overruled => slow.min(chosen),
+            Some(slow) if self.wanted && !self.overruled && self.held < HOLD => slow.min(chosen),
             _ => chosen,
         }
+    }
+
+    /// Lets real time pass at a chosen speed; the speed at which it does.
+    pub fn spend(&mut self, elapsed: Duration, chosen: Speed) -> Speed {
+        let speed = self.of(chosen);
+        self.calm = if self.slow.is_some() { Duration::ZERO } else { self.calm + elapsed };
+        if speed < chosen {
+            self.held += elapsed;
+        } else if self.calm >= CALM {
+            self.renew();
+        }
+        speed
+    }
+
+    /// What comes is new to the reader, who did something or went to another moment.
+    pub fn renew(&mut self) {
+        self.held = Duration::ZERO;
     }
 
     /// A speed was chosen by hand.
@@ -63,23 +92,63 @@ impl Easing {
 fn slow(view: &View, timeline: &Timeline) -> Option<Speed> {
     let up = || view.control.iter().filter(|node| node.health != Health::Crashed);
     let led = up().any(|node| node.replica.role == Role::Leader && !node.stale);
-    let can = up().count() > view.control.len() / 2;
     // Where tasks wait for the first leader, it is the tasks that a reader waits for.
     let first = !timeline.notable().iter().any(|notable| notable.mark == Mark::Office && notable.seq < view.next);
-    if view.control.len() < 2 || led || !can || (first && !view.classes.is_empty()) {
+    if view.control.len() < 2 || led || (first && !view.classes.is_empty()) || !can_elect(view) {
         return None;
     }
     let timeout = up().filter_map(|node| node.election.map(|timer| timer.due.since(timer.set))).min()?;
-    let votes = up().any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
+    // After a split vote the candidates only wait for their timers.
+    let is_moving = up().any(|node| node.unsynced > 0)
+        || view.messages.iter().any(|it| matches!((it.from, it.to), (Site::Control(_), Site::Control(_))));
+    let votes = is_moving && up().any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
     Some(Speed::taking(timeout, if votes { VOTING_US } else { WAITING_US }))
 }
 
 #[cfg(test)]
 mod tests {
+    use super::HOLD;
     use crate::library;
     use crate::player::Player;
+    use switchyard::builtin;
     use switchyard::clock::{Duration, Time};
-    use switchyard::scenario::Input;
+    use switchyard::scenario::{Input, Scenario};
+
+    const FRAME: Duration = Duration::from_millis(50);
+
+    /// Watches a run to its end: for how long it was slowed down in all, and how many leaders were elected meanwhile.
+    fn watch(scenario: Scenario) -> (Duration, usize) {
+        let mut player = Player::new(scenario).unwrap();
+        player.attune(true, true, false);
+        let (mut slowed, mut elected, mut frame) = (Duration::ZERO, 0, player.frame());
+        while player.playing() {
+            player.pass(FRAME, || false);
+            let before = std::mem::replace(&mut frame, player.frame());
+            if before.speed < before.chosen_speed {
+                slowed += FRAME;
+                elected += usize::from(before.leader().is_none() && frame.leader().is_some());
+            }
+        }
+        assert!(frame.view.over);
+        (slowed, elected)
+    }
+
+    #[test]
+    fn elections_that_cannot_succeed_do_not_hold_the_run() {
+        // None can from 6 s to 8 s. Two do: when the network heals, and after the crash of the leader.
+        let (slowed, elected) = watch(builtin::scenario("corrupt-disk").unwrap());
+        assert!(slowed <= HOLD + HOLD && elected == 2, "{elected} in {slowed}");
+        let late_votes = "{version: 1, until: 10s, control: raft, nodes: [], network: {latency: {fixed: 400ms}}}";
+        assert_eq!(watch(Scenario::parse(late_votes).unwrap()), (HOLD, 0));
+    }
+
+    #[test]
+    fn an_ordinary_election_is_slow_until_it_is_won() {
+        for (key, elections) in [("first-election", 1), ("split-vote", 1), ("leader-crash", 2)] {
+            let (slowed, elected) = watch(builtin::scenario(key).unwrap());
+            assert!(slowed > Duration::SECOND && elected == elections, "{key}: {elected} in {slowed}");
+        }
+    }
 
     #[test]
     fn an_election_takes_seconds_to_watch_and_a_choice_of_speed_counts() {

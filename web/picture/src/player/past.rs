@@ -14,6 +14,7 @@ impl Player {
         self.carry = Carry::default();
         self.behind = false;
         self.alarmed = false;
+        self.easing.renew();
         self.lanes = None;
         self.hit = None;
         // They are looked for anew.
