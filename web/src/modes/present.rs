@@ -159,7 +159,7 @@ fn decided(scene: &Scene, event: &Event) -> Story {
             more: why::brief(scene, event.seq).map_or_else(String::new, |(_, rule)| rule),
         },
         EventKind::ReplicaCrashed { .. } => {
-            let more = lang.say(Text::StoryCrashedFollower).to_owned();
+            let more = wording::standing::after_crash(frame, lang);
             Story { said: lang.fill(Text::StoryCrashed, &[&name]), more }
         }
         _ => Story { said: wording::headline(frame, lang, event), more: wording::counts(frame, lang) },

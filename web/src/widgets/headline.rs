@@ -3,7 +3,7 @@
 use super::knob::knob;
 use crate::state::action::Situation;
 use crate::state::{Command, Scene};
-use switchyard_picture::text::{Lang, Text, scenario_summary};
+use switchyard_picture::text::{Lang, Text, scenario_headline, scenario_summary};
 use switchyard_picture::{library, verbs};
 use yew::{Callback, Html, html};
 
@@ -26,10 +26,10 @@ pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
     Some((scene.say(Text::LeadRace).to_owned(), Some(rule)))
 }
 
-/// What the scenario says of itself, in a sentence.
+/// The headline of a built-in scenario; what another says of itself, in a sentence.
 pub fn summary(scene: &Scene) -> String {
-    if scene.ui.builtin == Some(0) {
-        return scene.say(Text::LeadPlayground).to_owned();
+    if let Some(headline) = key(scene).and_then(|key| scenario_headline(scene.ui.lang, key)) {
+        return headline.to_owned();
     }
     let (text, title) = (whole_summary(scene), scene.frame.session().scenario().title.clone());
     match () {
@@ -39,17 +39,22 @@ pub fn summary(scene: &Scene) -> String {
     }
 }
 
-/// What it says after that sentence.
+/// What it says beside that sentence.
 pub fn description(scene: &Scene) -> String {
     let text = whole_summary(scene);
-    text[first_sentence(scene.ui.lang, &text).len()..].trim().to_owned()
+    let said =
+        if scene.ui.builtin.is_some_and(|place| place > 0) { 0 } else { first_sentence(scene.ui.lang, &text).len() };
+    text[said..].trim().to_owned()
 }
 
 /// The scenario's summary. That of a built-in scenario is in the reader's language.
 pub fn whole_summary(scene: &Scene) -> String {
-    let key = scene.ui.builtin.and_then(|place| library::builtins().nth(place)).map(|(key, _)| key);
     let own = || scene.frame.session().scenario().summary.clone();
-    key.and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(own, str::to_owned)
+    key(scene).and_then(|key| scenario_summary(scene.ui.lang, key)).map_or_else(own, str::to_owned)
+}
+
+fn key(scene: &Scene) -> Option<&'static str> {
+    Some(library::builtins().nth(scene.ui.builtin?)?.0)
 }
 
 fn first_sentence(lang: Lang, text: &str) -> &str {
