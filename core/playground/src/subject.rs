@@ -1,5 +1,6 @@
 //! The subject of a scenario, which chooses its picture. It follows from what the scenario contains, so every file has one.
 
+use crate::consensus::ControlPolicy;
 use crate::scenario::{Binding, Input, Scenario};
 
 /// What a scenario is about.
@@ -87,8 +88,15 @@ fn of_replicas(scenario: &Scenario) -> Subject {
         () if !scenario.logs.is_empty() || scenario.script.iter().any(|step| is_about_logs(&step.input)) => {
             Subject::Logs
         }
+        () if scenario.control.as_ref().is_some_and(compacts_early) => Subject::Logs,
         () => Subject::Cluster,
     }
+}
+
+/// True when snapshots are taken more often than by default.
+fn compacts_early(control: &ControlPolicy) -> bool {
+    let place = control.entry().params.iter().position(|param| param.key == "snapshot_entries");
+    place.is_some_and(|place| (1..1_000).contains(&control.values().integer(place)))
 }
 
 #[inline(never)]

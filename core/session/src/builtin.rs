@@ -143,6 +143,7 @@ table! {
     "protocols-order",
     "protocols-slow-clock",
     "paxos-lock",
+    "paxos-duel",
     "retry-storm",
     "metastable",
     "closed-loop",

@@ -23,6 +23,7 @@ use switchyard::ids::Seq;
 use switchyard::race::Refused;
 use switchyard::scenario::{Input, Scenario};
 use switchyard::session::{Advanced, Rejected, Session, Watch, contrast};
+use switchyard::subject::Subject;
 use switchyard::view::View;
 
 /// Events simulated between two looks at the clock.
@@ -357,6 +358,14 @@ fn speed_for(scenario: &Scenario) -> Speed {
     let is_study = scenario.compare.is_some() || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
     if is_study && scenario.workload.is_empty() {
         return Speed::taking(Duration::SECOND, 10_000_000);
+    }
+    if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {
+        // A message of 10 ms can be read in a second, and followed in half of that.
+        match Subject::of(scenario) {
+            Subject::Paxos => return Speed::taking(Duration::from_millis(10), 1_000_000),
+            Subject::Logs if !scenario.logs.is_empty() => return Speed::taking(Duration::from_millis(10), 500_000),
+            _ => {}
+        }
     }
     let tasks = scenario.workload.iter().flat_map(|source| &source.tasks);
     let last = tasks.map(|task| task.arrival).max().unwrap_or_default();

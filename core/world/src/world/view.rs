@@ -4,12 +4,14 @@
 //! | --- | --- |
 //! | `summary` | the whole at one moment |
 //! | `control` | control nodes |
+//! | `log` | the log of one of them, in memory and on its disk |
 //! | `containers` | services and their containers |
 //! | `facts` | single figures by name |
 //! | `motion` | messages on their way |
 
 pub(super) mod summary;
 pub(super) mod control;
+pub(super) mod log;
 pub(super) mod containers;
 pub(super) mod facts;
 pub(super) mod motion;

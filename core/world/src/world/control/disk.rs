@@ -95,6 +95,11 @@ impl Disk {
         }
     }
 
+    /// What a crash would leave.
+    pub fn durable(&self) -> &Storage {
+        self.lie.as_ref().map_or(&self.storage, |lie| &lie.durable)
+    }
+
     /// How many writes it may owe; 0 while it is honest.
     pub fn lies(&self) -> u32 {
         self.lie.as_ref().map_or(0, |lie| lie.most as u32)

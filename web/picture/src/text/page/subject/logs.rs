@@ -2,6 +2,61 @@
 
 sections! { $ logs_picture:
     {
-    LogsPicture: "logs", "logs";
+    LogsHint: "Each cell is a log entry and shows its term.", "每格是一个日志条目，数字是它的任期。";
+    LogsIndex: "index", "索引";
+    LogsTerm: "term", "任期";
+    LogsMemory: "memory", "内存";
+    LogsDisk: "disk", "磁盘";
+    LogsCopies: "copies", "副本数";
+    LogsCommit: "commit index {0}", "提交索引 {0}";
+    LogsNext: "next index {0}", "下一索引 {0}";
+    LogsSnapshot: "snapshot", "快照";
+    LogsSnapshotTo: "snapshot up to {0}", "快照（至 {0}）";
+    LogsGone: "down: nothing in memory", "已宕机：内存已清空";
+    LogsCut: "network cut", "网络中断";
+    LogsRange: "{0} to {1}", "{0} 至 {1}";
+    LogsLost: "{0}: committed, then lost", "{0}：已提交却丢失";
+    LogsViolated: "{0}: safety violated", "{0}：安全性被破坏";
+    LogsRepairing: "Entry {0} fails its checksum. Waits for a peer's copy.", "条目 {0} 校验失败，正等待其他节点的副本。";
+    LogsCorrupt: "Entry {0} is corrupt on its disk.", "磁盘上的条目 {0} 已损坏。";
+    LogsForgot: "Its disk said “stored”, but lost {0} writes in a crash.", "磁盘声称已落盘，却在宕机时丢了 {0} 次写入。";
+    LogsCached: "Its disk says “stored”, but has {0} only in its cache.", "磁盘声称已落盘，其实 {0} 只在缓存里。";
+    LogsMisread: "Believed a corrupt entry.", "采信了损坏的条目。";
+    LogsTruncated: "Cut its log at a corrupt entry. Entries dropped: {0}.", "从损坏处截断了日志，丢弃 {0} 个条目。";
+    LogsFull: "Its disk is full.", "磁盘已满。";
+    LogsRepaired: "Repaired entry {0} with the copy of {1}.", "已用 {1} 的副本修复条目 {0}。";
+    LogsReceiving: "Receives the snapshot: {0} of {1}.", "正在接收快照：{0} / {1}。";
+    LogsConflict: "From index {0} on it conflicts with the leader's log.", "从索引 {0} 起与领导者的日志冲突。";
+    LogsNeedsSnapshot: "Needs entry {0}, which the leader has only in its snapshot.", "需要条目 {0}，但领导者只在快照里有它。";
+    LogsBehind: "Lacks entries from index {0} on.", "缺少索引 {0} 起的条目。";
+    LogsFollows: "Keeps up with the leader's log.", "与领导者的日志保持一致。";
+    LogsEnds: "Its log ends at index {0}.", "日志止于索引 {0}。";
+    LogsOf: "{0}: {1}", "{0}：{1}";
+    LogsRow: "{0}, {1}: last index {2}, on disk up to {3}, commit index {4}. {5}", "{0}，{1}：最后索引 {2}，落盘至 {3}，提交索引 {4}。{5}";
+    LogsSaysViolated: "Safety violated: {0}.", "安全性被破坏：{0}。";
+    LogsSaysLost: "{0} won term {1} without the committed entries {2}", "{0} 赢得任期 {1}，却缺少已提交的条目 {2}";
+    LogsProperty: "The broken property is {0}.", "被违反的性质是{0}。";
+    LogsSaysHeld: "{0} does not commit entry {1}: a majority has it, but it is of term {2}, not of its own term {3}.", "{0} 不提交条目 {1}：多数节点虽已存有它，但它属于任期 {2}，而非当前任期 {3}。";
+    LogsSaysCommitted: "{0} leads, and has committed its log up to index {1}.", "{0} 是领导者，日志已提交到索引 {1}。";
+    LogsSaysLeaderless: "No node leads, so nothing is committed after index {0}.", "没有领导者，索引 {0} 之后的条目无法提交。";
+    LogsSaysStart: "No node leads yet, and no entry is known to be committed.", "还没有领导者，也没有已知已提交的条目。";
+    LogsHeld: "{0} of {1} logs reach index {2}, the last that is committed.", "{1} 份日志中有 {0} 份到达最后提交的索引 {2}。";
+    LogsRule: "A new leader makes the other logs equal to its own.", "新的领导者会让其他日志与自己的一致。";
+    LogsEnd: "The log is committed up to index {2}, and {0} of {1} nodes have all of it. No safety property was violated.", "日志已提交到索引 {2}，{1} 个节点中有 {0} 个完整持有。没有违反任何安全性质。";
+    LogsKnobLies: "Writes that the disk of {0} only pretends to store", "{0} 的磁盘谎报落盘的写入数";
+    LogsKnobHonest: "0: honest", "0：如实";
+    LogsKnobCorrupt: "On a corrupt entry", "读到损坏的条目时";
+    LogsKnobBelieve: "believe it", "照单全收";
+    LogsKnobCrash: "stay down", "保持宕机";
+    LogsKnobTruncate: "cut the log", "截断日志";
+    LogsKnobRepair: "ask a peer", "向其他节点索取";
+    LogsKnobCounting: "Commit entries of old terms by counting", "按副本数提交旧任期的条目";
+    LogsKnobNo: "no", "否";
+    LogsKnobYes: "yes", "是";
+    LogsKnobBack: "After a refusal the leader goes back by", "被拒绝后领导者回退";
+    LogsKnobEntry: "one entry", "一个条目";
+    LogsKnobTerm: "a whole term", "整个任期";
+    LogsKnobSnapshot: "Entries between snapshots", "每隔多少条目做一次快照";
+    LogsKnobNever: "no snapshots", "不做快照";
     }
 }

@@ -1,0 +1,171 @@
+//! The logs of a moment: how far each reaches in memory and on disk, where it leaves the leader's, and what was lost.
+
+use crate::frame::{Frame, Side};
+use switchyard::consensus::raft::Why;
+use switchyard::consensus::{Index, PeerView, Term};
+use switchyard::ids::ReplicaId;
+use switchyard::session::Session;
+use switchyard::trace::{DiskEvent, Event, EventKind, Invariant, Site};
+use switchyard::view::{ControlView, Health};
+use switchyard::world::ReplicaLog;
+
+/// How many events are looked back.
+pub const REACH: usize = 8_000;
+/// How many entries of two logs are compared.
+const COMPARED: usize = 256;
+
+/// The logs of all control nodes.
+pub struct Logs<'a> {
+    pub rows: Vec<Row<'a>>,
+    /// The row of the leader.
+    leader: Option<usize>,
+    /// The last index of any log.
+    pub top: u64,
+    /// The first and the last index that the first violation is about.
+    pub violated: Option<(u64, u64)>,
+    /// True when these were committed, and a leader was elected without them.
+    pub is_lost: bool,
+}
+
+/// One log. Invariant: `durable <= confirmed`.
+pub struct Row<'a> {
+    pub node: &'a ControlView,
+    /// `None` on a stage that shows another run than the session's: the view has to do.
+    log: Option<ReplicaLog<'a>>,
+    /// The last entry that only the snapshot has.
+    pub base: u64,
+    pub last: u64,
+    pub commit: u64,
+    /// The last entry that the disk calls durable, and the last that is.
+    pub confirmed: u64,
+    pub durable: u64,
+    /// The last entry that the disk had confirmed before it lost entries.
+    pub once: u64,
+    /// The first entry that the leader will replace.
+    pub conflict: Option<u64>,
+    /// The entry that was repaired last, and by whose copy.
+    pub repaired: Option<(u64, ReplicaId)>,
+}
+
+impl<'a> Logs<'a> {
+    pub fn of(frame: &'a Frame, session: &'a Session) -> Self {
+        let (view, world) = (&frame.view, session.world());
+        let is_shown = frame.side == Side::Here && world.next_seq() == view.next;
+        let row = |node: &'a ControlView| Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten());
+        let rows: Vec<_> = view.control.iter().map(row).collect();
+        let mut logs = Self {
+            leader: frame.leader().map(|leader| leader.id.index()),
+            top: rows.iter().map(|row| row.last.max(row.confirmed)).max().unwrap_or(0),
+            violated: violated(frame),
+            is_lost: view.broken.is_some_and(|broken| broken.invariant == Invariant::LeaderCompleteness),
+            rows,
+        };
+        for place in 0..logs.rows.len() {
+            (logs.rows[place].conflict, logs.rows[place].once) = (logs.conflict(place), logs.once(place));
+        }
+        frame.trace().until(view.next).rev().take(REACH).for_each(|event| logs.note_repair(event));
+        logs
+    }
+
+    pub fn leader(&self) -> Option<&Row<'a>> {
+        self.rows.get(self.leader?)
+    }
+
+    /// The leader that a node has to follow: not itself, and not one of an earlier term.
+    pub fn leader_of(&self, row: &Row) -> Option<&Row<'a>> {
+        let own = &row.node.replica;
+        self.leader().filter(|it| it.node.id != own.id && it.node.replica.current_term >= own.current_term)
+    }
+
+    /// What the leader believes of a node.
+    pub fn peer(&self, row: &Row) -> Option<&'a PeerView> {
+        self.leader_of(row)?.node.replica.peers.iter().find(|peer| peer.id == row.node.id)
+    }
+
+    /// The term that most logs have at an index, and how many have it or a snapshot in its place.
+    pub fn copies(&self, index: u64) -> Option<(Term, usize)> {
+        let terms: Vec<_> = self.rows.iter().filter_map(|row| row.term(index)).collect();
+        let count = |term: &Term| (*term, terms.iter().filter(|other| *other == term).count());
+        let (term, count) = terms.iter().map(count).max_by_key(|(term, count)| (*count, *term))?;
+        Some((term, count + self.rows.iter().filter(|row| index <= row.base).count()))
+    }
+
+    fn conflict(&self, place: usize) -> Option<u64> {
+        let row = &self.rows[place];
+        let leader = self.leader_of(row)?;
+        let differs = |index: &u64| match (row.term(*index), leader.term(*index)) {
+            (Some(own), Some(other)) => own != other,
+            (Some(own), None) => *index > leader.last && own < leader.node.replica.current_term,
+            (None, _) => false,
+        };
+        (1..=row.last).rev().take(COMPARED).take_while(differs).last()
+    }
+
+    fn once(&self, place: usize) -> u64 {
+        let node = self.rows[place].node;
+        if node.disk_forgot == 0 && node.disk_truncated == 0 {
+            return 0;
+        }
+        let peers = self.rows.iter().flat_map(|row| &row.node.replica.peers).filter(|peer| peer.id == node.id);
+        let lost = self.violated.filter(|_| self.is_lost).map_or(0, |(_, last)| last);
+        peers.map(|peer| peer.match_index.0).fold(lost, u64::max)
+    }
+
+    fn note_repair(&mut self, event: &Event) {
+        if let (EventKind::Disk(DiskEvent::EntryRepaired { index, from }), Site::Control(id)) =
+            (&event.kind, event.site)
+            && let Some(row) = self.rows.get_mut(id.index())
+        {
+            row.repaired.get_or_insert((*index, *from));
+        }
+    }
+}
+
+impl<'a> Row<'a> {
+    fn new(node: &'a ControlView, log: Option<ReplicaLog<'a>>) -> Self {
+        let (replica, last) = (&node.replica, node.replica.last_index.0);
+        let (confirmed, durable) = log.as_ref().map_or((last, last), |log| (log.confirmed().0, log.durable().0));
+        let (base, commit) = (replica.first_index.0.saturating_sub(1), replica.commit_index.0);
+        let durable = durable.min(confirmed);
+        Self { node, log, base, last, commit, confirmed, durable, once: 0, conflict: None, repaired: None }
+    }
+
+    pub fn is_down(&self) -> bool {
+        self.node.health == Health::Crashed
+    }
+
+    /// The term of an entry in memory, or on the disk while the node is down.
+    pub fn term(&self, index: u64) -> Option<Term> {
+        let term = match &self.log {
+            _ if index <= self.base || index > self.last => None,
+            Some(log) if self.is_down() => log.term_on_disk(Index(index)),
+            Some(log) => log.term_in_memory(Index(index)),
+            None => self.node.replica.log_terms.iter().rev().nth((self.last - index) as usize).copied(),
+        };
+        term.filter(|term| *term != Term(0))
+    }
+
+    pub fn term_on_disk(&self, index: u64) -> Option<Term> {
+        let Some(log) = &self.log else { return self.term(index) };
+        log.term_on_disk(Index(index)).filter(|term| *term != Term(0) && index > self.base)
+    }
+}
+
+/// The violation names the last committed entry that a new leader lacks; the votes for it tell where its log ended.
+fn violated(frame: &Frame) -> Option<(u64, u64)> {
+    let (broken, trace) = (frame.view.broken.filter(|broken| broken.index > Index::ZERO)?, frame.trace());
+    let end_of_log = |event: &Event| match &event.kind {
+        EventKind::Consensus { note } => match **note {
+            Why::Voted { candidate, term, candidate_last, .. }
+                if (candidate, term) == (broken.replica, broken.term) =>
+            {
+                Some(candidate_last.index.0)
+            }
+            _ => None,
+        },
+        _ => None,
+    };
+    let at = frame.view.broken_at.filter(|_| broken.invariant == Invariant::LeaderCompleteness);
+    let end = at.and_then(|at| trace.until(at).rev().take(REACH).find_map(end_of_log));
+    Some((end.map_or(broken.index.0, |end| broken.index.0.min(end + 1)), broken.index.0))
+}

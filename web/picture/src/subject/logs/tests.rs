@@ -1,0 +1,106 @@
+use super::cell::{Cell, Store};
+use super::model::Logs;
+use super::{PICTURE, columns, knob};
+use crate::frame::Frame;
+use crate::player::Player;
+use crate::subject::check::{self, DESK, Drawn};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::subject::Subject;
+
+fn under(control: &str) -> String {
+    format!(
+        "version: 1
+control: {control}
+until: 1500ms
+nodes: [{{count: 2}}]
+workload: [{{class: a, arrivals: {{deterministic: {{every: 50ms}}}}, service: {{fixed: 20ms}}}}]
+script: [{{at: 500ms, lying_disk: {{node: n1, writes: 4}}}}, {{at: 1s, crash: n1}}, {{at: 1200ms, restart: n1}}]"
+    )
+}
+
+fn at(key: &str, millis: u64) -> Frame {
+    let mut player = check::player(key);
+    player.seek(Time(millis * 1_000));
+    player.frame()
+}
+
+fn said(frame: &Frame) -> String {
+    (PICTURE.caption)(frame, Lang::En).said
+}
+
+/// The indices at which the disk of a node is drawn so.
+fn on_disk(frame: &Frame, node: usize, is: fn(Cell) -> bool) -> Vec<u64> {
+    let session = frame.session();
+    let logs = Logs::of(frame, &session);
+    (1..=logs.top).filter(|index| Cell::at(&logs.rows[node], Store::Disk, *index).is_some_and(is)).collect()
+}
+
+#[test]
+fn the_picture_is_sound_under_every_protocol_with_a_log() {
+    let controls =
+        ["multi_paxos", "zab", "vr", "primary_backup", "{raft: {nodes: 1}}", "{raft: {nodes: 9, sync: 5ms}}"];
+    check::assert_is_sound(Subject::Logs, &controls.map(under).each_ref().map(String::as_str));
+}
+
+#[test]
+fn cells_and_commit_marks_are_those_of_the_view() {
+    for key in ["log-repair", "snapshot"] {
+        check::moments(&mut check::player(key), 7, |frame| {
+            let (session, drawn) = (frame.session(), Drawn::of(frame, Lang::En, DESK));
+            let logs = Logs::of(frame, &session);
+            let columns = columns::of(&logs, 9);
+            assert!(columns.len() <= 9 && columns[0].0 == 1 && columns.windows(2).all(|two| two[0].1 + 1 == two[1].0));
+            for row in logs.rows.iter().filter(|row| !row.is_down()) {
+                for entry in &row.node.log {
+                    assert_eq!(Cell::at(row, Store::Memory, entry.index.0), Some(Cell::InMemory(entry.term)));
+                }
+                let (commit, key) = (row.node.replica.commit_index, format!("commit-{}", row.node.id.0));
+                assert_eq!(drawn.texts_of(&key), [format!("commit index {commit}")]);
+                let head = drawn.texts.iter().find(|(text, area, _)| area.y < 30.0 && *text == commit.to_string());
+                let x = drawn.keyed(&key)[0].1.0;
+                assert!(head.is_none_or(|(_, area, _)| (0.0..100.0).contains(&(x - area.right()))), "{key} at {x}");
+            }
+        });
+    }
+}
+
+#[test]
+fn what_a_lying_disk_has_only_cached_is_what_the_new_leader_lacks() {
+    let lost: Vec<_> = (112..=175).collect();
+    assert_eq!(on_disk(&at("lying-disk", 5_999), 1, |cell| matches!(cell, Cell::Cached(_))), lost);
+    assert_eq!(on_disk(&at("lying-disk", 6_050), 1, |cell| cell == Cell::Forgotten), lost);
+    let frame = at("lying-disk", 6_304);
+    assert_eq!(said(&frame), "Safety violated: n2 won term 2 without the committed entries 112 to 175.");
+    let drawn = Drawn::of(&frame, Lang::En, [334.0, 230.0]);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "112 to 175: committed, then lost"));
+}
+
+#[test]
+fn damage_and_conflicts_are_drawn_until_they_are_repaired() {
+    assert_eq!(on_disk(&at("corrupt-disk", 7_000), 1, |cell| cell == Cell::Corrupt), [51]);
+    let repaired = at("corrupt-disk", 8_200);
+    assert_eq!(on_disk(&repaired, 1, |cell| cell == Cell::Corrupt), [0; 0]);
+    assert_eq!(said(&repaired), "n2 repairs entry 51 with the copy of n1.");
+    let conflicts = |millis| on_disk(&at("log-repair", millis), 6, |cell| matches!(cell, Cell::Conflicting(_)));
+    assert_eq!((conflicts(35), conflicts(500)), ((4..=11).collect(), Vec::new()));
+    assert!(said(&at("figure-8", 75)).starts_with("n1 does not commit entry 2"));
+}
+
+#[test]
+fn the_knob_changes_what_happens() {
+    for (key, choice, millis, caption) in [
+        ("lying-disk", 0, 20_000, "The log is committed"),
+        ("corrupt-disk", 2, 7_000, "Safety violated"),
+        ("figure-8", 1, 200, "Safety violated"),
+        ("snapshot", 3, 9_100, "n3 has restarted"),
+    ] {
+        let scenario = builtin::scenario(key).unwrap();
+        let turned = knob(&scenario, Lang::En).unwrap().choices[choice].applied(&scenario).unwrap();
+        let mut player = Player::new(turned).unwrap();
+        player.seek(Time(millis * 1_000));
+        let (turned, own) = (said(&player.frame()), said(&at(key, millis)));
+        assert!(turned.starts_with(caption) && !own.starts_with(caption), "{key}: {turned} | {own}");
+    }
+}

@@ -1,0 +1,118 @@
+use super::decree::Decree;
+use super::{PICTURE, knob};
+use crate::player::Player;
+use crate::subject::check::{self, DESK, Drawn};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::consensus::{Datum, paxos};
+use switchyard::scenario::Scenario;
+use switchyard::subject::Subject;
+
+const BUSY: &str = "version: 1
+until: 1s
+control: paxos
+nodes: [{count: 2}]
+workload: [{class: a, arrivals: {deterministic: {every: 30ms}}, service: {fixed: 20ms}}]
+network: {latency: {uniform: {low: 2ms, high: 9ms}}, loss: 0.05}
+script: [{at: 10ms, timeout: n1}, {at: 400ms, crash: n1}]";
+const CROWD: &str = "version: 1
+until: 200ms
+control: {paxos: {nodes: 9, election_timeout_min: 12ms, election_timeout_max: 14ms, heartbeat: 10ms}}
+nodes: []
+network: {latency: {fixed: 10ms}}";
+const ALONE: &str = "version: 1\nuntil: 1s\ncontrol: {paxos: {nodes: 1}}\nnodes: []";
+
+fn said(player: &mut Player, at: Time) -> String {
+    player.seek(at);
+    (PICTURE.caption)(&player.frame(), Lang::En).said
+}
+
+/// The number of ballots of a run, and whether it ends with a chosen value.
+fn outcome(scenario: Scenario) -> (usize, bool) {
+    let mut player = Player::new(scenario).unwrap();
+    player.seek(Time::NEVER);
+    let (frame, is_known) = (player.frame(), player.view().control_tally.entries > 0);
+    let decree = Decree::of(&frame);
+    assert_eq!(decree.chosen().is_some(), is_known);
+    (decree.ballots().count(), is_known)
+}
+
+#[test]
+fn the_picture_is_sound() {
+    check::assert_is_sound(Subject::Paxos, &[BUSY, CROWD, ALONE, paxos::PROFILE.mistakes[1].example]);
+}
+
+#[test]
+fn the_ladder_agrees_with_what_the_acceptors_hold() {
+    check::moments(&mut check::player("paxos-duel"), 23, |frame| {
+        let (decree, drawn) = (Decree::of(frame), Drawn::of(frame, Lang::En, DESK));
+        for node in &frame.view.control {
+            for (phase, (_, held)) in node.details.as_ref().unwrap().durable.iter().enumerate() {
+                let agreed = decree.ballots().filter(|attempt| attempt.agreed[phase].contains(node.id));
+                let highest = agreed.map(|attempt| attempt.ballot).max().unwrap_or_default().to_string();
+                let texts = drawn.texts_of(&format!("acceptor-{}", node.id.0));
+                assert!(
+                    texts[2 + 2 * phase].starts_with(if highest == "0" { "nothing" } else { &highest }),
+                    "{texts:?}"
+                );
+                assert_eq!(*held, Datum::Text(highest));
+            }
+        }
+        let is_label = |text: &str| {
+            ["Prepare ", "Promise ", "Accept ", "Accepted ", "× Nack "].iter().any(|it| text.starts_with(it))
+        };
+        assert_eq!(drawn.texts.iter().filter(|(text, ..)| is_label(text)).count(), frame.view.messages.len());
+        assert_eq!(drawn.texts_of("verdict")[0], "Nothing chosen yet");
+        assert!(drawn.keyed("ballot-").windows(2).all(|pair| pair[0].1.1 < pair[1].1.1));
+    });
+}
+
+#[test]
+fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
+    let mut player = check::player("paxos-lock");
+    for (millis, caption) in [
+        (1_000, "“n1” was chosen in ballot 1.1, after 40 ms. Ballots started: 2."),
+        (56, "n3 must propose “n1” in ballot 2.3: an acceptor had accepted it in ballot 1.1."),
+        (51, "n1 learns that “n1” is chosen."),
+        (41, "“n1” is chosen: n1 and n2 accepted it in ballot 1.1."),
+        (31, "n1 has a majority of promises in ballot 1.1 and proposes “n1”."),
+        (1, "No node has started a ballot yet."),
+    ] {
+        assert_eq!(said(&mut player, if millis < 1_000 { Time(millis * 1_000) } else { Time::NEVER }), caption);
+    }
+    let lock = builtin::scenario("paxos-lock").unwrap();
+    let early = knob(&lock, Lang::En).unwrap().choices[0].applied(&lock).unwrap();
+    assert!(said(&mut Player::new(early).unwrap(), Time::NEVER).starts_with("“n3” was chosen in ballot 1.3"));
+}
+
+#[test]
+fn the_duel_is_a_livelock_that_a_random_wait_ends() {
+    for seed in 1..=6 {
+        let duel = builtin::scenario("paxos-duel").unwrap().with(&[("seed", &seed.to_string())]).unwrap();
+        assert_eq!(outcome(duel.clone()), (26, false), "seed {seed}");
+        for rival in ["{at: 1ms, crash: n1}", "{at: 1ms, crash: n2}"] {
+            let place = if rival.contains("n1") { "script.0" } else { "script.1" };
+            assert!(outcome(duel.with(&[(place, rival)]).unwrap()).1, "either proposer succeeds alone");
+        }
+        for wait in &knob(&duel, Lang::En).unwrap().choices[2..] {
+            let (ballots, is_chosen) = outcome(wait.applied(&duel).unwrap());
+            assert!(is_chosen && ballots < 13, "seed {seed}, {}: {ballots} ballots", wait.label);
+        }
+    }
+}
+
+#[test]
+fn every_classic_mistake_ends_in_a_violation_that_is_said() {
+    for rule in paxos::PROFILE.mistakes {
+        let caption = said(&mut check::player(rule.example), Time::NEVER);
+        assert!(caption.starts_with("Safety violated"), "{}: {caption}", rule.key);
+    }
+}
+
+#[test]
+fn a_message_takes_a_second_to_watch() {
+    for key in ["paxos-lock", "paxos-duel"] {
+        assert_eq!(check::player(key).frame().speed.label(), "1/100×");
+    }
+}

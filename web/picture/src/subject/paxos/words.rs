@@ -1,0 +1,176 @@
+//! A decree in words.
+
+use super::decree::{Attempt, Decree, Link, News, Value};
+use crate::frame::{Frame, Side};
+use crate::numbers::length;
+use crate::text::{Lang, Text, unfinished_sentence};
+use crate::wording::story::Story;
+use crate::wording::{headline, vocabulary};
+use switchyard::clock::Time;
+use switchyard::consensus::{Ballot, Datum};
+use switchyard_diagram::svg::Ink;
+
+pub fn caption(frame: &Frame, lang: Lang) -> Story {
+    let decree = Decree::of(frame);
+    if let Some(said) = violation(frame, lang, &decree) {
+        return Story { said, more: vocabulary::mistake(&frame.view, lang).unwrap_or_default().to_owned() };
+    }
+    let count = decree.ballots().count().to_string() + if decree.is_cut { "+" } else { "" };
+    let since_start = |at: Time| length(at.since(Time::ZERO));
+    let holder =
+        holder(frame).map(|(name, count)| lang.fill(Text::PaxosSaysHolder, &[&value(frame, lang, name), &count]));
+    let said = match (decree.chosen(), holder) {
+        (_, Some(said)) if decree.attempts.is_empty() || frame.view.over && frame.view.control_tally.entries > 1 => {
+            said
+        }
+        (Some(chosen), _) if frame.view.over => {
+            let (ballot, at) = (chosen.ballot.to_string(), since_start(chosen.chosen_at.unwrap_or_default()));
+            lang.fill(Text::PaxosEndChosen, &[&value(frame, lang, chosen.value), &ballot, &at, &count])
+        }
+        (_, Some(said)) if frame.view.over => said,
+        _ if frame.view.over => lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count]),
+        _ => news(frame, lang, &decree).unwrap_or_else(|| lang.say(Text::PaxosSaysIdle).to_owned()),
+    };
+    let (all, outbid) =
+        (frame.view.control.len().to_string(), decree.ballots().filter(|it| it.outbid_by.is_some()).count());
+    let unfinished =
+        (frame.view.over && frame.side == Side::Here).then(|| frame.session().world().progress().unfinished).flatten();
+    let more = match (unfinished, decree.chosen()) {
+        (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
+        (_, Some(chosen)) => {
+            lang.fill(Text::PaxosSettled, &[&knowing(frame, &decree), &all, &value(frame, lang, chosen.value)])
+        }
+        _ if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
+        _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &all]),
+    };
+    Story { said, more }
+}
+
+pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
+    let decree = Decree::of(frame);
+    let mut sentences = Vec::from(verdict(frame, lang, &decree).1.map(|text| text + lang.say(Text::FullStop)));
+    for node in &frame.view.control {
+        let ([promised, accepted], nothing) = (decree.state(node), || lang.say(Text::PaxosNothing).to_owned());
+        let accepted = accepted.map_or_else(nothing, |ballot| proposal(frame, lang, &decree, ballot));
+        let promised = promised.map_or_else(nothing, |ballot| ballot.to_string());
+        sentences.push(lang.fill(Text::PaxosHolds, &[&node.name, &promised, &accepted]));
+    }
+    sentences.extend(decree.ballots().rev().take(4).map(|attempt| rung(frame, lang, &decree, attempt)));
+    sentences
+}
+
+fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
+    if let Some((first, second)) = decree.chosen().zip(decree.contradiction()) {
+        let [first, second] = [first, second].map(|it| [value(frame, lang, it.value), it.ballot.to_string()]);
+        return Some(lang.fill(Text::PaxosSaysTwo, &[&first[0], &first[1], &second[0], &second[1]]));
+    }
+    let name = frame.replica_name(frame.view.broken?.replica);
+    Some(lang.fill(Text::PaxosSaysBroken, &[&name]))
+}
+
+fn news(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
+    let about = |place: usize| {
+        let attempt = &decree.attempts[place];
+        (attempt, frame.replica_name(attempt.proposer), attempt.ballot.to_string(), value(frame, lang, attempt.value))
+    };
+    Some(match decree.news? {
+        News::Prepared(place) => lang.fill(Text::PaxosSaysPrepared, &[&about(place).1, &about(place).2]),
+        News::Proposed(place) => {
+            let (attempt, proposer, ballot, value) = about(place);
+            let text = if attempt.adopted.is_some() { Text::PaxosSaysAdopted } else { Text::PaxosSaysProposed };
+            lang.fill(text, &[&proposer, &ballot, &value, &attempt.adopted.unwrap_or_default().to_string()])
+        }
+        News::Refused(place, node, promised) => {
+            lang.fill(Text::PaxosSaysRefused, &[&frame.replica_name(node), &about(place).2, &promised.to_string()])
+        }
+        News::Chosen(place) => {
+            let (attempt, _, ballot, value) = about(place);
+            let acceptors = vocabulary::datum(frame, lang, &Datum::Replicas(attempt.agreed[1]));
+            lang.fill(Text::PaxosSaysChosen, &[&value, &acceptors, &ballot])
+        }
+        News::Learned(node) => {
+            let chosen = decree.ballots().rfind(|attempt| attempt.chosen_at.is_some())?;
+            lang.fill(Text::PaxosSaysLearned, &[&frame.replica_name(node), &value(frame, lang, chosen.value)])
+        }
+        News::Fault(seq) => headline(frame, lang, frame.trace().get(seq)?),
+    })
+}
+
+/// The latest lock that any node knows of, and the number of entries that are chosen.
+fn holder(frame: &Frame) -> Option<(Value, String)> {
+    let lock = Ballot(frame.view.control.iter().map(|node| node.replica.current_term).max()?);
+    (lock != Ballot::NONE).then(|| (Value::Lock(lock.owner()), frame.view.control_tally.entries.to_string()))
+}
+
+fn knowing(frame: &Frame, decree: &Decree) -> String {
+    frame.view.control.iter().filter(|node| decree.is_known_to(node.id)).count().to_string()
+}
+
+/// What is chosen, with a note, and the colour of that.
+pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Ink, [String; 2]) {
+    let (all, said) = (frame.view.control.len().to_string(), |it: &Attempt| value(frame, lang, it.value));
+    let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &all]);
+    match (decree.chosen(), decree.contradiction(), holder(frame)) {
+        (Some(first), Some(second), _) => {
+            (Ink::Bad, [lang.fill(Text::PaxosTwoChosen, &[&said(first), &said(second)]), rule])
+        }
+        (Some(chosen), ..) => {
+            let known = lang.fill(Text::PaxosKnownTo, &[&knowing(frame, decree), &all]);
+            (Ink::Good, [lang.fill(Text::PaxosChosen, &[&said(chosen)]), known])
+        }
+        (.., Some((lock, _))) if decree.attempts.is_empty() => {
+            (Ink::Good, [lang.fill(Text::PaxosChosen, &[&value(frame, lang, lock)]), rule])
+        }
+        _ => (Ink::Text, [lang.say(Text::PaxosUndecided).to_owned(), rule]),
+    }
+}
+
+pub fn value(frame: &Frame, lang: Lang, value: Value) -> String {
+    match value {
+        Value::Lock(node) => format!("“{}”", frame.replica_name(node)),
+        Value::Commands(_) => format!("“{}”", lang.say(Text::PaxosCommands)),
+        Value::Unknown => "“…”".to_owned(),
+    }
+}
+
+/// A ballot with its value.
+pub fn proposal(frame: &Frame, lang: Lang, decree: &Decree, ballot: Ballot) -> String {
+    format!("{ballot} {}", value(frame, lang, decree.value_of(ballot)))
+}
+
+/// What has become of a ballot.
+pub fn fate(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
+    let own = if attempt.phase == 0 { frame.replica_name(attempt.proposer) } else { value(frame, lang, attempt.value) };
+    let counts = [attempt.agreed[1].len(), decree.majority].map(|count| count.to_string());
+    match attempt.outbid_by {
+        _ if attempt.chosen_at.is_some() => lang.fill(Text::PaxosRungChosen, &[&own]),
+        Some(higher) => lang.fill(Text::PaxosRungOutbid, &[&own, &higher.to_string()]),
+        None if attempt.is_late => lang.say(Text::PaxosRungLate).to_owned(),
+        None if attempt.phase == 0 => lang.fill(Text::PaxosRungAsks, &[&own]),
+        None => lang.fill(Text::PaxosRungProposes, &[&own, &counts[0], &counts[1]]),
+    }
+}
+
+pub fn rung(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
+    let (ballot, proposer) = (attempt.ballot.to_string(), frame.replica_name(attempt.proposer));
+    lang.fill(Text::PaxosRung, &[&ballot, &proposer, &fate(frame, lang, decree, attempt)])
+}
+
+/// The label of a message with its value, the same without, and what else it reports.
+pub fn message(frame: &Frame, lang: Lang, decree: &Decree, link: Link, name: &str) -> [String; 3] {
+    let attempt = &decree.attempts[link.attempt];
+    let (short, own) = (format!("{name} {}", attempt.ballot), value(frame, lang, attempt.value));
+    let (long, note) = match (name, link.reports) {
+        ("Accept", _) => (format!("{short} {own}"), String::new()),
+        ("Chosen", _) => return [format!("{name} {own}"), name.to_owned(), String::new()],
+        ("Values", _) => return [name.to_owned(), name.to_owned(), lang.say(Text::PaxosRungLate).to_owned()],
+        ("Nack", Some(promised)) => (format!("× {short}"), lang.fill(Text::PaxosHas, &[&promised.to_string()])),
+        ("Promise", accepted) => {
+            let nothing = || lang.say(Text::PaxosNothing).to_owned();
+            let accepted = accepted.map_or_else(nothing, |ballot| proposal(frame, lang, decree, ballot));
+            (short.clone(), lang.fill(Text::PaxosHad, &[&accepted]))
+        }
+        _ => (short.clone(), String::new()),
+    };
+    [long, short, note]
+}
