@@ -161,6 +161,6 @@ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Ink, String) 
             (Ink::Good, lang.fill(Text::LogsRepaired, &[&index.to_string(), &frame.replica_name(from)]))
         }
         (.., Some(_), _) if !row.is_down() => (Ink::Soft, one(Text::LogsFollows, 0)),
-        _ => (Ink::Soft, one(Text::LogsEnds, row.last)),
+        _ => (Ink::Soft, one(if row.last == 0 { Text::LogsEmpty } else { Text::LogsEnds }, row.last)),
     }
 }

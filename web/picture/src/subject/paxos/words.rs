@@ -37,10 +37,10 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
         (frame.view.over && frame.side == Side::Here).then(|| frame.session().world().progress().unfinished).flatten();
     let more = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
-        (_, Some(chosen)) => {
+        (_, Some(chosen)) if vocabulary::mistake(&frame.view, lang).is_none() => {
             lang.fill(Text::PaxosSettled, &[&knowing(frame, &decree), &all, &value(frame, lang, chosen.value)])
         }
-        _ if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
+        (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
         _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &all]),
     };
     Story { said, more }
@@ -114,6 +114,7 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Ink, [String; 2])
         (Some(first), Some(second), _) => {
             (Ink::Bad, [lang.fill(Text::PaxosTwoChosen, &[&said(first), &said(second)]), rule])
         }
+        _ if frame.view.broken.is_some() => (Ink::Bad, [lang.say(Text::PaxosViolated).to_owned(), rule]),
         (Some(chosen), ..) => {
             let known = lang.fill(Text::PaxosKnownTo, &[&knowing(frame, decree), &all]);
             (Ink::Good, [lang.fill(Text::PaxosChosen, &[&said(chosen)]), known])
@@ -121,6 +122,7 @@ pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Ink, [String; 2])
         (.., Some((lock, _))) if decree.attempts.is_empty() => {
             (Ink::Good, [lang.fill(Text::PaxosChosen, &[&value(frame, lang, lock)]), rule])
         }
+        (.., Some(_)) => (Ink::Text, [lang.say(Text::PaxosNext).to_owned(), rule]),
         _ => (Ink::Text, [lang.say(Text::PaxosUndecided).to_owned(), rule]),
     }
 }

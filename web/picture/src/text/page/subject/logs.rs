@@ -30,6 +30,7 @@ sections! { $ logs_picture:
     LogsNeedsSnapshot: "Needs entry {0}, which the leader has only in its snapshot.", "需要条目 {0}，但领导者只在快照里有它。";
     LogsBehind: "Lacks entries from index {0} on.", "缺少索引 {0} 起的条目。";
     LogsFollows: "Keeps up with the leader's log.", "与领导者的日志保持一致。";
+    LogsEmpty: "It has no entries.", "没有任何条目。";
     LogsEnds: "Its log ends at index {0}.", "日志止于索引 {0}。";
     LogsOf: "{0}: {1}", "{0}：{1}";
     LogsRow: "{0}, {1}: last index {2}, on disk up to {3}, commit index {4}. {5}", "{0}，{1}：最后索引 {2}，落盘至 {3}，提交索引 {4}。{5}";

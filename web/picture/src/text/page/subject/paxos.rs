@@ -26,6 +26,8 @@ sections! { $ paxos_picture:
     PaxosHad: "had accepted {0}", "曾接受 {0}";
     PaxosHas: "has promised {0}", "已承诺 {0}";
     PaxosUndecided: "Nothing chosen yet", "尚未选定任何值";
+    PaxosNext: "Next value not chosen yet", "下一个值尚未选定";
+    PaxosViolated: "Safety violated", "安全性被破坏";
     PaxosRule: "Chosen = {0} of {1} accept in one ballot", "选定 = {1} 个中有 {0} 个接受同一提案";
     PaxosChosen: "Chosen: {0}", "已选定：{0}";
     PaxosTwoChosen: "Chosen twice: {0}, {1}", "选定了两个值：{0}、{1}";
