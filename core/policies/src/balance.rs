@@ -38,6 +38,8 @@ pub mod bandit;
 pub mod hash;
 #[doc(hidden)]
 pub mod ring;
+#[doc(hidden)]
+pub mod circle;
 mod walk;
 mod tiers;
 #[doc(hidden)]

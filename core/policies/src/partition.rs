@@ -14,6 +14,7 @@
 
 pub mod moved;
 
+use crate::balance::circle::turn;
 use crate::balance::jump_hash::jump;
 use crate::balance::ring::{Point, Ring};
 use crate::ids::NodeId;
@@ -73,6 +74,17 @@ impl Layout {
     #[must_use]
     pub fn members(&self) -> &[NodeId] {
         &self.members
+    }
+
+    /// The points of the ring, clockwise, in fractions of a turn; none with another partitioner.
+    pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
+        self.ring.points().iter().map(|point| (turn(point.at), point.node))
+    }
+
+    /// The place of a shard on the ring, in fractions of a turn.
+    #[must_use]
+    pub fn place(&self, shard: u32) -> f64 {
+        turn(self.hash(0, shard))
     }
 
     /// Says in which zone a node is. Nodes of which nothing is said are in one zone.

@@ -43,6 +43,8 @@ mod batch;
 mod progress;
 mod view;
 
+pub use elastic::Sharding;
+
 use crate::clock::Time;
 use crate::consensus::Term;
 use crate::graph::Graph;

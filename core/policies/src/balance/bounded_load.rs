@@ -11,7 +11,7 @@ use super::hash::RingHash;
 use super::ring_hash::{HASH, MINIMUM_RING_SIZE, RingHashing};
 use super::{Balancer, Context, NodeState, Request};
 use crate::ids::NodeId;
-use crate::policy::{Entry, Measure, Param, ParamKind};
+use crate::policy::{Entry, Measure, Param, ParamKind, Values};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "bounded_load",
@@ -29,9 +29,8 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         MINIMUM_RING_SIZE,
     ],
     build: |values| {
-        let factor = (values.real(0) * 1_000.0 + 0.5) as u64;
         let ring = RingHashing::new(RingHash::at(values.choice(1)), values.integer(2) as u64);
-        Box::new(BoundedLoad { factor, ring })
+        Box::new(BoundedLoad { factor: factor(values), ring })
     },
 };
 
@@ -42,8 +41,13 @@ struct BoundedLoad {
     ring: RingHashing,
 }
 
+/// The load factor, in thousandths.
+pub(super) fn factor(values: &Values) -> u64 {
+    (values.real(0) * 1_000.0 + 0.5) as u64
+}
+
 /// The most tasks a node may have that has `weight` of the `total` weight, when there are so many in all.
-fn bound(factor: u64, tasks: u64, weight: u32, total: u64) -> u64 {
+pub(super) fn bound(factor: u64, tasks: u64, weight: u32, total: u64) -> u64 {
     let all = u128::from(factor) * u128::from(tasks) * u128::from(weight);
     all.div_ceil(1_000 * u128::from(total)) as u64
 }

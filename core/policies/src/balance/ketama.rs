@@ -47,7 +47,7 @@ impl Balancer for Ketama {
     }
 }
 
-fn ring(members: &[&NodeState]) -> Ring {
+pub(super) fn ring(members: &[&NodeState]) -> Ring {
     let points = |node: &NodeState| u64::from(node.weight) * POINTS;
     let all: u64 = members.iter().map(|node| points(node)).sum();
     let mut ring = Vec::new();

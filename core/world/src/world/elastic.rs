@@ -12,6 +12,7 @@
 //! | `shrink` | nodes that are unneeded or too dear |
 //! | `store` | the copies of shards, and reads |
 //! | `migration` | from the copies that there are to those that there are to be |
+//! | `sharding` | the shards, for whoever draws them |
 //! | `figures` | the bill, the trend and the view |
 
 mod replicas;
@@ -20,6 +21,7 @@ mod pools;
 mod shrink;
 mod store;
 mod migration;
+mod sharding;
 mod figures;
 
 use super::{Timer, World};
@@ -29,6 +31,7 @@ use crate::ledger::{Command, Deed};
 use crate::scenario::{Autoscale, Scenario, Shared};
 use crate::trace::{Adjustment, AnySink, Incident, Site};
 use crate::view::Trend;
+pub use sharding::Sharding;
 pub(super) use store::Read;
 
 /// The state of all parts.

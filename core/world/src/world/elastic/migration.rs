@@ -47,6 +47,10 @@ impl Transfers {
     pub fn pending(&self) -> u32 {
         self.todo.len() as u32 + u32::from(self.receives.is_some())
     }
+
+    pub fn incoming(&self) -> Option<(u32, NodeId, Option<Seq>)> {
+        self.receives.map(|transfer| (transfer.shard, transfer.from, transfer.cause))
+    }
 }
 
 macro_rules! store {
@@ -76,21 +80,21 @@ impl World {
 
     /// True when the members have changed.
     fn update_members(&mut self) -> bool {
-        let mut changed = false;
+        let mut previous = None;
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let (record, layout) = (self.ledger().node(node), &mut store!(self).layout);
             // The scenario's own nodes are members before a replicated ledger has heard of them.
             if layout.members().contains(&node) {
                 if record.down || record.removed || record.cordoned {
+                    previous.get_or_insert_with(|| layout.clone());
                     layout.leave(node);
-                    changed = true;
                 }
             } else if record.accepts() && layout.members().len() < DATA_NODES {
+                previous.get_or_insert_with(|| layout.clone());
                 layout.join(node);
-                changed = true;
             }
         }
-        changed
+        previous.map(|layout| store!(self).previous = Some(layout)).is_some()
     }
 
     fn plan_moves(&mut self, sink: &mut AnySink<'_>) {

@@ -44,6 +44,8 @@ impl Shards {
 pub(super) struct Store {
     pub spec: Shared<Data>,
     pub layout: Layout,
+    /// The layout before the members last changed. Nothing is decided by it.
+    pub previous: Option<Layout>,
     /// The share of a node's speed that one transfer takes.
     pub burden: f64,
     /// By node.
@@ -124,6 +126,7 @@ impl World {
         let members = (0..self.workers.len() as u16).map(NodeId).collect();
         let mut store = Store {
             layout: Layout::new(spec.partitioner, [spec.shards, spec.points], scenario.seed, members),
+            previous: None,
             burden: scenario.network.bandwidth.map_or(0.0, |bandwidth| spec.rate / bandwidth),
             held: Vec::new(),
             transfers: Vec::new(),

@@ -1,0 +1,58 @@
+//! The ring of a hashing balancer as it is drawn: places are fractions of a turn, whatever the width of the hash.
+
+use super::hash::{CRC32, RingHash};
+use super::ring::{POINTS_MAX, Ring};
+use super::walk::in_service;
+use super::{BalancePolicy, Key, NodeState, bounded_load, ketama, ring_hash};
+use crate::ids::NodeId;
+
+/// The ring that a balancer makes of some nodes.
+#[derive(Clone, Debug)]
+pub struct Circle {
+    ring: Ring,
+    /// `None` for ketama, whose places have 32 bits.
+    hash: Option<RingHash>,
+}
+
+impl Circle {
+    /// `None` for a balancer without a ring.
+    #[must_use]
+    pub fn of(policy: &BalancePolicy, nodes: &[NodeState]) -> Option<Self> {
+        let members = in_service(nodes);
+        if policy.key() == ketama::ENTRY.key {
+            return Some(Self { ring: ketama::ring(&members), hash: None });
+        }
+        let first = policy.entry().params.iter().position(|param| param.key == ring_hash::HASH.key)?;
+        let (hash, minimum) = (RingHash::at(policy.values().choice(first)), policy.values().integer(first + 1));
+        let hosts: Vec<_> = members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
+        Some(Self { ring: ring_hash::ring(hash, &hosts, minimum as u64, POINTS_MAX), hash: Some(hash) })
+    }
+
+    /// The points, clockwise.
+    pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
+        let shift = if self.hash.is_some() { 0 } else { 32 };
+        self.ring.points().iter().map(move |point| (turn(point.at << shift), point.node))
+    }
+
+    /// The place of a key.
+    #[must_use]
+    pub fn place(&self, key: Key) -> f64 {
+        let key = key.to_string();
+        turn(
+            self.hash.map_or_else(|| u64::from(CRC32.checksum(key.as_bytes())) << 32, |hash| hash.hash(key.as_bytes())),
+        )
+    }
+}
+
+/// A hash of 64 bits as a fraction of a turn.
+#[must_use]
+pub fn turn(hash: u64) -> f64 {
+    hash as f64 / u64::MAX as f64
+}
+
+/// With bounded loads, the most tasks that a node of `weight` may have, when `tasks` are on nodes of the `total` weight.
+#[must_use]
+pub fn bound(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
+    (policy.key() == bounded_load::ENTRY.key && total > 0)
+        .then(|| bounded_load::bound(bounded_load::factor(policy.values()), tasks, weight, total))
+}

@@ -1,0 +1,50 @@
+//! The shards at one moment, for whoever draws them. A view has only their figures, as there may be very many.
+
+use super::store::Store;
+use crate::ids::{NodeId, Seq};
+use crate::partition::Layout;
+use crate::world::World;
+
+/// Where shards are to be, where they are, and which are being copied.
+#[derive(Clone, Copy)]
+pub struct Sharding<'a>(&'a Store);
+
+impl World {
+    /// `None` in a run without data.
+    #[must_use]
+    pub fn sharding(&self) -> Option<Sharding<'_>> {
+        self.is_elastic().then(|| self.elastic().store.as_ref().map(Sharding))?
+    }
+}
+
+impl<'a> Sharding<'a> {
+    /// Where shards are to be.
+    #[must_use]
+    pub fn layout(self) -> &'a Layout {
+        &self.0.layout
+    }
+
+    /// Where they were to be before the members last changed; `None` until they do.
+    #[must_use]
+    pub fn previous(self) -> Option<&'a Layout> {
+        self.0.previous.as_ref()
+    }
+
+    /// True when the node has a whole copy of the shard.
+    #[must_use]
+    pub fn has(self, node: NodeId, shard: u32) -> bool {
+        self.0.has(node, shard)
+    }
+
+    /// True when the content of the shard is gone.
+    #[must_use]
+    pub fn is_lost(self, shard: u32) -> bool {
+        self.0.lost.contains(shard)
+    }
+
+    /// The shard that a node is receiving, its sender, and the event that began the copy.
+    #[must_use]
+    pub fn incoming(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
+        self.0.transfers.get(node.index())?.incoming()
+    }
+}
