@@ -1,10 +1,76 @@
-//! The picture `ring`.
+//! The picture `ring`: who owns which keys or shards, and what moved when a node last joined or left.
+//!
+//! A method with a ring is drawn as one, the others as a grid. Owners are asked of the core's own balancers and partitioners. Under a
+//! balancer that does not hash, keys have no owners, and the picture is `balance`.
 
-use super::Picture;
+mod owners;
+mod keys;
+mod shards;
+mod dots;
+mod wheel;
+mod grids;
+mod rows;
+mod loads;
+mod words;
+#[cfg(test)]
+mod tests;
 
-pub const PICTURE: Picture = Picture {
-    draw: |_, canvas| canvas.area.height,
-    caption: crate::wording::story::told,
-    describe: |_, _| Vec::new(),
-    knob: |_, _| None,
-};
+use super::balance::knob::{balancer_param, balancers};
+use super::balance::recent::Recent;
+use super::parts::{GAP, card};
+use super::{Canvas, Choice, Knob, Picture, balance};
+use crate::text::{Lang, Text};
+use owners::Owners;
+use switchyard::scenario::{Input, Scenario};
+use switchyard_diagram::svg::{Area, Pen};
+
+pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob };
+
+fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+    let Some(owners) = Owners::of(canvas.frame) else { return (balance::PICTURE.draw)(pen, canvas) };
+    let (area, recent) = (canvas.area, Recent::of(canvas.frame));
+    let is_upright = area.width < 1.3 * area.height;
+    let (main, side) = match is_upright {
+        true => area.split_top((area.height * if canvas.is_narrow() { 0.6 } else { 0.58 }).round(), 8.0),
+        false => area.split_left((area.width * 0.47).min(area.height * 1.35).round(), GAP),
+    };
+    match owners.has_ring() {
+        true => wheel::draw(pen, canvas, &owners, &recent, main),
+        false => grids::owners(pen, canvas, &owners, &recent, main),
+    }
+    let (first, second) = match () {
+        () if side.height >= 340.0 => side.split_top((side.height * 0.56).round(), GAP),
+        () if side.width >= 600.0 => side.split_left((side.width * 0.56).round(), GAP),
+        () => (side, Area::default()),
+    };
+    let (upper, lower): (Card, Card) = match () {
+        () if owners.is_bounded() => (loads::draw, rows::draw),
+        () if owners.has_changed() => (rows::draw, grids::compared),
+        () => (rows::draw, loads::draw),
+    };
+    for (content, area) in [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0) {
+        let inner = card(pen, area);
+        content(pen, canvas, &owners, if area.width < 300.0 { inner.inset(-4.0, -4.0) } else { inner });
+    }
+    area.height
+}
+
+/// What draws the content of a card.
+type Card = fn(&mut Pen, &Canvas, &Owners, Area);
+
+fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let Some(data) = &scenario.data else {
+        let factor =
+            balancer_param(scenario, lang.say(Text::RingKnobFactor), "load_factor", &[1.0, 1.25, 2.0, 4.0, 100.0]);
+        return factor.or_else(|| Some(balancers(scenario, lang, Text::RingKnobMethod, &keys::METHODS[..6])));
+    };
+    let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
+    if nodes >= 3 && scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
+        let choice = |count: f64| Choice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string());
+        return Some(Knob::numeric(lang.say(Text::RingKnobReplicas), data.replicas.into(), &[1.0, 2.0, 3.0], choice));
+    }
+    let (all, own) = (shards::PARTITIONERS, shards::named(data.partitioner).0);
+    let name = |key: &str| all.iter().find(|it| it.1 == key).map_or("", |it| lang.say(it.2));
+    let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
+    Some(Knob::among(lang.say(Text::RingKnobPartitioner), own, &all.map(|it| it.1), choice))
+}

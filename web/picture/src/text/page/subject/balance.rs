@@ -2,6 +2,84 @@
 
 sections! { $ balance_picture:
     {
-    BalancePicture: "balance", "balance";
+    // The drawing.
+    BalanceBalancer: "Load balancer", "负载均衡器";
+    BalanceCentral: "Central queue: {0}", "中央队列：{0}";
+    BalanceSo: "{0}, so {1}", "{0}，选 {1}";
+    BalanceHeld: "held {0}", "已有 {0} 个";
+    BalancePerWeight: "load {0}", "负载 {0}";
+    BalanceCredit: "credit {0}", "积分 {0}";
+    BalanceWeight: "weight {0}", "权重 {0}";
+    BalanceSpeed: "speed {0}", "速度 {0}";
+    BalanceTurn: "its turn", "轮到它";
+    BalanceDrawn: "drawn", "抽中";
+    BalanceFree: "had room", "有空位";
+    BalanceNoReply: "no reply yet", "尚无应答";
+    BalanceEjected: "ejected", "已摘除";
+    BalanceErrors: "{0} % errors", "出错 {0}%";
+    BalancePercent: "{0} %", "{0}%";
+    BalanceTrial: "on trial: {0}", "灰度：{0}";
+    BalanceLatency: "Latency", "延迟";
+    BalanceLatencyOf: "tasks done: {0}; log scale", "已完成 {0} 个，对数坐标";
+    BalanceNoneDone: "No task is done yet.", "还没有任务完成。";
+    BalanceMean: "mean {0}", "均值 {0}";
+    BalanceTail: "99 % within {0}", "P99 {0}";
+    BalanceLast: "Who got the last tasks", "最近的任务给了谁";
+    BalanceLastArms: "Who placed the last tasks", "最近的任务由哪个算法分配";
+    BalanceFailed: "× failed", "× 失败";
+    BalanceOnTrial: "tall: on trial", "长条：灰度";
+    BalanceMoved: "tall: moved", "长条：迁移";
+    BalanceWaiting: "Tasks in the central queue", "中央队列长度";
+    BalanceUp: "{0} of {1} workers up", "{0}/{1} 个节点在线";
+    BalanceClients: "clients", "客户端";
+    BalanceStay: "{0} % stay here", "{0}% 留在本地";
+    }
+
+    {
+    // Why a task went where it did: the task, the worker, its score, another worker and that one's score.
+    BalanceWent: "{0} went to {1}.", "{0} 分给了 {1}。";
+    BalanceWentTurn: "{0} went to {1}, whose turn it was.", "轮到 {1}，{0} 分给了它。";
+    BalanceWentWeighted: "{0} went to {1}, whose turn it was by weight.", "按权重轮到 {1}，{0} 分给了它。";
+    BalanceWentRandom: "{0} went to {1}, drawn at random.", "随机抽中 {1}，{0} 分给了它。";
+    BalanceWentChance: "{0} went to {1}, drawn at random by weight.", "按权重随机抽中 {1}，{0} 分给了它。";
+    BalanceWentFree: "{0} left the central queue for {1}, which had room.", "{1} 有空位，从中央队列取走了 {0}。";
+    BalanceWentArm: "{0} went to {1}: the bandit asked “{2}”.", "多臂老虎机这次选用“{2}”，{0} 分给了 {1}。";
+    BalanceWentFewer: "{0} went to {1}, which held {2}, and not to {3}, which held {4}.", "{0} 分给了已有 {2} 个任务的 {1}，而不是已有 {4} 个的 {3}。";
+    BalanceWentLoad: "{0} went to {1}, with {2} tasks per unit of weight; {3} had {4}.", "{0} 分给了 {1}：它每单位权重有 {2} 个任务，{3} 有 {4} 个。";
+    BalanceWentSooner: "{0} went to {1}, expected to finish it in {2}; {3} would need {4}.", "{0} 分给了 {1}：预计 {2} 后完成，而 {3} 需要 {4}。";
+    BalanceWentQuicker: "{0} went to {1}: its response time times its load was {2}, against {4} at {3}.", "{0} 分给了 {1}：响应时间乘以负载为 {2}，而 {3} 为 {4}。";
+    BalanceWentNearer: "{0} went to {1}, {2} from its client; {3} is {4} away.", "{0} 分给了距客户端 {2} 的 {1}，而 {3} 相距 {4}。";
+    BalanceWentLocal: "{0} went to {1}, in the region of its client; {3} is {4} away.", "{0} 分给了与客户端同区域的 {1}，而 {3} 相距 {4}。";
+    BalanceWentCredit: "{0} went to {1}, which had the most credit: {2}, against {4} at {3}.", "{0} 分给了积分最高的 {1}：{2} 分，而 {3} 是 {4} 分。";
+    BalanceWentMoved: "{0} was moved from {2} to {1}.", "{0} 从 {2} 迁到了 {1}。";
+    }
+
+    {
+    // How things stand, and how they ended.
+    BalanceStart: "No task has gone to a worker yet.", "还没有任务分配给工作节点。";
+    BalanceRule: "Balancer: {0}. Workers: {1}.", "负载均衡算法：{0}。工作节点：{1} 个。";
+    BalanceNowErrors: "The workers now answer {0} % of the requests with an error.", "工作节点现在对 {0}% 的请求返回错误。";
+    BalanceNowLongest: "The longest queue is {1}, at {0}. Idle workers: {2} of {3}.", "{0} 的队列最长，有 {1} 个任务；{3} 个节点中 {2} 个空闲。";
+    BalanceNowEmpty: "No task waits at a worker. Idle workers: {0} of {1}.", "各节点都没有任务排队；{1} 个节点中 {0} 个空闲。";
+    BalanceNowCentral: "Tasks in the central queue: {0}. Idle workers: {1} of {2}.", "中央队列有 {0} 个任务；{2} 个节点中 {1} 个空闲。";
+    BalanceNowSlow: "{0} runs at {1} % of its speed and got {2} of the last {3} tasks; its queue is {4}.", "{0} 只有正常速度的 {1}%，最近 {3} 个任务中分到 {2} 个，排队 {4} 个。";
+    BalanceNowEjected: "Ejected: {0}. Of the last {2} tasks, {1} failed.", "已摘除：{0}。最近 {2} 个任务中有 {1} 个失败。";
+    BalanceNowFailed: "Of the last {1} tasks, {0} failed.", "最近 {1} 个任务中有 {0} 个失败。";
+    BalanceNowDown: "Down: {0}.", "宕机：{0}。";
+    BalanceEnd: "Mean latency {0}; 99 % of the tasks were done within {1}.", "平均延迟 {0}，99% 的任务在 {1} 内完成。";
+    BalanceEndNone: "Of {0} tasks, 0 were done.", "共 {0} 个任务，完成 0 个。";
+    BalanceEndFailed: "{0} of {1} requests failed; ejections: {2}.", "{1} 个请求中有 {0} 个失败，共摘除节点 {2} 次。";
+    BalanceEndBusy: "The busiest worker, {0}, was busy {1} % of the time; {2} was busy {3} %.", "最忙的 {0} 利用率为 {1}%，最闲的 {2} 为 {3}%。";
+    }
+
+    {
+    // The knob.
+    BalanceKnobChoices: "Workers looked at for each task", "每个任务比较几个节点";
+    BalanceKnobEjected: "Most workers ejected at once", "同时最多摘除的节点";
+    BalanceKnobGap: "Gap between queues that moves tasks", "队列相差多少时迁移";
+    BalanceKnobTrial: "Tasks in the canary", "灰度流量比例";
+    BalanceKnobQueues: "Where tasks wait", "任务在哪里排队";
+    BalanceKnobLate: "One central queue", "一个中央队列";
+    BalanceKnobEarly: "A queue for each worker", "每个节点一个队列";
     }
 }

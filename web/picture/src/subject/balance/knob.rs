@@ -1,0 +1,103 @@
+//! The setting that matters: that of the healing rule, the number of choices or of workers, the binding, or else the balancer.
+
+use super::reason::balancer_name;
+use crate::numbers::short;
+use crate::subject::{Choice, Knob};
+use crate::text::{Lang, Text};
+use switchyard::dist::Arrivals;
+use switchyard::policy::{Family, Policy, Value};
+use switchyard::scenario::{Binding, NODES, Scenario};
+
+pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    healing(scenario, lang).or_else(|| late(scenario, lang)).or_else(|| choices(scenario, lang)).or_else(|| {
+        let usual: &[&str] = match () {
+            () if !scenario.network.places.is_empty() => &["geoproximity", "geo", "least_connections"],
+            () if scenario.nodes.iter().any(|node| node.region.is_some()) => {
+                &["geo", "priority_failover", "locality_weighted", "least_connections"]
+            }
+            () if scenario.nodes.iter().any(|node| node.weight != 1) => &WEIGHTED,
+            () => &["random", "round_robin", "least_connections", "peak_ewma", "greedy"],
+        };
+        Some(balancers(scenario, lang, Text::BalanceBalancer, usual))
+    })
+}
+
+const WEIGHTED: [&str; 5] =
+    ["random", "weighted_random", "lvs_weighted_round_robin", "smooth_weighted_round_robin", "weighted_least_request"];
+
+pub fn balancers(scenario: &Scenario, lang: Lang, label: Text, usual: &[&str]) -> Knob {
+    let choice = |key: &str| Choice::new(balancer_name(lang, key), "policies.balance", key);
+    Knob::among(lang.say(label), scenario.policies.balance.key(), usual, choice)
+}
+
+/// A knob for a parameter of the scenario's balancer, whose other parameters stay.
+pub fn balancer_param(scenario: &Scenario, label: &str, param: &str, usual: &[f64]) -> Option<Knob> {
+    let policy = &scenario.policies.balance;
+    let written = |value| serde_json::to_string(&with(policy, param, value)).unwrap_or_default();
+    let choice = |value| Choice::new(short(value, 2), "policies.balance", written(value));
+    Some(Knob::numeric(label, value_of(policy, param)?, usual, choice))
+}
+
+fn value_of<F: Family>(policy: &Policy<F>, param: &str) -> Option<f64> {
+    match policy.values().0.get(policy.entry().params.iter().position(|it| it.key == param)?)? {
+        Value::Integer(value) => Some(*value as f64),
+        Value::Real(value) => Some(*value),
+        _ => None,
+    }
+}
+
+/// A parameter is either whole or real, and refuses the other kind.
+fn with<F: Family>(policy: &Policy<F>, param: &str, value: f64) -> Policy<F> {
+    let mut policy = policy.clone();
+    let _ = policy.set(param, Value::Real(value)).or_else(|_| policy.set(param, Value::Integer(value as i64)));
+    policy
+}
+
+fn healing(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let rules = &scenario.policies.heal;
+    rules.0.iter().enumerate().find_map(|(place, rule)| {
+        let (label, param, usual): (_, _, &[f64]) = match rule.key() {
+            "migrate" => (Text::BalanceKnobGap, "gap", &[2.0, 4.0, 8.0, 16.0]),
+            "canary" => (Text::BalanceKnobTrial, "percent", &[5.0, 20.0, 50.0, 90.0]),
+            _ => (Text::BalanceKnobEjected, "max_percent", &[0.0, 20.0, 50.0, 100.0]),
+        };
+        let choice = |value| {
+            let (mut rules, number) = (rules.clone(), short(value, 1));
+            rules.0[place] = with(rule, param, value);
+            let shown = if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
+            Choice::new(shown, "policies.heal", serde_json::to_string(&rules).unwrap_or_default())
+        };
+        Some(Knob::numeric(lang.say(label), value_of(rule, param)?, usual, choice))
+    })
+}
+
+fn choices(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let all = scenario.nodes.iter().map(|node| f64::from(node.count)).sum::<f64>().clamp(4.0, 100.0);
+    (scenario.policies.balance.key() == "power_of_d_choices")
+        .then(|| balancer_param(scenario, lang.say(Text::BalanceKnobChoices), "choices", &[1.0, 2.0, 3.0, all]))?
+}
+
+/// Under a load that swings, a central queue asks for capacity; under a steady one, for the comparison with many queues.
+fn late(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let (policies, sources) = (&scenario.policies, &scenario.workload);
+    if policies.binding != Binding::Late {
+        return None;
+    }
+    let swings =
+        sources.iter().any(|it| matches!(it.arrivals, Some(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })));
+    if swings
+        && let [nodes] = &scenario.nodes[..]
+        && (2..=NODES / 2).contains(&usize::from(nodes.count))
+    {
+        let own = f64::from(nodes.count);
+        let choice = |count| Choice::new(short(count, 0), "nodes.0.count", short(count, 0));
+        let usual = [own + (own / 4.0).floor(), (own * 1.5).ceil(), own * 2.0];
+        return Some(Knob::numeric(lang.say(Text::Workers), own, &usual, choice));
+    }
+    let choice = |key: &str| {
+        let label = if key == "late" { Text::BalanceKnobLate } else { Text::BalanceKnobEarly };
+        Choice::new(lang.say(label), "policies.binding", key)
+    };
+    (policies.place.key() == "balancer" && sources.iter().all(|source| source.keys.is_none()))
+        .then(|| Knob::among(lang.say(Text::BalanceKnobQueues), "late", &["late", "early"], choice))
+}

@@ -1,0 +1,120 @@
+//! Why a task went where it did: the scores in the trace, in the terms of the balancer that noted them.
+
+use super::recent::Pick;
+use crate::frame::Frame;
+use crate::numbers::{length, short};
+use crate::text::{Lang, Text, policy_name};
+use switchyard::balance::{Balance, BalancePolicy};
+use switchyard::clock::{Duration, LONGEST};
+use switchyard::ids::NodeId;
+use switchyard::policy::{Family as _, ParamKind, Value};
+use switchyard::scenario::Binding;
+
+/// A decision in words.
+pub struct Reason {
+    /// The workers that were compared, each with its label; the chosen one first, then its closest rival.
+    pub labels: Vec<(NodeId, String)>,
+    /// The comparison that decided, such as `1 < 4`; empty where none did.
+    pub comparison: String,
+    pub sentence: String,
+}
+
+/// How a balancer that compares is told: the sentence, the label of a worker, and a score.
+type Terms = (Text, Option<Text>, fn(Lang, i64) -> String);
+
+impl Reason {
+    pub fn of(frame: &Frame, lang: Lang, pick: &Pick) -> Self {
+        let key = pick.balancer.and_then(|place| Balance::TABLE.get(place)).map_or("", |entry| entry.key);
+        let looked_at = pick.looked_at(frame);
+        let names = [frame.task_name(pick.task), frame.node_name(pick.node)];
+        let plain = |sentence, label: &str, detail: &str| Self {
+            labels: vec![(pick.node, label.to_owned())],
+            comparison: String::new(),
+            sentence: lang.fill(sentence, &[&names[0], &names[1], detail]),
+        };
+        if let Some(from) = pick.from.filter(|from| *from != pick.node && frame.view.binding == Binding::Early) {
+            return plain(Text::BalanceWentMoved, "", &frame.node_name(from));
+        }
+        if let Some(compared) = terms(frame, key).and_then(|terms| compared(frame, lang, terms, &names, &looked_at)) {
+            return compared;
+        }
+        match key {
+            _ if frame.view.binding == Binding::Late => plain(Text::BalanceWentFree, lang.say(Text::BalanceFree), ""),
+            "round_robin" => plain(Text::BalanceWentTurn, lang.say(Text::BalanceTurn), ""),
+            "lvs_weighted_round_robin" | "weighted_least_request" => {
+                plain(Text::BalanceWentWeighted, lang.say(Text::BalanceTurn), "")
+            }
+            "random" => plain(Text::BalanceWentRandom, lang.say(Text::BalanceDrawn), ""),
+            "weighted_random" => plain(Text::BalanceWentChance, lang.say(Text::BalanceDrawn), ""),
+            "bandit" => match arm_of(frame, pick).and_then(|arm| arms(frame, lang).get(arm).copied()) {
+                Some(arm) => plain(Text::BalanceWentArm, arm, arm),
+                None => plain(Text::BalanceWent, "", ""),
+            },
+            _ => plain(Text::BalanceWent, "", ""),
+        }
+    }
+}
+
+/// The name of the balancer with this key.
+pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
+    Balance::TABLE.iter().find(|entry| entry.key == key).map_or("", |entry| policy_name::<Balance>(lang, entry))
+}
+
+/// The names of the balancers that a bandit tries; none under another balancer.
+pub fn arms(frame: &Frame, lang: Lang) -> Vec<&'static str> {
+    let view = &frame.view.balance_policy;
+    let params = Balance::TABLE.iter().filter(|entry| entry.key == view.key).flat_map(|entry| entry.params);
+    let chosen = params.zip(&view.params).filter_map(|(param, (_, value))| match (&param.kind, value) {
+        (ParamKind::Choice { options, .. }, Value::Choice(place)) => BalancePolicy::new(options.get(*place)?),
+        _ => None,
+    });
+    chosen.map(|policy| policy_name::<Balance>(lang, policy.entry())).collect()
+}
+
+/// Which of [`arms`] placed a task.
+pub fn arm_of(frame: &Frame, pick: &Pick) -> Option<usize> {
+    Balance::TABLE.get(pick.balancer?).filter(|entry| entry.key == "bandit")?;
+    usize::try_from(pick.looked_at(frame).first()?.1 - 1).ok()
+}
+
+fn terms(frame: &Frame, key: &str) -> Option<Terms> {
+    let ratio = |_: Lang, score: i64| short(score as f64 / 1e3, 2);
+    // Peak EWMA gives a penalty beyond all time to a worker that has tasks and has never replied.
+    let time = |lang: Lang, score: i64| match score.unsigned_abs() {
+        micros @ 0..LONGEST => length(Duration(micros)),
+        _ => lang.say(Text::BalanceNoReply).to_owned(),
+    };
+    let is_weighted = || frame.view.workers.iter().any(|worker| worker.weight != 1);
+    Some(match key {
+        "power_of_d_choices" | "least_connections" | "locality_weighted" | "priority_failover" => match is_weighted() {
+            true => (Text::BalanceWentLoad, Some(Text::BalancePerWeight), ratio),
+            false => (Text::BalanceWentFewer, Some(Text::BalanceHeld), ratio),
+        },
+        "greedy" => (Text::BalanceWentSooner, None, time),
+        "peak_ewma" => (Text::BalanceWentQuicker, None, time),
+        "geo" => (Text::BalanceWentNearer, None, time),
+        "geoproximity" => (Text::BalanceWentNearer, None, |_, km| format!("{km} km")),
+        "smooth_weighted_round_robin" => (Text::BalanceWentCredit, Some(Text::BalanceCredit), |_, it| it.to_string()),
+        _ => return None,
+    })
+}
+
+/// `None` without a rival.
+fn compared(frame: &Frame, lang: Lang, terms: Terms, names: &[String; 2], all: &[(NodeId, i64)]) -> Option<Reason> {
+    let (sentence, label, score) = terms;
+    let (chosen, others) = all.split_first()?;
+    // A rival that lost says more than one that tied.
+    let rival = others.iter().min_by_key(|other| other.1.abs_diff(chosen.1).wrapping_sub(1))?;
+    let [own, theirs] = [chosen, rival].map(|it| score(lang, it.1));
+    let sentence = if sentence == Text::BalanceWentNearer && chosen.1 == 0 { Text::BalanceWentLocal } else { sentence };
+    let sign = ["<", "=", ">"][(chosen.1.cmp(&rival.1) as i8 + 1) as usize];
+    let labelled = |&(node, value): &(NodeId, i64)| {
+        let value = score(lang, value);
+        (node, label.map_or_else(|| value.clone(), |label| lang.fill(label, &[&value])))
+    };
+    Some(Reason {
+        labels: [chosen, rival].into_iter().chain(others.iter().filter(|it| it.0 != rival.0)).map(labelled).collect(),
+        comparison: format!("{own} {sign} {theirs}"),
+        sentence: lang.fill(sentence, &[&names[0], &names[1], &own, &frame.node_name(rival.0), &theirs]),
+    })
+}

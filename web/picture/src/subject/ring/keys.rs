@@ -1,0 +1,128 @@
+//! The owners of keys: where a fresh balancer of the kind in force sends each, when all nodes are idle.
+
+use super::owners::{Method, Owners, State, THINGS, Thing, points};
+use crate::frame::Frame;
+use crate::subject::balance::columns::is_ejected;
+use crate::text::Text;
+use std::cell::RefCell;
+use std::rc::Rc;
+use switchyard::balance::circle::Circle;
+use switchyard::balance::{BalancePolicy, Context, Key, NodeState, Request};
+use switchyard::clock::{Duration, Time};
+use switchyard::ids::{NodeId, RegionId, Resources, TaskId};
+use switchyard::rng::Rng;
+use switchyard::trace::EventKind;
+use switchyard::view::Health;
+
+/// The balancers that hash.
+pub const METHODS: [&str; 7] =
+    ["modulo_hash", "ketama", "ring_hash", "jump_hash", "maglev", "rendezvous", "bounded_load"];
+
+/// Everything that the owners depend on.
+#[derive(PartialEq)]
+struct Question {
+    policy: BalancePolicy,
+    keys: u32,
+    /// Before the last change, and now.
+    nodes: [Vec<NodeState>; 2],
+}
+
+thread_local! {
+    /// The last two answers, one for each stage: a Maglev table takes longer to fill than a frame lasts.
+    static ANSWERS: RefCell<Vec<(Question, Rc<Owners>)>> = const { RefCell::new(Vec::new()) };
+}
+
+pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
+    let view = &frame.view.balance_policy;
+    let mut policy = BalancePolicy::new(view.key).filter(|_| METHODS.contains(&view.key))?;
+    view.params.iter().try_for_each(|(key, value)| policy.set(key, value.clone())).ok()?;
+    let keys = frame.session().scenario().workload.iter().filter_map(|it| Some(it.keys.as_ref()?.count)).max()?;
+    let now = nodes(frame);
+    now.iter().find(|node| node.eligible)?;
+    let before = before(frame, now.clone()).filter(|nodes| nodes.iter().any(|node| node.eligible));
+    let question = Question { policy, keys, nodes: [before.unwrap_or_else(|| now.clone()), now] };
+    ANSWERS.with_borrow_mut(|answers| {
+        if let Some((_, known)) = answers.iter().find(|(asked, _)| *asked == question) {
+            return Some(Rc::clone(known));
+        }
+        let owners = Rc::new(question.answer()?);
+        answers.truncate(1);
+        answers.insert(0, (question, Rc::clone(&owners)));
+        Some(owners)
+    })
+}
+
+fn nodes(frame: &Frame) -> Vec<NodeState> {
+    let states = frame.view.workers.iter().map(|worker| {
+        let removed = worker.health == Health::Removed;
+        let up = !removed && !worker.suspected && !worker.cordoned && !is_ejected(frame, worker.id);
+        NodeState { removed, up, eligible: up, ..NodeState::idle(worker.id, worker.name.as_str(), worker.weight) }
+    });
+    states.collect()
+}
+
+/// The nodes without what happened at the last moment at which one joined, left, or was given up.
+fn before(frame: &Frame, mut nodes: Vec<NodeState>) -> Option<Vec<NodeState>> {
+    let (trace, mut moment) = (frame.trace(), None);
+    let past = frame.timeline.notable().iter().rev().filter(|notable| notable.seq < frame.view.next);
+    for event in past.filter_map(|notable| trace.get(notable.seq)) {
+        let (node, removed, up) = match event.kind {
+            _ if moment.is_some_and(|moment| event.at < moment) => break,
+            EventKind::NodeAdded { node } => (node, true, false),
+            EventKind::NodeRemoved { node } => (node, false, true),
+            // A return has no mark of its own: a node that was given up and is no longer suspected has come back.
+            EventKind::NodeDown { node, .. } => (node, false, frame.worker(node)?.suspected),
+            _ => continue,
+        };
+        let state = nodes.get_mut(node.index())?;
+        (state.removed, state.up, state.eligible, moment) = (removed, up, up, Some(event.at));
+    }
+    Some(nodes)
+}
+
+impl Question {
+    fn answer(&self) -> Option<Owners> {
+        let Self { policy, keys, nodes } = self;
+        // Rendezvous hashes every key with every node.
+        let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, THINGS) as u32);
+        let other = BalancePolicy::new(METHODS[usize::from(policy.key() == METHODS[0])])?;
+        let [[from, to], [other_from, other_to]] =
+            [policy, &other].map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
+        let circles = nodes.each_ref().map(|nodes| Circle::of(policy, nodes));
+        let thing = |(number, (from, to))| {
+            let place = circles[1].as_ref().map_or(0.0, |circle| circle.place(Key::Numbered(number)));
+            Thing { number, place, from, to, state: State::There }
+        };
+        let on_ring = |side: usize| {
+            let all = circles[side].iter().flat_map(Circle::points);
+            points(all.filter(|(_, node)| nodes[side][node.index()].eligible))
+        };
+        Some(Owners {
+            method: Method::Balancer(policy.clone()),
+            other: (Method::Balancer(other), other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect()),
+            things: (0..).zip(from.into_iter().zip(to)).map(thing).collect(),
+            total: *keys as usize,
+            noun: Text::RingKeys,
+            members: nodes.each_ref().map(|all| all.iter().filter(|it| it.eligible).map(|it| it.id).collect()),
+            points: [0, 1].map(on_ring),
+            transfers: Vec::new(),
+        })
+    }
+}
+
+/// The node of each of the first keys.
+fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId> {
+    let (mut balancer, rng) = (policy.build(), &mut Rng::at(0, [0, 0]));
+    let mut cx =
+        Context { now: Time::ZERO, rng, distance: &|_, _| Duration::ZERO, kilometres: &|_, _| None, why: None };
+    let request = |number| Request {
+        task: TaskId(0),
+        vertex: None,
+        work: Duration::ZERO,
+        key: Key::Numbered(number),
+        region: RegionId(0),
+        demand: Resources::default(),
+        weight: 1,
+    };
+    (0..count).map(|number| balancer.pick(&mut cx, &request(number), nodes).unwrap_or_default()).collect()
+}

@@ -1,0 +1,84 @@
+//! The tasks on each node, each with its key, under the bound where loads have one.
+
+use super::owners::{MOVED, Method, Owners, ink};
+use crate::subject::Canvas;
+use crate::subject::balance::charts::titled;
+use crate::subject::balance::columns::chosen;
+use crate::subject::canvas::item;
+use crate::subject::parts::{heading, inside, name};
+use crate::text::Text;
+use crate::ticks;
+use switchyard::balance::circle::bound;
+use switchyard::view::WorkerView;
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+
+/// The most columns, and the most tasks in one that are told apart.
+const COLUMNS: usize = 12;
+const TASKS: usize = 10;
+
+pub fn draw(pen: &mut Pen, canvas: &Canvas, owners: &Owners, area: Area) {
+    let note = if owners.is_bounded() { canvas.say(Text::RingLoadsKeys) } else { "" };
+    let kind = if area.width < 400.0 { Type { size: 12.0, ..heading() } } else { name() };
+    let area = titled(pen, area, kind, canvas.say(Text::RingLoads), note);
+    let workers = chosen(canvas.frame, COLUMNS, |_| false);
+    let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
+    let most = workers.iter().map(|worker| load(worker)).chain(bounds.iter().flatten().map(|it| it + 1)).max();
+    let (floor, most) = (area.bottom() - 16.0, most.unwrap_or(0).max(4));
+    let each =
+        (area.height - 20.0) / if most <= TASKS { most.next_multiple_of(2) as f64 } else { ticks::top(most as f64) };
+    for (place, worker) in workers.iter().enumerate() {
+        let column = area.cell(place, [workers.len(), 1], 0.0);
+        let (x, wide) = (column.middle().0, (column.width * 0.8).min(80.0));
+        pen.line([x - wide / 2.0, floor, x + wide / 2.0, floor], Look::line(ink(worker.id), 3.0));
+        let digits = worker.name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+        let foot = Area::new(column.x, floor + 3.0, column.width, 13.0);
+        inside(pen, foot, Type::new(11.0, Ink::Text), &[&worker.name, digits]);
+        item(pen, &format!("load-{}", worker.id.0), (x, floor - 2.0), |pen| {
+            stack(pen, canvas, owners, worker, [wide, each])
+        });
+        if let Some(y) = bounds[place].map(|bound| floor - 3.0 - each * bound as f64) {
+            pen.line([column.x, y, column.right(), y], Look::line(Ink::Bad, 1.5).dash("5 3"));
+        }
+    }
+    if let Some(bound) = bounds.iter().flatten().max() {
+        // A node may hold more than the bound, which falls as tasks end.
+        let above = workers.iter().rev().take(3).map(|worker| load(worker)).fold(*bound, usize::max);
+        let (kind, y) = (Type::new(11.0, Ink::Bad).bold().end(), floor - 7.0 - each * above as f64);
+        if y > area.y + 6.0 {
+            pen.text(area.right(), y, kind, &canvas.fill(Text::RingBound, &[&bound.to_string()]));
+        }
+    }
+}
+
+fn load(worker: &WorkerView) -> usize {
+    worker.running.len() + worker.queue.length
+}
+
+/// The bound for the next task.
+fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usize> {
+    let Method::Balancer(policy) = &owners.method else { return None };
+    let members = || owners.members[1].iter().filter_map(|node| canvas.frame.worker(*node));
+    let (tasks, weight) = (members().map(load).sum::<usize>() + 1, members().map(|it| u64::from(it.weight)).sum());
+    // A bound far above all tasks together bounds nothing, and would flatten the columns.
+    bound(policy, tasks as u64, worker.weight, weight).map(|bound| bound as usize).filter(|bound| *bound <= tasks + 2)
+}
+
+/// Upwards from the origin. A task has the colour of its key's owner, so one that overflowed stands out.
+fn stack(pen: &mut Pen, canvas: &Canvas, owners: &Owners, worker: &WorkerView, [wide, each]: [f64; 2]) {
+    if load(worker) > TASKS || each < 4.0 {
+        let bar = Area::new(-wide / 2.0, -each * load(worker) as f64, wide, each * load(worker) as f64);
+        pen.rect(bar, 2.0, Look::fill(ink(worker.id)));
+        return inside(pen, bar, Type::new(11.0, Ink::OnClass).bold(), &[&load(worker).to_string()]);
+    }
+    for (place, task) in worker.running.iter().chain(&worker.queue.tasks).enumerate() {
+        let block = Area::new(-wide / 2.0, -each * (place + 1) as f64, wide, each).inset(0.0, each.min(24.0) / 16.0);
+        let thing = owners.thing_of(canvas.frame, task.id);
+        let home = thing.filter(|_| owners.is_bounded()).map_or(worker.id, |thing| thing.to);
+        let look = Look::fill(ink(home));
+        pen.rect(block, 3.0, if home == worker.id { look } else { look.edge(MOVED, (each / 8.0).min(3.5)) });
+        if let Some(thing) = thing {
+            let names = [owners.name_of(canvas.lang, thing), thing.number.to_string()];
+            inside(pen, block, Type::new(11.0, Ink::OnClass).bold(), &[&names[0], &names[1]]);
+        }
+    }
+}

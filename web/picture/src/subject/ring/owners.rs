@@ -1,0 +1,158 @@
+//! Who owns what, before and after the members last changed. Keys and the replicas of shards are alike here.
+
+use super::{keys, shards};
+use crate::frame::{Frame, Side};
+use crate::subject::balance::reason::balancer_name;
+use crate::text::{Lang, Text};
+use std::rc::Rc;
+use switchyard::balance::BalancePolicy;
+use switchyard::ids::{NodeId, TaskId};
+use switchyard::partition::Partitioner;
+use switchyard::world::World;
+use switchyard_diagram::svg::Ink;
+
+/// The most things that are drawn; of more, a sample is.
+pub const THINGS: usize = 600;
+/// A ring with more points is not drawn as one.
+const POINTS: usize = 8_192;
+/// The colour of what moves, which no node has.
+pub const MOVED: Ink = Ink::Class1;
+
+/// A key, or one replica of a shard.
+#[derive(Clone, Copy)]
+pub struct Thing {
+    pub number: u32,
+    /// Where it is on the ring, in turns.
+    pub place: f64,
+    /// Its owner before the change, and after it.
+    pub from: NodeId,
+    pub to: NodeId,
+    pub state: State,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum State {
+    There,
+    /// Its owner has no copy yet, or none any more.
+    Missing,
+    Lost,
+}
+
+impl Thing {
+    pub fn has_moved(&self) -> bool {
+        self.from != self.to
+    }
+}
+
+#[derive(Clone)]
+pub enum Method {
+    Balancer(BalancePolicy),
+    Partitioner(Partitioner),
+}
+
+pub struct Owners {
+    pub method: Method,
+    /// The method that it is compared with, and whether each thing would move by that.
+    pub other: (Method, Vec<bool>),
+    pub things: Vec<Thing>,
+    /// How many things there are, of which `things` may be a sample.
+    pub total: usize,
+    /// What things are called.
+    pub noun: Text,
+    /// The members before and after.
+    pub members: [Vec<NodeId>; 2],
+    /// The points of the ring before and after, clockwise; none without a ring.
+    pub points: [Vec<(f64, NodeId)>; 2],
+    /// The copies under way: from where to where, and how far, from 0 to 1.
+    pub transfers: Vec<(NodeId, NodeId, f64)>,
+}
+
+impl Owners {
+    /// `None` where nothing has an owner.
+    pub fn of(frame: &Frame) -> Option<Rc<Self>> {
+        let has_data = frame.session().scenario().data.is_some();
+        if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
+    }
+
+    pub fn has_ring(&self) -> bool {
+        !self.points[1].is_empty()
+    }
+
+    pub fn has_changed(&self) -> bool {
+        self.members[0] != self.members[1]
+    }
+
+    pub fn is_bounded(&self) -> bool {
+        matches!(&self.method, Method::Balancer(policy) if policy.key() == "bounded_load")
+    }
+
+    /// The nodes that left, and those that joined.
+    pub fn changed(&self) -> [Vec<NodeId>; 2] {
+        let only = |side: usize| self.members[side].iter().filter(move |node| !self.members[1 - side].contains(node));
+        [0, 1].map(|side| only(side).copied().collect())
+    }
+
+    /// The share of the things that are of a kind.
+    pub fn share(&self, is: impl Fn(&Thing) -> bool) -> f64 {
+        self.things.iter().filter(|thing| is(thing)).count() as f64 / self.things.len().max(1) as f64
+    }
+
+    /// The share that would move by the other method.
+    pub fn other_share(&self) -> f64 {
+        self.other.1.iter().filter(|moves| **moves).count() as f64 / self.other.1.len().max(1) as f64
+    }
+
+    /// The least share that has to move from one even split to the other. Hashes split by chance, so less may move.
+    pub fn least(&self) -> f64 {
+        let shares = self.changed().into_iter().zip(&self.members);
+        shares.map(|(changed, all)| changed.len() as f64 / all.len().max(1) as f64).fold(0.0, f64::max)
+    }
+
+    /// How many things a node owned, and owns.
+    pub fn counts(&self, node: NodeId) -> [usize; 2] {
+        self.things.iter().fold([0, 0], |[a, b], it| [a + usize::from(it.from == node), b + usize::from(it.to == node)])
+    }
+
+    /// The key of a task, where it is one of the things.
+    pub fn thing_of(&self, frame: &Frame, task: TaskId) -> Option<&Thing> {
+        let key = with_world(frame, |world| world.task_detail(task)?.key)?;
+        let number = match &frame.session().scenario().data {
+            Some(data) => switchyard::partition::shard_of(&key, data.shards),
+            None => key.strip_prefix("key-")?.parse().ok()?,
+        };
+        self.things.get(self.things.partition_point(|it| it.number < number)).filter(|it| it.number == number)
+    }
+
+    pub fn name_of(&self, lang: Lang, thing: &Thing) -> String {
+        match self.method {
+            Method::Balancer(_) => switchyard::balance::Key::Numbered(thing.number).to_string(),
+            Method::Partitioner(_) => lang.fill(Text::RingShard, &[&thing.number.to_string()]),
+        }
+    }
+}
+
+impl Method {
+    pub fn name(&self, lang: Lang) -> &'static str {
+        match self {
+            Self::Balancer(policy) => balancer_name(lang, policy.key()),
+            Self::Partitioner(partitioner) => lang.say(shards::named(*partitioner).1),
+        }
+    }
+}
+
+/// The points of a ring, unless they are too many.
+pub fn points(all: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
+    Some(all.take(POINTS + 1).collect::<Vec<_>>()).filter(|points| points.len() <= POINTS).unwrap_or_default()
+}
+
+/// Asks the world of the frame's own branch.
+pub fn with_world<T>(frame: &Frame, ask: impl FnOnce(&World) -> T) -> T {
+    let session = frame.session();
+    ask(session.beside_world().filter(|_| frame.side == Side::There).unwrap_or(session.world()))
+}
+
+pub fn ink(node: NodeId) -> Ink {
+    const INKS: [Ink; 8] =
+        [Ink::Class0, Ink::Class3, Ink::Class5, Ink::Class7, Ink::Class2, Ink::Term2, Ink::Term0, Ink::Term3];
+    INKS[node.index() % INKS.len()]
+}

@@ -1,0 +1,68 @@
+//! The owners of shards: where the partitioner wants each replica, and whether it is there yet.
+
+use super::owners::{Method, Owners, State, THINGS, Thing, points, with_world};
+use crate::frame::Frame;
+use crate::text::Text;
+use switchyard::ids::NodeId;
+use switchyard::partition::{Layout, Partitioner};
+
+/// Each with its spelling in a scenario, and its name.
+pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
+    (Partitioner::Ring, "ring", Text::RingByRing),
+    (Partitioner::Rendezvous, "rendezvous", Text::RingByRendezvous),
+    (Partitioner::Jump, "jump", Text::RingByJump),
+    (Partitioner::Ranges, "ranges", Text::RingByRanges),
+    (Partitioner::Modulo, "modulo", Text::RingByModulo),
+];
+
+/// The most hashes of one layout for a frame: rendezvous takes one for each replica and node.
+const HASHES: usize = 12_000;
+
+pub fn named(partitioner: Partitioner) -> (&'static str, Text) {
+    let (_, key, name) = PARTITIONERS.into_iter().find(|it| it.0 == partitioner).unwrap_or(PARTITIONERS[0]);
+    (key, name)
+}
+
+pub fn owners(frame: &Frame) -> Option<Owners> {
+    let (data, seed) = (frame.session().scenario().data.clone()?, frame.session().scenario().seed);
+    with_world(frame, |world| {
+        let (sharding, replicas) = (world.sharding()?, usize::from(data.replicas));
+        let layouts = [sharding.previous().unwrap_or(sharding.layout()), sharding.layout()];
+        let members = layouts.map(|layout| layout.members().to_vec());
+        let count = u64::from(data.shards).min((THINGS.min(HASHES.checked_div(members[1].len())?) / replicas) as u64);
+        let sample = || (0..count).map(|place| (place * u64::from(data.shards) / count) as u32);
+        let thing = |(number, [from, to]): (u32, [NodeId; 2])| {
+            let state = if sharding.has(to, number) { State::There } else { State::Missing };
+            let state = if sharding.is_lost(number) { State::Lost } else { state };
+            Thing { number, place: layouts[1].place(number), from, to, state }
+        };
+        let other = if data.partitioner == Partitioner::Modulo { Partitioner::Rendezvous } else { Partitioner::Modulo };
+        let others = members.clone().map(|members| Layout::new(other, [data.shards, 0], seed, members));
+        let would = sample().flat_map(|shard| moves(others.each_ref(), shard, replicas));
+        let transfer = |to: &NodeId| {
+            let (_, from, begun) = sharding.incoming(*to)?;
+            let since =
+                begun.and_then(|seq| Some(frame.view.now.since(frame.trace().get(seq)?.at))).unwrap_or_default();
+            Some((from, *to, (since.as_secs_f64() * data.rate / data.size).min(1.0)))
+        };
+        Some(Owners {
+            method: Method::Partitioner(data.partitioner),
+            other: (Method::Partitioner(other), would.map(|(_, [from, to])| from != to).collect()),
+            things: sample().flat_map(|shard| moves(layouts, shard, replicas)).map(thing).collect(),
+            total: data.shards as usize * replicas.min(members[1].len()),
+            noun: if replicas > 1 { Text::RingCopies } else { Text::RingShards },
+            points: layouts.map(|layout| points(layout.points())),
+            transfers: members[1].iter().filter_map(transfer).collect(),
+            members,
+        })
+    })
+}
+
+/// Each replica of a shard with its holder before and after. A new holder stands in for one that is no longer wanted, or else
+/// adds to the first.
+fn moves(layouts: [&Layout; 2], shard: u32, replicas: usize) -> Vec<(u32, [NodeId; 2])> {
+    let [before, after] = layouts.map(|layout| layout.holders(shard, replicas));
+    let mut gone = before.iter().filter(|node| !after.contains(node));
+    let mut from = |to: &NodeId| if before.contains(to) { *to } else { *gone.next().or(before.first()).unwrap_or(to) };
+    after.iter().map(|to| (shard, [from(to), *to])).collect()
+}

@@ -1,0 +1,107 @@
+use super::PICTURE;
+use super::owners::{Owners, State};
+use crate::player::Player;
+use crate::subject::balance::recent::Recent;
+use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::{SECOND, Time};
+use switchyard::subject::Subject;
+use switchyard::trace::{Adjustment, EventKind, Incident};
+
+#[test]
+fn every_scenario_can_be_read() {
+    let tasks = "until: 3s\nversion: 1\nworkload: [{arrivals: {poisson: {rate: 9}}, service: {fixed: 1s}, keys: {count: 9999}}]";
+    let leaves = "script: [{at: 1s, remove_node: w1}, {at: 2s, remove_node: w2}]";
+    let long = "<b>a name that goes on and on, well beyond the room of any row & any caption</b>";
+    let others = [
+        format!("nodes: [{{count: 1000}}]\npolicies: {{balance: jump_hash}}\n{leaves}\n{tasks}"),
+        format!("nodes: [{{count: 2}}]\npolicies: {{balance: ketama}}\n{leaves}\n{tasks}"),
+        format!("nodes: [{{name: '{long}', count: 3}}]\npolicies: {{balance: bounded_load}}\n{tasks}"),
+        format!("nodes: [{{count: 3}}]\npolicies: {{balance: round_robin}}\n{tasks}"),
+        format!(
+            "nodes: [{{count: 2}}]\ndata: {{shards: 9, size: 1, rate: 1, partitioner: ring, points: 3}}\n{leaves}\n{tasks}"
+        ),
+        format!(
+            "nodes: [{{count: 1}}]\ndata: {{shards: 5000, size: 1, rate: 1}}\nscript: [{{at: 1s, crash: w1}}]\n{tasks}"
+        ),
+    ];
+    assert_is_sound(Subject::Ring, &others.each_ref().map(String::as_str));
+}
+
+#[test]
+fn tasks_go_to_the_owner_that_is_drawn() {
+    for key in ["sessions-modulo", "sessions-ketama", "sessions-ring", "sessions-maglev", "sessions-jump", "hot-key"] {
+        let mut seen = 0;
+        moments(&mut player(key), 4, |frame| {
+            let owners = Owners::of(frame).unwrap();
+            for pick in Recent::of(frame).picks.iter().take(20) {
+                let Some(thing) = owners.thing_of(frame, pick.task) else { continue };
+                let has_overflowed = owners.is_bounded() && pick.looked_at(frame).len() > 1;
+                assert_eq!(pick.node != thing.to, has_overflowed, "{key} at {}", pick.at);
+                let points = &owners.points[1];
+                let next = points.iter().find(|point| point.0 >= thing.place).or(points.first());
+                assert!(next.is_none_or(|point| point.1 == thing.to), "{key}");
+                seen += 1;
+            }
+        });
+        assert!(seen >= 20, "{key}: {seen}");
+    }
+}
+
+#[test]
+fn the_keys_of_a_node_that_leaves_move_and_no_others() {
+    let mut player = player("few-keys");
+    player.seek(Time::NEVER);
+    assert_eq!(player.frame().view.tally.moved, 4);
+    for (seconds, figure, row) in [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])] {
+        player.seek(Time(seconds * SECOND));
+        let drawn = Drawn::of(&player.frame(), Lang::En, DESK);
+        assert_eq!((drawn.texts_of("figure"), &drawn.texts_of("node-1")[..]), (vec![figure], row));
+        let moved = drawn.texts.iter().filter(|text| text.0.starts_with("B → ")).count();
+        let caption = (PICTURE.caption)(&player.frame(), Lang::En);
+        assert_eq!(
+            (moved, caption.said.starts_with("B left: 33 %")),
+            if seconds > 30 { (4, true) } else { (0, false) }
+        );
+    }
+}
+
+#[test]
+fn shards_arrive_as_the_trace_tells() {
+    let mut under_way = 0;
+    moments(&mut player("shard-join"), 8, |frame| {
+        let (mut planned, mut begun, mut arrived) = (0, 0, 0);
+        for event in frame.trace().until(frame.view.next) {
+            let EventKind::Resilience(incident) = &event.kind else { continue };
+            match **incident {
+                Incident::Elastic(Adjustment::RebalancePlanned { copies, .. }) => planned = copies as usize,
+                Incident::Elastic(Adjustment::ShardCopying { .. }) => begun += 1,
+                Incident::Elastic(Adjustment::ShardMoved { .. }) => arrived += 1,
+                _ => {}
+            }
+        }
+        let owners = Owners::of(frame).unwrap();
+        let missing = owners.things.iter().filter(|thing| thing.state == State::Missing).count();
+        assert_eq!((missing, owners.transfers.len()), (planned - arrived, begun - arrived));
+        let drawn = Drawn::of(frame, Lang::En, DESK);
+        assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
+        assert_eq!((PICTURE.caption)(frame, Lang::En).more.contains(&format!("to make: {missing}.")), missing > 0);
+        under_way += owners.transfers.len();
+    });
+    assert!(under_way > 0);
+}
+
+#[test]
+fn every_kind_of_knob_changes_the_result() {
+    for key in ["few-keys", "hot-key", "shard-join", "shard-crash"] {
+        let scenario = builtin::scenario(key).unwrap().with(&[("until", "45s")]).unwrap();
+        let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
+        let [own, first] = [knob.chosen, 0].map(|place| {
+            let mut player = Player::new(knob.choices[place].applied(&scenario).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            (PICTURE.caption)(&player.frame(), Lang::En).said
+        });
+        assert_ne!(own, first, "{key}");
+    }
+}
