@@ -192,7 +192,9 @@ impl Shape {
         let worker = (column.height * 0.3).min(width.max(24.0)).min(64.0);
         let floor = column.height - worker;
         let longest = frame.view.workers.iter().map(|worker| worker.queue.length).max().unwrap_or(0);
-        let task = ((floor - LINE - 3.0).max(1.0) / ticks::top(longest.max(5) as f64)).min(width * 0.85);
+        // The scale changes in round steps, so that blocks do not shiver.
+        let step = ticks::top(longest.max(5) as f64) / 5.0;
+        let task = ((floor - LINE - 3.0).max(1.0) / ((longest.max(5) as f64 / step).ceil() * step)).min(width * 0.85);
         Self { width, floor, worker, task, marked }
     }
 
@@ -245,6 +247,10 @@ impl Shape {
             let done = slot.height * (1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64).clamp(0.0, 1.0);
             pen.rect(slot, 3.0, self.look(task).pale(0.35));
             pen.rect(slot.split_top(done, 0.0).1, 3.0, self.look(task));
+            let kind = Type::new(12.0, Ink::Text).bold().middle();
+            if width(kind, &task.name) + 12.0 <= slot.width && slot.height >= 20.0 && !is_absent {
+                pen.haloed((slot.middle().0, slot.middle().1 + 4.0), kind, Ink::Panel, &task.name);
+            }
         }
         if is_absent {
             pen.hatch(area.inset(2.0, 2.0), 8.0, Look::line(Ink::Bad, 1.0));

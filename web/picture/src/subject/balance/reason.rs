@@ -106,15 +106,20 @@ fn compared(frame: &Frame, lang: Lang, terms: Terms, names: &[String; 2], all: &
     // A rival that lost says more than one that tied.
     let rival = others.iter().min_by_key(|other| other.1.abs_diff(chosen.1).wrapping_sub(1))?;
     let [own, theirs] = [chosen, rival].map(|it| score(lang, it.1));
-    let sentence = if sentence == Text::BalanceWentNearer && chosen.1 == 0 { Text::BalanceWentLocal } else { sentence };
+    let sentence = match sentence {
+        _ if chosen.1 == rival.1 => Text::BalanceWentTie,
+        Text::BalanceWentNearer if chosen.1 == 0 => Text::BalanceWentLocal,
+        _ => sentence,
+    };
     let sign = ["<", "=", ">"][(chosen.1.cmp(&rival.1) as i8 + 1) as usize];
     let labelled = |&(node, value): &(NodeId, i64)| {
         let value = score(lang, value);
         (node, label.map_or_else(|| value.clone(), |label| lang.fill(label, &[&value])))
     };
+    let told = if sentence == Text::BalanceWentTie { labelled(chosen).1 } else { own.clone() };
     Some(Reason {
         labels: [chosen, rival].into_iter().chain(others.iter().filter(|it| it.0 != rival.0)).map(labelled).collect(),
         comparison: format!("{own} {sign} {theirs}"),
-        sentence: lang.fill(sentence, &[&names[0], &names[1], &own, &frame.node_name(rival.0), &theirs]),
+        sentence: lang.fill(sentence, &[&names[0], &names[1], &told, &frame.node_name(rival.0), &theirs]),
     })
 }

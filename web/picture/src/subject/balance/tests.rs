@@ -75,7 +75,9 @@ fn the_two_choices_are_told_with_what_they_held() {
         let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
         let (drawn, said) = (Drawn::of(frame, Lang::En, DESK), (PICTURE.caption)(frame, Lang::En).said);
         assert_eq!((drawn.texts_of("score-0"), drawn.keyed("score-").len()), (vec![&*format!("held {count} ✓")], 2));
-        assert!(said.contains(&format!("went to {}, which held {count}, and not", frame.node_name(node))), "{said}");
+        let has = |part: String| said.contains(&part);
+        assert!(has(format!("went to {}, ", frame.node_name(node))), "{said}");
+        assert!(has(format!("held {count}, and not")) || has(format!("(held {count})")), "{said}");
     });
 }
 

@@ -153,6 +153,6 @@ pub fn with_world<T>(frame: &Frame, ask: impl FnOnce(&World) -> T) -> T {
 
 pub fn ink(node: NodeId) -> Ink {
     const INKS: [Ink; 8] =
-        [Ink::Class0, Ink::Class3, Ink::Class5, Ink::Class7, Ink::Class2, Ink::Term2, Ink::Term0, Ink::Term3];
+        [Ink::Class0, Ink::Class3, Ink::Class5, Ink::Class7, Ink::Class2, Ink::Term2, Ink::Term0, Ink::Class6];
     INKS[node.index() % INKS.len()]
 }

@@ -50,6 +50,7 @@ sections! { $ balance_picture:
     BalanceWentQuicker: "{0} went to {1}: its response time times its load was {2}, against {4} at {3}.", "{0} 分给了 {1}：响应时间乘以负载为 {2}，而 {3} 为 {4}。";
     BalanceWentNearer: "{0} went to {1}, {2} from its client; {3} is {4} away.", "{0} 分给了距客户端 {2} 的 {1}，而 {3} 相距 {4}。";
     BalanceWentLocal: "{0} went to {1}, in the region of its client; {3} is {4} away.", "{0} 分给了与客户端同区域的 {1}，而 {3} 相距 {4}。";
+    BalanceWentTie: "{0} went to {1}, which tied with {3} ({2}).", "{1} 与 {3} 不相上下（{2}），{0} 分给了 {1}。";
     BalanceWentCredit: "{0} went to {1}, which had the most credit: {2}, against {4} at {3}.", "{0} 分给了积分最高的 {1}：{2} 分，而 {3} 是 {4} 分。";
     BalanceWentMoved: "{0} was moved from {2} to {1}.", "{0} 从 {2} 迁到了 {1}。";
     }
