@@ -44,6 +44,7 @@ mod progress;
 mod view;
 
 pub use view::log::ReplicaLog;
+pub use elastic::Sharding;
 
 use crate::clock::Time;
 use crate::consensus::Term;
