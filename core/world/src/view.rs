@@ -9,8 +9,10 @@ mod control;
 mod disks;
 mod elastic;
 mod funnel;
+mod gang;
 mod probe;
 mod resilience;
+mod scaling;
 
 pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 pub use container::{ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView};
@@ -18,11 +20,13 @@ pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView,
 pub use disks::DiskFigures;
 pub use elastic::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice};
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
+pub use gang::GangView;
 pub use probe::{Failover, ProbeFigures};
 pub use resilience::{
     AlarmView, AvailabilityFigures, ClientFigures, ClientView, DetectorFigures, FailureCount, HealingFigures,
     LayerFigures, ResilienceView, SpareOption, Trend,
 };
+pub use scaling::ScalingTurn;
 
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, NodeId, RegionId, ReplicaId, Seq, TaskId, TenantId};

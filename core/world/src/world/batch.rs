@@ -12,6 +12,7 @@
 //! | `scheduler` | which tasks go where next |
 //! | `reclaim` | which tasks make way for a queue's guaranteed share |
 //! | `execution` | a task on its worker: its input and its checkpoints |
+//! | `gangs` | the view of jobs that wait for room |
 //! | `speculation` | copies of slow tasks |
 //! | `figures` | the view |
 
@@ -21,6 +22,7 @@ mod books;
 mod scheduler;
 mod reclaim;
 mod execution;
+mod gangs;
 mod speculation;
 mod figures;
 

@@ -10,6 +10,7 @@
 //! | `horizontal` | from meters to a number of containers |
 //! | `pools` | nodes that are ordered, join, and are taken back |
 //! | `shrink` | nodes that are unneeded or too dear |
+//! | `controllers` | the view of what both autoscalers are doing |
 //! | `store` | the copies of shards, and reads |
 //! | `migration` | from the copies that there are to those that there are to be |
 //! | `figures` | the bill, the trend and the view |
@@ -18,6 +19,7 @@ mod replicas;
 mod horizontal;
 mod pools;
 mod shrink;
+mod controllers;
 mod store;
 mod migration;
 mod figures;
@@ -148,6 +150,6 @@ impl World {
 impl Elastic {
     /// About how many bytes a copy takes.
     pub fn weight(&self) -> usize {
-        self.scalers.len() * 4_096 + self.store.as_ref().map_or(0, store::Store::weight)
+        self.scalers.len() * 6_144 + self.store.as_ref().map_or(0, store::Store::weight)
     }
 }

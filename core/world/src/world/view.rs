@@ -5,11 +5,13 @@
 //! | `summary` | the whole at one moment |
 //! | `control` | control nodes |
 //! | `containers` | services and their containers |
+//! | `room` | who holds room, and reservations |
 //! | `facts` | single figures by name |
 //! | `motion` | messages on their way |
 
 pub(super) mod summary;
 pub(super) mod control;
 pub(super) mod containers;
+mod room;
 pub(super) mod facts;
 pub(super) mod motion;

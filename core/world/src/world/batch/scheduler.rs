@@ -191,7 +191,7 @@ impl<'a> Scheduler<'a> {
     }
 
     /// Room for the first of these that will ever have some.
-    fn reserve(&self, blocked: &[Ask]) -> Option<Reservation> {
+    pub fn reserve(&self, blocked: &[Ask]) -> Option<Reservation> {
         blocked.iter().find_map(|ask| {
             let given = self.books.jobs.iter().flat_map(|job| &job.given);
             let ending = given.map(|given| (given.end.max(self.now), given.node, given.need)).collect();

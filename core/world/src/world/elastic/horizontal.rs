@@ -14,9 +14,12 @@ use crate::scale::forecast::Forecast;
 use crate::scale::vertical::History;
 use crate::scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
 use crate::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
-use crate::view::AutoscalerView;
+use crate::view::{AutoscalerView, ScalingTurn};
 use crate::world::setup::milli;
 use crate::world::{Timer, World};
+
+/// The most loads that are kept; then every other one is left out.
+const LOADS: usize = 128;
 
 /// The autoscaler of one service.
 #[derive(Clone)]
@@ -32,6 +35,9 @@ pub(super) struct Scaler {
     pub backlog: Gauge,
     pub history: History,
     pub view: AutoscalerView,
+    /// For readers only: no decision depends on these two.
+    pub turn: Option<ScalingTurn>,
+    pub loads: Vec<(Time, f64)>,
     /// Thousandths of a processor: what a task uses, what a container requests, and the most that it uses.
     cpu: [u32; 3],
     rule: Autoscaler,
@@ -58,6 +64,8 @@ impl World {
             backlog: Gauge::default(),
             history: History::default(),
             view: AutoscalerView { name: spec.service.clone(), peak: setup.spec.replicas, ..AutoscalerView::default() },
+            turn: None,
+            loads: Vec::new(),
             cpu: [task, request, most],
             rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
             forecast: spec.predict.map(|predict| Forecast::new(looks(predict.lead), predict.season.map(looks))),
@@ -77,13 +85,17 @@ impl World {
         let may_act = self.serving_control().is_some() && self.services.has_orders_left() && record.replicas > 0;
         let scaler = &mut state!(self).scalers[usize::from(place)];
         let from = record.replicas;
-        let (recommended, demand) = scaler.measure(spec, now, from.into(), unready);
-        let (recommended, basis) = scaler.raise(spec, now, recommended, demand);
+        let (by_metric, demand, measured) = scaler.measure(spec, now, from.into(), unready);
+        let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
+        let (asked, replicas) = ((recommended, basis), (from, from));
+        let turn = ScalingTurn { at: now, measured, by_metric, recommended: asked, replicas, limit: None };
+        scaler.turn = Some(turn);
         if !may_act || scaler.last.is_some_and(|(order, _)| order > record.scaled) {
             return; // a second order would count from a number that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
         let (to, limit) = (step.desired as u16, limit_of(step, spec));
+        scaler.turn = Some(ScalingTurn { replicas: (from, to), limit, ..turn });
         let is_news = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
         if to == from && !is_news {
             return;
@@ -101,8 +113,8 @@ impl World {
 }
 
 impl Scaler {
-    /// Reads the meters: the containers that the metric asks for, and the load in containers at their target.
-    fn measure(&mut self, spec: &Horizontal, now: Time, current: u32, unready: usize) -> (u32, f64) {
+    /// Reads the meters: the containers that the metric asks for, the load in containers at their target, and what was measured.
+    fn measure(&mut self, spec: &Horizontal, now: Time, current: u32, unready: usize) -> (u32, f64, (u32, f64)) {
         let [task, request, most] = self.cpu;
         let period = spec.every.0 as f64;
         let mut pods = vec![Measured { request: request.into(), usage: Usage::Unready }; unready];
@@ -143,7 +155,21 @@ impl Scaler {
                 backlog * f64::from(ready),
             ),
         };
-        (recommended.unwrap_or(current), amount / spec.target)
+        let measured = match spec.metric {
+            ScaleMetric::Cpu => mean_usage(&pods, |mean| (mean * 100.0 / f64::from(request.max(1))).floor()),
+            ScaleMetric::Concurrency => mean_usage(&pods, |mean| mean / 1e3),
+            ScaleMetric::Backlog => (current, backlog / f64::from(current.max(1))),
+            ScaleMetric::TotalBacklog => (ready, backlog),
+        };
+        self.note_load(now, sum / f64::from(self.slots));
+        (recommended.unwrap_or(current), amount / spec.target, measured)
+    }
+
+    fn note_load(&mut self, now: Time, load: f64) {
+        if self.loads.len() == LOADS {
+            self.loads = self.loads.iter().copied().step_by(2).collect();
+        }
+        self.loads.push((now, load));
     }
 
     /// The largest of what the metric, the forecast and the schedule ask for.
@@ -166,6 +192,15 @@ impl Scaler {
         self.view.reversals += u32::from(before.is_some_and(|(_, went_up)| went_up != (to > from)));
         self.view.peak = self.view.peak.max(to);
     }
+}
+
+/// How many containers have metrics, and the mean of those in another unit.
+fn mean_usage(pods: &[Measured], unit: impl Fn(f64) -> f64) -> (u32, f64) {
+    let (count, sum) = pods.iter().fold((0, 0.0), |(count, sum), pod| match pod.usage {
+        Usage::Ready(Some(value)) => (count + 1, sum + value as f64),
+        _ => (count, sum),
+    });
+    (count, unit(sum / f64::from(count.max(1))))
 }
 
 fn limit_of(Step { recommended, stabilized, desired }: Step, spec: &Horizontal) -> Option<ScaleLimit> {

@@ -44,8 +44,8 @@ pub(super) struct Member {
 /// A node that is starting.
 #[derive(Clone)]
 pub(super) struct Order {
-    pool: usize,
-    due: Time,
+    pub pool: usize,
+    pub due: Time,
     /// The nodes that retire when it has joined.
     replaces: Vec<NodeId>,
     cause: Option<Seq>,

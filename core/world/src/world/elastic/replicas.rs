@@ -13,7 +13,7 @@ use crate::world::World;
 /// A count, and its integral since it was last read.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Gauge {
-    count: u32,
+    pub count: u32,
     since: Time,
     area: f64,
 }

@@ -1,0 +1,47 @@
+//! What a reader sees of a job that waits for room.
+
+use crate::clock::Time;
+use crate::ids::NodeId;
+
+/// The room that a job asks for at once, and what it has of it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct GangView {
+    pub(crate) job: usize,
+    pub(crate) members: usize,
+    pub(crate) demand: [f64; 3],
+    pub(crate) holds: Vec<NodeId>,
+    pub(crate) reservation: Option<Time>,
+}
+
+impl GangView {
+    /// The job's place in the scenario.
+    #[must_use]
+    pub fn job(&self) -> usize {
+        self.job
+    }
+
+    /// How many tasks have to start together.
+    #[must_use]
+    pub fn members(&self) -> usize {
+        self.members
+    }
+
+    /// What each of them needs: processors, memory, disk.
+    #[must_use]
+    pub fn demand(&self) -> [f64; 3] {
+        self.demand
+    }
+
+    /// A node for each member that room is held for.
+    #[must_use]
+    pub fn holds(&self) -> &[NodeId] {
+        &self.holds
+    }
+
+    /// When its reservation begins. Only one job has one, and only with backfilling.
+    #[must_use]
+    pub fn reservation(&self) -> Option<Time> {
+        self.reservation
+    }
+}

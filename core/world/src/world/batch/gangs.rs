@@ -1,0 +1,37 @@
+//! The view of jobs that wait for room.
+
+use super::scheduler::{Ask, Scheduler};
+use crate::ids::TaskId;
+use crate::scenario::GangAdmission;
+use crate::view::{GangView, SHOWN};
+use crate::world::World;
+use crate::world::faults::input::amounts;
+
+impl World {
+    /// What the first [`SHOWN`] waiting jobs ask for, in the order in which they are served.
+    #[must_use]
+    pub fn waiting_gangs(&self) -> Vec<GangView> {
+        let (Some(batch), Some((control, dispatcher))) = (self.batch.as_deref(), self.acting()) else {
+            return Vec::new();
+        };
+        let Some(books) = batch.books.get(control.index()).filter(|books| !books.jobs.is_empty()) else {
+            return Vec::new();
+        };
+        let scheduler = Scheduler::new(batch, books, dispatcher, self.now);
+        let mut may_reserve = batch.plan.spec.gangs == GangAdmission::Backfill;
+        let view = |ask: Ask| {
+            let is_blocked = may_reserve && scheduler.room.count(&ask.need) < ask.count as u64;
+            let reservation = is_blocked.then(|| scheduler.reserve(&[ask])).flatten().map(|room| room.at);
+            may_reserve &= reservation.is_none();
+            let holds = books.jobs[ask.job].holds.clone();
+            GangView { job: ask.job, members: ask.count, demand: amounts(&ask.need), holds, reservation }
+        };
+        scheduler.asks().into_iter().take(SHOWN).map(view).collect()
+    }
+
+    /// The place in the scenario of the job that a task belongs to.
+    #[must_use]
+    pub fn owning_job(&self, task: TaskId) -> Option<usize> {
+        Some(self.batch.as_deref()?.member(task)?.job)
+    }
+}

@@ -1,0 +1,39 @@
+//! Who holds room on the nodes, and to whom room is promised.
+
+use crate::clock::Time;
+use crate::ids::TaskId;
+use crate::view::SHOWN;
+use crate::world::World;
+use crate::world::faults::input::amounts;
+
+impl World {
+    /// By tenant: its name, and the processors, memory and disk that its running tasks hold. The first has no name, and has the
+    /// tasks that name no tenant.
+    #[must_use]
+    pub fn tenant_holdings(&self) -> Vec<(&str, [f64; 3])> {
+        let mut all: Vec<_> = self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
+        for running in self.workers.iter().flat_map(|worker| &worker.running) {
+            let Some((_, held)) = all.get_mut(running.item.tenant.index()) else { continue };
+            held.iter_mut().zip(amounts(&running.item.demand)).for_each(|(held, more)| *held += more);
+        }
+        all
+    }
+
+    /// The first reservations of a central queue that backfills, the earliest first.
+    #[must_use]
+    pub fn reservations(&self) -> Vec<(TaskId, Time)> {
+        if !["easy", "conservative"].contains(&self.regime.policies.queue.key()) {
+            return Vec::new();
+        }
+        // The key of these disciplines is the planned start.
+        let queue = &self.dispatcher().central;
+        let starts = queue.first(self.now, SHOWN).into_iter().map(|item| (item.task, queue.key(self.now, &item)));
+        starts.filter(|(_, key)| *key < i64::MAX).map(|(task, key)| (task, Time(key as u64))).collect()
+    }
+
+    /// The processors that a task needs, and its tenant's place; `None` when it ended long ago.
+    #[must_use]
+    pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
+        self.tasks.get(task).map(|task| (amounts(&task.traits.demand)[0], task.traits.tenant.index()))
+    }
+}
