@@ -1,10 +1,52 @@
-//! The picture `autoscale`.
+//! The picture `autoscale`: the control loop with its last numbers, the containers on their nodes, and their course over time.
+//!
+//! Without a horizontal autoscaler the loop gives way to the figures of the node pools, or of the services.
 
-use super::Picture;
+mod model;
+mod cards;
+mod nodes;
+mod chart;
+mod lives;
+mod words;
+mod knob;
+#[cfg(test)]
+mod tests;
 
-pub const PICTURE: Picture = Picture {
-    draw: |_, canvas| canvas.area.height,
-    caption: crate::wording::story::told,
-    describe: |_, _| Vec::new(),
-    knob: |_, _| None,
-};
+use super::parts::GAP;
+use super::{Canvas, Picture};
+use model::Model;
+use switchyard_diagram::svg::Pen;
+
+pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::of };
+
+fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+    let session = canvas.frame.session();
+    let (model, area) = (Model::new(canvas.frame, &session, canvas.lang), canvas.area);
+    let row = if model.scaler.is_some() { 100.0 + cards::RETURN } else { 100.0 };
+    let (top, tiles, course) = match (canvas.is_narrow(), canvas.is_low()) {
+        (true, is_low) => {
+            let (top, rest) = area.split_top(if is_low { 66.0 } else { 80.0 }, 6.0);
+            let (tiles, course) = rest.split_top(if is_low { 38.0 } else { 0.53 * rest.height }, 6.0);
+            (top, tiles, course)
+        }
+        (false, true) => {
+            let (left, course) = area.split_left(0.55 * area.width, 8.0);
+            let (top, tiles) = left.split_top(76.0, 8.0);
+            (top, tiles, course)
+        }
+        (false, false) => {
+            let (top, rest) = area.split_top(row, GAP);
+            let is_flat = area.height < 440.0;
+            let (tiles, course) =
+                if is_flat { rest.split_left(0.52 * rest.width, GAP) } else { rest.split_top(0.39 * rest.height, GAP) };
+            (top, tiles, course)
+        }
+    };
+    cards::draw(pen, &model, top);
+    nodes::draw(pen, &model, tiles);
+    match model.elastic {
+        Some(elastic) => chart::draw(pen, &model, elastic, course),
+        None => lives::draw(pen, &model, course),
+    }
+    area.height
+}

@@ -1,10 +1,77 @@
-//! The picture `packing`.
+//! The picture `packing`: nodes as bins, tasks as blocks to scale, and the processors over time.
+//!
+//! Every scenario has the same parts: the queue, the bins, the schedule and a bar for each class, job or tenant. Its
+//! [`Topic`] decides which of them is the main one, which stays when the room is small.
 
-use super::Picture;
+mod model;
+mod bins;
+mod schedule;
+mod bars;
+mod gangs;
+mod words;
+mod knob;
+#[cfg(test)]
+mod tests;
 
-pub const PICTURE: Picture = Picture {
-    draw: |_, canvas| canvas.area.height,
-    caption: crate::wording::story::told,
-    describe: |_, _| Vec::new(),
-    knob: |_, _| None,
-};
+use super::parts::GAP;
+use super::{Canvas, Picture};
+use model::{Model, Topic};
+use switchyard_diagram::svg::{Area, Pen};
+
+pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::of };
+
+/// The least height in which both the bins and the schedule can be read.
+const TALL: f64 = 440.0;
+
+fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+    let session = canvas.frame.session();
+    let model = Model::new(canvas.frame, &session, canvas.lang);
+    match () {
+        () if model.topic == Topic::Holding => gangs::draw(pen, &model, canvas),
+        () if canvas.is_narrow() => draw_narrow(pen, &model, canvas),
+        () => draw_wide(pen, &model, canvas.area),
+    }
+    canvas.area.height
+}
+
+fn draw_wide(pen: &mut Pen, model: &Model, area: Area) {
+    let has_both = area.height >= TALL && schedule::is_readable(model);
+    let row = match has_both {
+        true if model.is_planned() => {
+            let (above, row) = area.split_top(0.56 * area.height, GAP);
+            schedule::draw(pen, model, above);
+            row
+        }
+        true => {
+            let (row, below) = area.split_top(0.64 * area.height, GAP);
+            schedule::draw(pen, model, below);
+            row
+        }
+        false => area,
+    };
+    let share = if model.is_shared() { 0.34 } else { 0.25 };
+    let (main, side) = row.split_left(row.width - (share * row.width).max(200.0), GAP);
+    draw_main(pen, model, main, !has_both && model.is_planned());
+    bars::draw(pen, &bars::of(model), side);
+}
+
+fn draw_narrow(pen: &mut Pen, model: &Model, canvas: &Canvas) {
+    let (area, bars) = (canvas.area, bars::of(model));
+    if canvas.is_low() && !model.is_shared() {
+        return draw_main(pen, model, area, model.is_planned());
+    }
+    let each = if canvas.is_low() { 18.0 } else { 26.0 };
+    let height = (38.0 + each * bars.rows.len() as f64).min(0.48 * area.height);
+    let (main, below) = area.split_top(area.height - height - 6.0, 6.0);
+    draw_main(pen, model, main, model.is_planned());
+    bars::draw(pen, &bars, below);
+}
+
+/// The queue, beside the schedule or the bins.
+fn draw_main(pen: &mut Pen, model: &Model, area: Area, as_schedule: bool) {
+    let as_schedule = as_schedule && schedule::is_readable(model);
+    let share = if model.nodes.len() == 1 && !as_schedule { 0.4 } else { 0.17 };
+    let (queue, rest) = area.split_left((share * area.width).max(if as_schedule { 66.0 } else { 76.0 }), GAP / 2.0);
+    bins::draw_queue(pen, model, queue);
+    if as_schedule { schedule::draw(pen, model, rest) } else { bins::draw(pen, model, rest) }
+}

@@ -1,0 +1,249 @@
+//! The row at the top: the steps of the control loop, or else the figures of the pools or of the services.
+
+use super::model::{Model, Scaler, ink, seconds_of};
+use crate::numbers::{decimal, short};
+use crate::subject::canvas::item;
+use crate::subject::parts::{GAP, arrow, card, heading, inside, label, small, width};
+use crate::text::{Lang, Text};
+use switchyard::scenario::ScaleMetric;
+use switchyard::trace::{ScaleBasis, ScaleLimit};
+use switchyard::view::{ElasticView, ScalingTurn, ServiceView};
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+
+/// The height of the arrow that closes the loop.
+pub const RETURN: f64 = 26.0;
+const ARROW: f64 = 28.0;
+const UNKNOWN: &str = "–";
+
+struct Card {
+    title: String,
+    value: String,
+    unit: String,
+    note: String,
+    ink: Ink,
+}
+
+impl Card {
+    fn new(title: &str, value: impl ToString, ink: Ink) -> Self {
+        Self { title: title.to_owned(), value: value.to_string(), unit: String::new(), note: String::new(), ink }
+    }
+
+    fn draw(&self, pen: &mut Pen, area: Area) {
+        card(pen, area);
+        let (inner, is_small) = (area.inset(if area.width < 150.0 { 8.0 } else { GAP }, 0.0), area.height < 90.0);
+        label(pen, (inner.x, inner.y + if is_small { 18.0 } else { 22.0 }), heading(), inner.width, &self.title);
+        let (size, y) = if is_small { (19.0, inner.y + 42.0) } else { (28.0, inner.y + 56.0) };
+        let kind = Type::new(size, self.ink).bold();
+        label(pen, (inner.x, y), kind, inner.width, &self.value);
+        let used = width(kind, &self.value) + 7.0;
+        label(pen, (inner.x + used, y), Type::new(13.0, Ink::Text), inner.width - used, &self.unit);
+        let y = inner.bottom() - if is_small { 9.0 } else { 16.0 };
+        if width(small(), &self.note) <= inner.width || !is_small {
+            label(pen, (inner.x, y), small(), inner.width, &self.note);
+        }
+    }
+}
+
+pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+    let mut cards = match (model.scaler, model.elastic, &model.frame.view.services[..]) {
+        (Some(scaler), ..) if area.height < 100.0 => return draw_formula(pen, model, scaler, area, None),
+        (Some(scaler), ..) => return draw_loop(pen, model, scaler, area),
+        (None, Some(elastic), _) => of_pools(model, elastic),
+        (None, None, [service]) => of_update(model, service),
+        (None, None, services) => services.iter().take(6).map(|service| of_service(model.lang, service)).collect(),
+    };
+    cards.truncate((area.width / if area.height < 90.0 { 140.0 } else { 170.0 }) as usize);
+    for (place, card) in cards.iter().enumerate() {
+        let cell = area.cell(place, [cards.len(), 1], if area.height < 90.0 { 6.0 } else { GAP });
+        item(pen, &format!("figure-{place}"), (cell.x, cell.y), |pen| card.draw(pen, Area { x: 0.0, y: 0.0, ..cell }));
+    }
+}
+
+fn of_pools(model: &Model, elastic: &ElasticView) -> Vec<Card> {
+    let (lang, tally, orders) = (model.lang, model.frame.view.container_tally, model.world.ordered_nodes());
+    let pools = elastic.pools.unwrap_or_default();
+    let gone = lang.fill(Text::AutoscaleGone, &[&pools.replaced.to_string(), &pools.reclaimed.to_string()]);
+    let next = orders.iter().map(|(_, due)| *due).min().map(|due| lang.fill(Text::AutoscaleNext, &[&model.until(due)]));
+    let unit = lang.fill(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
+    let pending = if tally.pending > 0 { Ink::Bad } else { Ink::Text };
+    vec![
+        Card::new(lang.say(Text::AutoscalePriceTitle), model.price(), Ink::Class1),
+        Card { note: gone, ..Card::new(lang.say(Text::ChartNodes), model.nodes().count(), Ink::Class0) },
+        Card { unit, ..Card::new(lang.say(Text::AutoscalePendingTitle), tally.pending, pending) },
+        Card {
+            note: next.unwrap_or_default(),
+            ..Card::new(lang.say(Text::AutoscaleOrderedTitle), orders.len(), Ink::Text)
+        },
+    ]
+}
+
+fn of_update(model: &Model, service: &ServiceView) -> Vec<Card> {
+    let (lang, ink, [most, least]) = (model.lang, ink(service.id, service.version), model.bounds(service));
+    let of = || lang.fill(Text::AutoscaleOf, &[&service.desired.to_string()]);
+    let restarts = lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]);
+    let [least, most] = [lang.fill(Text::AutoscaleAtLeast, &[&least]), lang.fill(Text::AutoscaleAtMost, &[&most])];
+    vec![
+        Card { note: restarts, ..Card::new(lang.say(Text::AutoscaleImage), &service.image, ink) },
+        Card { unit: of(), note: least, ..Card::new(lang.say(Text::AutoscaleReady), service.ready, Ink::Text) },
+        Card { unit: of(), ..Card::new(lang.say(Text::AutoscaleUpdated), service.updated, ink) },
+        Card { note: most, ..Card::new(lang.say(Text::ChartContainers), service.containers, Ink::Text) },
+    ]
+}
+
+fn of_service(lang: Lang, service: &ServiceView) -> Card {
+    let ink = if service.ready < service.desired { Ink::Bad } else { ink(service.id, service.version) };
+    Card {
+        unit: lang.fill(Text::AutoscaleOfReady, &[&service.desired.to_string()]),
+        note: lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]),
+        ..Card::new(&service.name, service.ready, ink)
+    }
+}
+
+/// Load, measure, decide, act. Where the row is short, the formula stands for the measurement too.
+fn draw_loop(pen: &mut Pen, model: &Model, scaler: Scaler, area: Area) {
+    let (lang, (row, below)) = (model.lang, area.split_top(area.height - RETURN, 0.0));
+    let weights: &[f64] = if area.width >= 1_100.0 { &[1.0, 1.1, 1.65, 1.15] } else { &[1.0, 1.75, 1.0] };
+    let unit = (row.width - ARROW * (weights.len() - 1) as f64) / weights.iter().sum::<f64>();
+    let (mut cells, mut x) = (Vec::new(), row.x);
+    for weight in weights {
+        if x > row.x {
+            arrow(pen, (x - ARROW + 3.0, row.middle().1), (x - 3.0, row.middle().1), Ink::Accent);
+        }
+        cells.push(Area { x, width: weight * unit, ..row });
+        x += weight * unit + ARROW;
+    }
+    let (last, title) = (cells.len() - 1, |step: usize, text| format!("{}. {}", step + 1, lang.say(text)));
+    let (tally, load) = (model.frame.view.tally, model.world.scaling_loads(0).last());
+    let load =
+        Card::new(&title(0, Text::AutoscaleLoad), load.map_or(UNKNOWN.to_owned(), |it| decimal(it.1, 1)), Ink::Class1);
+    let note = lang.fill(Text::AutoscaleRequests, &[&tally.running.to_string(), &tally.waiting.to_string()]);
+    Card { unit: lang.say(Text::AutoscaleLoadUnit).to_owned(), note, ..load }.draw(pen, cells[0]);
+    if last == 3 {
+        draw_measure(pen, lang, scaler, cells[1], &title(1, Text::AutoscaleMeasure));
+    }
+    draw_formula(pen, model, scaler, cells[last - 1], Some(&title(last - 1, Text::AutoscaleDecide)));
+    let act = Card::new(&title(last, Text::AutoscaleAct), scaler.service.desired, Ink::Text);
+    let note =
+        scaler.turn.map(|turn| reason(lang, scaler, turn).unwrap_or_else(|| change(lang, turn))).unwrap_or_default();
+    let unit = lang.fill(Text::AutoscaleWanted, &[&scaler.service.ready.to_string()]);
+    item(pen, "act", (0.0, 0.0), |pen| Card { unit, note, ..act }.draw(pen, cells[last]));
+    draw_return(pen, model, scaler, [cells[last].middle().0, cells[last - 2].middle().0], below);
+}
+
+fn change(lang: Lang, turn: ScalingTurn) -> String {
+    let (from, to) = turn.replicas();
+    lang.fill(
+        if from == to { Text::AutoscaleNoChange } else { Text::AutoscaleChange },
+        &[&from.to_string(), &to.to_string()],
+    )
+}
+
+/// Why the autoscaler did not do what the metric asks for.
+pub fn reason(lang: Lang, scaler: Scaler, turn: ScalingTurn) -> Option<String> {
+    let ((asked, basis), spec) = (turn.recommended(), scaler.spec);
+    Some(match (turn.limit(), basis) {
+        (Some(ScaleLimit::Window), _) => lang.say(Text::AutoscaleByWindow).to_owned(),
+        (Some(ScaleLimit::Policy), _) => lang.say(Text::AutoscaleByPolicy).to_owned(),
+        (Some(ScaleLimit::Bounds), _) => {
+            lang.fill(Text::AutoscaleByBounds, &[&spec.min.to_string(), &spec.max.to_string()])
+        }
+        (None, ScaleBasis::Forecast) => lang.fill(Text::ByForecast, &[&asked.to_string()]),
+        (None, ScaleBasis::Schedule) => lang.fill(Text::BySchedule, &[&asked.to_string()]),
+        (None, ScaleBasis::Metric) => return None,
+    })
+}
+
+/// The arrow from the last step back, with a dot that arrives when the next measurement is due.
+fn draw_return(pen: &mut Pen, model: &Model, scaler: Scaler, [from, to]: [f64; 2], area: Area) {
+    let (y, every) = (area.bottom() - 5.0, scaler.spec.every);
+    pen.polyline(&[(from, area.y + 2.0), (from, y), (to, y), (to, area.y + 4.0)], Look::line(Ink::Accent, 1.5));
+    pen.head((to, y), (to, area.y + 2.0), Ink::Accent);
+    let part = (model.frame.view.now.0 % every.0.max(1)) as f64 / every.0.max(1) as f64;
+    pen.circle(from + (to - from) * part, y, 4.0, Look::fill(Ink::Accent));
+    let text = model.lang.fill(Text::AutoscaleLoop, &[&seconds_of(every)]);
+    label(pen, ((from + to) / 2.0, y - 7.0), Type::new(12.0, Ink::Accent).middle(), from - to - 16.0, &text);
+}
+
+pub fn metric_name(scaler: Scaler) -> Text {
+    match scaler.spec.metric {
+        ScaleMetric::Cpu => Text::AutoscaleBusy,
+        ScaleMetric::Concurrency => Text::AutoscaleEach,
+        ScaleMetric::Backlog => Text::AutoscaleBacklog,
+        ScaleMetric::TotalBacklog => Text::AutoscaleBacklogAll,
+    }
+}
+
+/// The metric as it is shown, and its colour.
+fn measured(lang: Lang, scaler: Scaler) -> (String, Ink) {
+    match scaler.turn.map(|turn| turn.measured()) {
+        Some((1.., value)) => {
+            (scaler.amount(lang, value), if value > scaler.spec.target { Ink::Bad } else { Ink::Text })
+        }
+        _ => (UNKNOWN.to_owned(), Ink::Soft),
+    }
+}
+
+fn draw_measure(pen: &mut Pen, lang: Lang, scaler: Scaler, area: Area, title: &str) {
+    let ((value, ink), target) = (measured(lang, scaler), scaler.spec.target);
+    Card { unit: lang.say(metric_name(scaler)).to_owned(), ..Card::new(title, value, ink) }.draw(pen, area);
+    let top = if scaler.spec.metric == ScaleMetric::Cpu { (1.1 * target).max(100.0) } else { 3.0 * target };
+    let gauge = Area::new(area.x + GAP, area.y + 66.0, area.width - 2.0 * GAP, 10.0);
+    let (value, up_to) =
+        (scaler.turn.map_or(0.0, |turn| turn.measured().1), |it: f64| gauge.width * (it / top).min(1.0));
+    pen.rect(gauge, 3.0, Look::fill(Ink::Line));
+    pen.rect(Area { width: up_to(value), ..gauge }, 3.0, Look::fill(Ink::Bad));
+    pen.rect(Area { width: up_to(value.min(target)), ..gauge }, 3.0, Look::fill(Ink::Class1));
+    let x = gauge.x + up_to(target);
+    pen.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Look::line(Ink::Accent, 2.5));
+    let (kind, text) =
+        (Type::new(12.0, Ink::Accent).bold(), lang.fill(Text::AutoscaleTargetAt, &[&scaler.amount(lang, target)]));
+    let half = width(kind, &text) / 2.0;
+    label(pen, (x.min(gauge.right() - half).max(gauge.x + half), area.y + 93.0), kind.middle(), gauge.width, &text);
+}
+
+/// The result of the formula, and what the rule makes of it.
+fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
+    let Some(turn) = scaler.turn else {
+        return (UNKNOWN.to_owned(), lang.fill(Text::AutoscaleFirst, &[&seconds_of(scaler.spec.every)]));
+    };
+    let (count, ratio) = (turn.measured().0, turn.measured().1 / scaler.spec.target);
+    let product = f64::from(count) * ratio;
+    let text = match () {
+        () if count > 0 && product.ceil() as u32 == turn.by_metric() => Text::AutoscaleRoundUp,
+        () if (ratio - 1.0).abs() <= scaler.spec.tolerance + 1e-9 => Text::AutoscaleTolerated,
+        () => Text::AutoscaleDamped,
+    };
+    (short(product, if product < 10.0 { 2 } else { 1 }), lang.fill(text, &[&turn.by_metric().to_string()]))
+}
+
+/// Without a title it stands alone, and says what the last step would.
+fn draw_formula(pen: &mut Pen, model: &Model, scaler: Scaler, area: Area, title: Option<&str>) {
+    pen.rect(area.inset(0.5, 0.5), 10.0, Look::fill(Ink::AccentWash).edge(Ink::Accent, 1.0));
+    let (lang, inner, service) = (model.lang, area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0), scaler.service);
+    let alone = lang.fill(Text::AutoscaleWantedReady, &[&service.desired.to_string(), &service.ready.to_string()]);
+    let why = scaler.turn.and_then(|turn| reason(lang, scaler, turn)).filter(|_| title.is_none()).unwrap_or_default();
+    let (y, title) = (inner.y + (0.22 * inner.height).max(16.0), title.unwrap_or(&alone));
+    label(pen, (inner.x, y), heading(), inner.width, title);
+    label(pen, (inner.right(), y), small().end(), inner.width - width(heading(), title) - 8.0, &why);
+    let ((value, ink), (result, made)) = (measured(lang, scaler), outcome(lang, scaler));
+    let count = scaler.turn.map_or(UNKNOWN.to_owned(), |turn| turn.measured().0.to_string());
+    let terms = [
+        (count, lang.say(Text::AutoscaleCounted), Ink::Text, "×"),
+        (value, lang.say(metric_name(scaler)), ink, "÷"),
+        (scaler.amount(lang, scaler.spec.target), lang.say(Text::AutoscaleTarget), Ink::Accent, "="),
+        (result, made.as_str(), Ink::Text, ""),
+    ];
+    let (size, mut x) = ((inner.width / 15.0).min(0.29 * inner.height), inner.x);
+    item(pen, "formula", (0.0, 0.0), |pen| {
+        for ((value, name, ink, sign), share) in terms.into_iter().zip([0.18, 0.27, 0.22, 0.33]) {
+            let cell = Area::new(x, inner.y + 0.31 * inner.height, share * inner.width, 0.34 * inner.height);
+            let kind = Type::new(size, ink).bold();
+            let size = (size * (cell.width - 18.0) / width(kind, &value)).clamp(11.0, size);
+            inside(pen, cell.inset(6.0, 0.0), Type { size, ..kind }, &[&value]);
+            inside(pen, Area::around((cell.right(), cell.middle().1), 20.0, 20.0), Type::new(15.0, Ink::Soft), &[sign]);
+            let kind = Type::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Ink::Soft).middle();
+            label(pen, (cell.middle().0, inner.y + 0.86 * inner.height), kind, cell.width + 1.0, name);
+            x = cell.right();
+        }
+    });
+}

@@ -1,0 +1,107 @@
+//! Load and containers over time, or nodes and their price; and the bill.
+
+use super::model::Model;
+use crate::numbers::{seconds, short};
+use crate::subject::parts::{GAP, card, figure};
+use crate::subject::plot::{Line, Plot, Scale};
+use crate::text::Text;
+use switchyard::clock::Time;
+use switchyard::view::ElasticView;
+use switchyard_diagram::svg::{Area, Ink, Look, Pen};
+
+type Points = Vec<(Time, f64)>;
+
+/// Places among the lines of [`ElasticView::trend`].
+const WANTED: usize = 0;
+const READY: usize = 1;
+const NODES: usize = 2;
+const BILL: usize = 3;
+
+pub fn draw(pen: &mut Pen, model: &Model, elastic: &ElasticView, area: Area) {
+    let (lang, bill) = (model.lang, model.money(elastic.bill.total));
+    let name = lang.say(if model.scaler.is_some() { Text::ChartContainers } else { Text::AutoscaleNodesAndPrice });
+    let (area, title) = if area.width >= 700.0 {
+        let (left, right) = area.split_left(area.width - 232.0, GAP);
+        draw_bill(pen, model, elastic, right);
+        (left, name.to_owned())
+    } else {
+        (area, lang.fill(Text::AutoscaleWithBill, &[name, &bill]))
+    };
+    let inner = card(pen, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
+    let named = if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
+    let lines: Vec<_> = (named.iter())
+        .map(|(name, points, look)| Line {
+            name: lang.say(*name),
+            points,
+            look: *look,
+            is_stepped: *name != Text::AutoscaleLoadLine,
+        })
+        .collect();
+    let most = named.iter().flat_map(|(_, points, _)| points).map(|(_, value)| *value).fold(1.0, f64::max);
+    // An even number just above the peak: a round one would leave half of the chart empty.
+    let top = Some((most * 0.53).ceil() * 2.0);
+    let plot =
+        Plot { title: &title, lines: &lines, span: (Time::ZERO, model.horizon()), top, format: |it| short(it, 1) };
+    let scale = plot.draw(pen, inner);
+    if model.scaler.is_some() {
+        shade(pen, scale, &named[1].1);
+    }
+    let x = scale.x(model.frame.view.now);
+    pen.line([x, scale.area.y, x, scale.area.bottom()], Look::line(Ink::Strong, 1.0));
+}
+
+/// A line of the trend, with its value now.
+fn sampled(model: &Model, elastic: &ElasticView, line: usize, now: f64) -> Points {
+    let samples = elastic.trend.lines.get(line).into_iter().flatten().zip(0..);
+    let points = samples.map(|(value, place)| (Time(place * elastic.trend.width.0), f64::from(*value)));
+    points.chain([(model.frame.view.now, now)]).collect()
+}
+
+/// The trend adds up all autoscaled services, so the load of one stands beside it only when it is the only one.
+fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Look)> {
+    let scaled =
+        || model.frame.view.services.iter().filter(|it| elastic.autoscalers.iter().any(|own| own.name == it.name));
+    let wanted = sampled(model, elastic, WANTED, scaled().map(|service| f64::from(service.desired)).sum());
+    let ready = sampled(model, elastic, READY, scaled().map(|service| f64::from(service.ready)).sum());
+    let mut lines = vec![
+        (Text::ChartWanted, wanted, Look::line(Ink::Text, 1.5).dash("5 3")),
+        (Text::ChartReady, ready, Look::line(Ink::Class0, 2.5)),
+    ];
+    if elastic.autoscalers.len() == 1 {
+        lines.push((Text::AutoscaleLoadLine, model.world.scaling_loads(0).to_vec(), Look::line(Ink::Class1, 2.5)));
+    }
+    lines
+}
+
+/// The price is the slope of the bill.
+fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Look)> {
+    let (bill, hours) = (sampled(model, elastic, BILL, 0.0), elastic.trend.width.as_secs_f64() / 3_600.0);
+    let slopes = bill[..bill.len() - 1].windows(2).map(|pair| (pair[0].0, (pair[1].1 - pair[0].1) / hours));
+    let price = slopes.chain([(model.frame.view.now, model.nodes().map(|node| node.price).sum())]).collect();
+    let nodes = sampled(model, elastic, NODES, model.nodes().count() as f64);
+    vec![
+        (Text::AutoscaleNodesLine, nodes, Look::line(Ink::Class0, 1.5).dash("5 3")),
+        (Text::AutoscalePriceLine, price, Look::line(Ink::Class1, 2.5)),
+    ]
+}
+
+/// The area below a line of steps.
+fn shade(pen: &mut Pen, scale: Scale, points: &[(Time, f64)]) {
+    let (mut outline, mut y) = (Vec::new(), scale.y(0.0));
+    for (at, value) in points {
+        outline.push((scale.x(*at), y));
+        y = scale.y(*value);
+        outline.push((scale.x(*at), y));
+    }
+    outline.extend(points.last().map(|(at, _)| (scale.x(*at), scale.y(0.0))));
+    pen.polyline(&outline, Look::fill(Ink::Class0).thin(0.1));
+}
+
+fn draw_bill(pen: &mut Pen, model: &Model, elastic: &ElasticView, area: Area) {
+    let (lang, (upper, lower)) = (model.lang, card(pen, area).split_top(76.0, 28.0));
+    let note = lang.fill(Text::AutoscaleBillNote, &[&short(elastic.bill.node_hours, 2), &model.price()]);
+    figure(pen, upper, Ink::Text, [lang.say(Text::AutoscaleBill), &model.money(elastic.bill.total), &note]);
+    if let Some(p99) = model.frame.view.metrics.p99().filter(|_| lower.height >= 54.0) {
+        figure(pen, lower, Ink::Text, [lang.say(Text::ScalingP99), &seconds(p99), ""]);
+    }
+}

@@ -1,0 +1,170 @@
+//! The lives of containers over time, from the trace: versions that take over from each other, and back-offs that double.
+
+use super::model::{Model, ink, seconds_of};
+use crate::subject::parts::{GAP, card, heading, inside, label, small, width};
+use crate::subject::plot::Scale;
+use crate::text::Text;
+use switchyard::clock::{Duration, Time};
+use switchyard::ids::{ContainerId, Seq, ServiceId};
+use switchyard::trace::{Event, EventKind, Exit};
+use switchyard::view::ContainerStatus;
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+
+/// The most events that are looked at, and the most lanes and stretches that are drawn.
+const REACH: u64 = 50_000;
+const LANES: usize = 32;
+const STRETCHES: usize = 300;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phase {
+    Starting,
+    Running,
+    BackingOff(Duration),
+}
+
+pub struct Stretch {
+    lane: usize,
+    ink: Ink,
+    pub phase: Phase,
+    start: Time,
+    pub end: Option<Time>,
+    has_failed: bool,
+}
+
+/// A container takes the first lane of its service that is free.
+struct Lane {
+    service: ServiceId,
+    version: u16,
+    container: Option<ContainerId>,
+    /// The place of its stretch that has not ended.
+    open: Option<usize>,
+}
+
+#[derive(Default)]
+pub struct Lives {
+    lanes: Vec<Lane>,
+    pub stretches: Vec<Stretch>,
+    from: Time,
+}
+
+impl Lives {
+    pub fn of(model: &Model) -> Self {
+        let (view, trace, mut lives) = (&model.frame.view, model.frame.trace(), Self::default());
+        let first = Seq(view.next.0.saturating_sub(REACH).max(trace.first().0));
+        lives.from = trace.get(first).filter(|_| first.0 > 0).map_or(Time::ZERO, |event| event.at.min(view.now));
+        trace.since(first).take_while(|event| event.seq < view.next).for_each(|event| lives.take(model, event));
+        // Those that were there before the first event have not changed since.
+        for container in view.containers.iter().take(LANES) {
+            if lives.lanes.iter().all(|lane| lane.container != Some(container.id)) {
+                lives.add(container.id, container.service, container.version);
+                let is_ready = container.status == ContainerStatus::Ready;
+                lives.turn(container.id, container.since.max(lives.from), is_ready.then_some(Phase::Running));
+            }
+        }
+        lives
+    }
+
+    fn take(&mut self, model: &Model, event: &Event) {
+        match event.kind {
+            EventKind::ContainerCreated { container, service, version, .. } => self.add(container, service, version),
+            EventKind::ContainerStarted { container, .. } => {
+                let spec = self.lane(container).and_then(|lane| model.scenario.services.get(lane.service.index()));
+                let is_checked =
+                    spec.is_some_and(|it| it.health.is_some() || it.readiness.is_some() || it.startup.is_some());
+                self.turn(container, event.at, Some(if is_checked { Phase::Starting } else { Phase::Running }));
+            }
+            EventKind::ContainerHealthy { container, .. } => self.turn(container, event.at, Some(Phase::Running)),
+            EventKind::ContainerUnready { container, .. } => self.turn(container, event.at, Some(Phase::Starting)),
+            EventKind::ContainerBackedOff { container, delay, .. } => {
+                self.turn(container, event.at, Some(Phase::BackingOff(delay)))
+            }
+            EventKind::ContainerExited { container, exit, .. } => {
+                if let Some(open) = self.lane(container).and_then(|lane| lane.open) {
+                    self.stretches[open].has_failed = matches!(exit, Exit::Error | Exit::Unhealthy);
+                }
+                self.turn(container, event.at, None);
+            }
+            EventKind::ContainerDisplaced { container, .. } => self.turn(container, event.at, None),
+            EventKind::ContainerRemoved { container } => {
+                self.turn(container, event.at, None);
+                self.lane(container).into_iter().for_each(|lane| lane.container = None);
+            }
+            _ => {}
+        }
+    }
+
+    fn lane(&mut self, container: ContainerId) -> Option<&mut Lane> {
+        self.lanes.iter_mut().find(|lane| lane.container == Some(container))
+    }
+
+    fn add(&mut self, container: ContainerId, service: ServiceId, version: u16) {
+        let lane = Lane { service, version, container: Some(container), open: None };
+        match self.lanes.iter().position(|lane| lane.service == service && lane.container.is_none()) {
+            Some(free) => self.lanes[free] = lane,
+            None if self.lanes.len() < LANES => self.lanes.push(lane),
+            None => {}
+        }
+    }
+
+    /// Ends the container's stretch, and begins one of this phase.
+    fn turn(&mut self, container: ContainerId, at: Time, phase: Option<Phase>) {
+        let Some(place) = self.lanes.iter().position(|lane| lane.container == Some(container)) else { return };
+        let lane = &mut self.lanes[place];
+        if let Some(open) = std::mem::replace(&mut lane.open, phase.map(|_| self.stretches.len())) {
+            self.stretches[open].end = Some(at);
+        }
+        let ink = ink(lane.service, lane.version);
+        self.stretches.extend(phase.map(|phase| Stretch {
+            lane: place,
+            ink,
+            phase,
+            start: at,
+            end: None,
+            has_failed: false,
+        }));
+    }
+}
+
+pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+    let (lang, lives, inner) = (model.lang, Lives::of(model), card(pen, area).inset(-4.0, -5.0));
+    let (title, key) = (lang.say(Text::AutoscaleLives), lang.say(Text::AutoscaleLivesKey));
+    label(pen, (inner.x, inner.y + 12.0), heading(), inner.width, title);
+    if width(heading(), title) + width(small(), key) + GAP <= inner.width {
+        pen.text(inner.right(), inner.y + 12.0, small().end(), key);
+    }
+    let each = (inner.height - 40.0) / lives.lanes.len().max(1) as f64;
+    let left = if model.frame.view.services.len() > 1 && each >= 12.0 { 56.0 } else { 0.0 };
+    let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
+    let scale = Scale { area: plot, span: (lives.from, model.horizon()), top: 1.0 };
+    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Look::line(Ink::Strong, 1.0));
+    scale.time_axis(pen);
+    for (place, lane) in lives.lanes.iter().enumerate().filter(|_| left > 0.0) {
+        let y = plot.y + each * (place as f64 + 0.5) + 4.0;
+        label(pen, (inner.x, y), small(), left - 4.0, &model.frame.service_name(lane.service));
+    }
+    let now = model.frame.view.now;
+    for stretch in lives.stretches.iter().rev().take(STRETCHES) {
+        let (from, to) = (scale.x(stretch.start), scale.x(stretch.end.unwrap_or(now)));
+        let bar = Area::new(from, plot.y + each * stretch.lane as f64, to - from, each).inset(0.0, each / 9.0);
+        draw_stretch(pen, stretch, bar);
+    }
+    pen.line([scale.x(now), plot.y, scale.x(now), plot.bottom()], Look::line(Ink::Text, 1.0));
+}
+
+fn draw_stretch(pen: &mut Pen, stretch: &Stretch, bar: Area) {
+    match stretch.phase {
+        Phase::Starting => pen.rect(bar, 0.0, Look::fill(stretch.ink).thin(0.3)),
+        Phase::Running => pen.rect(bar, 0.0, Look::fill(stretch.ink)),
+        Phase::BackingOff(delay) => {
+            pen.hatch(bar, 7.0, Look::line(Ink::Bad, 1.0).pale(0.45));
+            let (kind, text) = (Type::new(12.0, Ink::Text).bold(), seconds_of(delay));
+            if width(kind, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
+                pen.rect(Area::around(bar.middle(), width(kind, &text) + 4.0, 14.0), 3.0, Look::fill(Ink::Panel));
+                inside(pen, bar, kind, &[&text]);
+            }
+        }
+    }
+    if stretch.has_failed {
+        pen.line([bar.right(), bar.y - 1.0, bar.right(), bar.bottom() + 1.0], Look::line(Ink::Bad, 2.0));
+    }
+}

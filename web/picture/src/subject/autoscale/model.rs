@@ -1,0 +1,109 @@
+//! What the run says about its autoscalers and containers.
+
+use crate::frame::{Frame, Side};
+use crate::numbers::{decimal, length, short};
+use crate::text::{Lang, Text};
+use crate::ticks;
+use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::ids::ServiceId;
+use switchyard::scenario::{Horizontal, ScaleMetric, Scenario};
+use switchyard::session::Session;
+use switchyard::view::{ContainerStatus, ContainerView, ElasticView, Health, ScalingTurn, ServiceView, WorkerView};
+use switchyard::world::World;
+use switchyard_diagram::svg::Ink;
+
+pub struct Model<'a> {
+    pub frame: &'a Frame,
+    pub scenario: &'a Scenario,
+    pub world: &'a World,
+    pub lang: Lang,
+    /// There when the scenario has an autoscaler of either kind.
+    pub elastic: Option<&'a ElasticView>,
+    /// The first horizontal autoscaler, whose loop is shown.
+    pub scaler: Option<Scaler<'a>>,
+}
+
+#[derive(Clone, Copy)]
+pub struct Scaler<'a> {
+    pub spec: &'a Horizontal,
+    pub service: &'a ServiceView,
+    pub turn: Option<ScalingTurn>,
+}
+
+impl<'a> Model<'a> {
+    pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
+        let world = session.beside_world().filter(|_| frame.side == Side::There).unwrap_or(session.world());
+        let scenario = session.scenario();
+        let scaler = scenario.autoscale.as_ref().and_then(|all| all.services.first()).and_then(|spec| {
+            let service = frame.view.services.iter().find(|service| service.name == spec.service)?;
+            Some(Scaler { spec, service, turn: world.scaling_turn(0) })
+        });
+        let elastic = frame.view.metrics.elastic.as_deref().filter(|_| scenario.autoscale.is_some());
+        Self { frame, scenario, world, lang, elastic, scaler }
+    }
+
+    /// Those in service.
+    pub fn nodes(&self) -> impl Iterator<Item = &'a WorkerView> + use<'a> {
+        self.frame.view.workers.iter().filter(|node| node.health != Health::Removed)
+    }
+
+    /// Prices are in any unit of money; the picture calls it the reader's.
+    pub fn money(&self, amount: f64) -> String {
+        self.lang.fill(Text::AutoscaleMoney, &[&decimal(amount, 2)])
+    }
+
+    pub fn hourly(&self, price: f64) -> String {
+        self.lang.fill(Text::AutoscaleHourly, &[&decimal(price, 2)])
+    }
+
+    /// What an hour of the nodes in service costs.
+    pub fn price(&self) -> String {
+        self.hourly(self.nodes().map(|node| node.price).sum())
+    }
+
+    /// A countdown, in whole seconds.
+    pub fn until(&self, due: Time) -> String {
+        seconds_of(Duration(due.since(self.frame.view.now).0.div_ceil(SECOND) * SECOND))
+    }
+
+    /// The end of the time axis, which grows in a few steps.
+    pub fn horizon(&self) -> Time {
+        let view = &self.frame.view;
+        let least = Time((view.until.0 / 4).min(300 * SECOND));
+        ticks::reach(view.now.max(least)).min(view.until)
+    }
+
+    /// True while the autoscaler takes the container for fully busy, whatever it serves.
+    pub fn is_warming(&self, container: &ContainerView) -> bool {
+        let is_new = container.status == ContainerStatus::Ready && container.since > Time::ZERO;
+        let age = self.frame.view.now.since(container.since);
+        is_new && self.scaler.is_some_and(|it| it.service.id == container.service && age < it.spec.warm_up)
+    }
+
+    /// The most containers and the fewest ready ones that an update of the service allows.
+    pub fn bounds(&self, service: &ServiceView) -> [String; 2] {
+        let spec = self.scenario.services.get(service.id.index());
+        let (surge, unavailable) = spec.map_or((0, 0), |spec| spec.update.bounds(service.desired));
+        [service.desired.saturating_add(surge), service.desired.saturating_sub(unavailable)].map(|it| it.to_string())
+    }
+}
+
+impl Scaler<'_> {
+    /// A value of the metric, with its unit.
+    pub fn amount(&self, lang: Lang, value: f64) -> String {
+        match self.spec.metric {
+            ScaleMetric::Cpu => lang.fill(Text::AutoscalePercent, &[&short(value, 0)]),
+            _ => short(value, 2),
+        }
+    }
+}
+
+/// Each version of a service has its own colour.
+pub fn ink(service: ServiceId, version: u16) -> Ink {
+    Ink::class(service.0.wrapping_mul(3).wrapping_add(version))
+}
+
+/// In seconds up to ten minutes, where a doubling is easier to see than in minutes.
+pub fn seconds_of(span: Duration) -> String {
+    if (60 * SECOND..=600 * SECOND).contains(&span.0) { format!("{} s", span.0 / SECOND) } else { length(span) }
+}

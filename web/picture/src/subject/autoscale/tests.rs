@@ -1,0 +1,124 @@
+use super::PICTURE;
+use super::lives::{Lives, Phase};
+use super::model::Model;
+use crate::frame::Frame;
+use crate::player::Player;
+use crate::subject::check::{self, DESK, Drawn};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::subject::Subject;
+use switchyard::trace::{Adjustment, EventKind, Incident};
+
+fn at(key: &str, seconds: u64) -> Frame {
+    let mut player = check::player(key);
+    player.seek(Time::NEVER);
+    player.seek(Time(seconds * SECOND));
+    player.frame()
+}
+
+#[test]
+fn every_scenario_can_be_read() {
+    let edges = [
+        "{version: 1, until: 5s, nodes: [{count: 300, cpu: 2}],
+          services: [{name: web, replicas: 400, requests: {cpu: 1}, fails: {after: {fixed: 2s}}}]}",
+        "{version: 1, until: 40s, nodes: [{cpu: 1}], workload: [{class: c, arrivals: {poisson: {rate: 5}}, service: {fixed: 9s}}],
+          services: [{name: a-service-with-a-name-that-goes-on-and-on, requests: {cpu: 2}}],
+          autoscale: {services: [{service: a-service-with-a-name-that-goes-on-and-on, class: c, max: 90, metric: total_backlog, target: 0.01}],
+                      pools: [{name: a-pool-with-a-name-that-goes-on-and-on, node: {cpu: 2}, max: 60, startup: 20s}]}}",
+    ];
+    check::assert_is_sound(Subject::Autoscale, &edges);
+}
+
+#[test]
+fn tiles_and_orders_are_those_of_the_trace() {
+    let mut ordered = 0;
+    check::moments(&mut check::player("spot-and-consolidation"), 14, |frame| {
+        let (drawn, mut places, mut orders) = (Drawn::of(frame, Lang::En, DESK), Vec::new(), 0);
+        for event in frame.trace().until(frame.view.next) {
+            match &event.kind {
+                EventKind::ContainerCreated { .. } => places.push(None),
+                EventKind::ContainerPlaced { container, node, .. } => places[container.index()] = Some(node.0),
+                EventKind::ContainerExited { container, .. } => places[container.index()] = None,
+                EventKind::NodeAdded { .. } => orders -= 1,
+                EventKind::Resilience(incident) => match **incident {
+                    Incident::Elastic(Adjustment::NodesOrdered { nodes, .. }) => orders += usize::from(nodes),
+                    Incident::Elastic(Adjustment::ReplacementOrdered { .. }) => orders += 1,
+                    _ => {}
+                },
+                _ => {}
+            }
+        }
+        assert_eq!((drawn.keyed("container-").len(), drawn.keyed("order-").len()), (places.len(), orders));
+        for (id, (x, y)) in drawn.keyed("container-") {
+            let is_group = |key: &str| key.starts_with("node-") || key == "pending";
+            let group = drawn.items.iter().rfind(|(key, at)| is_group(key) && at.0 <= x && at.1 <= y).unwrap();
+            let node = places[id.parse::<usize>().unwrap()];
+            assert_eq!(group.0, node.map_or("pending".to_owned(), |node| format!("node-{node}")));
+        }
+        ordered += orders;
+    });
+    assert!(ordered > 0);
+}
+
+#[test]
+fn the_formula_gives_what_the_autoscaler_recommended() {
+    for key in ["autoscaler-oscillates", "node-pools"] {
+        let (end, mut player, mut rounded) = (at(key, 600), check::player(key), 0);
+        for event in end.trace().until(end.view.next) {
+            let EventKind::Resilience(incident) = &event.kind else { continue };
+            let Incident::Elastic(Adjustment::ReplicasDecided { to, recommended, .. }) = **incident else { continue };
+            player.seek(event.at + Duration(1));
+            let drawn = Drawn::of(&player.frame(), Lang::En, DESK);
+            let [.., product, made] = drawn.texts_of("formula")[..] else { panic!("{drawn:?}") };
+            assert!(made.ends_with(&format!(": {recommended}")), "{made}");
+            assert_eq!(drawn.texts_of("act")[1], to.to_string());
+            if made.starts_with("round up") {
+                assert!((-0.06..1.06).contains(&(f64::from(recommended) - product.parse::<f64>().unwrap())));
+                rounded += 1;
+            }
+        }
+        assert!(rounded > 2, "{key}");
+    }
+}
+
+#[test]
+fn back_offs_double_and_none_is_of_the_future() {
+    let frame = at("crash-loop", 200);
+    let lives = Lives::of(&Model::new(&frame, &frame.session(), Lang::En));
+    let waits = lives.stretches.iter().filter_map(|stretch| match stretch.phase {
+        Phase::BackingOff(delay) => Some(delay.0 / SECOND),
+        _ => None,
+    });
+    assert_eq!(waits.filter(|wait| *wait > 10).collect::<Vec<_>>(), [20, 40, 80, 160]);
+    assert!(lives.stretches.iter().all(|stretch| stretch.end.is_none_or(|end| end <= frame.view.now)));
+}
+
+#[test]
+fn captions_agree_with_the_state() {
+    for (key, seconds, caption) in [
+        ("crash-loop", 700, "worker-1 has failed, and its node starts it again in 224 s."),
+        ("rolling-update", 60, "Rolling out web:3: 0 of 10 new containers are ready, and 8 old ones are left."),
+        ("autoscaler-settles", 600, "web peaked at 7 containers, with 0 changes of direction. The bill is $0.20."),
+        ("spot-and-consolidation", 5, "2 of 10 containers are ready: web-3 fits on no node."),
+    ] {
+        assert_eq!((PICTURE.caption)(&at(key, seconds), Lang::En).said, caption);
+    }
+}
+
+#[test]
+fn the_knob_changes_the_result() {
+    for key in
+        ["autoscaler-oscillates", "scale-up-stampede", "predictive-scaling", "spot-and-consolidation", "crash-loop"]
+    {
+        let scenario = builtin::scenario(key).unwrap();
+        let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
+        let result = |choice: &crate::subject::Choice| {
+            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            (PICTURE.caption)(&player.frame(), Lang::En)
+        };
+        let own = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().any(|choice| result(choice) != own), "{key}");
+    }
+}

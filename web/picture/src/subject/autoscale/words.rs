@@ -1,0 +1,188 @@
+//! The caption and the description. A caption is the first of several that applies, and says what is drawn.
+
+use super::cards::{metric_name, reason};
+use super::model::{Model, Scaler, seconds_of};
+use crate::frame::Frame;
+use crate::numbers::{seconds, short};
+use crate::text::{Lang, Text, unfinished_sentence};
+use crate::wording::headline;
+use crate::wording::story::Story;
+use switchyard::trace::{Adjustment, Event, EventKind, Incident, Retirement};
+use switchyard::view::{ContainerStatus, ContainerView, ServiceView};
+use switchyard_diagram::svg::Font;
+
+/// What happens to a node is news for so many microseconds, within so many events.
+const NEWS: u64 = 20_000_000;
+const REACH: usize = 2_000;
+
+pub fn caption(frame: &Frame, lang: Lang) -> Story {
+    let session = frame.session();
+    let model = Model::new(frame, &session, lang);
+    if frame.view.over {
+        return result(&model);
+    }
+    let tellers = [no_leader, no_room, node_news, rolling, failing, scaling];
+    let told = tellers.into_iter().find_map(|tell: fn(&Model) -> Option<Story>| tell(&model));
+    told.unwrap_or_else(|| Story { said: steady(&model), more: costs(&model) })
+}
+
+pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
+    let session = frame.session();
+    let model = Model::new(frame, &session, lang);
+    let nodes = model.nodes().take(16).map(|node| {
+        let here = || frame.view.containers.iter().filter(|container| container.node == Some(node.id));
+        let ready = here().filter(|container| container.status == ContainerStatus::Ready).count();
+        lang.fill(Text::AutoscaleNode, &[&node.name, &here().count().to_string(), &ready.to_string()])
+    });
+    let stories = [scaling(&model), rolling(&model), failing(&model)].into_iter().flatten();
+    let all = [steady(&model)].into_iter().chain(stories.flat_map(|story| [story.said, story.more])).chain(nodes);
+    all.chain([ordered(&model), costs(&model)]).filter(|sentence| !sentence.is_empty()).collect()
+}
+
+/// A name that leaves room for its sentence.
+fn brief(name: &str) -> String {
+    Font::plain(10.0).cut(name, 110.0)
+}
+
+fn filled(model: &Model, text: Text, values: &[&dyn ToString]) -> String {
+    let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
+    model.lang.fill(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
+}
+
+fn steady(model: &Model) -> String {
+    let tally = model.frame.view.container_tally;
+    filled(model, Text::AutoscaleSteady, &[&tally.ready, &tally.desired, &model.nodes().count()])
+}
+
+fn costs(model: &Model) -> String {
+    let bill = model.elastic.map(|elastic| model.money(elastic.bill.total));
+    bill.map(|bill| filled(model, Text::AutoscaleCosts, &[&model.price(), &bill])).unwrap_or_default()
+}
+
+fn ordered(model: &Model) -> String {
+    let orders = model.world.ordered_nodes();
+    let Some((pool, due)) = orders.iter().min_by_key(|(_, due)| *due) else { return String::new() };
+    filled(
+        model,
+        Text::AutoscaleOrdered,
+        &[&orders.len(), &brief(&model.scenario.pools()[*pool].name), &model.until(*due)],
+    )
+}
+
+fn result(model: &Model) -> Story {
+    let (view, tally) = (&model.frame.view, model.frame.view.container_tally);
+    let stuck = model.world.progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
+    let latency = || Some(filled(model, Text::AutoscaleResultLatency, &[&seconds(view.metrics.p99()?)]));
+    let more = stuck.map(|stuck| unfinished_sentence(model.lang, &stuck)).or_else(latency);
+    let Some(elastic) = model.elastic else {
+        let updated: usize = view.services.iter().map(|service| new_and_ready(model, service)).sum();
+        let said =
+            filled(model, Text::AutoscaleResultServices, &[&tally.ready, &tally.desired, &updated, &tally.restarts]);
+        return Story { said, more: more.unwrap_or_default() };
+    };
+    let (bill, pools) = (model.money(elastic.bill.total), elastic.pools.unwrap_or_default());
+    let said = match elastic.autoscalers.first() {
+        Some(it) => filled(model, Text::AutoscaleResult, &[&brief(&it.name), &it.peak, &it.reversals, &bill]),
+        None => {
+            let hours = short(elastic.bill.node_hours, 2);
+            filled(model, Text::AutoscaleResultPools, &[&bill, &hours, &pools.replaced, &pools.reclaimed])
+        }
+    };
+    Story { said, more: more.unwrap_or_else(|| steady(model)) }
+}
+
+fn no_leader(model: &Model) -> Option<Story> {
+    let is_leaderless = !model.frame.view.control.is_empty() && model.frame.leader().is_none();
+    is_leaderless.then(|| Story { said: model.lang.say(Text::AutoscaleNoLeader).to_owned(), more: steady(model) })
+}
+
+fn no_room(model: &Model) -> Option<Story> {
+    let (view, tally) = (&model.frame.view, model.frame.view.container_tally);
+    let homeless = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
+    let said = filled(model, Text::AutoscaleFitsNowhere, &[&tally.ready, &tally.desired, &brief(&homeless.name)]);
+    Some(Story { said, more: ordered(model) })
+}
+
+/// A spot node that has its notice; else the last node that was ordered, came or went.
+fn node_news(model: &Model) -> Option<Story> {
+    let (frame, trace) = (model.frame, model.frame.trace());
+    let recent =
+        || trace.until(frame.view.next).rev().take(REACH).take_while(|it| frame.view.now.since(it.at).0 <= NEWS);
+    let told = |event: &Event| {
+        let (text, node) = match &event.kind {
+            EventKind::NodeAdded { node } => (Text::AutoscaleJoined, node),
+            EventKind::NodeRemoved { node } => (Text::AutoscaleLeft, node),
+            EventKind::Resilience(incident) => {
+                let Incident::Elastic(what) = &**incident else { return None };
+                if let Adjustment::ReplacementOrdered { replaces, .. } = what {
+                    return Some(model.lang.count(
+                        (*replaces).into(),
+                        Text::AutoscaleReplacesOne,
+                        Text::AutoscaleReplaces,
+                    ));
+                }
+                let is_news = matches!(what, Adjustment::NodeRetiring { .. });
+                return is_news.then(|| headline(frame, model.lang, event));
+            }
+            _ => return None,
+        };
+        Some(filled(model, text, &[&brief(&frame.node_name(*node)), &model.price()]))
+    };
+    let noticed = model.world.retiring_nodes().into_iter().find(|(_, why)| *why == Retirement::SpotNotice);
+    let notice = noticed.map(|(node, _)| filled(model, Text::AutoscaleNoticed, &[&brief(&frame.node_name(node))]));
+    let said = notice.or_else(|| model.elastic.and_then(|_| recent().find_map(told)))?;
+    Some(Story { said, more: Some(ordered(model)).filter(|more| !more.is_empty()).unwrap_or_else(|| steady(model)) })
+}
+
+fn new_and_ready(model: &Model, service: &ServiceView) -> usize {
+    let is_new = |it: &&ContainerView| it.service == service.id && it.version == service.version;
+    model.frame.view.containers.iter().filter(is_new).filter(|it| it.status == ContainerStatus::Ready).count()
+}
+
+fn rolling(model: &Model) -> Option<Story> {
+    let view = &model.frame.view;
+    let is_old = |it: &&ContainerView| model.frame.service(it.service).is_some_and(|own| own.version != it.version);
+    let service = model.frame.service(view.containers.iter().find(is_old)?.service)?;
+    let old = view.containers.iter().filter(is_old).filter(|it| it.service == service.id).count();
+    let (ready, [most, least]) = (new_and_ready(model, service), model.bounds(service));
+    let said = filled(model, Text::AutoscaleRolling, &[&brief(&service.image), &ready, &service.desired, &old]);
+    let why = || filled(model, Text::AutoscaleRollingWhy, &[&most, &least]);
+    Some(Story { said, more: failing(model).map_or_else(why, |story| story.said) })
+}
+
+fn failing(model: &Model) -> Option<Story> {
+    let all = || model.frame.view.containers.iter();
+    if let Some(hung) = all().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0) {
+        let said = filled(model, Text::AutoscaleChecks, &[&brief(&hung.name), &hung.failed_checks]);
+        return Some(Story { said, more: steady(model) });
+    }
+    let (failed, due) =
+        all().filter(|it| it.status == ContainerStatus::BackingOff).find_map(|it| Some((it, it.due?)))?;
+    let longest = seconds_of(model.scenario.services.get(failed.service.index())?.restart.max);
+    Some(Story {
+        said: filled(model, Text::AutoscaleCrashLoop, &[&brief(&failed.name), &model.until(due)]),
+        more: filled(model, Text::AutoscaleBackOffWhy, &[&failed.restarts, &longest]),
+    })
+}
+
+fn scaling(model: &Model) -> Option<Story> {
+    let (lang, scaler @ Scaler { spec, service, turn }) = (model.lang, model.scaler?);
+    let Some(turn) = turn else {
+        let said = filled(model, Text::AutoscaleNotYet, &[&service.ready, &service.desired, &seconds_of(spec.every)]);
+        return Some(Story { said, more: costs(model) });
+    };
+    let (from, to) = turn.replicas();
+    let text = match to.cmp(&from) {
+        std::cmp::Ordering::Greater => Text::AutoscaleUp,
+        std::cmp::Ordering::Less => Text::AutoscaleDown,
+        std::cmp::Ordering::Equal => Text::AutoscaleKeeps,
+    };
+    let [value, target] = [turn.measured().1, spec.target].map(|amount| scaler.amount(lang, amount));
+    let mut more =
+        filled(model, Text::AutoscaleMeasured, &[&value, &target, &turn.by_metric(), &lang.say(metric_name(scaler))]);
+    more.extend(reason(lang, scaler, turn).map(|reason| lang.fill(Text::AutoscaleAlso, &[&reason])));
+    more += lang.say(Text::FullStop);
+    let warming = model.frame.view.containers.iter().filter(|container| model.is_warming(container)).count();
+    more.extend((warming > 0).then(|| format!(" {}", filled(model, Text::AutoscaleWarmNote, &[&warming]))));
+    Some(Story { said: filled(model, text, &[&brief(&service.name), &from, &to, &service.ready]), more })
+}

@@ -1,0 +1,196 @@
+//! A bar for each class, job, tenant or team: its wait, or its share against the one that it is due.
+
+use super::model::{Model, SLACK, Topic, job_ink, tenant_ink};
+use crate::numbers::{percent, seconds, short};
+use crate::subject::canvas::item;
+use crate::subject::parts::{card, figure, heading, label, small, width};
+use crate::text::{Lang, Text};
+use switchyard::view::{BatchJobView, BatchQueueView, BatchStatus, ClassView};
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+
+pub struct Bars {
+    pub title: &'static str,
+    /// What the marks mean.
+    key: &'static str,
+    pub rows: Vec<Row>,
+    /// The utilisation of all processors, which stands where the rows leave room.
+    busy: f64,
+    lang: Lang,
+}
+
+pub struct Row {
+    pub name: String,
+    pub value: String,
+    note: String,
+    ink: Ink,
+    /// The length of its bar and the place of its mark, from 0 to 1.
+    pub part: f64,
+    pub mark: Option<f64>,
+}
+
+/// More rows are not read.
+const ROWS: usize = 64;
+
+pub fn of(model: &Model) -> Bars {
+    let lang = model.lang;
+    let (title, key, mut rows) = match model.topic {
+        Topic::Placement | Topic::Backfilling => (Text::PackingWaits, None, classes(model)),
+        Topic::Gangs | Topic::Holding => (Text::PackingJobWaits, None, jobs(model)),
+        Topic::Tenants => (Text::PackingShares, Some(Text::PackingEqualMark), tenants(model)),
+        Topic::Teams => (Text::PackingShares, Some(Text::PackingGuaranteeMark), teams(model)),
+    };
+    if key.is_none() {
+        let longest = rows.iter().map(|row| row.part).fold(1.0, f64::max);
+        rows.iter_mut().for_each(|row| row.part /= longest);
+    }
+    Bars {
+        title: lang.say(title),
+        key: key.map_or("", |key| lang.say(key)),
+        rows,
+        busy: model.frame.view.metrics.utilisation,
+        lang,
+    }
+}
+
+fn classes(model: &Model) -> Vec<Row> {
+    let (lang, sources) = (model.lang, &model.session.scenario().workload);
+    let row = |class: &ClassView| {
+        let done = class.metrics.tasks;
+        let wait = if done > 0 { Some(class.metrics.wait.mean) } else { wait_so_far(model, class) };
+        let source = sources.iter().find(|source| source.class == class.name);
+        let note = match source.and_then(|source| source.weight.zip(source.cpu)) {
+            Some((weight, cpu)) => lang.fill(Text::PackingWorth, &[&weight.to_string(), &short(cpu, 1)]),
+            None => lang.fill(Text::PackingDone, &[&done.to_string()]),
+        };
+        let (name, value) = (model.named(&class.name), wait.map_or_else(|| "–".to_owned(), seconds));
+        Row { name, value, note, ink: Ink::class(class.id.0), part: wait.unwrap_or_default(), mark: None }
+    };
+    model.frame.view.classes.iter().take(ROWS).map(row).collect()
+}
+
+/// Of a class that has no task done: the mean over those that wait or run.
+fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
+    let view = &model.frame.view;
+    let waiting = view.central.tasks.iter().map(|task| (task, view.now));
+    let present = waiting.chain(model.running().map(|(_, task)| (task, task.since)));
+    let waits = present.filter(|(task, _)| task.class == class.id).map(|(task, until)| until.since(task.arrival));
+    let (count, sum) = waits.fold((0.0, 0.0), |(count, sum), wait| (count + 1.0, sum + wait.as_secs_f64()));
+    (count > 0.0).then(|| sum / count)
+}
+
+fn jobs(model: &Model) -> Vec<Row> {
+    let row = |(place, job): (usize, &BatchJobView)| Row {
+        name: model.job_name(place),
+        value: if job.status == BatchStatus::Expected { "–".to_owned() } else { seconds(job.wait) },
+        note: status(model.lang, job),
+        ink: job_ink(place),
+        part: job.wait,
+        mark: None,
+    };
+    model.jobs().iter().enumerate().take(ROWS).map(row).collect()
+}
+
+pub fn status(lang: Lang, job: &BatchJobView) -> String {
+    let text = match job.status {
+        BatchStatus::Expected => Text::JobExpected,
+        BatchStatus::Waiting => Text::JobWaits,
+        BatchStatus::Running => Text::JobRuns,
+        BatchStatus::Done => Text::JobDone,
+        BatchStatus::Failed => Text::JobFailed,
+    };
+    lang.fill(text, &[&seconds(job.turnaround.unwrap_or_default())])
+}
+
+/// The bar is the largest of a tenant's shares, whatever the discipline counts: that shows what it overlooks.
+fn tenants(model: &Model) -> Vec<Row> {
+    let (lang, all) = (model.lang, model.world.tenant_holdings());
+    let (named, total) = (all.len().saturating_sub(1), [0, 1, 2].map(|it| model.capacity(it).max(SLACK)));
+    let row = |(place, (name, held)): (usize, &(&str, [f64; 3]))| {
+        let shares = [0, 1, 2].map(|resource| held[resource] / total[resource]);
+        let part = shares.into_iter().fold(0.0, f64::max);
+        let note = match model.has_memory {
+            true => lang.fill(Text::PackingBoth, &[&percent(shares[0]), &percent(shares[1])]),
+            false => super::words::processors(lang, held[0]),
+        };
+        let name = if place == 0 { lang.say(Text::PackingNoTenant).to_owned() } else { model.named(name) };
+        let value = lang.fill(Text::PackingPercent, &[&percent(part)]);
+        Row { name, value, note, ink: tenant_ink(place), part, mark: Some(1.0 / named.max(1) as f64) }
+    };
+    let is_shown = |(place, (_, held)): &(usize, &(&str, [f64; 3]))| *place > 0 || named == 0 || held[0] > 0.0;
+    all.iter().enumerate().filter(is_shown).take(ROWS).map(row).collect()
+}
+
+/// A team has the colour of its first job.
+fn teams(model: &Model) -> Vec<Row> {
+    let (lang, specs) = (model.lang, model.session.scenario().batch.as_ref().map_or(&[][..], |batch| &batch.jobs));
+    let row = |queue: &BatchQueueView| Row {
+        name: "› ".repeat(queue.depth.min(3) as usize) + &model.named(&queue.name),
+        value: lang.fill(Text::PackingPercent, &[&percent(queue.share)]),
+        note: lang.fill(Text::PackingGuaranteed, &[&percent(queue.guaranteed)]),
+        ink: specs.iter().position(|job| job.queue.as_ref() == Some(&queue.name)).map_or(Ink::Strong, job_ink),
+        part: queue.share,
+        mark: Some(queue.guaranteed),
+    };
+    model.frame.view.metrics.batch.iter().flat_map(|batch| &batch.queues).take(ROWS).map(row).collect()
+}
+
+pub fn draw(pen: &mut Pen, bars: &Bars, area: Area) {
+    let (head, body) = card(pen, area).inset(0.0, -4.0).split_top(18.0, 2.0);
+    let shown = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
+    let more = bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown).to_string()]);
+    let key = if shown < bars.rows.len() { &more } else { bars.key };
+    label(pen, (head.x, head.y + 12.0), heading(), head.width, bars.title);
+    if width(heading(), bars.title) + width(small(), key) + 6.0 <= head.width {
+        pen.text(head.right(), head.y + 12.0, small().end(), key);
+    }
+    let each = (body.height / shown.max(1) as f64).min(90.0);
+    let rest = body.split_top(each * shown as f64, 8.0).1;
+    if rest.height >= 56.0 {
+        let busy = bars.lang.fill(Text::PackingPercent, &[&percent(bars.busy)]);
+        figure(
+            pen,
+            Area { y: rest.bottom() - 56.0, ..rest },
+            Ink::Text,
+            [bars.lang.say(Text::PackingUtilisation), &busy, ""],
+        );
+    }
+    for (place, row) in bars.rows[..shown].iter().enumerate() {
+        let cell = Area::new(0.0, 0.0, body.width, each);
+        item(pen, &format!("bar-{place}"), (body.x, body.y + each * place as f64), |pen| match each < 36.0 {
+            true => draw_line(pen, row, cell),
+            false => draw_row(pen, row, cell),
+        });
+    }
+}
+
+/// Name, bar and value side by side.
+fn draw_line(pen: &mut Pen, row: &Row, cell: Area) {
+    let (y, kind, name) = (cell.height / 2.0, Type::new(12.0, Ink::Text), (0.36 * cell.width).min(110.0));
+    label(pen, (0.0, y + 4.0), kind, name - 4.0, &row.name);
+    let value = if row.mark.is_some() { 46.0 } else { 72.0 };
+    draw_bar(pen, row, Area::new(name, y - 5.0, cell.width - name - value, 10.0));
+    label(pen, (cell.width, y + 4.0), kind.bold().end(), value - 2.0, &row.value);
+}
+
+/// Name and value above the bar, and the note below it if there is room.
+fn draw_row(pen: &mut Pen, row: &Row, cell: Area) {
+    let (size, thick) = if cell.height >= 74.0 { (22.0, 16.0) } else { (14.0, 9.0) };
+    let (value, y) = (Type::new(size, Ink::Text).bold().end(), size + 3.0);
+    label(pen, (cell.width, y), value, 0.6 * cell.width, &row.value);
+    let room = cell.width - width(value, &row.value).min(0.6 * cell.width) - 6.0;
+    label(pen, (0.0, y), Type::new(14.0, Ink::Text).bold(), room, &row.name);
+    draw_bar(pen, row, Area::new(0.0, y + 7.0, cell.width, thick));
+    if cell.height >= 52.0 {
+        label(pen, (0.0, y + thick + 23.0), small(), cell.width, &row.note);
+    }
+}
+
+fn draw_bar(pen: &mut Pen, row: &Row, area: Area) {
+    pen.rect(area, 3.0, Look::fill(Ink::Line));
+    // A stub is left of an empty bar: the rows are the legend of the colours.
+    pen.rect(Area { width: (area.width * row.part.min(1.0)).max(5.0), ..area }, 3.0, Look::fill(row.ink));
+    if let Some(mark) = row.mark {
+        let mark = Area::around((area.x + area.width * mark, area.middle().1), 4.0, area.height + 7.0);
+        pen.rect(mark, 1.0, Look::fill(Ink::Text).edge(Ink::Panel, 1.0));
+    }
+}

@@ -1,0 +1,291 @@
+//! Nodes as bins, and the queue in front of them. Height is processors.
+//!
+//! Where tasks ask for memory, each block begins at the upper right corner of the one before. What is free is then one
+//! rectangle in the bin's corner, and a task fits exactly when its block fits there.
+
+use super::model::{Model, SLACK, fits, job_ink};
+use crate::numbers::{percent, short};
+use crate::subject::canvas::{Touch, item, touchable};
+use crate::subject::parts::{heading, inside, label, not_yet, small, width};
+use crate::text::Text;
+use switchyard::view::{Health, TaskView, WorkerView};
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+
+/// The most blocks in all bins; what a bin has beyond its part of them is drawn as one.
+const BLOCKS: usize = 200;
+const BINS: usize = 20;
+/// The least width of a bin with its gap.
+const SLOT: f64 = 19.0;
+
+/// Where the blocks of an area stand: below the heading and the room in which a misfit sticks out, above the names.
+pub fn floor(area: Area) -> Area {
+    let (above, below) = if area.height < 200.0 { (22.0, 18.0) } else { (46.0, 36.0) };
+    Area::new(area.x, area.y + above, area.width, (area.height - above - below).max(1.0))
+}
+
+pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+    let (axis, room) = floor(area).split_left(width(small(), &short(model.largest(0), 1)).min(50.0) + 10.0, 0.0);
+    let shown = &model.nodes[..model.nodes.len().min(BINS).min((room.width / SLOT) as usize)];
+    draw_heading(pen, model, area, model.nodes.len() - shown.len());
+    draw_axis(pen, model.largest(0), axis);
+    let memory = |node: &WorkerView| if model.has_memory { node.capacity[1] / model.largest(1) } else { 1.0 };
+    // A small node needs room for its name too.
+    let least = if room.width < 400.0 { 0.8 } else { 0.4 };
+    let whole = room.width / shown.iter().map(|node| memory(node).max(least)).sum::<f64>().max(1.0);
+    let (gap, misfit, mut x) = ((0.14 * whole).min(28.0), model.misfit(), room.x);
+    let mut bins = Vec::new();
+    for node in shown {
+        let (slot, height) = (whole * memory(node).max(least), room.height * node.capacity[0] / model.largest(0));
+        let across = ((whole - gap) * memory(node)).min(slot - 4.0).max(4.0);
+        let inner = Area::new(x + (slot - across) / 2.0, room.bottom() - height, across, height);
+        let bin = Bin { model, node, area: inner };
+        touchable(pen, Touch::Worker(node.id), &node.name, |pen| {
+            bin.draw_walls(pen);
+            bin.draw_name(pen, Area::new(x, room.bottom() + 3.0, slot, area.bottom() - room.bottom() - 3.0));
+        });
+        bin.draw_blocks(pen, BLOCKS / shown.len());
+        bins.push(bin);
+        x += slot;
+    }
+    let Some(misfit) = misfit else { return };
+    let tried = bins.iter().filter(|bin| fits(misfit.demand, bin.node.capacity) && bin.free()[0] > SLACK);
+    let nearest = tried.reduce(|best, bin| if bin.part_of(misfit) > best.part_of(misfit) { bin } else { best });
+    for bin in &bins {
+        match nearest.is_some_and(|nearest| nearest.node.id == bin.node.id) {
+            true => bin.draw_misfit(pen, misfit, Area { y: area.y + 19.0, ..room }, gap),
+            false => bin.draw_stranded(pen),
+        }
+    }
+}
+
+fn draw_heading(pen: &mut Pen, model: &Model, area: Area, left_out: usize) {
+    let more = if left_out > 0 { model.lang.fill(Text::PictureMore, &[&left_out.to_string()]) } else { String::new() };
+    pen.text(area.right(), area.y + 12.0, small().end(), &more);
+    let (room, axes) = (area.width - width(small(), &more) - 4.0, model.lang.say(Text::PackingAxes));
+    let axes = if width(heading(), axes) <= room { axes } else { model.lang.say(Text::PackingWidth) };
+
+    let title = if model.has_memory { axes } else { model.lang.say(Text::PackingProcessors) };
+    label(pen, (area.x, area.y + 12.0), heading(), room, title);
+}
+
+fn draw_axis(pen: &mut Pen, top: f64, area: Area) {
+    let is_countable = top <= 16.0 && top == top.floor() && area.height / top >= 16.0;
+    let steps = if is_countable { top as usize } else { 1 };
+    for step in 0..=steps {
+        let (part, right) = (step as f64 / steps as f64, area.right());
+        let y = area.bottom() - area.height * part;
+        pen.line([right - 5.0, y, right - 1.0, y], Look::line(Ink::Strong, 1.0));
+        label(pen, (right - 8.0, y + 3.0), small().end(), area.width - 8.0, &short(top * part, 1));
+    }
+}
+
+struct Bin<'a> {
+    model: &'a Model<'a>,
+    node: &'a WorkerView,
+    area: Area,
+}
+
+impl Bin<'_> {
+    fn free(&self) -> [f64; 3] {
+        self.model.free(self.node)
+    }
+
+    /// How much of a task would fit, by the resource that it lacks most.
+    fn part_of(&self, task: &TaskView) -> f64 {
+        (0..3).map(|resource| (self.free()[resource] + SLACK) / (task.demand[resource] + SLACK)).fold(1.0, f64::min)
+    }
+
+    /// The place of an amount on top of another.
+    fn place(&self, below: [f64; 3], amount: [f64; 3]) -> Area {
+        let part = |of: [f64; 3], resource: usize| of[resource] / self.node.capacity[resource].max(SLACK);
+        let Area { x, width, height, .. } = self.area;
+        let y = self.area.bottom() - height * (part(below, 0) + part(amount, 0));
+        let (left, across) = if self.model.has_memory { (part(below, 1), part(amount, 1)) } else { (0.0, 1.0) };
+        Area::new(x + width * left, y, width * across, height * part(amount, 0))
+    }
+
+    fn taken(&self) -> [f64; 3] {
+        [0, 1, 2].map(|resource| self.node.capacity[resource] - self.free()[resource])
+    }
+
+    fn draw_walls(&self, pen: &mut Pen) {
+        let (walls, is_down) = (self.area.inset(-1.5, -0.5), self.node.health == Health::Crashed);
+        pen.rect(walls, 0.0, Look::fill(if is_down { Ink::BadWash } else { Ink::Panel }));
+        let (left, right, bottom) = (walls.x, walls.right(), walls.bottom() + 1.0);
+        let look = if is_down { Look::line(Ink::Bad, 1.5).dash("4 3") } else { Look::line(Ink::Text, 1.5) };
+        pen.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], look);
+    }
+
+    /// Its name, and below it what sets it apart from the other nodes.
+    fn draw_name(&self, pen: &mut Pen, area: Area) {
+        let (lang, node, nodes) = (self.model.lang, self.node, &self.model.nodes);
+        let (first, second) = area.split_top(15.0, 1.0);
+        let free = format!("{} · {}", node.name, lang.fill(Text::PackingFree, &[&short(self.free()[0], 1)]));
+        let kind = Type::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Ink::Text).bold();
+        match width(kind, &free) + 8.0 <= area.width {
+            true => inside(pen, first, kind, &[&free]),
+            false => label(pen, (first.middle().0, first.y + 12.0), kind.middle(), area.width, &node.name),
+        }
+        let is_priced = self.model.session.scenario().nodes.iter().any(|spec| spec.price.is_some());
+        let own = match node.health {
+            Health::Crashed => lang.say(Text::Crashed).to_owned(),
+            Health::Paused => lang.say(Text::Paused).to_owned(),
+            _ if nodes.iter().any(|it| it.speed != node.speed) => {
+                lang.fill(Text::PackingSpeed, &[&short(node.speed, 2)])
+            }
+            _ if is_priced => lang.fill(Text::PackingPrice, &[&short(node.price, 2)]),
+            _ => String::new(),
+        };
+        let [busy, bare] =
+            [Text::PackingBusy, Text::PackingPercent].map(|it| lang.fill(it, &[&percent(node.utilisation)]));
+        match own.is_empty() {
+            true => inside(pen, second, small(), &[&busy, &bare]),
+            false => inside(pen, second, small(), &[&format!("{own} · {busy}"), &own]),
+        }
+    }
+
+    /// Held room lies at the bottom: it stays while tasks come and go.
+    fn draw_blocks(&self, pen: &mut Pen, most: usize) {
+        let (model, mut below) = (self.model, [0.0; 3]);
+        let held = model.gangs.iter().flat_map(|gang| {
+            let members = gang.holds().iter().zip(1..).filter(|(node, _)| **node == self.node.id);
+            members.map(move |(_, member)| {
+                let name = format!("{} {member}", model.job_name(gang.job()));
+                (format!("held-{}-{member}", gang.job()), name, job_ink(gang.job()), gang.demand())
+            })
+        });
+        let running = self.node.running.iter().map(|task| {
+            let again = if task.attempt > 1 { format!("-{}", task.attempt) } else { String::new() };
+            (format!("task-{}{again}", task.id.0), task.name.clone(), model.ink(task.id, task.class), task.demand)
+        });
+        for (key, name, ink, demand) in held.chain(running).take(most) {
+            let place = self.place(below, demand);
+            if place.y < self.area.y - 0.5 {
+                break;
+            }
+            item(pen, &key, (self.area.x, place.y), |pen| {
+                let block = Area { x: place.x - self.area.x, y: 0.0, ..place };
+                if key.starts_with("held") {
+                    self.draw_held(pen, block, ink, &name)
+                } else {
+                    self.draw_task(pen, block, ink, &name)
+                }
+            });
+            below = [0, 1, 2].map(|resource| below[resource] + demand[resource]);
+        }
+        let rest = [0, 1, 2].map(|resource| self.taken()[resource] - below[resource]);
+        if rest[0] > SLACK && self.node.health != Health::Crashed {
+            pen.rect(self.place(below, rest), 0.0, Look::fill(Ink::Strong).thin(0.6));
+        }
+    }
+
+    fn draw_task(&self, pen: &mut Pen, block: Area, ink: Ink, name: &str) {
+        let margin = (block.height / 8.0).min(1.0);
+        if self.model.has_memory {
+            pen.rect(
+                Area { x: 0.0, width: self.area.width, ..block }.inset(1.0, margin),
+                2.0,
+                Look::fill(ink).thin(0.2),
+            );
+        }
+        pen.rect(block.inset(margin, margin), 3.0, Look::fill(ink));
+        inside(pen, block, Type::new(if block.height < 40.0 { 11.0 } else { 14.0 }, Ink::OnClass).bold(), &[name]);
+    }
+
+    fn draw_held(&self, pen: &mut Pen, block: Area, ink: Ink, name: &str) {
+        pen.rect(block.inset(2.0, 2.0), 5.0, Look::fill(ink).thin(0.18).edge(ink, 2.0));
+        two_lines(pen, block, ink, [name, self.model.lang.say(Text::PackingHeld)]);
+    }
+
+    fn draw_hatching(&self, pen: &mut Pen) -> Area {
+        let free = Area { x: self.area.x, width: self.area.width, ..self.place(self.taken(), self.free()) };
+        pen.hatch(free.inset(1.0, 1.0), 9.0, Look::line(Ink::Strong, 1.0).pale(0.6));
+        free
+    }
+
+    fn draw_stranded(&self, pen: &mut Pen) {
+        if self.free()[0] <= SLACK {
+            return;
+        }
+        let (free, amount) = (self.draw_hatching(pen), short(self.free()[0], 1));
+        let kind = Type::new(12.0, Ink::Text).bold();
+        let texts = [self.model.lang.fill(Text::PackingStranded, &[&amount]), amount];
+        if let Some(text) = texts.iter().find(|text| width(kind, text) + 8.0 <= free.width && free.height >= 15.0) {
+            pen.rect(Area::around(free.middle(), width(kind, text) + 8.0, 15.0), 3.0, Look::fill(Ink::Panel));
+            inside(pen, free, kind, &[text]);
+        }
+    }
+
+    /// The task where it would stand. It is cut off at the top of `room`, and at the next bin.
+    fn draw_misfit(&self, pen: &mut Pen, task: &TaskView, room: Area, gap: f64) {
+        self.draw_hatching(pen);
+        let whole = self.place(self.taken(), task.demand);
+        let (top, right) = (whole.y.max(room.y), whole.right().min(self.area.right() + gap / 2.0));
+        let block = Area::new(0.0, 0.0, right - whole.x, whole.bottom() - top);
+        let lang = self.model.lang;
+        item(pen, &format!("misfit-{}", task.id.0), (whole.x, top), |pen| {
+            touchable(pen, Touch::Task(task.id), &task.name, |pen| {
+                pen.rect(
+                    block.inset(1.0, 1.0),
+                    4.0,
+                    Look::fill(Ink::BadWash).thin(0.8).edge(Ink::Bad, 2.0).dash("5 3"),
+                );
+                let texts = [&lang.fill(Text::PackingMisfit, &[&task.name]), lang.say(Text::PackingMisfitShort), "×"];
+                inside(pen, block, Type::new(12.0, Ink::Bad).bold(), &texts);
+            });
+        });
+    }
+}
+
+/// A name, and a note below it where both fit.
+pub fn two_lines(pen: &mut Pen, area: Area, ink: Ink, [name, note]: [&str; 2]) {
+    let large = Type::new(18.0, ink).bold();
+    let is_large = area.height >= 60.0 && width(large, name) + 32.0 <= area.width;
+    let kind = if is_large { large } else { Type { size: 11.0, ..large } };
+    if area.height < 44.0 || width(small(), note) + 4.0 > area.width {
+        return inside(pen, area, kind, &[name]);
+    }
+    let (x, y) = area.middle();
+    label(pen, (x, y - 2.0), kind.middle(), area.width - 4.0, name);
+    pen.text(x, y + 14.0, Type::new(12.0, Ink::Text).middle(), note);
+}
+
+/// The waiting tasks in columns, as high as they would be in a bin. The first in line is at the bottom, next to the bins.
+pub fn draw_queue(pen: &mut Pen, model: &Model, area: Area) {
+    let (queue, room) = (&model.frame.view.central, floor(area));
+    let title = model.lang.fill(Text::PackingWaiting, &[&queue.length.to_string()]);
+    let kind = if width(heading(), &title) <= area.width { heading() } else { Type::new(11.0, Ink::Soft) };
+    label(pen, (area.x, area.y + 12.0), kind, area.width, &title);
+    pen.line([room.x, room.bottom() + 1.5, room.right() - 6.0, room.bottom() + 1.5], Look::line(Ink::Strong, 1.5));
+    if queue.length == 0 {
+        pen.rect(Area { width: room.width - 6.0, ..room }.inset(0.5, 2.0), 6.0, not_yet().pale(0.5));
+        return inside(pen, room, small(), &[model.lang.say(Text::PackingNobody)]);
+    }
+    let columns = ((room.width / 70.0) as usize).clamp(1, 6);
+    let (mut column, mut used, mut drawn) = (0, 0.0, 0);
+    for task in &queue.tasks {
+        let height = (room.height * task.demand[0] / model.largest(0)).clamp(1.0, room.height);
+        if used + height > room.height + 0.5 {
+            (column, used) = (column + 1, 0.0);
+        }
+        if column == columns {
+            break;
+        }
+        (used, drawn) = (used + height, drawn + 1);
+        let cell = Area { width: room.width - 6.0, ..room }.cell(columns - 1 - column, [columns, 1], 4.0);
+        let (ink, block) = (model.ink(task.id, task.class), Area::new(0.0, 0.0, cell.width, height));
+        item(pen, &format!("waiting-{}", task.id.0), (cell.x, room.bottom() - used), |pen| {
+            pen.rect(
+                block.inset(1.0, (height / 8.0).min(1.5)),
+                3.0,
+                Look::fill(ink).thin(0.1).edge(ink, 1.5).dash("4 3"),
+            );
+            let needs = model.lang.fill(Text::PackingNeeds, &[&short(task.demand[0], 1)]);
+            two_lines(pen, block, ink, [&task.name, &needs]);
+        });
+    }
+    if drawn < queue.length {
+        let more = model.lang.fill(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
+        label(pen, (area.x, room.bottom() + 15.0), small(), area.width, &more);
+    }
+}

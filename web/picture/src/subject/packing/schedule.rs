@@ -1,0 +1,198 @@
+//! Processors over time: what ran, what runs until its predicted end, and what is reserved.
+//!
+//! A run counts a node's processors and does not number them. Here a task takes the lowest that are free, so its bar may be in
+//! several pieces. A reservation takes those of any node.
+
+use super::model::{Model, SLACK};
+use crate::frame::Side;
+use crate::numbers::short;
+use crate::subject::parts::{card, heading, inside, label, small, width};
+use crate::subject::plot::Scale;
+use crate::text::Text;
+use crate::ticks;
+use switchyard::clock::{Duration, Time};
+use switchyard::ids::TaskId;
+use switchyard::order::Sort as _;
+use switchyard::view::{Outcome, Span, Stretch, TaskView};
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+
+/// Between so many and twice so many of the last spans are laid out: bars move only when the first of them changes.
+const SPANS: usize = 300;
+const PIECES: usize = 260;
+
+pub struct Bar {
+    pub task: TaskId,
+    pub start: Time,
+    /// Predicted, where it lies after now.
+    pub end: Time,
+    /// The processors that it may take, counted over all nodes, and then those that it has.
+    pub pieces: Vec<(f64, f64)>,
+    processors: f64,
+    ink: Ink,
+    /// The name of whom it is reserved for.
+    pub reserved: Option<String>,
+    was_preempted: bool,
+}
+
+pub fn is_readable(model: &Model) -> bool {
+    (1..=12).contains(&model.frame.view.workers.len())
+}
+
+pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+    let (inner, now) = (card(pen, area).inset(-4.0, -4.0), model.frame.view.now);
+    let (bars, workers) = (bars(model), &model.frame.view.workers);
+    let top: f64 = workers.iter().map(|node| node.capacity[0]).sum();
+    let widest = workers.iter().map(|node| width(small(), &node.name)).fold(0.0, f64::max).min(0.15 * inner.width);
+    let left = 6.0 + if workers.len() == 1 { width(small(), &short(top, 1)) } else { widest };
+    let above = if model.is_planned() { 36.0 } else { 22.0 };
+    let plot = Area::new(inner.x + left, inner.y + above, inner.width - left, inner.height - above - 19.0);
+    let scale = Scale { area: plot, span: span(model, &bars, plot.width), top: top.max(SLACK) };
+    draw_axes(pen, model, scale, left);
+    scale.time_axis(pen);
+    let visible: Vec<_> = bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
+    let pieces = visible.iter().flat_map(|bar| (0..bar.pieces.len()).map(move |piece| (bar, piece)));
+    pieces.rev().take(PIECES).for_each(|(bar, piece)| draw_piece(pen, model, scale, bar, piece));
+    let (x, word) = (scale.x(now), model.lang.say(Text::PackingNow));
+    pen.line([x, plot.y - 4.0, x, plot.bottom()], Look::line(Ink::Text, 1.5));
+    if model.is_planned() {
+        pen.text(x.min(inner.right() - width(small(), word) / 2.0), plot.y - 8.0, small().middle(), word);
+    }
+    let title = model.lang.say(Text::PackingOverTime);
+    label(pen, (inner.x, inner.y + 12.0), heading(), inner.width, title);
+    let key = match () {
+        () if model.is_planned() => model.lang.say(Text::PackingPlanKey),
+        () if visible.iter().any(|bar| bar.was_preempted) => model.lang.say(Text::PackingPreemptedKey),
+        () => "",
+    };
+    if width(heading(), title) + width(small(), key) + 12.0 < inner.width {
+        pen.text(inner.right(), inner.y + 12.0, small().end(), key);
+    }
+}
+
+/// In the order of their start.
+pub fn bars(model: &Model) -> Vec<Bar> {
+    let (view, mut offsets) = (&model.frame.view, vec![0.0]);
+    view.workers.iter().for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[0]));
+    let bar = |task, class, node: usize, (start, end), processors| {
+        let (ink, pieces) = (model.ink(task, class), vec![(*offsets.get(node)?, *offsets.get(node + 1)?)]);
+        Some(Bar { task, start, end, pieces, processors, ink, reserved: None, was_preempted: false })
+    };
+    let (all, mut bars) = (spans(model), Vec::new());
+    let is_running = |span: &Span| {
+        model.frame.worker(span.node).is_some_and(|node| node.running.iter().any(|task| task.id == span.task))
+    };
+    for span in
+        all[all.len().saturating_sub(SPANS) / SPANS * SPANS..].iter().filter(|span| span.stretch == Stretch::Run)
+    {
+        let Some(end) = span.end.filter(|end| *end < view.now || *end == view.now && !is_running(span)) else {
+            continue;
+        };
+        let Some((processors, _)) = model.world.width_and_tenant(span.task) else { continue };
+        let was_preempted = span.outcome == Outcome::Preempted;
+        let past = bar(span.task, span.class, span.node.index(), (span.start, end), processors);
+        bars.extend(past.map(|past| Bar { was_preempted, ..past }));
+    }
+    for (node, task) in model.running() {
+        let end = if model.is_planned() { predicted_end(task, view.now, node.speed) } else { view.now };
+        bars.extend(bar(task.id, task.class, node.id.index(), (task.since.min(view.now), end), task.demand[0]));
+    }
+    bars.order_by_key(|bar| (bar.start, bar.task));
+    for reserved in model.reservations() {
+        let (task, start) = (reserved.task, reserved.start.max(view.now));
+        let end = predicted_end(task, start, model.nodes.first().map_or(1.0, |node| node.speed));
+        let anywhere = vec![(0.0, offsets[offsets.len() - 1])];
+        let planned = bar(task.id, task.class, 0, (start, end), reserved.processors);
+        bars.extend(planned.map(|planned| Bar { reserved: Some(reserved.name), pieces: anywhere, ..planned }));
+    }
+    lay_out(&mut bars);
+    bars
+}
+
+/// Those that have begun. The session has none of the branch that it is compared with.
+fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
+    let all = if model.frame.side == Side::Here { model.session.spans() } else { &[] };
+    &all[..all.partition_point(|span| span.started < model.frame.view.next)]
+}
+
+fn predicted_end(task: &TaskView, from: Time, speed: f64) -> Time {
+    let left = task.predicted.saturating_sub(task.work.saturating_sub(task.remaining));
+    Time(from.0.saturating_add((left.0 as f64 / speed.max(SLACK)) as u64))
+}
+
+/// Gives each bar the lowest gap that takes it whole, or else as many gaps as it needs.
+fn lay_out(bars: &mut [Bar]) {
+    let mut taken: Vec<(f64, f64, Time)> = Vec::new();
+    for bar in bars {
+        taken.retain(|(.., end)| *end > bar.start);
+        let ((mut low, high), mut gaps) = (bar.pieces[0], Vec::new());
+        for (from, to) in taken.iter().map(|(from, to, _)| (from.min(high), *to)).chain([(high, high)]) {
+            gaps.extend((from - low > SLACK).then_some((low, from)));
+            low = low.max(to);
+        }
+        let whole = gaps.iter().position(|(from, to)| to - from + SLACK >= bar.processors);
+        let mut left = bar.processors;
+        bar.pieces.clear();
+        for (from, to) in gaps.into_iter().skip(whole.unwrap_or(0)) {
+            if left > SLACK {
+                let to = to.min(from + left);
+                left -= to - from;
+                bar.pieces.push((from, to));
+                taken.insert(taken.partition_point(|(other, ..)| *other < from), (from, to, bar.end));
+            }
+        }
+    }
+}
+
+/// The whole run while its bars have room, and then a stretch that moves with it.
+fn span(model: &Model, bars: &[Bar], width: f64) -> (Time, Time) {
+    let (view, count) = (&model.frame.view, spans(model).len() as u64);
+    let room = ((width / if model.is_planned() { 30.0 } else { 14.0 }) as u64).max(40);
+    if count <= room {
+        let last = bars.iter().map(|bar| bar.end).fold(if view.over { Time::ZERO } else { view.now }, Time::max);
+        return (Time::ZERO, ticks::reach(last.min(view.now + Duration::LONGEST)).min(view.until.max(Time(1))));
+    }
+    let back = ticks::time_step(Duration((view.now.0 / count * room).max(1)), 1).0.min(view.now.0).max(1);
+    (Time(view.now.0.saturating_sub(back)), view.now + Duration(if model.is_planned() { back / 2 } else { 0 }))
+}
+
+fn draw_axes(pen: &mut Pen, model: &Model, scale: Scale, left: f64) {
+    let (plot, workers, mut below) = (scale.area, &model.frame.view.workers, 0.0);
+    pen.line([plot.x, plot.bottom(), plot.right(), plot.bottom()], Look::line(Ink::Strong, 1.0));
+    for node in workers {
+        let (bottom, top) = (scale.y(below), scale.y(below + node.capacity[0]));
+        below += node.capacity[0];
+        pen.line([plot.x, top, plot.right(), top], Look::line(Ink::Strong, 1.0).pale(0.5));
+        if workers.len() == 1 {
+            pen.text(plot.x - 6.0, top + 8.0, small().end(), &short(below, 1));
+            pen.text(plot.x - 6.0, bottom, small().end(), "0");
+        } else if bottom - top >= 11.0 {
+            label(pen, (plot.x - 6.0, (top + bottom) / 2.0 + 4.0), small().end(), left - 5.0, &node.name);
+        }
+    }
+}
+
+fn draw_piece(pen: &mut Pen, model: &Model, scale: Scale, bar: &Bar, piece: usize) {
+    let ((from, to), now) = (bar.pieces[piece], model.frame.view.now);
+    let between = |start, end| {
+        let area = Area::new(scale.x(start), scale.y(to), scale.x(end) - scale.x(start), scale.y(from) - scale.y(to));
+        area.inset((area.width / 6.0).min(0.75), (area.height / 8.0).min(1.0))
+    };
+    let (past, future) =
+        (between(bar.start, bar.end.min(now).max(bar.start)), between(bar.start.max(now), bar.end.max(now)));
+    if let Some(name) = &bar.reserved {
+        pen.rect(future, 3.0, Look::fill(bar.ink).thin(0.06).edge(bar.ink, 1.5).dash("5 3"));
+        return super::bins::two_lines(pen, future, bar.ink, [name, model.lang.say(Text::PackingReserved)]);
+    }
+    if bar.end > now {
+        pen.rect(future, 2.0, Look::fill(bar.ink).thin(0.25));
+    }
+    pen.rect(past, 2.0, Look::fill(bar.ink));
+    if bar.was_preempted {
+        pen.rect(Area { x: past.right() - 4.0, width: 4.0, ..past }, 0.0, Look::fill(Ink::Bad).edge(Ink::Panel, 1.0));
+    }
+    let (area, ink) = if past.width >= future.width { (past, Ink::OnClass) } else { (future, Ink::Text) };
+    if area.width >= 24.0 && area.height >= 11.0 {
+        let kind = Type::new(if area.height < 30.0 || area.width < 70.0 { 11.0 } else { 14.0 }, ink).bold();
+        inside(pen, area, kind, &[&model.world.task_name(bar.task)]);
+    }
+}

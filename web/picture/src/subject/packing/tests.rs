@@ -1,0 +1,112 @@
+use super::model::Model;
+use super::{PICTURE, schedule};
+use crate::frame::Frame;
+use crate::player::Player;
+use crate::subject::check::{self, DESK, Drawn};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::subject::Subject;
+use switchyard::view::Span;
+
+fn at(key: &str, seconds: f64) -> Frame {
+    let mut player = check::player(key);
+    player.seek(Time::NEVER);
+    player.seek(Time((seconds * 1e6) as u64));
+    player.frame()
+}
+
+fn said(frame: &Frame) -> String {
+    (PICTURE.caption)(frame, Lang::En).said
+}
+
+#[test]
+fn every_scenario_can_be_read() {
+    let edges = [
+        "{version: 1, until: 3s, nodes: [{count: 1000, cpu: 4}], policies: {binding: late},
+          workload: [{cpu: 3, arrivals: {poisson: {rate: 30}}, service: {fixed: 1s}}]}",
+        "{version: 1, until: 2s, nodes: [{name: a node with a name that goes on and on, cpu: 500, memory: 0.5}],
+          policies: {binding: late, queue: drf}, script: [{at: 1500ms, crash: a node with a name that goes on and on}],
+          workload: [{class: <b>&一个很长很长很长很长很长很长的名字, memory: 0.001, arrivals: {poisson: {rate: 100}}, service: {fixed: 1h}}]}",
+        "{version: 1, until: 5s, nodes: [{count: 45, cpu: 2}], policies: {binding: late}, script: [{at: 0s, remove_node: w1}],
+          batch: {gangs: one_by_one, jobs: [{name: too large for this cluster, arrival: 1s, stages: [{tasks: 90, gang: 90, service: {fixed: 1s}}]}]}}",
+    ];
+    check::assert_is_sound(Subject::Packing, &edges);
+}
+
+#[test]
+fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
+    let mut seen = 0;
+    check::moments(&mut check::player("packing-worst-fit"), 7, |frame| {
+        let (drawn, session, now) = (Drawn::of(frame, Lang::En, DESK), frame.session(), frame.view.now);
+        let is_running = |span: &&Span| span.started < frame.view.next && span.end.is_none_or(|end| end > now);
+        let running: Vec<_> = session.spans().iter().filter(is_running).collect();
+        let blocks = drawn.keyed("task-");
+        assert_eq!(blocks.len(), running.len());
+        let x = |span: &Span| blocks.iter().find(|(key, _)| *key == span.task.0.to_string()).unwrap().1.0;
+        for (one, other) in running.iter().flat_map(|one| running.iter().map(move |other| (one, other))) {
+            assert_eq!(x(one).total_cmp(&x(other)), one.node.cmp(&other.node));
+        }
+        assert!(drawn.texts.iter().any(|(text, ..)| *text == format!("Waiting: {}", frame.view.tally.waiting)));
+        assert!(drawn.keyed("misfit-").is_empty() || said(frame).ends_with("fits on no node.") || frame.view.over);
+        seen += blocks.len();
+    });
+    assert!(seen > 20, "{seen}");
+}
+
+#[test]
+fn reservations_are_the_starts_that_follow() {
+    for (key, seconds, count) in
+        [("easy-backfilling", 5.0, 1), ("conservative-backfilling", 5.0, 3), ("gang-backfill", 12.0, 1)]
+    {
+        let frame = at(key, seconds);
+        let session = frame.session();
+        let bars = schedule::bars(&Model::new(&frame, &session, Lang::En));
+        let reserved: Vec<_> = bars.iter().filter(|bar| bar.reserved.is_some()).collect();
+        assert_eq!(reserved.len(), count, "{key}");
+        for bar in reserved {
+            let span = session.spans().iter().find(|span| span.task == bar.task).unwrap();
+            assert_eq!((bar.start, Some(bar.end)), (span.start, span.end), "{key}");
+            assert!(!bar.pieces.is_empty());
+        }
+    }
+}
+
+#[test]
+fn gangs_that_wait_for_each_other_are_said_to_be_stuck() {
+    let frame = at("gang-deadlock", 120.0);
+    let drawn = Drawn::of(&frame, Lang::En, DESK);
+    assert_eq!([drawn.keyed("held-0-").len(), drawn.keyed("held-1-").len()], [4, 4]);
+    assert_eq!(drawn.texts_of("waits-0-1"), ["A waits for room that B holds"]);
+    assert_eq!(drawn.texts_of("waits-1-0"), ["B waits for room that A holds"]);
+    assert!(said(&frame).contains("A and B are stuck. They hold 8 of 8 processors"), "{}", said(&frame));
+    assert!(!said(&at("gang-deadlock", 10.0)).contains("stuck"));
+}
+
+#[test]
+fn captions_tell_what_the_summaries_promise() {
+    for (key, seconds, caption) in [
+        ("easy-backfilling", 2.5, "first needs 2 processors at once, and has a reservation at 10 s."),
+        ("easy-backfilling", 5.0, "long is backfilled: it runs ahead of first, whose reservation begins at 10 s."),
+        ("dominant-resource", 25.0, "Dominant shares: memory 67 %, processors 67 %."),
+        ("team-queues", 20.0, "vision holds 100 % of the cluster and is guaranteed 25 %: it borrows the rest."),
+    ] {
+        assert_eq!(said(&at(key, seconds)), caption);
+    }
+}
+
+#[test]
+fn the_knob_changes_the_result() {
+    for key in ["gang-deadlock", "team-queues", "easy-backfilling", "share-taken-back", "packing-vector", "nine-in-ten"]
+    {
+        let scenario = builtin::scenario(key).unwrap();
+        let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
+        let result = |choice: &crate::subject::Choice| {
+            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            (PICTURE.caption)(&player.frame(), Lang::En)
+        };
+        let own = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().any(|choice| result(choice) != own), "{key}");
+    }
+}

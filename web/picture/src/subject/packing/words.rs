@@ -1,0 +1,205 @@
+//! The caption and the description. A caption is the first of several that applies, and says what is drawn.
+
+use super::bars;
+use super::model::{Model, SLACK, Topic};
+use crate::frame::Frame;
+use crate::numbers::{length, percent, seconds, short};
+use crate::text::{Lang, Text, unfinished_sentence};
+use crate::wording::headline;
+use crate::wording::story::Story;
+use switchyard::clock::{SECOND, Time};
+use switchyard::order::Sort as _;
+use switchyard::progress::Cause;
+use switchyard::trace::{Event, EventKind, Incident, JobEvent};
+use switchyard::view::{BatchQueueView, GangView, Summary, TaskView};
+use switchyard_diagram::svg::Font;
+
+/// A preemption is news for so many microseconds, within so many events.
+const NEWS: u64 = 10_000_000;
+const REACH: usize = 400;
+
+pub fn caption(frame: &Frame, lang: Lang) -> Story {
+    let session = frame.session();
+    let model = Model::new(frame, &session, lang);
+    let told = stuck(&model).or_else(|| frame.view.over.then(|| result(&model)));
+    told.or_else(|| holding(&model)).or_else(|| preemption(&model)).unwrap_or_else(|| {
+        let said = reservation(&model).or_else(|| shares(&model)).or_else(|| misfit(&model));
+        Story { said: said.unwrap_or_else(|| placement(&model)), more: state(&model) }
+    })
+}
+
+pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
+    let session = frame.session();
+    let model = Model::new(frame, &session, lang);
+    let nodes = model.nodes.iter().take(12).map(|node| {
+        lang.fill(Text::PackingNode, &[&node.name, &short(model.free(node)[0], 1), &short(node.capacity[0], 1)])
+    });
+    let bars = bars::of(&model);
+    let rows = bars.rows.iter().take(12).map(|row| lang.fill(Text::PackingRow, &[bars.title, &row.name, &row.value]));
+    let waits = misfit(&model).into_iter().chain(reservation(&model)).chain(holding(&model).map(|story| story.said));
+    [state(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
+}
+
+pub fn processors(lang: Lang, amount: f64) -> String {
+    lang.fill(if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount }, &[&short(amount, 2)])
+}
+
+/// A name that leaves room for its sentence.
+fn brief(name: &str) -> String {
+    Font::plain(10.0).cut(name, 90.0)
+}
+
+fn moment(at: Time) -> String {
+    if at.0 < 60 * SECOND { length(at.since(Time::ZERO)) } else { format!("{} s", short(at.as_secs_f64(), 1)) }
+}
+
+fn state(model: &Model) -> String {
+    let free = model.nodes.iter().map(|node| model.free(node)[0]).sum();
+    let waiting = model.frame.view.central.length.to_string();
+    model.lang.fill(Text::PackingState, &[&short(free, 1), &short(model.capacity(0), 1), &waiting])
+}
+
+fn holders<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
+    model.gangs.iter().filter(|gang| !gang.holds().is_empty())
+}
+
+fn holds(model: &Model, gang: &GangView) -> String {
+    let [held, members] = [gang.holds().len(), gang.members()].map(|count| count.to_string());
+    model.lang.fill(Text::PackingHolding, &[&brief(&model.job_name(gang.job())), &held, &members])
+}
+
+/// The core's search for what is stuck goes over all tasks, so it is asked only when nothing more may happen.
+fn stuck(model: &Model) -> Option<Story> {
+    let (lang, view) = (model.lang, &model.frame.view);
+    let is_still = view.over || view.tally.running == 0 && holders(model).count() > 1;
+    let unfinished = is_still.then(|| model.world.progress().unfinished)?.filter(|it| it.stuck > 0)?;
+    if unfinished.cause != Cause::GangDeadlock {
+        let said = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
+        return view.over.then(|| Story { said, more: unfinished_sentence(lang, &unfinished) });
+    }
+    let mut jobs: Vec<_> = holders(model).map(GangView::job).collect();
+    jobs.order_by(Ord::cmp);
+    let names: Vec<_> = jobs.iter().take(2).map(|job| brief(&model.job_name(*job))).collect();
+    let names =
+        if jobs.len() > 2 { lang.fill(Text::PackingJobs, &[&jobs.len().to_string()]) } else { lang.list(&names) };
+    let held = holders(model).map(|gang| gang.holds().len() as f64 * gang.demand()[0]).sum();
+    let values = [moment(unfinished.since), names, short(held, 1), short(model.capacity(0), 1)];
+    let more: Vec<_> = holders(model).take(3).map(|gang| holds(model, gang)).collect();
+    Some(Story { said: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)), more: more.join(" ") })
+}
+
+fn result(model: &Model) -> Story {
+    let (lang, view) = (model.lang, &model.frame.view);
+    let Some(batch) = &view.metrics.batch else { return result_of_tasks(model) };
+    let [done, jobs] = [batch.done as usize, batch.jobs.len()].map(|count| count.to_string());
+    if model.topic == Topic::Teams {
+        let starved = seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
+        let more = lang.fill(Text::PackingWasted, &[&batch.preempted.to_string(), &seconds(batch.wasted)]);
+        return Story { said: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]), more };
+    }
+    let longest = batch.jobs.iter().reduce(|longest, job| if job.wait > longest.wait { job } else { longest });
+    let (name, wait) = longest.map_or_else(Default::default, |job| (brief(&model.named(&job.name)), seconds(job.wait)));
+    Story { said: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]), more: state(model) }
+}
+
+fn result_of_tasks(model: &Model) -> Story {
+    let (lang, view) = (model.lang, &model.frame.view);
+    let (all, busy) = (&view.metrics.all, percent(view.metrics.utilisation));
+    let classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
+    let listed = |text, value: fn(&Summary) -> String| {
+        let each: Vec<_> = classes().map(|it| format!("{} {}", model.named(&it.name), value(&it.metrics))).collect();
+        lang.fill(text, &[&each.join(lang.say(Text::ListComma))])
+    };
+    let mut more = Vec::new();
+    if classes().count() > 1 {
+        more.extend(
+            (model.topic == Topic::Tenants).then(|| listed(Text::PackingResultCounts, |it| it.tasks.to_string())),
+        );
+        more.push(listed(Text::PackingResultWaits, |class| seconds(class.wait.mean)));
+    }
+    if model.session.scenario().nodes.iter().any(|node| node.price.is_some()) {
+        more.push(lang.fill(Text::PackingResultCost, &[&short(view.metrics.cost_used, 3)]));
+    }
+    more.extend((view.central.length > 0).then(|| state(model)));
+    let said = lang.fill(Text::PackingResult, &[&all.tasks.to_string(), &seconds(all.wait.mean), &busy]);
+    Story { said, more: more.join(" ") }
+}
+
+fn holding(model: &Model) -> Option<Story> {
+    let said: Vec<_> = holders(model).take(2).map(|gang| holds(model, gang)).collect();
+    (!said.is_empty()).then(|| Story { said: said.join(" "), more: model.lang.say(Text::PackingHoldingWhy).to_owned() })
+}
+
+fn preemption(model: &Model) -> Option<Story> {
+    let (frame, lang, trace) = (model.frame, model.lang, model.frame.trace());
+    let told = |event: &Event| match &event.kind {
+        EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(JobEvent::ShareReclaimed { .. })) => {
+            Some(headline(frame, lang, event))
+        }
+        EventKind::TaskPreempted { task, node, .. } if model.topic == Topic::Tenants => {
+            Some(lang.fill(Text::PackingTakenBack, &[&brief(&frame.task_name(*task)), &brief(&frame.node_name(*node))]))
+        }
+        _ => None,
+    };
+    let recent = trace.until(frame.view.next).rev().take(REACH);
+    let said = recent.take_while(|event| frame.view.now.since(event.at).0 <= NEWS).find_map(told)?;
+    Some(Story { said, more: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]) })
+}
+
+fn reservation(model: &Model) -> Option<String> {
+    let (lang, first) = (model.lang, model.reservations().into_iter().next()?);
+    let (name, start) = (brief(&first.name), moment(first.start));
+    let is_late = |task: &TaskView| task.work.saturating_sub(task.remaining) > task.predicted;
+    if first.start <= model.frame.view.now && model.running().any(|(_, task)| is_late(task)) {
+        return Some(lang.fill(Text::PackingOverdue, &[&name]));
+    }
+    let passing = model.running().map(|(_, task)| task).filter(|task| task.arrival > first.task.arrival);
+    Some(match passing.max_by_key(|task| task.since) {
+        Some(task) => {
+            let passer = model.world.owning_job(task.id).map_or_else(|| task.name.clone(), |job| model.job_name(job));
+            lang.fill(Text::PackingBackfilled, &[&brief(&passer), &name, &start])
+        }
+        None => lang.fill(Text::PackingReservation, &[&name, &processors(lang, first.processors), &start]),
+    })
+}
+
+fn shares(model: &Model) -> Option<String> {
+    if !model.is_shared() || model.frame.view.tally.running == 0 {
+        return None;
+    }
+    let (lang, rows) = (model.lang, bars::of(model).rows);
+    let each = rows.iter().take(4).map(|row| format!("{} {}", brief(row.name.trim_start_matches("› ")), row.value));
+    let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
+    guarantee(model).or_else(|| Some(lang.fill(text, &[&each.collect::<Vec<_>>().join(lang.say(Text::ListComma))])))
+}
+
+/// A team that waits for less than it is guaranteed, else the innermost one that holds more.
+fn guarantee(model: &Model) -> Option<String> {
+    let (queues, specs) =
+        (&model.frame.view.metrics.batch.as_ref()?.queues, &model.session.scenario().batch.as_ref()?.jobs);
+    let waits =
+        |queue: &BatchQueueView| model.gangs.iter().any(|it| specs[it.job()].queue.as_ref() == Some(&queue.name));
+    let starving = queues.iter().find(|queue| queue.share + SLACK < queue.guaranteed && waits(queue));
+    let borrowing =
+        queues.iter().filter(|queue| queue.share > queue.guaranteed + SLACK).max_by_key(|queue| queue.depth);
+    let (text, queue) =
+        starving.map(|it| (Text::PackingStarves, it)).or(borrowing.map(|it| (Text::PackingBorrows, it)))?;
+    Some(model.lang.fill(text, &[&brief(&model.named(&queue.name)), &percent(queue.share), &percent(queue.guaranteed)]))
+}
+
+fn misfit(model: &Model) -> Option<String> {
+    let (lang, task) = (model.lang, model.misfit()?);
+    let mut needs = processors(lang, task.demand[0]);
+    if task.demand[1] > 0.0 {
+        needs = lang.fill(Text::PackingAmountBoth, &[&needs, &short(task.demand[1], 1)]);
+    }
+    Some(lang.fill(Text::PackingFitsNowhere, &[&brief(&task.name), &needs]))
+}
+
+fn placement(model: &Model) -> String {
+    let Some((node, task)) = model.running().max_by_key(|(_, task)| (task.since, task.id)) else {
+        return model.lang.fill(Text::PackingIdle, &[&short(model.capacity(0), 1)]);
+    };
+    let values = [brief(&task.name), brief(&node.name), short(model.free(node)[0], 1), short(node.capacity[0], 1)];
+    model.lang.fill(Text::PackingPlaced, &values.each_ref().map(String::as_str))
+}
