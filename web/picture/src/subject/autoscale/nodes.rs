@@ -209,13 +209,7 @@ fn draw_tile(pen: &mut Pen, model: &Model, container: &ContainerView, area: Area
     let (word, tile) = (model.lang.say(word), Area { x: 0.0, y: 0.0, ..area });
     let image = if model.elastic.is_some() { "" } else { &container.image };
     let due = container.due.map(|due| model.until(due));
-    let size = if tile.width >= 100.0 && tile.height >= 80.0 {
-        15.0
-    } else if tile.width >= 62.0 {
-        12.0
-    } else {
-        11.0
-    };
+    let size = text_size(tile);
     let (kind, mut lines) = (Type::new(size, ink), vec![container.name.as_str(), word]);
     lines.extend([due.as_deref().unwrap_or_default(), image].into_iter().filter(|line| !line.is_empty()));
     if !image.is_empty() && tile.height < 3.0 * (size + 3.0) + 4.0 {
@@ -246,4 +240,12 @@ fn draw_tile(pen: &mut Pen, model: &Model, container: &ContainerView, area: Area
         true => touchable(pen, Touch::Container(container.id), &format!("{}: {word}", container.name), draw),
         false => draw(pen),
     });
+}
+
+fn text_size(tile: Area) -> f64 {
+    match tile.width {
+        100.0.. if tile.height >= 80.0 => 15.0,
+        62.0.. => 12.0,
+        _ => 11.0,
+    }
 }

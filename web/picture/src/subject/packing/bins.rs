@@ -189,7 +189,9 @@ impl Bin<'_> {
             );
         }
         pen.rect(block.inset(margin, margin), 3.0, Look::fill(ink));
-        inside(pen, block, Type::new(if block.height < 40.0 { 11.0 } else { 14.0 }, Ink::OnClass).bold(), &[name]);
+        let large = Type::new(14.0, Ink::OnClass).bold();
+        let is_large = block.height >= 40.0 && width(large, name) + 16.0 <= block.width;
+        inside(pen, block, if is_large { large } else { Type { size: 11.0, ..large } }, &[name]);
     }
 
     fn draw_held(&self, pen: &mut Pen, block: Area, ink: Ink, name: &str) {
