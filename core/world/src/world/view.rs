@@ -6,6 +6,7 @@
 //! | `control` | control nodes |
 //! | `log` | the log of one of them, in memory and on its disk |
 //! | `containers` | services and their containers |
+//! | `room` | who holds room, and reservations |
 //! | `facts` | single figures by name |
 //! | `motion` | messages on their way |
 
@@ -13,5 +14,6 @@ pub(super) mod summary;
 pub(super) mod control;
 pub(super) mod log;
 pub(super) mod containers;
+mod room;
 pub(super) mod facts;
 pub(super) mod motion;
