@@ -9,6 +9,7 @@ mod control;
 mod disks;
 mod elastic;
 mod funnel;
+mod job_task;
 mod probe;
 mod resilience;
 
@@ -18,6 +19,7 @@ pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView,
 pub use disks::DiskFigures;
 pub use elastic::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice};
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
+pub use job_task::JobTask;
 pub use probe::{Failover, ProbeFigures};
 pub use resilience::{
     AlarmView, AvailabilityFigures, ClientFigures, ClientView, DetectorFigures, FailureCount, HealingFigures,

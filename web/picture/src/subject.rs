@@ -10,6 +10,7 @@ mod check;
 mod knob;
 mod parts;
 mod plot;
+mod lanes;
 
 mod queue;
 mod balance;

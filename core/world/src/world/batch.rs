@@ -14,6 +14,7 @@
 //! | `execution` | a task on its worker: its input and its checkpoints |
 //! | `speculation` | copies of slow tasks |
 //! | `figures` | the view |
+//! | `members` | the view of single tasks |
 
 mod plan;
 mod stages;
@@ -23,6 +24,7 @@ mod reclaim;
 mod execution;
 mod speculation;
 mod figures;
+mod members;
 
 use super::{Timer, World};
 use crate::clock::{Duration, Time};

@@ -7,9 +7,11 @@
 //! | `containers` | services and their containers |
 //! | `facts` | single figures by name |
 //! | `motion` | messages on their way |
+//! | `standing` | keys, slices and waits of single tasks |
 
 pub(super) mod summary;
 pub(super) mod control;
 pub(super) mod containers;
 pub(super) mod facts;
 pub(super) mod motion;
+mod standing;

@@ -1,10 +1,40 @@
-//! The picture `job`.
+//! A job of many tasks on several nodes: what it consists of (a graph, stages or a bag), and the lanes of the nodes.
 
-use super::Picture;
+mod model;
+mod tile;
+mod graph;
+mod stages;
+mod bag;
+mod race;
+mod chart;
+mod words;
+mod knob;
+#[cfg(test)]
+mod tests;
 
-pub const PICTURE: Picture = Picture {
-    draw: |_, canvas| canvas.area.height,
-    caption: crate::wording::story::told,
-    describe: |_, _| Vec::new(),
-    knob: |_, _| None,
-};
+use super::parts::GAP;
+use super::{Canvas, Picture};
+use model::{Model, Shape};
+use switchyard_diagram::svg::Pen;
+
+pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::knob };
+
+fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+    let (model, area) = (Model::of(canvas.frame, canvas.lang), canvas.area);
+    let share = match model.shape {
+        Shape::Graph(_) => 0.52,
+        Shape::Stages(_) if canvas.is_narrow() => 0.2,
+        _ => 0.3,
+    };
+    let (parts, lanes) = match (canvas.area.height < 380.0, canvas.is_narrow()) {
+        (true, false) => area.split_left(area.width * if share > 0.5 { 0.46 } else { 0.34 }, GAP),
+        (_, narrow) => area.split_top(share * area.height, if narrow { 6.0 } else { GAP }),
+    };
+    match &model.shape {
+        Shape::Graph(vertices) => graph::draw(pen, &model, vertices, parts),
+        Shape::Stages(batch) => stages::draw(pen, &model, batch, parts),
+        Shape::Bag => bag::draw(pen, &model, parts),
+    }
+    chart::draw(pen, canvas, &model, lanes);
+    area.height
+}

@@ -1,10 +1,29 @@
-//! The picture `queue`.
+//! A queue discipline on one processor: the ready queue in its order, the CPU, and the Gantt chart that they make.
+//!
+//! Nodes that are added while the run goes on are not drawn.
 
-use super::Picture;
+mod order;
+mod model;
+mod score;
+mod ready;
+mod chart;
+mod words;
+mod knob;
+#[cfg(test)]
+mod tests;
 
-pub const PICTURE: Picture = Picture {
-    draw: |_, canvas| canvas.area.height,
-    caption: crate::wording::story::told,
-    describe: |_, _| Vec::new(),
-    knob: |_, _| None,
-};
+use super::parts::GAP;
+use super::{Canvas, Picture};
+use model::Model;
+use switchyard_diagram::svg::Pen;
+
+pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: knob::knob };
+
+fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+    let model = Model::of(canvas.frame, canvas.lang);
+    let gap = if canvas.is_low() || canvas.is_narrow() { 6.0 } else { GAP };
+    let (above, below) = canvas.area.split_top(ready::height(canvas, &model), gap);
+    ready::draw(pen, canvas, &model, above);
+    chart::draw(pen, canvas, &model, below);
+    canvas.area.height
+}

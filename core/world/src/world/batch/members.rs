@@ -1,0 +1,28 @@
+//! The tasks of jobs, as a reader sees them.
+
+use super::{Batch, Member};
+use crate::ids::TaskId;
+use crate::view::JobTask;
+use crate::world::World;
+
+impl World {
+    /// Every task that a batch job has submitted, in the order of their numbers.
+    pub fn job_tasks(&self) -> impl DoubleEndedIterator<Item = JobTask> {
+        self.batch.iter().flat_map(|batch| batch.members.iter().map(|member| batch.job_task(*member)))
+    }
+
+    /// One of them; `None` for a task of no job.
+    #[must_use]
+    pub fn job_task(&self, task: TaskId) -> Option<JobTask> {
+        let batch = self.batch.as_ref()?;
+        Some(batch.job_task(batch.member(task)?))
+    }
+}
+
+impl Batch {
+    fn job_task(&self, Member { task, job, stage, index, is_copy, .. }: Member) -> JobTask {
+        let split = &self.plan.stages[job][stage].tasks[index];
+        let slowdown = split.work[usize::from(is_copy)].0 as f64 / split.expected.0.max(1) as f64;
+        JobTask { id: task, place: [job, stage, index], is_copy, slowdown }
+    }
+}

@@ -1,0 +1,84 @@
+//! Independent tasks in the order of their arrival, each a column as high as its work.
+
+use super::model::Model;
+use super::tile::{State, titled};
+use crate::subject::canvas::{Touch, item, touchable};
+use crate::subject::lanes::{listed, time};
+use crate::subject::parts::{inside, small};
+use crate::text::Text;
+use switchyard::clock::{Duration, Time};
+use switchyard::ids::TaskId;
+use switchyard::order::sort_by_key;
+use switchyard_diagram::svg::{Area, Ink, Pen, Type};
+
+/// The most columns, and the most of them that can be touched.
+const COLUMNS_MAX: usize = 64;
+const TOUCHED_MAX: usize = 24;
+
+struct Column {
+    task: Option<TaskId>,
+    name: String,
+    arrival: Time,
+    work: Duration,
+    state: State,
+}
+
+pub fn draw(pen: &mut Pen, model: &Model, area: Area) {
+    let (lang, columns) = (model.lang, columns(model));
+    let title = lang.fill(Text::JobBag, &[&model.done.to_string(), &model.total.to_string()]);
+    let area = titled(pen, area, &title, (lang.say(Text::JobBagLegend), Ink::Soft));
+    let bags: Vec<_> = columns.chunk_by(|a, b| a.arrival == b.arrival).collect();
+    let gap = if bags.len() <= 8 { 0.02 * area.width } else { 0.0 };
+    let pitch = ((area.width - gap * (bags.len() as f64 - 1.0)) / columns.len().max(1) as f64).max(0.0);
+    let longest = columns.iter().map(|column| column.work.0).max().unwrap_or(1).max(1) as f64;
+    let (floor, mut x) = (area.bottom() - 16.0, area.x);
+    for bag in bags {
+        let (arrival, below) =
+            (time(bag[0].arrival.since(Time::ZERO)), Area::new(x, floor + 2.0, pitch * bag.len() as f64, 14.0));
+        inside(pen, below, small(), &[&lang.fill(Text::JobArrivalAt, &[&arrival]), &arrival]);
+        for column in bag {
+            let high = ((floor - area.y) * column.work.0 as f64 / longest).max(4.0);
+            let own = Area::new(x, floor - high, pitch, high).inset((0.1 * pitch).max(0.5), 0.0);
+            let draw = |pen: &mut Pen| {
+                let ink =
+                    column.state.draw(pen, own, if column.work >= model.long { Ink::Class1 } else { Ink::Accent });
+                let work = time(column.work);
+                inside(pen, own, Type::new(12.0, ink).bold(), &[&format!("{} · {work}", column.name), &work]);
+            };
+            match column.task {
+                Some(task) => item(pen, &format!("tile-{:?}-{}", column.state, task.0), (0.0, 0.0), |pen| {
+                    if columns.len() <= TOUCHED_MAX {
+                        touchable(pen, Touch::Task(task), &column.name, draw)
+                    } else {
+                        draw(pen)
+                    }
+                }),
+                None => draw(pen),
+            }
+            x += pitch;
+        }
+        x += gap;
+    }
+}
+
+/// The latest tasks, and where the scenario lists few, those that it has still to send.
+fn columns(model: &Model) -> Vec<Column> {
+    let (session, view) = (model.frame.session(), &model.frame.view);
+    let arrived = view.tally.arrived as u32;
+    // Of a long line of waiting tasks the front is of interest, not the end.
+    let first = (view.tally.completed as u32).saturating_sub(16).min(arrived.saturating_sub(COLUMNS_MAX as u32));
+    let column = |id: TaskId| {
+        let detail = session.task(id)?;
+        let runs = detail.node.and_then(|node| session.world().done(node, id)).is_some();
+        let (task, state) = (detail.task, State::of(Some(detail.status), runs, true));
+        Some(Column { task: Some(id), name: task.name, arrival: task.arrival, work: task.work, state })
+    };
+    let mut columns: Vec<_> = (first..arrived).take(COLUMNS_MAX).map(TaskId).filter_map(column).collect();
+    let mut coming = listed(session.scenario(), COLUMNS_MAX).unwrap_or_default();
+    sort_by_key(&mut coming, |task| (task.arrival.0, 0));
+    columns.extend(coming.iter().skip(arrived as usize).map(|task| {
+        let name = task.name.clone().unwrap_or_default();
+        Column { task: None, name, arrival: task.arrival, work: task.work, state: State::Held }
+    }));
+    columns
+}

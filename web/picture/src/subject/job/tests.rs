@@ -1,0 +1,94 @@
+use super::PICTURE;
+use crate::frame::Frame;
+use crate::player::Player;
+use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::subject::Subject;
+
+fn at(key: &str, seconds: u64) -> Frame {
+    let mut player = player(key);
+    player.seek(Time::NEVER);
+    player.seek(Time(seconds * 1_000_000));
+    player.frame()
+}
+
+fn said(frame: &Frame) -> String {
+    (PICTURE.caption)(frame, Lang::En).said
+}
+
+#[test]
+fn every_scenario_can_be_read() {
+    let task = |place: usize| format!("{{name: t{place}, work: 1s, after: [t{}]}}", (place - 1) / 3);
+    let tree = format!(
+        "version: 1\ntitle: tree\nnodes: [{{count: 4}}]\nworkload: [{{class: a, cpu: 0.5, tasks: [{{name: t0, work: 1s}}, {}]}}]",
+        (1..200).map(task).collect::<Vec<_>>().join(", ")
+    );
+    let edges = [
+        &tree,
+        "version: 1\ntitle: large\nnodes: [{count: 1000}]\npolicies: {binding: late}\nbatch: {jobs: [\
+         {name: a, stages: [{tasks: 1200, service: {fixed: 2s}}]}, {name: b, arrival: 1s, stages: [{tasks: 2, service: {fixed: 1s}}]}]}",
+        "version: 1\ntitle: names\nuntil: 9s\nnodes: [{name: nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn}]\n\
+         script: [{at: 4s, crash: nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn}]\nworkload: [{class: a, tasks: [{name: a, work: 1us}, \
+         {name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h, after: [a]}]}]",
+    ];
+    assert_is_sound(Subject::Job, &edges);
+}
+
+#[test]
+fn tiles_are_the_tasks_of_the_run() {
+    for key in ["mapreduce", "bags-min-min", "longest-first"] {
+        moments(&mut player(key), 12, |frame| {
+            let (drawn, view) = (Drawn::of(frame, Lang::En, DESK), &frame.view);
+            let stages = view.metrics.batch.iter().flat_map(|batch| &batch.jobs[0].stages);
+            let copies: u32 = stages.map(|stage| stage.copies).sum();
+            assert_eq!(drawn.keyed("tile-Done").len() as u64, view.tally.completed, "{key}");
+            assert_eq!(drawn.keyed("tile-Running").len() as u64, view.tally.running - u64::from(copies), "{key}");
+        });
+    }
+}
+
+#[test]
+fn a_task_stands_behind_those_it_waits_for_and_is_ticked_when_done() {
+    moments(&mut player("graph-heft"), 6, |frame| {
+        let drawn = Drawn::of(frame, Lang::En, DESK);
+        let boxes = drawn.keyed("vertex-");
+        for (vertex, (_, own)) in frame.session().graph().iter().zip(&boxes) {
+            assert!(vertex.after.iter().all(|before| boxes[*before as usize].1.0 < own.0));
+        }
+        let ticked = drawn.texts.iter().filter(|(text, _, key)| key.starts_with("vertex-") && text.starts_with('✓'));
+        assert_eq!((boxes.len(), ticked.count() as u64), (10, frame.view.tally.completed));
+    });
+}
+
+#[test]
+fn the_copy_races_the_straggler() {
+    let frame = at("mapreduce", 138);
+    let drawn = Drawn::of(&frame, Lang::En, DESK);
+    assert_eq!([drawn.texts_of("runner-49"), drawn.texts_of("runner-64")], [["23 %"], ["71 %"]]);
+    assert!(drawn.texts.iter().any(|(text, ..)| text == "would end at 302 s"));
+    assert_eq!(said(&frame), "The copy of map-50 has overtaken the original: 71 % against 23 %.");
+    assert_eq!(said(&at("mapreduce", 420)), "76 of 76 tasks are done. The makespan is 206 s.");
+}
+
+#[test]
+fn the_known_future_is_not_drawn() {
+    let mut forward = player("mapreduce");
+    forward.seek(Time(100_000_000));
+    assert_eq!(Drawn::of(&forward.frame(), Lang::En, DESK), Drawn::of(&at("mapreduce", 100), Lang::En, DESK));
+}
+
+#[test]
+fn the_knob_changes_the_makespan() {
+    for key in ["mapreduce", "graph-heft", "bags-balancer", "longest-first", "three-nodes-fcfs"] {
+        let scenario = builtin::scenario(key).unwrap();
+        let result = |choice: &crate::subject::Choice| {
+            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            said(&player.frame())
+        };
+        let results: Vec<_> = (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
+        assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
+    }
+}

@@ -1,0 +1,123 @@
+//! What just happened to the job, and the picture in sentences.
+
+use super::model::{Model, Race, Shape};
+use super::tile::State;
+use crate::frame::Frame;
+use crate::numbers::{percent, short};
+use crate::subject::lanes::{Past, brief, ending, latest, seconds, time};
+use crate::text::{Lang, Text};
+use crate::wording::headline;
+use crate::wording::story::Story;
+use switchyard::clock::Time;
+use switchyard::ids::TaskId;
+use switchyard::trace::{Event, EventKind, Incident, JobEvent};
+
+/// The most stages or tasks that get a sentence each.
+const TOLD_MAX: usize = 16;
+
+pub fn caption(frame: &Frame, lang: Lang) -> Story {
+    let model = Model::of(frame, lang);
+    let [done, total] = [model.done, model.total].map(|count| count.to_string());
+    if frame.view.over {
+        let said = match model.done == model.total {
+            true => lang.fill(Text::JobAllDone, &[&total, &seconds(frame.view.metrics.makespan)]),
+            false => lang.fill(Text::JobSomeDone, &[&done, &total]),
+        };
+        return ending(frame, lang, said, verdict(&model));
+    }
+    let [idle, all] = model.idle();
+    let said = match (model.races.first(), latest(frame, rank)) {
+        (Some(race), _) => raced(&model, race),
+        (None, Some(event)) => told(&model, &event),
+        (None, None) => lang.say(Text::JobNotYet).to_owned(),
+    };
+    Story { said, more: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
+}
+
+pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
+    let (model, Story { said, more }) = (Model::of(frame, lang), caption(frame, lang));
+    let line = |name: &str, state: &str| lang.fill(Text::GraphLabel, &[&brief(name), state]) + lang.say(Text::FullStop);
+    let mut sentences = vec![said, more];
+    match &model.shape {
+        Shape::Graph(vertices) => {
+            let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(TOLD_MAX);
+            sentences.push(lang.fill(Text::JobPathIs, &[&time(Model::critical_work(vertices))]));
+            sentences.extend(
+                path.map(|(it, at)| line(&it.name, lang.say(State::of(at.status, at.running, at.free).text()))),
+            );
+        }
+        Shape::Stages(batch) => {
+            sentences.extend(batch.jobs.iter().flat_map(|job| &job.stages).take(TOLD_MAX).map(|it| {
+                let done = lang.fill(Text::StageDone, &[&it.done.to_string(), &it.tasks.to_string()]);
+                line(&frame.class_name(lang, it.class), &done)
+            }))
+        }
+        Shape::Bag => sentences.extend(frame.view.workers.iter().take(TOLD_MAX).map(|worker| {
+            line(
+                &worker.name,
+                &worker.running.first().map_or(lang.say(Text::Idle).to_owned(), |task| brief(&task.name)),
+            )
+        })),
+    }
+    sentences.retain(|sentence| !sentence.is_empty());
+    sentences
+}
+
+fn rank(kind: &EventKind) -> u8 {
+    match kind {
+        EventKind::Resilience(incident) => match **incident {
+            Incident::Batch(JobEvent::JobEnded { .. }) => 7,
+            Incident::Batch(JobEvent::TaskCancelled { .. }) => 6,
+            Incident::Batch(JobEvent::StageBegan { .. }) => 5,
+            _ => 0,
+        },
+        EventKind::TaskStarted { .. } => 3,
+        EventKind::TaskCompleted { .. } => 2,
+        EventKind::TaskArrived { .. } => 1,
+        _ => 0,
+    }
+}
+
+fn told(model: &Model, event: &Event) -> String {
+    let (frame, lang) = (model.frame, model.lang);
+    let name = |task: TaskId| brief(&frame.task_name(task));
+    match event.kind {
+        EventKind::TaskStarted { task, node, remaining, .. } => {
+            let text = if model.vertex(task).is_some_and(|it| it.critical) {
+                Text::JobStartsCritical
+            } else {
+                Text::JobStarts
+            };
+            lang.fill(text, &[&name(task), &brief(&frame.node_name(node)), &time(remaining)])
+        }
+        EventKind::TaskCompleted { task, node, .. } => {
+            lang.fill(Text::JobEnds, &[&name(task), &brief(&frame.node_name(node))])
+        }
+        EventKind::TaskArrived { task, work, .. } => lang.fill(Text::QueueArrives, &[&name(task), &time(work)]),
+        _ => headline(frame, lang, event),
+    }
+}
+
+fn raced(model: &Model, Race { original, copy }: &Race) -> String {
+    let (name, own) = (brief(&original.task.name), percent(original.progress()));
+    let Some(copy) = copy else {
+        return model.lang.fill(Text::JobStraggles, &[&name, &own, &short(original.member.slowdown(), 1)]);
+    };
+    let text = if copy.progress() > original.progress() { Text::JobCopyAhead } else { Text::JobCopyBehind };
+    model.lang.fill(text, &[&name, &percent(copy.progress()), &own])
+}
+
+/// What explains the makespan.
+fn verdict(model: &Model) -> String {
+    let (frame, lang) = (model.frame, model.lang);
+    if let Shape::Stages(batch) = model.shape {
+        let counts = [batch.copies_won, batch.copies].map(|count| count.to_string());
+        return lang.fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds(batch.wasted)]);
+    }
+    let past = Past::of(frame, usize::MAX, 1_000);
+    let Some(last) = past.bars.iter().max_by_key(|bar| bar.end).filter(|_| model.done == model.total) else {
+        return String::new();
+    };
+    let took = time(last.end.unwrap_or(Time::ZERO).since(last.start));
+    lang.fill(Text::JobLast, &[&brief(&frame.task_name(last.task)), &brief(&frame.node_name(last.node)), &took])
+}

@@ -1,0 +1,193 @@
+//! Gantt charts that grow with the run: the bars so far, their times, and the last thing that happened to a task.
+//!
+//! Unlike [`crate::layout::gantt`], nothing here shows the known future.
+
+use super::knob::{Choice, Knob};
+use super::parts::{heading, inside, label, small, width};
+use super::plot::Scale;
+use crate::frame::Frame;
+use crate::numbers::{length, short};
+use crate::text::{Lang, Text, policy_name, unfinished_sentence};
+use crate::ticks;
+use crate::wording::story::Story;
+use std::fmt::Write as _;
+use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::policy::Family;
+use switchyard::scenario::{Scenario, TaskSpec};
+use switchyard::trace::{Event, EventKind};
+use switchyard::view::{Outcome, Span};
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type, number};
+
+/// How many bars and how many events are looked back over.
+const SPANS_REACH: usize = 5_000;
+const EVENTS_REACH: usize = 400;
+/// Up to here times are told in seconds, as textbooks do.
+const SECONDS_MAX: u64 = 1_000 * SECOND;
+
+/// The latest bars of a run, as they are now.
+pub struct Past {
+    /// In the order of their start. One that goes on has no end.
+    pub bars: Vec<Span>,
+    /// From when on they are complete.
+    pub from: Time,
+    /// Now, or the end of the last bar when all work is over.
+    pub now: Time,
+}
+
+impl Past {
+    /// About `most` bars of the first so many nodes.
+    pub fn of(frame: &Frame, nodes: usize, most: usize) -> Self {
+        let (session, view) = (frame.session(), &frame.view);
+        let begun = &session.spans()[..session.spans().partition_point(|span| span.started < view.next)];
+        let (older, recent) = begun.split_at(begun.len().saturating_sub(SPANS_REACH));
+        let (mut bars, mut from) = (Vec::new(), None);
+        for span in recent.iter().rev().filter(|span| span.node.index() < nodes) {
+            let is_open = span.end.is_none_or(|end| end > view.now);
+            if from.is_none() || (is_open || span.end > from) && bars.len() < most + most / 4 {
+                bars.push(if is_open { Span { end: None, outcome: Outcome::Running, ..*span } } else { *span });
+            }
+            from = from.or((bars.len() == most).then_some(span.start));
+        }
+        bars.reverse();
+        let is_done = view.over && view.tally.running + view.tally.waiting == 0;
+        let last = recent.iter().filter_map(|span| span.end).max().filter(|_| is_done);
+        let from = from.or(older.last().map(|span| span.start)).unwrap_or_default();
+        Self { bars, from, now: last.unwrap_or(view.now).min(view.now) }
+    }
+
+    /// The ends of the time axis, for a run that is expected to last until `least`. It grows in round steps.
+    pub fn window(&self, frame: &Frame, least: Time) -> (Time, Time) {
+        let step = ticks::time_step(self.now.since(self.from), 4).0;
+        let to = match () {
+            () if frame.view.over => self.now,
+            () if self.from == Time::ZERO && self.now <= least => least,
+            () => Time(self.now.0.div_ceil(step) * step),
+        };
+        (self.from, to.min(frame.view.until).max(Time(self.from.0 + 1)))
+    }
+
+    /// Where a bar lies in a lane; `None` when it is before the axis.
+    pub fn area(&self, scale: Scale, bar: &Span, lane: Area) -> Option<Area> {
+        let end = bar.end.unwrap_or(self.now);
+        let x = scale.x(bar.start);
+        (end > scale.span.0).then(|| Area { x, width: scale.x(end) - x, ..lane })
+    }
+}
+
+/// Draws bars. Those too thin for a label become one path for each look, so that thousands cost few elements.
+#[derive(Default)]
+pub struct Bars(Vec<(Look, String)>);
+
+impl Bars {
+    pub fn add(&mut self, pen: &mut Pen, area: Area, look: Look) {
+        if area.width >= 8.0 {
+            return pen.rect(area.inset(0.6, 0.0), (area.height / 4.0).min(3.0), look);
+        }
+        let place = self.0.iter().position(|(own, _)| *own == look).unwrap_or_else(|| {
+            self.0.push((look, String::new()));
+            self.0.len() - 1
+        });
+        let wide = if area.width > 3.0 { area.width - 0.8 } else { area.width };
+        let [x, y, wide, high] = [area.x, area.y, wide, area.height].map(number);
+        let _ = write!(self.0[place].1, "M{x} {y}h{wide}v{high}H{x}z");
+    }
+
+    pub fn finish(self, pen: &mut Pen) {
+        self.0.iter().for_each(|(look, data)| pen.path(data, *look));
+    }
+}
+
+/// The first of the texts that fits on a bar, in the largest size that its height allows.
+pub fn caption_bar(pen: &mut Pen, area: Area, ink: Ink, texts: &[&str]) {
+    inside(pen, area, Type::new((area.height - 3.0).clamp(11.0, 14.0), ink).bold(), texts);
+}
+
+/// Times in the 20 pixels below `y`: now first, then those of `times` that have room.
+pub fn time_labels(pen: &mut Pen, scale: Scale, y: f64, now: Time, times: &[(Time, String)]) {
+    let mut taken: Vec<(f64, f64)> = Vec::new();
+    let present = (now, time(now.since(Time::ZERO)));
+    for (place, (at, text)) in [&present].into_iter().chain(times).enumerate() {
+        let kind = if place == 0 { Type::new(12.0, Ink::Accent).bold() } else { small() };
+        let (x, half) = (scale.x(*at), width(kind, text) / 2.0);
+        let middle = x.min(scale.area.right() + 8.0 - half).max(scale.area.x - 8.0 + half);
+        if taken.iter().all(|(other, reach)| (middle - other).abs() >= half + reach + 3.0) {
+            pen.line([x, y, x, y + 4.0], Look::line(Ink::Strong, 1.0));
+            pen.text(middle, y + 16.0, kind.middle(), text);
+            taken.push((middle, half));
+        }
+    }
+}
+
+/// Round times of an axis.
+pub fn round_times(scale: Scale) -> Vec<(Time, String)> {
+    let (from, to) = scale.span;
+    let mut times = ticks::times(from, to, (scale.area.width / 70.0).max(2.0) as u64);
+    if to.0 < SECONDS_MAX {
+        times.iter_mut().for_each(|(at, text)| *text = short(at.as_secs_f64(), 6));
+    }
+    times
+}
+
+/// A length of time.
+pub fn time(span: Duration) -> String {
+    match span.0 {
+        100_000..10_000_000 => format!("{} s", short(span.as_secs_f64(), 2)),
+        10_000_000..100_000_000 => format!("{} s", short(span.as_secs_f64(), 1)),
+        100_000_000..SECONDS_MAX => format!("{} s", short(span.as_secs_f64(), 0)),
+        _ => length(span),
+    }
+}
+
+/// The same of seconds, as the core's figures give them.
+pub fn seconds(value: f64) -> String {
+    time(Duration::from_secs_f64(value).unwrap_or_default())
+}
+
+/// A figure in one line of 18 pixels, where there is no room for [`super::parts::figure`].
+pub fn figure_line(pen: &mut Pen, area: Area, ink: Ink, [name, value]: [&str; 2]) {
+    let kind = Type::new(17.0, ink).bold();
+    label(pen, (area.x, area.y + 14.0), heading(), area.width - width(kind, value) - 8.0, name);
+    pen.text(area.right(), area.y + 15.0, kind.end(), value);
+}
+
+/// All tasks of a scenario that lists them, if they are at most so many.
+pub fn listed(scenario: &Scenario, most: usize) -> Option<Vec<&TaskSpec>> {
+    let is_listed = scenario.workload.iter().all(|source| source.arrivals.is_none() && source.clients.is_none());
+    let tasks: Vec<_> = scenario.workload.iter().flat_map(|source| &source.tasks).take(most + 1).collect();
+    (is_listed && tasks.len() <= most).then_some(tasks)
+}
+
+/// Of the last moment at which something of a rank above 0 happened, the latest event of the highest rank. What befalls a
+/// node outranks everything.
+pub fn latest(frame: &Frame, rank: fn(&EventKind) -> u8) -> Option<Event> {
+    let rank = |event: &Event| match event.kind {
+        EventKind::NodeCrashed { .. }
+        | EventKind::NodeRestarted { .. }
+        | EventKind::NodePaused { .. }
+        | EventKind::NodeResumed { .. }
+        | EventKind::NodeSlowed { .. }
+        | EventKind::PolicyChanged { .. } => u8::MAX,
+        _ => rank(&event.kind),
+    };
+    let trace = frame.trace();
+    let mut told = trace.until(frame.view.next).rev().take(EVENTS_REACH).filter(|event| rank(event) > 0).peekable();
+    let at = told.peek()?.at;
+    told.take_while(|event| event.at == at).min_by_key(|event| u8::MAX - rank(event)).cloned()
+}
+
+/// The result of a run. Work that is stuck takes the place of `more`.
+pub fn ending(frame: &Frame, lang: Lang, said: String, more: String) -> Story {
+    let stuck = frame.session().world().progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
+    Story { said, more: stuck.map_or(more, |stuck| unfinished_sentence(lang, &stuck)) }
+}
+
+/// A name, short enough for a sentence.
+pub fn brief(name: &str) -> String {
+    crate::layout::layers::fitted(name, 24)
+}
+
+/// A knob for the policies of a family.
+pub fn policies<F: Family>(lang: Lang, label: Text, own: &str, usual: &[&str]) -> Knob {
+    let name = |key: &str| F::TABLE.iter().find(|entry| entry.key == key).map_or("", |it| policy_name::<F>(lang, it));
+    Knob::among(lang.say(label), own, usual, |key| Choice::new(name(key), &format!("policies.{}", F::NAME), key))
+}

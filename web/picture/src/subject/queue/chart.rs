@@ -1,0 +1,253 @@
+//! The Gantt chart of the processor, a row for each task or class below it, and the figures beside them.
+
+use super::model::Model;
+use super::score::{self, Row};
+use crate::numbers::short;
+use crate::subject::canvas::{Canvas, item};
+use crate::subject::lanes::{Bars, caption_bar, figure_line, round_times, time, time_labels};
+use crate::subject::parts::{card, figure, heading, label, not_yet, small, width};
+use crate::subject::plot::{Line, Plot, Scale};
+use crate::text::Text;
+use crate::ticks;
+use std::fmt::Write as _;
+use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::ids::{ClassId, TaskId};
+use switchyard::view::{Stretch, TaskDetail, TaskStatus};
+use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type, number};
+
+const AXIS: f64 = 22.0;
+const ROW_MIN: f64 = 13.0;
+/// The pixels that a bar of a stream has on average, at least.
+const BAR: f64 = 22.0;
+
+pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+    let inner = card(pen, area);
+    let inner = with_figure(pen, canvas, model, if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner });
+    let (title, rows) = score::rows(model);
+    let slots = model.few.map_or(rows.len(), |few| few.count).max(1);
+    let spare = inner.height - AXIS - ROW_MIN * slots as f64;
+    let has_rows = spare >= 20.0;
+    let high = if has_rows { spare.min(0.16 * inner.height).clamp(20.0, 46.0) } else { inner.height - AXIS + 4.0 };
+    let names = rows.iter().map(|row| width(heading(), &row.name) + 10.0).fold(38.0, f64::max).min(0.28 * inner.width);
+    let texts = rows.iter().map(|row| width(small(), &row.text) + 16.0).fold(56.0, f64::max).min(0.33 * inner.width);
+    let side = if !has_rows {
+        0.0
+    } else if inner.width < 700.0 {
+        texts
+    } else {
+        230.0
+    };
+    let strip = Area::new(inner.x + names, inner.y, inner.width - names - side - 8.0, high);
+    let scale = Scale { area: strip, span: window(model, strip.width), top: 1.0 };
+    pen.text(inner.x, strip.middle().1 + 5.0, Type::new(13.0, Ink::Text).bold(), "CPU");
+    processor(pen, model, scale);
+    let now = Look::line(Ink::Accent, 1.5);
+    pen.line([scale.x(model.past.now), strip.y - 3.0, scale.x(model.past.now), strip.bottom() + 3.0], now);
+    if !has_rows {
+        return rows.iter().filter_map(|row| row.task).for_each(|detail| estimate(pen, detail, scale));
+    }
+    side_title(pen, canvas.say(title), Area::new(strip.right() + 16.0, inner.y, side - 8.0, high + AXIS));
+    let below = with_footer(pen, canvas, model, inner.split_top(high, AXIS).1, slots);
+    table(pen, model, &rows, (below, slots), scale);
+}
+
+/// The rows, in an area that has so many slots: names before the axis, figures behind it.
+fn table(pen: &mut Pen, model: &Model, rows: &[Row], (area, slots): (Area, usize), scale: Scale) {
+    let (strip, now) = (scale.area, scale.x(model.past.now));
+    pen.line([now, area.y, now, area.bottom()], Look::line(Ink::Accent, 1.5).pale(0.6));
+
+    let most = rows.iter().map(|row| row.value.max(row.mark.unwrap_or(0.0))).fold(1e-9, f64::max);
+    for (place, row) in rows.iter().enumerate() {
+        let line = area.cell(place, [1, slots], 0.0);
+        let ink = model.ink(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
+        label(pen, (line.x, line.middle().1 + 4.0), Type::new(13.0, ink).bold(), strip.x - area.x - 8.0, &row.name);
+        history(pen, model, row, Scale { area: Area { x: strip.x, width: strip.width, ..line }, ..scale });
+        let cell = line.split_left(strip.right() - area.x + 16.0, 0.0).1;
+        item(pen, &format!("row-{place}"), (cell.x, cell.middle().1), |pen| {
+            row_figure(pen, row, ink, cell.width, most)
+        });
+    }
+}
+
+/// Draws the figure of the run; returns the room that is left.
+fn with_figure(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) -> Area {
+    let score = score::figure(model);
+    let ink = if score.is_bad { Ink::Bad } else { Ink::Text };
+    if canvas.is_narrow() || area.width < 800.0 && area.height >= 150.0 {
+        let (rest, line) = area.split_top(area.height - 22.0, 4.0);
+        item(pen, "figure", (0.0, 0.0), |pen| figure_line(pen, line, ink, [score.name, &score.value]));
+        return rest;
+    }
+    let (rest, side) = area.split_left(area.width - 204.0, 24.0);
+    pen.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Look::line(Ink::Line, 1.0));
+    let note = if side.height >= 76.0 { score.note.as_str() } else { "" };
+    let side = side.inset(0.0, ((side.height - 76.0) / 2.0).max(0.0));
+    item(pen, "figure", (0.0, 0.0), |pen| figure(pen, side, ink, [score.name, &score.value, note]));
+    rest
+}
+
+/// Draws what has room below the rows: the legend, and the length of the queue of a stream. Returns the room of the rows.
+fn with_footer(pen: &mut Pen, canvas: &Canvas, model: &Model, mut area: Area, rows: usize) -> Area {
+    let has_deadlines = model.has_deadlines();
+    let rows_need = 24.0 * rows as f64;
+    if model.few.is_none() && !has_deadlines && area.height >= rows_need + 100.0 {
+        let (view, series) = (&canvas.frame.view, &canvas.frame.view.metrics.series);
+        let point = |(place, mean): (usize, &f32)| (Time(place as u64 * series.width.0), f64::from(*mean));
+        let points: Vec<_> = series.waiting.iter().enumerate().map(point).collect();
+        let lines = [Line { name: "", points: &points, look: Look::line(Ink::Accent, 1.5), is_stepped: false }];
+        let span = (Time::ZERO, if view.until == Time::NEVER { ticks::reach(view.now) } else { view.until });
+        let top = Some(ticks::top(points.iter().map(|(_, mean)| *mean).fold(2.0, f64::max)));
+        let (above, below) = area.split_top(rows_need.max(0.25 * area.height), 6.0);
+        let title = canvas.say(Text::QueueLengthOverRun);
+        Plot { title, lines: &lines, span, top, format: |count| short(count, 1) }.draw(pen, below);
+        return above;
+    }
+    if area.height >= 17.0 * rows as f64 + 18.0 {
+        let more = match () {
+            () if has_deadlines => canvas.say(Text::QueueLegendDeadlines),
+            () if model.has_io => canvas.say(Text::QueueLegendIo),
+            () if model.few.is_some() && canvas.frame.view.predict_policy.key != "exact" => {
+                canvas.say(Text::QueueLegendEstimates)
+            }
+            () => "",
+        };
+        let legend = format!("{}{more}", canvas.say(Text::QueueLegend));
+        label(pen, (area.x, area.bottom()), Type::new(11.0, Ink::Soft), area.width, &legend);
+        area.height -= 16.0;
+    }
+    area
+}
+
+/// The whole run of few tasks; of a stream, as much before now as can be read.
+fn window(model: &Model, wide: f64) -> (Time, Time) {
+    let (past, until) = (&model.past, model.frame.view.until);
+    if let Some(few) = model.few {
+        return past.window(model.frame, few.end);
+    }
+    let bars = (wide / if model.has_deadlines() { 2.0 * BAR } else { BAR }).max(7.0) as u64;
+    let span = match past.bars.len() as u64 {
+        0..8 => ticks::reach(past.now).0.max(60 * SECOND),
+        count => ticks::time_step(Duration(past.now.since(past.from).0 / count * bars), 1).0,
+    };
+    let to = (past.now.0 + span / 16).max(span).min(if model.frame.view.over { past.now.0 } else { until.0 }).max(1);
+    // Tasks before the oldest that is known would have bars, but neither arrivals nor deadlines.
+    (Time(to.saturating_sub(span)).max(past.from).min(Time(to - 1)), Time(to))
+}
+
+/// Who had the processor when, with the times at the boundaries.
+fn processor(pen: &mut Pen, model: &Model, scale: Scale) {
+    let (strip, past, mut bars) = (scale.area, &model.past, Bars::default());
+    let runs = || past.bars.iter().filter(|bar| bar.stretch == Stretch::Run);
+    let lanes = runs().map(|bar| usize::from(bar.lane) + 1).max().unwrap_or(1).min(8);
+    pen.rect(strip.split_left(scale.x(past.now) - strip.x, 0.0).1, 3.0, not_yet().pale(0.5));
+    let mut times = Vec::new();
+    for bar in runs().filter(|bar| usize::from(bar.lane) < lanes) {
+        let Some(area) = past.area(scale, bar, strip.cell(bar.lane.into(), [1, lanes], 1.0)) else { continue };
+        bars.add(pen, area, Look::fill(model.ink(bar.task, bar.class)));
+        caption_bar(pen, area, Ink::OnClass, &[model.detail(bar.task).map_or("", |detail| &detail.task.name)]);
+        times.extend([bar.start].into_iter().chain(bar.end).filter(|at| *at >= scale.span.0));
+    }
+    bars.finish(pen);
+    times.dedup();
+    let has_room = model.few.is_some() && (times.len() as f64) < strip.width / 16.0 && scale.span.1.0 >= SECOND;
+    let bounds = times.iter().chain([&scale.span.1]).map(|at| (*at, short(at.as_secs_f64(), 2)));
+    time_labels(pen, scale, strip.bottom(), past.now, &if has_room { bounds.collect() } else { round_times(scale) });
+}
+
+/// When the tasks of a row arrived, waited, ran, did I/O and were due.
+fn history(pen: &mut Pen, model: &Model, row: &Row, scale: Scale) {
+    let is_own = |task: TaskId, class: ClassId| row.task.map_or(class == row.class, |own| own.task.id == task);
+    let ink = model.ink(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
+    let lane = scale.area.inset(0.0, (0.18 * scale.area.height).max((scale.area.height - 26.0) / 2.0));
+    let end = |detail: &TaskDetail| detail.completed.unwrap_or(model.past.now);
+    let shown = |it: &&TaskDetail| it.status != TaskStatus::Rejected && end(it) >= scale.span.0;
+    let tasks = || model.tasks.iter().filter(|it| is_own(it.task.id, it.task.class)).filter(shown);
+    let (y, mut waits, mut reached) = (lane.middle().1, String::new(), Time::ZERO);
+    for detail in tasks() {
+        let [from, to] = [detail.task.arrival, end(detail)].map(|at| number(scale.x(at.max(reached))));
+        let _ = write!(waits, "M{from} {}H{to}", number(y));
+        reached = reached.max(end(detail));
+    }
+    pen.path(&waits, Look::line(ink, 1.5).dash("1.5 3"));
+    let mut bars = Bars::default();
+    for bar in model.past.bars.iter().filter(|bar| is_own(bar.task, bar.class)) {
+        let Some(area) = model.past.area(scale, bar, lane) else { continue };
+        match bar.stretch {
+            Stretch::Run => bars.add(pen, area, Look::fill(ink)),
+            Stretch::Io => bars.add(pen, area.inset(0.0, (lane.height - 4.0) / 2.0), Look::fill(Ink::Strong)),
+        }
+    }
+    bars.finish(pen);
+    let is_sparse = (tasks().count() as f64) < lane.width / 24.0 || model.has_deadlines();
+    for detail in tasks() {
+        if is_sparse && detail.task.arrival >= scale.span.0 {
+            pen.circle(scale.x(detail.task.arrival), y, 3.5, Look::fill(Ink::Panel).edge(ink, 1.5));
+        }
+        deadline(pen, detail, end(detail), Scale { area: lane, ..scale });
+    }
+    if let Some(detail) = row.task {
+        estimate(pen, detail, Scale { area: lane, ..scale });
+        tick(pen, model, detail, Scale { area: lane, ..scale });
+    }
+}
+
+/// How long a task was expected to run, from its start.
+fn estimate(pen: &mut Pen, detail: &TaskDetail, scale: Scale) {
+    if let Some(start) = detail.first_run.filter(|_| detail.task.predicted != detail.task.work) {
+        let (x, end) = (scale.x(start), scale.x(start + detail.task.predicted));
+        pen.rect(
+            Area { x, width: end - x, ..scale.area }.inset(0.0, -1.5),
+            3.0,
+            Look::line(Ink::Text, 1.0).dash("3 2"),
+        );
+    }
+}
+
+/// When a task was done, behind its last bar.
+fn tick(pen: &mut Pen, model: &Model, detail: &TaskDetail, scale: Scale) {
+    let Some(at) = detail.completed.filter(|at| *at >= scale.span.0) else { return };
+    let (kind, x) = (Type::new(12.0, Ink::Good), scale.x(at) + 5.0);
+    let told = model.lang.fill(Text::QueueDoneAt, &[&time(at.since(Time::ZERO))]);
+    let text = if x + width(kind, &told) <= scale.area.right() { &told } else { "✓" };
+    pen.haloed((x, scale.area.middle().1 + 4.0), kind, Ink::Panel, text);
+}
+
+/// A wedge at a task's deadline; a cross when the task was not done by then, with a line to its end.
+fn deadline(pen: &mut Pen, detail: &TaskDetail, end: Time, scale: Scale) {
+    let (due, lane) = (detail.task.deadline, scale.area);
+    let (x, y) = (scale.x(due), lane.y - 2.0);
+    if due < scale.span.0 || due > scale.span.1 {
+        return;
+    }
+    if end <= due {
+        return pen.polyline(&[(x - 4.0, y - 4.0), (x + 4.0, y - 4.0), (x, y + 3.0)], Look::fill(Ink::Text));
+    }
+    item(pen, &format!("missed-{}", detail.task.id.0), (0.0, 0.0), |pen| {
+        pen.line([x, y, scale.x(end), y], Look::line(Ink::Bad, 1.5));
+        pen.circle(x, y, 6.0, Look::fill(Ink::Bad));
+        let cross = format!("M{} {}l5 5m0 -5l-5 5", number(x - 2.5), number(y - 2.5));
+        pen.path(&cross, Look::line(Ink::OnClass, 1.5));
+    });
+}
+
+/// The name of the figures of the rows, at the bottom of an area.
+fn side_title(pen: &mut Pen, title: &str, area: Area) {
+    let kind = Type::new(if area.width < 150.0 { 11.0 } else { 12.0 }, Ink::Soft).bold();
+    let lines = Font::bold(kind.size).wrap(title, area.width, 3);
+    for (place, line) in lines.iter().rev().enumerate() {
+        pen.text(area.x, area.bottom() - 6.0 - 13.0 * place as f64, kind, line);
+    }
+}
+
+/// The figure of a row, from the middle of its left edge; where there is room also as a bar, over the outline of its mark.
+fn row_figure(pen: &mut Pen, row: &Row, ink: Ink, wide: f64, most: f64) {
+    let text = if row.mark.is_some() { 108.0 } else { 60.0 };
+    label(pen, (8.0, 4.0), Type::new(12.0, Ink::Text), wide - 6.0, &row.text);
+    if wide >= 200.0 {
+        let length = |value: f64| (wide - text - 8.0) * value / most;
+        pen.rect([text + 8.0, -4.0, length(row.value), 8.0], 2.0, Look::fill(ink).thin(0.55));
+        if let Some(mark) = row.mark {
+            pen.rect([text + 8.0, -6.0, length(mark), 12.0], 2.0, Look::line(Ink::Text, 1.0).dash("3 2"));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! One moment of the processor: who waits, runs and does I/O, each with its key, and what has run so far.
+
+use super::order::Order;
+use crate::frame::Frame;
+use crate::subject::lanes::{Past, listed};
+use crate::text::Lang;
+use switchyard::clock::{Duration, Time};
+use switchyard::ids::{ClassId, NodeId, TaskId};
+use switchyard::order::{sort_by_key, unsigned};
+use switchyard::view::{QueueView, TaskDetail, TaskView};
+use switchyard_diagram::svg::Ink;
+
+pub const NODE: NodeId = NodeId(0);
+/// Up to so many tasks have a row and a colour each; beyond, classes have.
+const FEW: usize = 12;
+/// The latest tasks of a stream that are looked at.
+const RECENT: u64 = 150;
+
+pub struct Entry<'a> {
+    pub task: &'a TaskView,
+    pub key: i64,
+}
+
+pub struct Model<'a> {
+    pub frame: &'a Frame,
+    pub lang: Lang,
+    pub order: Order,
+    /// The front of the queue, the next first.
+    pub waiting: Vec<Entry<'a>>,
+    /// How many wait in all.
+    pub length: usize,
+    pub running: Vec<Entry<'a>>,
+    /// Those that do I/O; the key is when it ends.
+    pub blocked: Vec<Entry<'a>>,
+    pub few: Option<Few>,
+    /// The latest tasks, and older ones that are still here, in the order of their arrival.
+    pub tasks: Vec<TaskDetail>,
+    pub past: Past,
+    pub has_io: bool,
+}
+
+/// The tasks of a scenario that lists few.
+#[derive(Clone, Copy)]
+pub struct Few {
+    pub count: usize,
+    pub work: Duration,
+    /// They cannot all be done earlier.
+    pub end: Time,
+}
+
+impl<'a> Model<'a> {
+    pub fn of(frame: &'a Frame, lang: Lang) -> Self {
+        let (session, view) = (frame.session(), &frame.view);
+        let queues = || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
+        let (order, few) = (Order::of(view), Few::of(frame));
+        let mut waiting = keyed(frame, queues().flat_map(|queue| &queue.tasks).collect());
+        // A view has ties in the order of the discipline's storage, which is their true order only in a line.
+        if !order.is_a_line() {
+            sort_by_key(&mut waiting, |entry| (unsigned(entry.key), entry.task.id.0));
+        }
+        let running = keyed(frame, frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect());
+        let blocked = queues().flat_map(|queue: &QueueView| &queue.blocked);
+        let blocked: Vec<_> = blocked.map(|it| Entry { task: &it.task, key: it.until.0 as i64 }).collect();
+        let first = view.tally.arrived.saturating_sub(RECENT) as u32;
+        let older = waiting.iter().chain(&running).map(|entry| entry.task.id).filter(|id| id.0 < first);
+        let ids = older.chain((first..view.tally.arrived as u32).map(TaskId));
+        let mut tasks: Vec<_> = ids.filter_map(|id| session.task(id)).collect();
+        sort_by_key(&mut tasks, |detail| (detail.task.id.0.into(), 0));
+        let sources = &session.scenario().workload;
+        let has_io = !blocked.is_empty()
+            || sources.iter().any(|it| it.io.is_some() || it.tasks.iter().take(FEW).any(|task| task.io.is_some()));
+        let past = Past::of(frame, 1, if few.is_some() { 1_500 } else { 250 });
+        let length = queues().map(|queue| queue.length).sum();
+        Self { frame, lang, order, waiting, length, running, blocked, few, tasks, past, has_io }
+    }
+
+    pub fn ink(&self, task: TaskId, class: ClassId) -> Ink {
+        Ink::class(if self.few.is_some() { task.0 as u16 } else { class.0 })
+    }
+
+    pub fn has_deadlines(&self) -> bool {
+        self.tasks.iter().any(|detail| detail.task.deadline != Time::NEVER)
+    }
+
+    pub fn waits(&self, task: TaskId) -> Option<&Entry<'a>> {
+        self.waiting.iter().find(|entry| entry.task.id == task)
+    }
+
+    pub fn detail(&self, task: TaskId) -> Option<&TaskDetail> {
+        self.tasks.binary_search_by_key(&task, |detail| detail.task.id).ok().map(|place| &self.tasks[place])
+    }
+
+    /// The work that a task has received. The ledger knows that only of tasks that are done.
+    pub fn served(&self, detail: &TaskDetail) -> Duration {
+        let mut here = self.running.iter().chain(&self.waiting).chain(&self.blocked).map(|entry| entry.task);
+        let task = here.find(|task| task.id == detail.task.id).unwrap_or(&detail.task);
+        if detail.completed.is_some() { task.work } else { task.work.saturating_sub(task.remaining) }
+    }
+}
+
+impl Few {
+    fn of(frame: &Frame) -> Option<Self> {
+        let session = frame.session();
+        let mut tasks = listed(session.scenario(), FEW).filter(|_| frame.view.tally.arrived <= FEW as u64)?;
+        sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
+        let (speed, processors) = frame.worker(NODE).map_or((1.0, 1.0), |it| (it.nominal_speed, it.capacity[0]));
+        let (mut busy_until, mut longest) = (0.0_f64, 0.0_f64);
+        for task in &tasks {
+            let (arrival, alone) = (task.arrival.0 as f64, task.work.0 as f64 / speed);
+            busy_until = busy_until.max(arrival) + alone / processors.max(1.0);
+            longest = longest.max(arrival + alone);
+        }
+        let count = tasks.len().max(frame.view.tally.arrived as usize);
+        Some(Self { count, work: tasks.iter().map(|task| task.work).sum(), end: Time(busy_until.max(longest) as u64) })
+    }
+}
+
+fn keyed<'a>(frame: &Frame, tasks: Vec<&'a TaskView>) -> Vec<Entry<'a>> {
+    let ids: Vec<_> = tasks.iter().map(|task| task.id).collect();
+    let keys = frame.session().world().queue_keys(NODE, &ids);
+    tasks.into_iter().zip(keys).map(|(task, key)| Entry { task, key: key.unwrap_or(i64::MAX) }).collect()
+}

@@ -1,0 +1,95 @@
+//! The order of a discipline in words: its rule, and the key that it compares.
+
+use crate::numbers::short;
+use crate::subject::lanes::time;
+use crate::text::{Lang, Text};
+use switchyard::clock::{Duration, LONGEST};
+use switchyard::policy::{Family, Measure, Value};
+use switchyard::queue::{Queue, level_of};
+use switchyard::view::{PolicyView, TaskView, View};
+
+#[derive(Clone, Copy)]
+pub struct Order {
+    /// Who goes first.
+    pub rule: Text,
+    /// The name of the key.
+    pub name: Text,
+    pub measure: Measure,
+}
+
+impl Order {
+    pub fn of(view: &View) -> Self {
+        let key = view.queue_policy.key;
+        let measure = Queue::TABLE.iter().find(|entry| entry.key == key).map_or(Measure::Time, |entry| entry.measure);
+        let (rule, name) = match (key, measure) {
+            ("edf", _) => (Text::QueueByDeadline, Text::QueueKeyDeadline),
+            ("rate_monotonic", _) => (Text::QueueByPeriod, Text::QueueKeyPeriod),
+            ("round_robin", _) => (Text::QueueByTurn, Text::QueueKeyJoined),
+            ("processor_sharing", _) => (Text::QueueBySharing, Text::QueueKeyArrived),
+            ("srtf", _) => (Text::QueueByRemaining, Text::QueueKeyRemaining),
+            (_, Measure::Duration) if view.predict_policy.key != "exact" => {
+                (Text::QueueByEstimate, Text::QueueKeyEstimate)
+            }
+            (_, Measure::Duration) => (Text::QueueByShortest, Text::QueueKeyLength),
+            (_, Measure::Longest) => (Text::QueueByLongest, Text::QueueKeyLength),
+            (_, Measure::Laxity) => (Text::QueueByLaxity, Text::QueueKeyLaxity),
+            (_, Measure::PerWeight) => (Text::QueueByPerWeight, Text::QueueKeyPerWeight),
+            (_, Measure::Priority) => (Text::QueueByPriority, Text::MeasurePriority),
+            (_, Measure::Level) => (Text::QueueByLevel, Text::QueueKeyJoined),
+            (_, Measure::Share) => (Text::QueueByLottery, Text::MeasureShare),
+            (_, Measure::ResponseRatio) => (Text::QueueByRatio, Text::MeasureResponseRatio),
+            (_, Measure::VirtualTime) => (Text::QueueByVirtualTime, Text::QueueKeyVirtualTime),
+            (_, Measure::Pass) => (Text::QueueByPass, Text::MeasurePass),
+            (_, Measure::Wait) => (Text::QueueByNewest, Text::QueueKeyWaited),
+            (_, Measure::Time) => (Text::QueueByArrival, Text::QueueKeyArrived),
+            _ => (Text::QueueByScore, Text::MeasureRatio),
+        };
+        Self { rule, name, measure }
+    }
+
+    /// True where the key is a place in a line, which a task gives up when it runs.
+    pub fn is_a_line(self) -> bool {
+        matches!(self.name, Text::QueueKeyJoined | Text::QueueKeyArrived | Text::QueueKeyWaited)
+    }
+
+    /// A task's key with its unit. Within a level, that is when it joined.
+    pub fn value(self, task: &TaskView, key: i64) -> String {
+        let size = Duration(key.unsigned_abs());
+        match self.measure {
+            Measure::Level => time(Duration(task.since.0)),
+            _ if size.0 >= LONGEST => "∞".to_owned(),
+            Measure::Laxity if key < 0 => format!("−{}", time(size)),
+            Measure::PerWeight => time(Duration(size.0 / 1_000)),
+            Measure::VirtualTime if size.0 < 10_000_000 => format!("{} ms", size.0 / 1_000),
+            Measure::Share => size.0.to_string(),
+            Measure::Priority | Measure::Pass => key.to_string(),
+            Measure::ResponseRatio | Measure::Ratio => short(size.0 as f64 / 1_000.0, 2),
+            _ => time(size),
+        }
+    }
+
+    pub fn named(self, lang: Lang, value: &str) -> String {
+        format!("{} {value}", lang.say(self.name))
+    }
+
+    /// The level of a key, 0 for the highest and for a discipline without levels.
+    pub fn level(self, key: i64) -> usize {
+        if self.measure == Measure::Level { level_of(key).max(0) as usize } else { 0 }
+    }
+}
+
+/// A parameter of a policy.
+pub fn param<'a>(policy: &'a PolicyView, name: &str) -> Option<&'a Value> {
+    policy.params.iter().find(|(key, _)| *key == name).map(|(_, value)| value)
+}
+
+/// The time slice of a level, as the parameters of a feedback queue give it.
+pub fn slice_of_level(policy: &PolicyView, level: usize) -> Option<Duration> {
+    match (param(policy, "quantum")?, param(policy, "growth")) {
+        (Value::Durations(each), _) => each.get(level).or(each.last()).copied(),
+        (Value::Duration(first), Some(Value::Integer(growth))) => {
+            Some(Duration(first.0.saturating_mul((*growth as u64).saturating_pow(level as u32)).min(LONGEST)))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,299 @@
+//! The ready queue and the CPU. A task is a block as long as its work, pale where that is done; the front is on the right.
+
+use super::model::{Entry, Model, NODE};
+use super::order::{param, slice_of_level};
+use crate::subject::canvas::{Canvas, Touch, item, touchable};
+use crate::subject::lanes::{brief, caption_bar, time};
+use crate::subject::parts::{arrow, heading, inside, label, name, not_yet, pill, small, width};
+use crate::text::Text;
+use switchyard::clock::Duration;
+use switchyard::policy::{Measure, Value};
+use switchyard::view::{Health, Outcome, Stretch, TaskView};
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+
+const HEADING: f64 = 20.0;
+/// The room of the way back from the CPU.
+const RETURN: f64 = 30.0;
+/// The height of the CPU below the queue, with its arrow.
+const CPU_BELOW: f64 = 76.0;
+/// The most blocks of all lanes that have their full size, and the width of the others.
+const FULL_MAX: usize = 18;
+const SLIM: f64 = 18.0;
+
+/// A level of the queue, or the tasks that do I/O.
+struct Lane<'a> {
+    title: String,
+    note: String,
+    entries: Vec<&'a Entry<'a>>,
+    /// How many more are in it.
+    hidden: usize,
+    is_io: bool,
+}
+
+/// The height that the queue and the CPU take of a canvas.
+pub fn height(canvas: &Canvas, model: &Model) -> f64 {
+    let lanes = (levels(canvas, model) + usize::from(model.has_io)) as f64;
+    let (wanted, share) = match (canvas.is_low(), canvas.is_narrow()) {
+        (true, _) => (HEADING + (lanes * 40.0).max(66.0), 0.57),
+        (_, true) => (HEADING + (lanes * 54.0).max(72.0) + CPU_BELOW, 0.6),
+        _ => (HEADING + (lanes * 76.0).max(0.25 * canvas.area.height).max(100.0) + RETURN, 0.56),
+    };
+    wanted.min(share * canvas.area.height)
+}
+
+pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+    let (is_roomy, is_below) = (!canvas.is_low() && !canvas.is_narrow(), !canvas.is_low() && canvas.is_narrow());
+    let body = area.split_top(HEADING, 0.0).1;
+    let (queue, cpu) = if is_below {
+        body.split_top(body.height - CPU_BELOW, 18.0)
+    } else {
+        let (gap, back) = if is_roomy { (0.055 * area.width, RETURN) } else { (18.0, 0.0) };
+        Area { height: body.height - back, ..body }.split_left(0.7 * area.width - gap, gap)
+    };
+    let cpu = cpu.inset(1.0, ((cpu.height - 160.0) / 2.0).max(if is_below { 0.0 } else { 5.0 }));
+    head(pen, canvas, model, if canvas.is_narrow() { area } else { Area { y: area.y, ..queue } });
+    let mut lanes = lanes(canvas, model);
+    // The arrow to a CPU below must not seem to come from the tasks that do I/O.
+    lanes.rotate_right(usize::from(is_below && model.has_io));
+    let place = |lane: usize| queue.cell(lane, [1, lanes.len()], if is_roomy { 6.0 } else { 3.0 });
+    let next = lanes.iter().position(|lane| !lane.is_io && !lane.entries.is_empty());
+    for (number, lane) in lanes.iter().enumerate() {
+        let (fill, edge) = if next == Some(number) { (Ink::AccentWash, Ink::Accent) } else { (Ink::Panel, Ink::Line) };
+        let look = if lane.is_io { not_yet() } else { Look::fill(fill).edge(edge, 1.0) };
+        pen.rect(place(number).inset(0.5, 0.5), 8.0, look);
+        let room = titled(pen, canvas, lane, place(number));
+        blocks(pen, canvas, model, lane, (room, FULL_MAX / lanes.len()));
+    }
+    let ink = if next.is_some() { Ink::Accent } else { Ink::Strong };
+    if is_below {
+        arrow(pen, (queue.right() - 34.0, queue.bottom()), (queue.right() - 34.0, cpu.y - 2.0), ink);
+    } else {
+        let y = next.map_or(cpu.middle().1, |next| place(next).middle().1);
+        arrow(pen, (queue.right(), y), (cpu.x - 3.0, y.min(cpu.bottom() - 12.0).max(cpu.y + 12.0)), ink);
+    }
+    processor(pen, canvas, model, cpu);
+    if is_roomy {
+        way_back(pen, model, cpu, queue);
+    }
+}
+
+/// How many levels are drawn; the last stands for all below it too.
+fn levels(canvas: &Canvas, model: &Model) -> usize {
+    let Some(Value::Integer(all)) = param(&canvas.frame.view.queue_policy, "num_queues") else { return 1 };
+    let most = if canvas.area.height < 440.0 || *all > 5 { 3 } else { 5 - usize::from(model.has_io) };
+    (*all as usize).clamp(1, most)
+}
+
+fn lanes<'a>(canvas: &Canvas, model: &'a Model) -> Vec<Lane<'a>> {
+    let (count, policy) = (levels(canvas, model), &canvas.frame.view.queue_policy);
+    let has_more = matches!(param(policy, "num_queues"), Some(Value::Integer(all)) if *all as usize > count);
+    let lane = |level: usize| {
+        let is_last = level + 1 == count;
+        let more = if is_last && has_more { "+" } else { "" };
+        let title = match format!("{}{more}", level + 1) {
+            _ if model.order.measure != Measure::Level => String::new(),
+            number if canvas.is_narrow() => number,
+            number => canvas.fill(Text::QueueLevel, &[&number]),
+        };
+        let slice = slice_of_level(policy, level).map(|slice| canvas.fill(Text::QueueSlice, &[&time(slice)]));
+        let entries = model.waiting.iter().filter(|it| model.order.level(it.key).min(count - 1) == level).collect();
+        let hidden = if is_last { model.length - model.waiting.len() } else { 0 };
+        Lane { title, note: slice.unwrap_or_default(), entries, hidden, is_io: false }
+    };
+    let io = || {
+        let (title, note) = ("I/O".to_owned(), canvas.say(Text::QueueNotReady).to_owned());
+        Lane { title, note, entries: model.blocked.iter().collect(), hidden: 0, is_io: true }
+    };
+    (0..count).map(lane).chain(model.has_io.then(io)).collect()
+}
+
+fn head(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+    let rule = canvas.say(model.order.rule);
+    let (whole, front) = (canvas.fill(Text::QueueReady, &[rule]), canvas.say(Text::QueueFront));
+    let spare = area.width - width(heading(), &whole);
+    label(pen, (area.x, area.y + 13.0), heading(), area.width, if spare < 0.0 { rule } else { &whole });
+    if spare > 50.0 && !canvas.is_narrow() && model.order.measure != Measure::Share {
+        pen.text(area.right() - 10.0, area.y + 13.0, heading().end(), front);
+    }
+}
+
+/// Writes the title of a lane; returns the room for its blocks.
+fn titled(pen: &mut Pen, canvas: &Canvas, lane: &Lane, area: Area) -> Area {
+    let inner = area.inset(8.0, (0.1 * area.height).min(8.0).max((area.height - 84.0) / 2.0));
+    if lane.title.is_empty() {
+        return inner;
+    }
+    let (wide, y) = (if canvas.is_narrow() { 28.0 } else { 88.0 }, area.middle().1);
+    let has_note = !canvas.is_narrow() && area.height >= 38.0;
+    let kind = if canvas.is_narrow() { heading() } else { name() };
+    label(pen, (inner.x, y + if has_note { -2.0 } else { 5.0 }), kind, wide, &lane.title);
+    label(pen, (inner.x, y + 14.0), small(), wide, if has_note { &lane.note } else { "" });
+    inner.split_left(wide, 2.0).1
+}
+
+/// The tasks of a lane: at most `most` at their full size with their keys, those behind them slim, and the rest as a number.
+fn blocks(pen: &mut Pen, canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (Area, usize)) {
+    let high = if room.height >= 36.0 { room.height - 16.0 } else { room.height };
+    if lane.entries.is_empty() && lane.hidden == 0 {
+        let slot = Area::new(room.right() - 64.0, room.y, 64.0, room.height).inset(0.0, 0.12 * room.height);
+        pen.rect(slot, 5.0, not_yet());
+        return inside(pen, slot, small(), &[canvas.say(Text::QueueEmpty)]);
+    }
+    let widths = widths(canvas, model, lane, (room.width, most));
+    let mut x = room.right();
+    for (entry, wide) in lane.entries.iter().zip(&widths) {
+        x -= wide;
+        let value =
+            if lane.is_io { time(Duration(entry.key as u64)) } else { model.order.value(entry.task, entry.key) };
+        let named =
+            if lane.is_io { canvas.fill(Text::QueueUntil, &[&value]) } else { model.order.named(canvas.lang, &value) };
+        item(pen, &format!("task-{}", entry.task.id.0), (x + 3.0, room.y), |pen| {
+            block(pen, model, entry.task, [wide - 3.0, high]);
+            inside(pen, Area::new(-2.0, high + 1.0, wide + 1.0, room.height - high), small(), &[&named, &value]);
+        });
+    }
+    let rest = lane.entries.len() - widths.len() + lane.hidden;
+    if rest > 0 {
+        item(pen, &format!("more-{}", lane.title), (room.x, room.y + high / 2.0 + 4.0), |pen| {
+            label(pen, (0.0, 0.0), heading(), x - room.x, &format!("+{rest}"));
+        });
+    }
+}
+
+/// The widths of the first blocks of a lane, gaps included.
+fn widths(canvas: &Canvas, model: &Model, lane: &Lane, (room, most): (f64, usize)) -> Vec<f64> {
+    let sample = if matches!(model.order.measure, Measure::Priority) { "0" } else { "000.0 s" };
+    let least = if room < 400.0 { 50.0 } else { width(small(), &model.order.named(canvas.lang, sample)) + 8.0 };
+    let done = &canvas.frame.view.metrics.all;
+    let per_second = match model.few {
+        Some(few) => 1.4 * room / few.work.as_secs_f64().max(1e-6),
+        None => least / (done.turnaround.mean - done.wait.mean).max(if done.tasks == 0 { 1.0 } else { 1e-6 }),
+    };
+    let widest = if model.few.is_some() { room } else { 3.0 * least };
+    let full = |entry: &&Entry| (per_second * entry.task.work.as_secs_f64()).min(widest).max(least);
+    let mut widths: Vec<f64> = lane.entries.iter().take(most).map(full).collect();
+    let (sum, spare): (f64, _) = (widths.iter().sum(), room - least * widths.len() as f64);
+    if sum > room && spare >= 0.0 && widths.len() == lane.entries.len() {
+        return widths.iter().map(|wide| least + (wide - least) * spare / (sum - room + spare)).collect();
+    }
+    let slim = if room < SLIM * lane.entries.len() as f64 + 2.0 * least { SLIM / 2.0 } else { SLIM };
+    let needs = |widths: &[f64]| widths.iter().sum::<f64>() + slim * (lane.entries.len() - widths.len()) as f64;
+    while widths.len() > 1 && needs(&widths) > room {
+        widths.pop();
+    }
+    let mut left = if needs(&widths) > room || lane.hidden > 0 { room - 62.0 } else { room + 0.5 };
+    widths.resize(lane.entries.len(), slim);
+    widths.retain(|wide| {
+        left -= wide;
+        left >= 0.0
+    });
+    widths
+}
+
+/// A task, from the origin.
+fn block(pen: &mut Pen, model: &Model, task: &TaskView, [wide, high]: [f64; 2]) {
+    let (ink, whole) = (model.ink(task.id, task.class), Area::new(0.0, 0.0, wide, high));
+    if wide <= SLIM {
+        return pen.rect(whole, 3.0, Look::fill(ink));
+    }
+    let (done, left) = (task.work.saturating_sub(task.remaining), time(task.remaining));
+    let (pale, solid) = whole.split_left(wide * done.0 as f64 / task.work.0.max(1) as f64, 0.0);
+    let told = model.lang.fill(Text::QueueLeft, &[&task.name, &left]);
+    touchable(pen, Touch::Task(task.id), &told, |pen| {
+        pen.rect(whole, 5.0, Look::fill(ink).thin(0.22));
+        pen.rect(solid, 5.0, Look::fill(ink));
+        let (kind, both) = (Type::new(12.0, Ink::Text), format!("{} · {left}", task.name));
+        if solid.width >= width(name(), &task.name) + 4.0 || solid.width > pale.width {
+            caption_bar(
+                pen,
+                solid,
+                Ink::OnClass,
+                &[&told, &both, &task.name, &task.name.chars().take(3).collect::<String>()],
+            );
+            inside(pen, pale, kind, &[&model.lang.fill(Text::QueueDone, &[&time(done)])]);
+        } else {
+            caption_bar(pen, pale, Ink::Text, &[&told, &both, &task.name]);
+        }
+    });
+}
+
+fn processor(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+    let worker = canvas.frame.worker(NODE);
+    for pin in 0..(area.width / 36.0) as usize {
+        let x = area.inset(6.0, 0.0).cell(pin, [(area.width / 36.0) as usize, 1], 0.0).middle().0;
+        pen.rect([x - 6.0, area.y - 5.0, 12.0, area.height + 10.0], 1.0, Look::fill(Ink::Strong));
+    }
+    let fault = match worker.map(|worker| worker.health) {
+        Some(Health::Up | Health::Slow) => None,
+        Some(Health::Paused) => Some(Text::Paused),
+        _ => Some(Text::Crashed),
+    };
+    pen.rect(area, 10.0, Look::fill(Ink::Panel).edge(if fault.is_some() { Ink::Bad } else { Ink::Text }, 2.0));
+    let pad = (0.1 * area.height).min(14.0);
+    let (top, mut body) = area.inset(pad.max(8.0), pad).split_top(14.0, 0.6 * pad);
+    pen.text(top.x, top.y + 12.0, name(), "CPU");
+    let note = fault.map_or_else(|| cpu_note(canvas, model), |fault| canvas.say(fault).to_owned());
+    if width(small(), &note) <= top.width - 40.0 {
+        pen.text(top.right(), top.y + 12.0, small().end(), &note);
+    }
+    if model.running.is_empty() {
+        pen.rect(body, 5.0, not_yet());
+        return inside(pen, body, small(), &[canvas.say(fault.unwrap_or(Text::Idle))]);
+    }
+    if let [only] = &model.running[..] {
+        body.height -= slice(pen, canvas, only.task, body);
+    }
+    let count = model.running.len().max(worker.map_or(1, |worker| worker.capacity[0] as usize)).min(6);
+    let rows = count.min((body.height / 17.0) as usize).max(1);
+    for (place, entry) in model.running.iter().take(count).enumerate() {
+        let cell = body.cell(place, [count.div_ceil(rows), rows], 3.0);
+        let key = format!("task-{}", entry.task.id.0);
+        item(pen, &key, (cell.x, cell.y), |pen| block(pen, model, entry.task, [cell.width, cell.height]));
+    }
+}
+
+/// By what right the running tasks have the processor.
+fn cpu_note(canvas: &Canvas, model: &Model) -> String {
+    let (order, part) = (model.order, canvas.frame.worker(NODE).map_or(1.0, |worker| worker.part));
+    match &model.running[..] {
+        all @ [_, _, ..] if part < 1.0 => {
+            canvas.fill(Text::QueueEachAt, &[&all.len().to_string(), &crate::numbers::percent(part)])
+        }
+        [only] if order.measure == Measure::Level => {
+            canvas.fill(Text::QueueFromLevel, &[&(order.level(only.key) + 1).to_string()])
+        }
+        [only] if !order.is_a_line() => order.named(canvas.lang, &order.value(only.task, only.key)),
+        [] | [_] => String::new(),
+        all => canvas.fill(Text::StageRunning, &[&all.len().to_string()]),
+    }
+}
+
+/// How much of its time slice a task has used, at the bottom of an area; returns the height that this took.
+fn slice(pen: &mut Pen, canvas: &Canvas, task: &TaskView, area: Area) -> f64 {
+    let Some([whole, left]) = canvas.frame.session().world().time_slice(NODE, task.id) else { return 0.0 };
+    let (used, taken) = (whole.saturating_sub(left), if area.height >= 50.0 { 28.0 } else { 7.0 });
+    let meter = Area::new(area.x, area.bottom() - taken + 3.0, area.width, 4.0);
+    pen.rect(meter, 2.0, Look::fill(Ink::Line));
+    pen.rect(Area { width: area.width * used.0 as f64 / whole.0.max(1) as f64, ..meter }, 2.0, Look::fill(Ink::Text));
+    let [used, whole] = [used, whole].map(time);
+    let texts = [canvas.fill(Text::QueueSliceUsed, &[&used, &whole]), canvas.fill(Text::QueueSlice, &[&whole])];
+    let below = Area::new(area.x, meter.bottom() + 4.0, area.width, taken - 11.0);
+    inside(pen, below, Type::new(12.0, Ink::Text), &[&texts[0], &texts[1]]);
+    taken
+}
+
+/// The way of the task that last lost the processor, while it waits for it again.
+fn way_back(pen: &mut Pen, model: &Model, cpu: Area, queue: Area) {
+    let last = model.past.bars.iter().rfind(|bar| bar.stretch == Stretch::Run && bar.end.is_some());
+    let Some(entry) = last.filter(|bar| bar.outcome == Outcome::Preempted).and_then(|bar| model.waits(bar.task)) else {
+        return;
+    };
+    let (ink, y) = (model.ink(entry.task.id, entry.task.class), queue.bottom() + RETURN - 11.0);
+    let (from, to) = (cpu.middle().0, queue.x + 40.0);
+    let way = [(from, cpu.bottom() + 6.0), (from, y), (to, y), (to, queue.bottom() + 6.0)];
+    pen.polyline(&way, Look::line(ink, 1.5).dash("5 4"));
+    pen.head((to, y), (to, queue.bottom() + 1.0), ink);
+    let text = if model.order.measure == Measure::Level { Text::QueueBackOnLevel } else { Text::QueueBack };
+    let level = (model.order.level(entry.key) + 1).to_string();
+    pill(pen, ((from + to) / 2.0, y), ink, &model.lang.fill(text, &[&brief(&entry.task.name), &level]));
+}

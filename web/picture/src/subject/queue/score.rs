@@ -1,0 +1,157 @@
+//! What a discipline is judged by: one figure for the run, and one for each task or class.
+
+use super::model::Model;
+use crate::numbers::{percent, short};
+use crate::subject::lanes::{seconds, time};
+use crate::text::Text;
+use switchyard::clock::Duration;
+use switchyard::ids::ClassId;
+use switchyard::policy::Measure;
+use switchyard::view::TaskDetail;
+
+/// The most classes that have a row.
+const CLASSES_MAX: usize = 8;
+
+/// The figure of the run.
+pub struct Figure {
+    pub name: &'static str,
+    pub value: String,
+    pub note: String,
+    pub is_bad: bool,
+}
+
+/// A task, or a class, with its own figure.
+pub struct Row<'a> {
+    pub name: String,
+    pub class: ClassId,
+    pub task: Option<&'a TaskDetail>,
+    pub text: String,
+    pub value: f64,
+    /// What the value is compared with: a share by weight, an estimate.
+    pub mark: Option<f64>,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Focus {
+    Wait,
+    Deadlines,
+    Estimates,
+    Shares,
+}
+
+fn focus(model: &Model) -> Focus {
+    let view = &model.frame.view;
+    let is_shared = view.queue_policy.key == "processor_sharing"
+        || matches!(model.order.measure, Measure::Share | Measure::Pass | Measure::VirtualTime);
+    match () {
+        () if view.predict_policy.key != "exact" => Focus::Estimates,
+        () if model.has_deadlines() => Focus::Deadlines,
+        () if is_shared && model.few.is_some() => Focus::Shares,
+        () => Focus::Wait,
+    }
+}
+
+pub fn figure(model: &Model) -> Figure {
+    let (view, lang) = (&model.frame.view, model.lang);
+    let (metrics, all) = (&view.metrics, &view.metrics.all);
+    let of_done = |mean: f64| if all.tasks == 0 { "–".to_owned() } else { seconds(mean) };
+    let mut note = lang.fill(Text::QueueOfDone, &[&all.tasks.to_string()]);
+    let (name, value) = match focus(model) {
+        Focus::Deadlines => {
+            note = lang.fill(Text::QueueOfArrived, &[&view.tally.arrived.to_string()]);
+            (Text::QueueMissed, metrics.missed.to_string())
+        }
+        Focus::Estimates if view.predict_policy.key != "estimate" => {
+            (Text::QueuePredictionError, of_done(metrics.prediction_error))
+        }
+        Focus::Shares if view.queue_policy.key == "processor_sharing" && view.over => {
+            (Text::SweepMean, of_done(all.turnaround.mean))
+        }
+        Focus::Shares if view.queue_policy.key != "processor_sharing" => {
+            let gaps = rows(model).1.into_iter().map(|row| (row.value - row.mark.unwrap_or(row.value)).abs());
+            note = lang.say(Text::QueueGapNote).to_owned();
+            (Text::QueueGap, format!("{} %", short(100.0 * gaps.fold(0.0, f64::max), 1)))
+        }
+        _ if model.order.measure == Measure::PerWeight => (Text::QueueWeighted, of_done(all.weighted_turnaround)),
+        _ if model.few.is_some() => {
+            let (sum, count): (Duration, _) = (model.tasks.iter().map(|it| waited(model, it)).sum(), model.tasks.len());
+            note = lang.fill(Text::QueueSumOfWaits, &[&time(sum), &count.to_string()]);
+            let name = if view.over { Text::QueueMeanWait } else { Text::QueueMeanWaitSoFar };
+            (name, time(Duration(sum.0 / count.max(1) as u64)))
+        }
+        _ if model.order.measure == Measure::Priority => {
+            let here = model.tasks.iter().filter(|it| it.completed.is_none()).map(|it| waited(model, it));
+            note = lang.fill(Text::QueueMeanIs, &[&of_done(all.wait.mean)]);
+            (Text::QueueLongestWait, seconds(here.max().unwrap_or_default().as_secs_f64().max(all.wait.max)))
+        }
+        _ => (Text::QueueMeanWait, of_done(all.wait.mean)),
+    };
+    Figure { name: lang.say(name), value, note, is_bad: name == Text::QueueMissed && metrics.missed > 0 }
+}
+
+/// The rows of the chart, and the name of their figures.
+pub fn rows<'a>(model: &'a Model) -> (Text, Vec<Row<'a>>) {
+    let (focus, classes) = (focus(model), &model.frame.view.classes);
+    let name = match focus {
+        Focus::Estimates => Text::QueueEstimateAndLength,
+        Focus::Shares => Text::QueueShareAndDue,
+        _ if model.few.is_some() => Text::QueueWaited,
+        Focus::Deadlines => Text::QueueDoneLate,
+        Focus::Wait => Text::QueueMeanWait,
+    };
+    if model.few.is_some() {
+        return (name, model.tasks.iter().map(|detail| of_task(model, focus, detail)).collect());
+    }
+    (name, classes.iter().take(CLASSES_MAX).map(|class| of_class(model, focus, class.id)).collect())
+}
+
+fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
+    let task = &detail.task;
+    let (text, value, mark) = match focus {
+        Focus::Estimates => {
+            let text = format!("{} → {}", time(task.predicted), time(task.work));
+            (text, task.work.as_secs_f64(), Some(task.predicted.as_secs_f64()))
+        }
+        Focus::Shares => {
+            let life = detail.completed.unwrap_or(model.past.now).since(task.arrival).0.max(1) as f64;
+            let speed = model.frame.view.workers.first().map_or(1.0, |it| it.nominal_speed * it.capacity[0]);
+            let (share, due) = (model.served(detail).0 as f64 / speed / life, entitled(model, detail) / life);
+            (format!("{} % / {} %", percent(share), percent(due)), share, Some(due))
+        }
+        _ => (time(waited(model, detail)), waited(model, detail).as_secs_f64(), None),
+    };
+    Row { name: task.name.clone(), class: task.class, task: Some(detail), text, value, mark }
+}
+
+fn of_class<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
+    let (name, done) = (model.frame.class_name(model.lang, class), &model.frame.view.classes[class.index()].metrics);
+    let last = model.tasks.iter().rfind(|detail| detail.task.class == class && detail.first_run.is_some());
+    let (text, value) = match (focus, last) {
+        (Focus::Estimates, Some(last)) => return Row { name, task: None, ..of_task(model, focus, last) },
+        (Focus::Deadlines, _) => (format!("{} / {}", done.late, done.due), done.late as f64),
+        _ if done.tasks == 0 || focus == Focus::Estimates => ("–".to_owned(), 0.0),
+        _ => (seconds(done.wait.mean), done.wait.mean),
+    };
+    Row { name, class, task: None, text, value, mark: None }
+}
+
+fn waited(model: &Model, detail: &TaskDetail) -> Duration {
+    model.frame.session().world().time_waited(detail.task.id).unwrap_or_default()
+}
+
+/// The microseconds of the processor that a task's weight entitles it to, beside the tasks that were there with it.
+fn entitled(model: &Model, own: &TaskDetail) -> f64 {
+    let (session, now) = (model.frame.session(), model.past.now);
+    let is_equal = model.frame.view.queue_policy.key == "processor_sharing";
+    let weight = |it: &TaskDetail| session.world().task_weight(it.task.id).filter(|_| !is_equal).map_or(1.0, f64::from);
+    let stay = |it: &TaskDetail| it.task.arrival..it.completed.unwrap_or(now);
+    let (mut at, mut sum) = (own.task.arrival, 0.0);
+    while at < stay(own).end {
+        let changes = model.tasks.iter().flat_map(|it| [stay(it).start, stay(it).end]);
+        let next = changes.filter(|change| *change > at).min().unwrap_or(now);
+        let all: f64 = model.tasks.iter().filter(|it| stay(it).contains(&at)).map(weight).sum();
+        sum += next.since(at).0 as f64 * weight(own) / all.max(1.0);
+        at = next;
+    }
+    sum
+}

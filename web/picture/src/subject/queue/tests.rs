@@ -1,0 +1,121 @@
+use super::PICTURE;
+use crate::frame::Frame;
+use crate::player::Player;
+use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::subject::Subject;
+use switchyard::trace::EventKind;
+
+fn at(key: &str, seconds: f64) -> Frame {
+    let mut player = player(key);
+    player.seek(Time::NEVER);
+    player.seek(Time((seconds * 1e6) as u64));
+    player.frame()
+}
+
+fn said(frame: &Frame) -> String {
+    (PICTURE.caption)(frame, Lang::En).said
+}
+
+#[test]
+fn every_scenario_can_be_read() {
+    let edges = [
+        "version: 1\ntitle: no fit\nuntil: 5s\nnodes: [{name: n}]\nworkload: [{class: a, cpu: 4, tasks: [{work: 1s}]}]",
+        "version: 1\ntitle: flood\nuntil: 4s\nnodes: [{cpu: 12}]\npolicies: {binding: late, queue: feedback}\n\
+         workload: [{class: a, arrivals: {poisson: {rate: 200}}, service: {exponential: {mean: 1s}}}]",
+        "version: 1\ntitle: names\nuntil: 9s\nnodes: [{name: n}]\npolicies: {queue: round_robin}\nscript: [{at: 4s, crash: n}]\n\
+         workload: [{class: a, tasks: [{name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h}, \
+         {name: 很长很长很长很长很长很长很长很长的名字, work: 3s, deadline: 1s}, {work: 1us}]}]",
+    ];
+    assert_is_sound(Subject::Queue, &edges);
+}
+
+#[test]
+fn the_blocks_are_the_tasks_that_have_not_ended() {
+    for key in ["feedback", "interactive", "processor-sharing", "domino-effect", "aging"] {
+        moments(&mut player(key), 7, |frame| {
+            let (drawn, tally) = (Drawn::of(frame, Lang::En, DESK), frame.view.tally);
+            let more: u64 = drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
+            assert_eq!(drawn.keyed("task-").len() as u64 + more, tally.waiting + tally.running, "{key}");
+        });
+    }
+}
+
+#[test]
+fn the_task_at_the_front_runs_next() {
+    for key in ["round-robin-quantum", "weighted-jobs", "stride", "completely-fair", "starvation", "aging"] {
+        let (mut player, mut compared) = (player(key), 0);
+        player.seek(Time::NEVER);
+        let events: Vec<_> = player.frame().trace().iter().cloned().collect();
+        let starts = events.iter().filter_map(|event| match event.kind {
+            EventKind::TaskStarted { task, .. } if event.at > Time::ZERO => Some((event.at, task)),
+            _ => None,
+        });
+        for (at, task) in starts.take(30) {
+            player.seek(Time(at.0 - 1));
+            let frame = player.frame();
+            let waits = |id: &str| frame.view.workers[0].queue.tasks.iter().any(|it| it.id.0.to_string() == id);
+            let drawn = Drawn::of(&frame, Lang::En, DESK);
+            let front = drawn.keyed("task-").into_iter().filter(|(id, _)| waits(id)).max_by_key(|(_, at)| at.0 as i64);
+            if waits(&task.0.to_string()) {
+                assert_eq!(front.unwrap().0, task.0.to_string(), "{key} at {at}");
+                compared += 1;
+            }
+        }
+        assert!(compared > 1, "{key}");
+    }
+}
+
+/// Stallings, figure 9.5, feedback with q = 2^i.
+#[test]
+fn levels_and_waits_are_those_of_the_textbook() {
+    let frame = at("feedback", 11.5);
+    let drawn = Drawn::of(&frame, Lang::En, DESK);
+    let place = |id: &str| drawn.keyed("task-").into_iter().find(|(own, _)| *own == id).unwrap().1;
+    let [b, c, e] = ["1", "2", "4"].map(place);
+    assert!(e.1 < b.1 && b.1 == c.1 && c.0 < b.0);
+    let waits: Vec<_> = (0..5).flat_map(|row| drawn.texts_of(&format!("row-{row}"))).collect();
+    assert_eq!(waits, ["1 s", "6.5 s", "4.5 s", "4 s", "2.5 s"]);
+    assert_eq!(drawn.texts_of("figure")[1], "3.7 s");
+    assert_eq!(said(&frame), "C used its whole time slice and is now on level 3.");
+}
+
+#[test]
+fn waits_leave_out_io_and_end_at_the_mean_of_the_run() {
+    assert_eq!(Drawn::of(&at("interactive", 0.45), Lang::En, DESK).texts_of("row-0"), ["0 s"]);
+    let frame = at("interactive", 120.0);
+    let mean = crate::subject::lanes::seconds(frame.view.metrics.all.wait.mean);
+    assert!(said(&frame).ends_with(&format!("Mean wait: {mean}.")), "{}", said(&frame));
+}
+
+#[test]
+fn shares_and_misses_are_those_of_the_run() {
+    let drawn = Drawn::of(&at("stride", 8.0), Lang::En, DESK);
+    assert!(drawn.texts_of("row-2")[0].starts_with("63 % / "));
+    moments(&mut player("rate-monotonic"), 6, |frame| {
+        assert_eq!(Drawn::of(frame, Lang::En, DESK).keyed("missed-").len() as u64, frame.view.metrics.missed);
+    });
+}
+
+#[test]
+fn captions_tell_the_last_event_and_the_result() {
+    assert_eq!(said(&at("shortest-remaining-time", 1.5)), "P2 preempted P1, which had 7 s left.");
+    assert_eq!(said(&at("wrong-estimates", 21.0)), "optimist took 20 s; the estimate was 2 s.");
+    assert_eq!(said(&at("convoy-fcfs", 40.0)), "3 of 3 tasks are done after 30 s. Mean wait: 17 s.");
+}
+
+#[test]
+fn the_knob_changes_the_result() {
+    for key in ["convoy-fcfs", "round-robin-quantum", "gaming", "interactive", "rate-monotonic", "true-lengths"] {
+        let scenario = builtin::scenario(key).unwrap();
+        let result = |choice: &crate::subject::Choice| {
+            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            said(&player.frame())
+        };
+        let results: Vec<_> = (PICTURE.knob)(&scenario, Lang::En).unwrap().choices.iter().map(result).collect();
+        assert!(results.iter().any(|result| *result != results[0]), "{key}: {results:?}");
+    }
+}

@@ -1,0 +1,123 @@
+//! What just happened to the queue, and the picture in sentences.
+
+use super::model::{Entry, Model};
+use super::score::{figure, rows};
+use crate::frame::Frame;
+use crate::subject::lanes::{brief, ending, latest, time};
+use crate::text::{Lang, Text};
+use crate::wording::headline;
+use crate::wording::story::Story;
+use switchyard::clock::Time;
+use switchyard::ids::TaskId;
+use switchyard::policy::Measure;
+use switchyard::trace::{Event, EventKind, Rule};
+
+/// The most tasks that a sentence lists.
+const NAMED: usize = 6;
+
+pub fn caption(frame: &Frame, lang: Lang) -> Story {
+    let (model, tally) = (Model::of(frame, lang), &frame.view.tally);
+    if frame.view.over {
+        let [done, all] = [tally.completed, tally.arrived].map(|count| count.to_string());
+        let said =
+            lang.fill(Text::QueueResult, &[&done, &all, &time(model.past.now.since(Time::ZERO)), &result(&model)]);
+        return ending(frame, lang, said, row_figures(&model));
+    }
+    let said =
+        latest(frame, rank).map_or_else(|| lang.say(Text::QueueNobodyYet).to_owned(), |event| told(&model, &event));
+    let more = match &model.running[..] {
+        [] => lang.fill(Text::QueueNoneRuns, &[&model.length.to_string()]),
+        all => {
+            let text = if all.len() == 1 { Text::QueueOneRuns } else { Text::QueueSomeRun };
+            lang.fill(text, &[&names(&model, all), lang.say(model.order.rule), &model.length.to_string()])
+        }
+    };
+    Story { said, more }
+}
+
+pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
+    let model = Model::of(frame, lang);
+    let queue = lang.fill(Text::QueueInOrder, &[&names(&model, &model.waiting)]);
+    let io = lang.fill(Text::QueueInIo, &[&names(&model, &model.blocked)]);
+    let Story { said, more } = caption(frame, lang);
+    let mut sentences = vec![lang.fill(Text::QueueReady, &[lang.say(model.order.rule)]) + lang.say(Text::FullStop)];
+    sentences.extend([said, more]);
+    sentences.extend((!model.waiting.is_empty()).then_some(queue));
+    sentences.extend((!model.blocked.is_empty()).then_some(io));
+    if !frame.view.over {
+        sentences.extend([result(&model), row_figures(&model)]);
+    }
+    sentences.retain(|sentence| !sentence.is_empty());
+    sentences
+}
+
+fn rank(kind: &EventKind) -> u8 {
+    match kind {
+        EventKind::QueueBoosted => 7,
+        EventKind::TaskCompleted { .. } | EventKind::TaskRejected { .. } => 6,
+        EventKind::TaskPreempted { .. } => 5,
+        EventKind::TaskBlocked { .. } => 4,
+        EventKind::TaskStarted { .. } => 3,
+        EventKind::TaskArrived { .. } => 2,
+        _ => 0,
+    }
+}
+
+fn told(model: &Model, event: &Event) -> String {
+    let (frame, lang) = (model.frame, model.lang);
+    let name = |task: TaskId| brief(&frame.task_name(task));
+    let waited = |task| time(frame.session().world().time_waited(task).unwrap_or_default());
+    match event.kind {
+        EventKind::QueueBoosted => lang.say(Text::QueueBoost).to_owned(),
+        EventKind::TaskCompleted { task, turnaround, late, .. } => {
+            match model.detail(task).map(|detail| &detail.task) {
+                Some(done) if late => {
+                    lang.fill(Text::QueueEndsLate, &[&name(task), &time(event.at.since(done.deadline))])
+                }
+                Some(done) if done.predicted != done.work => {
+                    lang.fill(Text::QueueEndsEstimated, &[&name(task), &time(done.work), &time(done.predicted)])
+                }
+                _ => lang.fill(Text::QueueEnds, &[&name(task), &time(turnaround), &waited(task)]),
+            }
+        }
+        EventKind::TaskPreempted { task, by: Some(by), remaining, .. } => {
+            lang.fill(Text::QueuePreempts, &[&name(by), &name(task), &time(remaining)])
+        }
+        EventKind::TaskPreempted { task, why, remaining, .. } if why.rule == Rule::Slice => {
+            let here = model.waits(task).or_else(|| model.running.iter().find(|entry| entry.task.id == task));
+            match here.filter(|_| model.order.measure == Measure::Level) {
+                Some(it) => lang.fill(Text::QueueSinks, &[&name(task), &(model.order.level(it.key) + 1).to_string()]),
+                None => lang.fill(Text::QueueSliceOver, &[&name(task), &time(remaining)]),
+            }
+        }
+        EventKind::TaskBlocked { task, until, .. } => {
+            lang.fill(Text::QueueBlocks, &[&name(task), &time(until.since(event.at))])
+        }
+        EventKind::TaskStarted { task, .. } if model.detail(task).is_some_and(|it| it.task.arrival == event.at) => {
+            lang.fill(Text::QueueStartsAtOnce, &[&name(task)])
+        }
+        EventKind::TaskStarted { task, .. } => lang.fill(Text::QueueStarts, &[&name(task), &waited(task)]),
+        EventKind::TaskArrived { task, work, .. } => lang.fill(Text::QueueArrives, &[&name(task), &time(work)]),
+        _ => headline(frame, lang, event),
+    }
+}
+
+fn result(model: &Model) -> String {
+    let figure = figure(model);
+    model.lang.fill(Text::QueueFigure, &[figure.name, &figure.value])
+}
+
+fn row_figures(model: &Model) -> String {
+    let (title, rows) = rows(model);
+    let each: Vec<_> = rows.iter().map(|row| format!("{} {}", brief(&row.name), row.text)).collect();
+    if each.len() < 2 {
+        return String::new();
+    }
+    model.lang.fill(Text::QueueFigure, &[model.lang.say(title), &each.join(model.lang.say(Text::ListComma))])
+}
+
+fn names(model: &Model, entries: &[Entry]) -> String {
+    let mut names: Vec<_> = entries.iter().take(NAMED).map(|entry| brief(&entry.task.name)).collect();
+    names.extend((entries.len() > NAMED).then(|| "…".to_owned()));
+    names.join(model.lang.say(Text::ListComma))
+}
