@@ -208,7 +208,7 @@ fn block(pen: &mut Pen, model: &Model, task: &TaskView, [wide, high]: [f64; 2]) 
                 pen,
                 solid,
                 Ink::OnClass,
-                &[&told, &both, &task.name, &task.name.chars().take(3).collect::<String>()],
+                &[&told, &both, &task.name, &crate::layout::layers::fitted(&task.name, 3)],
             );
             inside(pen, pale, kind, &[&model.lang.fill(Text::QueueDone, &[&time(done)])]);
         } else {

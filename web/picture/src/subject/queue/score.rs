@@ -1,7 +1,7 @@
 //! What a discipline is judged by: one figure for the run, and one for each task or class.
 
 use super::model::Model;
-use crate::numbers::{percent, short};
+use crate::numbers::percent;
 use crate::subject::lanes::{seconds, time};
 use crate::text::Text;
 use switchyard::clock::Duration;
@@ -68,9 +68,9 @@ pub fn figure(model: &Model) -> Figure {
             (Text::SweepMean, of_done(all.turnaround.mean))
         }
         Focus::Shares if view.queue_policy.key != "processor_sharing" => {
-            let gaps = rows(model).1.into_iter().map(|row| (row.value - row.mark.unwrap_or(row.value)).abs());
+            let lags = model.tasks.iter().map(|it| (received(model, it) - entitled(model, it)).abs());
             note = lang.say(Text::QueueGapNote).to_owned();
-            (Text::QueueGap, format!("{} %", short(100.0 * gaps.fold(0.0, f64::max), 1)))
+            (Text::QueueGap, time(Duration(lags.fold(0.0, f64::max) as u64)))
         }
         _ if model.order.measure == Measure::PerWeight => (Text::QueueWeighted, of_done(all.weighted_turnaround)),
         _ if model.few.is_some() => {
@@ -114,8 +114,8 @@ fn of_task<'a>(model: &Model, focus: Focus, detail: &'a TaskDetail) -> Row<'a> {
         }
         Focus::Shares => {
             let life = detail.completed.unwrap_or(model.past.now).since(task.arrival).0.max(1) as f64;
-            let speed = model.frame.view.workers.first().map_or(1.0, |it| it.nominal_speed * it.capacity[0]);
-            let (share, due) = (model.served(detail).0 as f64 / speed / life, entitled(model, detail) / life);
+
+            let (share, due) = (received(model, detail) / life, entitled(model, detail) / life);
             (format!("{} % / {} %", percent(share), percent(due)), share, Some(due))
         }
         _ => (time(waited(model, detail)), waited(model, detail).as_secs_f64(), None),
@@ -137,6 +137,11 @@ fn of_class<'a>(model: &'a Model, focus: Focus, class: ClassId) -> Row<'a> {
 
 fn waited(model: &Model, detail: &TaskDetail) -> Duration {
     model.frame.session().world().time_waited(detail.task.id).unwrap_or_default()
+}
+
+/// The microseconds of the processor that a task has had.
+fn received(model: &Model, detail: &TaskDetail) -> f64 {
+    model.served(detail).0 as f64 / model.frame.view.workers.first().map_or(1.0, |it| it.nominal_speed * it.capacity[0])
 }
 
 /// The microseconds of the processor that a task's weight entitles it to, beside the tasks that were there with it.

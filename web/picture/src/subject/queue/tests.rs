@@ -22,7 +22,7 @@ fn said(frame: &Frame) -> String {
 #[test]
 fn every_scenario_can_be_read() {
     let edges = [
-        "version: 1\ntitle: no fit\nuntil: 5s\nnodes: [{name: n}]\nworkload: [{class: a, cpu: 4, tasks: [{work: 1s}]}]",
+        "version: 1\ntitle: no task\nuntil: 5s\nnodes: [{name: n}]\nworkload: [{class: a, tasks: [{arrival: 9s, work: 1s}]}]",
         "version: 1\ntitle: flood\nuntil: 4s\nnodes: [{cpu: 12}]\npolicies: {binding: late, queue: feedback}\n\
          workload: [{class: a, arrivals: {poisson: {rate: 200}}, service: {exponential: {mean: 1s}}}]",
         "version: 1\ntitle: names\nuntil: 9s\nnodes: [{name: n}]\npolicies: {queue: round_robin}\nscript: [{at: 4s, crash: n}]\n\

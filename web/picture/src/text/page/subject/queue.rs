@@ -58,7 +58,7 @@ sections! { $ queue_picture:
     QueueMissed: "Deadlines missed", "错过截止时间的任务";
     QueuePredictionError: "Mean prediction error", "平均预测误差";
     QueueGap: "Largest share error", "最大份额误差";
-    QueueGapNote: "of the CPU, against weights", "实得与应得份额之差";
+    QueueGapNote: "CPU time off a fair share", "实得与应得 CPU 时间之差";
     QueueLegendEstimates: " · dashed box: estimate", " · 虚线框：估计时长";
     QueueStartsAtOnce: "{0} got the CPU without waiting.", "{0} 无需等待就得到了 CPU。";
     QueueOfDone: "tasks done: {0}", "已完成 {0} 个任务";
