@@ -10,6 +10,7 @@ mod disks;
 mod elastic;
 mod funnel;
 mod gang;
+mod job_task;
 mod probe;
 mod resilience;
 mod scaling;
@@ -21,6 +22,7 @@ pub use disks::DiskFigures;
 pub use elastic::{AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice};
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use gang::GangView;
+pub use job_task::JobTask;
 pub use probe::{Failover, ProbeFigures};
 pub use resilience::{
     AlarmView, AvailabilityFigures, ClientFigures, ClientView, DetectorFigures, FailureCount, HealingFigures,

@@ -15,6 +15,7 @@
 //! | `gangs` | the view of jobs that wait for room |
 //! | `speculation` | copies of slow tasks |
 //! | `figures` | the view |
+//! | `members` | the view of single tasks |
 
 mod plan;
 mod stages;
@@ -25,6 +26,7 @@ mod execution;
 mod gangs;
 mod speculation;
 mod figures;
+mod members;
 
 use super::{Timer, World};
 use crate::clock::{Duration, Time};

@@ -9,6 +9,7 @@
 //! | `room` | who holds room, and reservations |
 //! | `facts` | single figures by name |
 //! | `motion` | messages on their way |
+//! | `standing` | keys, slices and waits of single tasks |
 
 pub(super) mod summary;
 pub(super) mod control;
@@ -17,3 +18,4 @@ pub(super) mod containers;
 mod room;
 pub(super) mod facts;
 pub(super) mod motion;
+mod standing;
