@@ -108,7 +108,7 @@ fn of_policies(scenario: &Scenario) -> Subject {
     match () {
         () if scenario.services.iter().any(|service| service.fails.is_some()) => Subject::Autoscale,
         () if !scenario.services.is_empty() => Subject::Cluster,
-        () if policies.standby.is_some() || policies.detector.is_some() => Subject::Detector,
+        () if scenario.redundancy.is_some() || policies.detector.is_some() => Subject::Detector,
         () if sources.is_empty() => Subject::Cluster,
         () if !policies.heal.is_empty() && policies.detect.is_some() && !has_clients => Subject::Cluster,
         () if !policies.heal.is_empty() && nodes > 1 => Subject::Balance,

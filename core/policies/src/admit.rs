@@ -59,6 +59,12 @@ pub trait Admitter: DynClone + Send {
     fn drops(&mut self, _head: &Head) -> bool {
         false
     }
+
+    /// Its state as a part and a whole, if it has one: tokens, attempts held back, or the queue as it sees it.
+    #[doc(hidden)]
+    fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
+        None
+    }
 }
 
 dyn_clone::clone_trait_object!(Admitter);

@@ -16,6 +16,7 @@ use crate::clock::{Duration, Time};
 use crate::policy::{Entry, Family, Param, Policy};
 use crate::rng::Rng;
 use dyn_clone::DynClone;
+use swim::Status;
 
 /// A failure detector.
 #[derive(Clone)]
@@ -121,6 +122,67 @@ pub trait Membership: DynClone + Send {
     /// The mean number of periods until two live members that have each declared the other down exchange a message.
     fn periods_to_rejoin(&self) -> u64 {
         1
+    }
+
+    /// What one member thinks of another.
+    #[doc(hidden)]
+    fn opinion(&self, _me: usize, _member: usize, _now: Time) -> Opinion {
+        Opinion::default()
+    }
+}
+
+/// What one member thinks of another, and how it came to.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct Opinion {
+    changes: Vec<(Time, Status)>,
+    doubt: f64,
+    counter: Option<u64>,
+}
+
+impl Opinion {
+    /// Its latest changes, the oldest first. Before them the other was taken to be alive.
+    #[must_use]
+    pub fn changes(&self) -> &[(Time, Status)] {
+        &self.changes
+    }
+
+    /// The present one.
+    #[must_use]
+    pub fn status(&self) -> Status {
+        self.changes.last().map_or(Status::Alive, |change| change.1)
+    }
+
+    /// The share of the patience that is spent, from 0 to 1.
+    #[must_use]
+    pub fn doubt(&self) -> f64 {
+        self.doubt.min(1.0)
+    }
+
+    /// The other's heartbeat counter, in a protocol that has one.
+    #[must_use]
+    pub fn counter(&self) -> Option<u64> {
+        self.counter
+    }
+}
+
+/// A member's latest changes of opinion. They are only shown: no decision reads them.
+#[derive(Clone, Default)]
+struct Diary(std::collections::VecDeque<(usize, Time, Status)>);
+
+impl Diary {
+    const LENGTH: usize = 64;
+
+    fn note(&mut self, member: usize, at: Time, status: Status) {
+        if self.0.len() == Self::LENGTH {
+            self.0.pop_front();
+        }
+        self.0.push_back((member, at, status));
+    }
+
+    fn about(&self, member: usize) -> Vec<(Time, Status)> {
+        self.0.iter().filter(|note| note.0 == member).map(|&(_, at, status)| (at, status)).collect()
     }
 }
 

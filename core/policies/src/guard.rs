@@ -107,6 +107,13 @@ pub trait Gate: DynClone + Send {
     fn limit(&self) -> Option<u32> {
         None
     }
+
+    /// Its state as a part and a whole. A limit: places taken, of all. A budget: tokens left, of all. A breaker that is closed:
+    /// failures, of the calls that it judges by; open: seconds waited, of all; half open: trials sent, of all.
+    #[doc(hidden)]
+    fn level(&self, call: &Call) -> [f64; 2] {
+        [call.in_flight, self.limit().unwrap_or(0)].map(f64::from)
+    }
 }
 
 dyn_clone::clone_trait_object!(Gate);

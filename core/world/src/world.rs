@@ -43,6 +43,9 @@ mod batch;
 mod progress;
 mod view;
 
+#[doc(hidden)]
+pub use resilience::{Clients, UnitState};
+
 use crate::clock::Time;
 use crate::consensus::Term;
 use crate::graph::Graph;

@@ -47,6 +47,12 @@ impl Admitter for Gcra {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         unless(!self.arrive(arrival.now).is_zero(), Failure::RateLimited)
     }
+
+    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+        let bucket = self.interval + self.tolerance;
+        let left = bucket.saturating_sub(self.theoretical.since(arrival.now));
+        Some([left, bucket].map(|span| span.0 as f64 / self.interval.0.max(1) as f64))
+    }
 }
 
 #[cfg(test)]

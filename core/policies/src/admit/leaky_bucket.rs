@@ -36,6 +36,11 @@ impl Admitter for Bucket {
         self.free = now + delay + self.gap;
         Ok(delay)
     }
+
+    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+        let gaps = (self.free - arrival.now.0 as f64) / self.gap;
+        Some([(gaps - 1e-9).max(0.0).floor(), self.queue])
+    }
 }
 
 #[cfg(test)]

@@ -32,10 +32,20 @@ struct Shedder {
     reserve: f64,
 }
 
+impl Shedder {
+    fn limit_at(&self, priority: i32) -> u32 {
+        (self.limit >> priority.clamp(0, 31)).max(1)
+    }
+}
+
 impl Admitter for Shedder {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
-        let level = if arrival.draw < self.reserve { 0 } else { arrival.priority.clamp(0, 31) };
-        unless(arrival.queue >= (self.limit >> level).max(1), Failure::Shed)
+        let priority = if arrival.draw < self.reserve { 0 } else { arrival.priority };
+        unless(arrival.queue >= self.limit_at(priority), Failure::Shed)
+    }
+
+    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+        Some([arrival.queue, self.limit_at(arrival.priority)].map(f64::from))
     }
 }
 

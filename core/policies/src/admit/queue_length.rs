@@ -24,6 +24,10 @@ impl Admitter for TailDrop {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         unless(arrival.queue >= self.0, Failure::Shed)
     }
+
+    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+        Some([arrival.queue, self.0].map(f64::from))
+    }
 }
 
 #[cfg(test)]

@@ -54,6 +54,10 @@ impl Admitter for Red {
         }
         unless(drops, Failure::Shed)
     }
+
+    fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
+        Some([self.average, self.band.end])
+    }
 }
 
 #[cfg(test)]

@@ -33,7 +33,7 @@ impl Bucket {
 
     /// Takes `cost` tokens, or says in how many microseconds they are there, if ever.
     pub fn take(&mut self, now: Time, cost: f64) -> Result<(), Option<f64>> {
-        self.tokens = self.burst.min(self.tokens + now.since(self.filled).0 as f64 * self.rate / 1e6);
+        self.tokens = self.tokens_at(now);
         self.filled = now;
         // Ten tenths of a token add up to a little less than one.
         if self.tokens + 1e-9 < cost {
@@ -42,11 +42,19 @@ impl Bucket {
         self.tokens = (self.tokens - cost).max(0.0);
         Ok(())
     }
+
+    fn tokens_at(&self, now: Time) -> f64 {
+        self.burst.min(self.tokens + now.since(self.filled).0 as f64 * self.rate / 1e6)
+    }
 }
 
 impl Admitter for Bucket {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         unless(self.take(arrival.now, 1.0).is_err(), Failure::RateLimited)
+    }
+
+    fn level(&self, arrival: &Arrival) -> Option<[f64; 2]> {
+        Some([self.tokens_at(arrival.now), self.burst])
     }
 }
 

@@ -3,7 +3,8 @@
 //! The receiver keeps the higher counter of each member. A member whose counter has not risen for `fail` has failed. It is
 //! forgotten only after twice that time, or old news would bring it back.
 
-use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, PERIOD};
+use super::swim::Status;
+use super::{Context, Detector, Diary, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD};
 use crate::clock::{Duration, Time};
 use crate::policy::{Entry, Measure, Param};
 
@@ -23,7 +24,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
         ),
     ],
     build: |values| {
-        let gossip = Gossip { fail: values.duration(1), tables: Vec::new() };
+        let gossip = Gossip { fail: values.duration(1), tables: Vec::new(), diaries: Vec::new() };
         Box::new(Detector { period: values.duration(0), method: Method::Peers(Box::new(gossip)) })
     },
 };
@@ -51,6 +52,8 @@ impl Row {
 struct Gossip {
     fail: Duration,
     tables: Vec<Vec<Row>>,
+    /// The failures that each member has taken back.
+    diaries: Vec<Diary>,
 }
 
 impl Gossip {
@@ -73,15 +76,32 @@ impl Membership for Gossip {
 
     fn on_message(&mut self, cx: &mut Context, _from: usize, message: &Message) {
         let forget = self.fail + self.fail;
-        let table = self.table(cx);
+        self.table(cx);
+        self.diaries.resize_with(cx.members, Diary::default);
+        let (table, diary) = (&mut self.tables[cx.me], &mut self.diaries[cx.me]);
         for &(member, counter) in message.news.iter().filter(|news| news.0 != cx.me) {
+            let old = table[member];
             table[member].merge(counter, cx.now, forget);
+            if !old.is_alive(cx.now, self.fail) && table[member].renewed > old.renewed {
+                diary.note(member, old.renewed, Status::Suspect);
+                diary.note(member, old.renewed + self.fail, Status::Confirm);
+                diary.note(member, cx.now, Status::Alive);
+            }
         }
     }
 
     fn suspicion(&self, member: usize, now: Time) -> f64 {
         let row = self.tables.get(OBSERVER).and_then(|table| table.get(member));
         row.map_or(0.0, |row| now.since(row.renewed).0 as f64 / self.fail.0 as f64)
+    }
+
+    /// Gossip has no suspicion of its own: that status stands for a counter that has not risen since.
+    fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
+        let Some(row) = self.tables.get(me).and_then(|table| table.get(member)) else { return Opinion::default() };
+        let mut changes = self.diaries.get(me).map_or_else(Vec::new, |diary| diary.about(member));
+        changes.push((row.renewed, Status::Suspect));
+        changes.extend((!row.is_alive(now, self.fail)).then_some((row.renewed + self.fail, Status::Confirm)));
+        Opinion { changes, doubt: now.since(row.renewed).0 as f64 / self.fail.0 as f64, counter: Some(row.counter) }
     }
 }
 

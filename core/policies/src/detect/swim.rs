@@ -7,7 +7,7 @@
 //! A confirmation is final, so a member that learns of its own joins again as a new generation. One ping in ten may go to a
 //! confirmed member, which mends partitions. Round-robin probing and Lifeguard are left out.
 
-use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, PERIOD};
+use super::{Context, Detector, Diary, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD};
 use crate::clock::{Duration, Time};
 use crate::policy::{Entry, Measure, Param};
 use std::collections::{BTreeMap, VecDeque};
@@ -96,6 +96,7 @@ struct Member {
     /// The target that has not answered in this period.
     probe: Option<usize>,
     period_began: Time,
+    diary: Diary,
 }
 
 impl Member {
@@ -106,6 +107,7 @@ impl Member {
     fn adopt(&mut self, cx: &Context, member: usize, belief: Belief) {
         if belief.overrides(self.of(member)) {
             self.table.insert(member, (belief, cx.now));
+            self.diary.note(member, cx.now, belief.status);
             self.rumours.retain(|rumour| rumour.0 != member);
             self.rumours.push_front((member, RETRANSMIT * (cx.members.ilog10() + 1)));
         }
@@ -117,18 +119,19 @@ impl Member {
         }
         let Some(answer) = self.of(member).refutation(rumour) else { return };
         if rumour.status == Status::Confirm {
-            self.forget_suspicions();
+            self.forget_suspicions(cx.now);
         }
         cx.refutes = Some(answer.incarnation);
         self.adopt(cx, member, answer);
     }
 
     /// What a member concluded while it was cut off or frozen says nothing about the others.
-    fn forget_suspicions(&mut self) {
+    fn forget_suspicions(&mut self, now: Time) {
         self.rumours.clear();
         self.probe = None;
-        for (belief, _) in self.table.values_mut().filter(|known| known.0.status == Status::Suspect) {
+        for (member, (belief, _)) in self.table.iter_mut().filter(|(_, known)| known.0.status == Status::Suspect) {
             belief.status = Status::Alive;
+            self.diary.note(*member, now, Status::Alive);
         }
     }
 
@@ -172,7 +175,7 @@ impl Membership for Swim {
         let (period, patience) = (self.period, self.patience());
         let me = self.member(cx);
         if cx.now.since(std::mem::replace(&mut me.period_began, cx.now)) > period {
-            me.forget_suspicions();
+            me.forget_suspicions(cx.now);
         }
         if let Some(silent) = me.probe.filter(|target| me.of(*target).status == Status::Alive) {
             cx.suspects = Some(silent);
@@ -231,6 +234,21 @@ impl Membership for Swim {
     /// Either may draw the other for a blind ping.
     fn periods_to_rejoin(&self) -> u64 {
         PINGS_PER_BLIND * self.members.len().saturating_sub(1) as u64 / 2
+    }
+
+    fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
+        let known = self.members.get(me).and_then(|me| Some((me, *me.table.get(&member)?)));
+        let Some((me, (belief, since))) = known else { return Opinion::default() };
+        let mut changes = me.diary.about(member);
+        if changes.is_empty() {
+            changes.push((since, belief.status));
+        }
+        let doubt = match belief.status {
+            Status::Alive => 0.0,
+            Status::Suspect => now.since(since).0 as f64 / self.patience(),
+            Status::Confirm => 1.0,
+        };
+        Opinion { changes, doubt, counter: None }
     }
 }
 

@@ -40,6 +40,10 @@ impl Gate for Credits {
     fn limit(&self) -> Option<u32> {
         Some(self.credits)
     }
+
+    fn level(&self, call: &Call) -> [f64; 2] {
+        [call.unanswered, self.credits].map(f64::from)
+    }
 }
 
 #[cfg(test)]

@@ -117,6 +117,14 @@ impl Gate for Breaker {
     fn circuit(&self) -> Option<Circuit> {
         Some(self.state)
     }
+
+    fn level(&self, call: &Call) -> [f64; 2] {
+        match self.state {
+            Circuit::Closed => [self.sums[0], self.sums[2]].map(f64::from),
+            Circuit::Open => [call.now.since(self.since).min(self.wait), self.wait].map(Duration::as_secs_f64),
+            Circuit::HalfOpen => [self.tried, self.trials].map(f64::from),
+        }
+    }
 }
 
 #[cfg(test)]

@@ -119,6 +119,15 @@ impl Gate for Breaker {
     fn circuit(&self) -> Option<Circuit> {
         Some(self.state)
     }
+
+    fn level(&self, call: &Call) -> [f64; 2] {
+        match self.state {
+            Circuit::Closed if self.ratio > 0.0 => [self.counts.failures, self.counts.requests].map(f64::from),
+            Circuit::Closed => [self.counts.failures_in_a_row, self.failures + 1].map(f64::from),
+            Circuit::Open => [call.now.since(self.since).min(self.wait), self.wait].map(Duration::as_secs_f64),
+            Circuit::HalfOpen => [self.counts.requests, self.trials].map(f64::from),
+        }
+    }
 }
 
 #[cfg(test)]

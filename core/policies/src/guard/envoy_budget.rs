@@ -40,6 +40,11 @@ impl Gate for Budget {
     fn permit(&mut self, call: &Call) -> Permit {
         Permit::unless(call.retry && call.retrying >= self.retries(call.in_flight), Failure::BudgetSpent)
     }
+
+    fn level(&self, call: &Call) -> [f64; 2] {
+        let allowed = self.retries(call.in_flight);
+        [allowed.saturating_sub(call.retrying), allowed].map(f64::from)
+    }
 }
 
 #[cfg(test)]

@@ -58,6 +58,14 @@ impl Gate for Budget {
             None => self.slices.push_back((call.now, [(!call.retry).into(), call.retry.into()])),
         }
     }
+
+    fn level(&self, call: &Call) -> [f64; 2] {
+        let expired = self.slices.iter().take_while(|slice| slice.0 + self.ttl <= call.now);
+        let [requests, retries] =
+            expired.fold(self.sums, |sums, (_, counts)| [sums[0] - counts[0], sums[1] - counts[1]]);
+        let earned = self.reserve + self.share * requests as f64;
+        [floor(earned - retries as f64), floor(earned)].map(f64::from)
+    }
 }
 
 #[cfg(test)]

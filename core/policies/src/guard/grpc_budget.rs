@@ -43,6 +43,10 @@ impl Gate for Throttle {
         self.tokens =
             if ended.ok { self.most.min(self.tokens + self.ratio) } else { self.tokens.saturating_sub(1_000) };
     }
+
+    fn level(&self, _call: &Call) -> [f64; 2] {
+        [self.tokens, self.most].map(|thousandths| f64::from(thousandths) / 1e3)
+    }
 }
 
 #[cfg(test)]

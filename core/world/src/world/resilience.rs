@@ -13,6 +13,7 @@
 //! | `alarms` | rules over metrics |
 //! | `redundancy`, `availability` | units that fail, crews and spares; the figures beside the formula |
 //! | `inputs` | what changes any of it during a run |
+//! | `insight` | the inner state of guards and detectors, for pictures |
 
 mod callers;
 mod requests;
@@ -25,6 +26,10 @@ mod alarms;
 mod redundancy;
 mod availability;
 mod inputs;
+mod insight;
+
+pub use insight::Clients;
+pub use redundancy::UnitState;
 
 use super::elastic::Elastic;
 use super::{Timer, World};

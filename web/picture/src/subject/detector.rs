@@ -1,10 +1,172 @@
-//! The picture `detector`.
+//! Failure detection: who watches whom, what each believes of a worker in question, and how soon and how rightly it is declared
+//! dead. A redundant service, whose spares act on such news, has its units and its availability instead.
 
-use super::Picture;
+mod watch;
+mod lanes;
+mod traffic;
+mod circle;
+mod curve;
+mod units;
+mod words;
+#[cfg(test)]
+mod tests;
 
-pub const PICTURE: Picture = Picture {
-    draw: |_, canvas| canvas.area.height,
-    caption: crate::wording::story::told,
-    describe: |_, _| Vec::new(),
-    knob: |_, _| None,
-};
+use super::canvas::item;
+use super::parts::{GAP, card, figure, heading, label, small, width};
+use super::requests::setting::parameter;
+use super::{Canvas, Choice, Knob, Picture};
+use crate::numbers::{decimal, seconds, short};
+use crate::text::{Lang, Text, policy_name};
+use switchyard::scenario::Scenario;
+use switchyard::standby::{Standby, StandbyPolicy};
+use switchyard::view::AvailabilityFigures;
+use switchyard_diagram::svg::{Area, Ink, Pen, Type};
+use watch::{Method, Watch};
+
+pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob };
+
+/// The telling parameter of each detector, with its usual values; lengths of time are seconds.
+const TELLING: [(&str, &str, &[f64]); 5] = [
+    ("fixed_timeout", "timeout", &[1.1, 1.3, 1.6, 2.0, 3.0, 5.0]),
+    ("phi_accrual", "threshold", &[1.0, 2.0, 4.0, 8.0, 16.0]),
+    ("chen", "margin", &[0.1, 0.25, 0.5, 1.0, 2.0]),
+    ("swim", "indirect", &[0.0, 1.0, 2.0, 3.0, 5.0]),
+    ("gossip", "fail", &[3.0, 5.0, 10.0, 15.0, 20.0]),
+];
+
+/// A name, a value and its colour.
+type Figure = (Text, String, Ink);
+
+fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+    if let Some(figures) = canvas.frame.view.metrics.availability() {
+        redundancy(pen, canvas, figures);
+    } else if let Some(watch) = Watch::of(canvas.frame) {
+        detection(pen, canvas, &watch);
+    }
+    canvas.area.height
+}
+
+fn detection(pen: &mut Pen, canvas: &Canvas, watch: &Watch) {
+    let Some(counts) = canvas.frame.view.metrics.detector() else { return };
+    let figures = [
+        (
+            Text::TimeToDetect,
+            if counts.detected > 0 { seconds(counts.time_to_detect) } else { "–".to_owned() },
+            Ink::Text,
+        ),
+        (
+            Text::FalseAlarms,
+            counts.false_alarms.to_string(),
+            if counts.false_alarms > 0 { Ink::Bad } else { Ink::Text },
+        ),
+        (Text::DetectorMessages, short(counts.messages, 1), Ink::Text),
+    ];
+    let has_heartbeats = watch.method == Method::Heartbeats;
+    let chart = if has_heartbeats { curve::draw } else { lanes::opinions };
+    let (area, is_tall) = (canvas.area, canvas.area.height >= 480.0);
+    if area.width >= 1_000.0 && is_tall {
+        let (left, right) = area.split_left(area.width * 0.46, GAP);
+        let right = head(pen, canvas, &figures, right);
+        let (upper, lower) = right.split_top(right.height * 0.53, GAP);
+        circle::draw(pen, canvas, watch, left);
+        let [upper, lower] = [upper, lower].map(|area| card(pen, area));
+        chart(pen, canvas, watch, upper);
+        return lanes::verdicts(pen, canvas, watch, lower);
+    }
+    let area = head(pen, canvas, &figures, area);
+    match (canvas.is_narrow() || is_tall, canvas.is_low()) {
+        (true, true) if has_heartbeats => chart(pen, canvas, watch, area),
+        (true, true) => circle::draw(pen, canvas, watch, area),
+        (is_stacked, _) => {
+            let (first, second) = if is_stacked {
+                area.split_top(area.height * 0.55, 6.0)
+            } else {
+                area.split_left(area.width * 0.46, GAP)
+            };
+            circle::draw(pen, canvas, watch, first);
+            let room = card(pen, second);
+            chart(pen, canvas, watch, room);
+        }
+    }
+}
+
+fn redundancy(pen: &mut Pen, canvas: &Canvas, counts: &AvailabilityFigures) {
+    let share = |share: f64| format!("{} %", decimal(share * 100.0, 3));
+    let figures = [
+        (Text::DetectorAvailable, share(counts.measured), Ink::Text),
+        (Text::DetectorOutages, counts.outages.to_string(), if counts.outages > 0 { Ink::Bad } else { Ink::Text }),
+        (Text::AvailabilityFormula, share(counts.formula), Ink::Soft),
+    ];
+    let area = canvas.area;
+    if area.width >= 1_000.0 && area.height >= 480.0 {
+        let (upper, lower) = area.split_top(area.height * 0.53, GAP);
+        let (left, right) = upper.split_left(area.width * 0.56, 2.0 * GAP);
+        let right = head(pen, canvas, &figures, right);
+        let [right, lower] = [right, lower].map(|area| card(pen, area));
+        units::draw(pen, canvas, left);
+        units::options(pen, canvas, counts, right);
+        return units::history(pen, canvas, lower);
+    }
+    let area = head(pen, canvas, &figures, area);
+    let (first, second) = match (canvas.is_narrow() || area.height >= 400.0, canvas.is_low()) {
+        (true, true) => return units::draw(pen, canvas, area),
+        (true, false) => area.split_top(area.height * 0.5, GAP),
+        (false, _) => area.split_left(area.width * 0.48, GAP),
+    };
+    units::draw(pen, canvas, first);
+    let room = card(pen, second);
+    units::history(pen, canvas, room);
+}
+
+/// The figures at the top of an area, as cards or in a line; returns the room below them.
+fn head(pen: &mut Pen, canvas: &Canvas, figures: &[Figure; 3], area: Area) -> Area {
+    let has_cards = canvas.area.height >= 480.0 && !canvas.is_narrow();
+    let (row, rest) = area.split_top(if has_cards { 74.0 } else { 22.0 }, if has_cards { GAP } else { 4.0 });
+    let mut x = row.x;
+    for (place, (name, value, ink)) in figures.iter().enumerate() {
+        let (name, big) = (canvas.say(*name), Type::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *ink).bold());
+        item(pen, &format!("figure-{place}"), (0.0, 0.0), |pen| {
+            if has_cards {
+                let room = card(pen, row.cell(place, [3, 1], GAP));
+                return figure(pen, Area { y: room.y - 2.0, ..room }, *ink, [name, value, ""]);
+            }
+            let middle = x + width(small(), name) + 5.0;
+            if middle + width(big, value) <= row.right() {
+                pen.text(x, row.y + 16.0, small(), name);
+                pen.text(middle, row.y + 16.0, big, value);
+            }
+            x = middle + width(big, value) + 14.0;
+        });
+    }
+    rest
+}
+
+/// The name of a part; returns the room below it.
+fn titled(pen: &mut Pen, area: Area, title: &str) -> Area {
+    label(pen, (area.x, area.y + 12.0), heading(), area.width, title);
+    area.split_top(20.0, 0.0).1
+}
+
+fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
+    let Some(redundancy) = scenario.redundancy else {
+        let policy = scenario.policies.detector.as_ref()?;
+        let (_, key, usual) = TELLING.iter().find(|line| line.0 == policy.key())?;
+        return parameter(lang, "detect", policy, key, usual);
+    };
+    let (needed, count) =
+        (f64::from(redundancy.needed), scenario.nodes.iter().map(|it| f64::from(it.count)).sum::<f64>());
+    if scenario.nodes.len() == 1 && count >= needed + 2.0 && count < 900.0 && scenario.script.is_empty() {
+        let choice = |spares| Choice::new(short(spares, 0), "nodes.0.count", short(needed + spares, 0));
+        return Some(Knob::numeric(lang.say(Text::DetectorSpares), count - needed, &[0.0, 1.0, 2.0, 3.0, 4.0], choice));
+    }
+    if redundancy.zone_mttf.or(redundancy.region_mttf).is_some() && count > 1.0 {
+        let usual: Vec<_> = (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
+        let choice = |needed| Choice::new(short(needed, 0), "redundancy.needed", short(needed, 0));
+        return Some(Knob::numeric(lang.say(Text::DetectorNeeded), needed, &usual, choice));
+    }
+    let own = scenario.policies.standby.as_ref().map_or("", StandbyPolicy::key);
+    Some(Knob::among(lang.say(Text::StandbyFamily), own, &["cold", "warm", "hot", "active_active"], |key| {
+        let name = StandbyPolicy::new(key).map(|policy| policy_name::<Standby>(lang, policy.entry()));
+        Choice::new(name.unwrap_or(lang.say(Text::KnobOwn)), "policies.standby", key)
+    }))
+}

@@ -1,10 +1,68 @@
-//! The picture `requests`.
+//! Requests as a pipeline: clients, their guards, admission, the queue and the server, joined by flows as thick as their rates.
+//!
+//! Each layer of a chain has a pipeline of its own. Single requests are drawn only where they wait.
 
-use super::Picture;
+pub(super) mod past;
+mod model;
+mod gauge;
+mod cards;
+mod station;
+mod pipe;
+mod charts;
+pub(super) mod words;
+pub(super) mod setting;
+#[cfg(test)]
+mod tests;
 
-pub const PICTURE: Picture = Picture {
-    draw: |_, canvas| canvas.area.height,
-    caption: crate::wording::story::told,
-    describe: |_, _| Vec::new(),
-    knob: |_, _| None,
-};
+use super::canvas::item;
+use super::parts::{GAP, heading, label, small, width};
+use super::{Canvas, Picture};
+use crate::text::Text;
+use model::{Model, per_second};
+use switchyard_diagram::svg::{Area, Pen, Type};
+
+pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob: setting::knob };
+
+/// The least height of a pipeline.
+const ROW: f64 = 66.0;
+
+fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
+    let (model, mut area) = (Model::of(canvas.frame, canvas.lang), canvas.area);
+    if canvas.is_narrow() {
+        let (line, rest) = area.split_top(24.0, if canvas.is_low() { 0.0 } else { 6.0 });
+        goodput(pen, canvas, &model, line);
+        area = rest;
+    }
+    if charts::has_alarms(canvas) && !charts::has_second(canvas) {
+        let (rest, line) = area.split_top(area.height - 28.0, 4.0);
+        charts::alarms_in_line(pen, canvas, line);
+        area = rest;
+    }
+    let rows = model.layers.len().min((area.height / ROW) as usize).clamp(1, 4);
+    let chart = (area.height * if rows > 1 { 0.27 } else { 0.37 }).max(112.0);
+    let least = if rows > 1 { rows as f64 * (ROW + 6.0) } else { 200.0 };
+    if !canvas.is_low() && area.height - chart - GAP >= least {
+        let (rest, below) = area.split_top(area.height - chart - GAP, GAP);
+        charts::draw(pen, canvas, &model, below);
+        area = rest;
+    }
+    // Of a longer chain, the first layers and the last.
+    let shown = model.layers.iter().take(rows - 1).chain(model.layers.last());
+    let gap = if area.height > rows as f64 * (ROW + 6.0) { 6.0 } else { 0.0 };
+    for (row, layer) in shown.enumerate() {
+        pipe::draw(pen, canvas, &model, layer, area.cell(row, [1, rows], gap));
+    }
+    canvas.area.height
+}
+
+/// The goodput in one line, where the pipeline has no room for it.
+fn goodput(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+    let Some(layer) = model.layers.first() else { return };
+    let (name, value) = (canvas.say(Text::RequestsGoodput), per_second(layer.answered));
+    let (big, y) = (Type::new(21.0, layer.goodput_ink()).bold(), area.y + 18.0);
+    let x = area.x + width(heading(), name) + 8.0;
+    pen.text(area.x, y, heading(), name);
+    item(pen, "goodput", (0.0, 0.0), |pen| pen.text(x, y, big, &value));
+    let x = x + width(big, &value) + 8.0;
+    label(pen, (x, y), small(), area.right() - x, &canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.asked)]));
+}

@@ -12,10 +12,15 @@ use crate::stats::{Gatherer, Mean};
 use crate::trace::AnySink;
 use crate::view::DetectorFigures;
 use crate::world::World;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 /// How many workers have a line of suspicion.
 const DRAWN: usize = 12;
+/// How many silences of each of them are kept.
+const SILENCES: usize = 24;
+
+/// The suspicion from one heartbeat to the next, at some moments: the first and the last, and the deadline if it passed.
+pub(super) type Silence = [(Time, f32); 10];
 
 #[derive(Clone)]
 pub(super) struct Detection {
@@ -34,6 +39,8 @@ pub(super) struct Detection {
     to_detect: Mean,
     to_suspect: Mean,
     trend: Gatherer,
+    /// By worker, the oldest first. They are only shown.
+    pub silences: [VecDeque<Silence>; DRAWN],
 }
 
 impl Detection {
@@ -80,9 +87,11 @@ impl World {
             to_detect: Mean::default(),
             to_suspect: Mean::default(),
             trend: Gatherer::new(self.workers.len().min(DRAWN), period, f32::max),
+            silences: Default::default(),
         });
         (detection.detector, detection.halves) = (detector, 0);
         detection.datagrams.clear();
+        detection.silences.iter_mut().for_each(VecDeque::clear);
         self.pending.cancel(std::mem::replace(&mut detection.timer, timer));
         for node in (0..self.workers.len() as u16).map(NodeId) {
             self.note_health(node);
@@ -131,6 +140,7 @@ impl World {
     pub(in crate::world) fn feed_monitor(&mut self, control: ReplicaId, node: NodeId, sent: Option<Time>) -> bool {
         let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
         self.draw_suspicion(control, node);
+        self.keep_silence(control, node);
         let Some(member) = self.controls[control.index()].dispatcher.members.get_mut(node.index()) else {
             return false;
         };
@@ -158,6 +168,30 @@ impl World {
             && let Some(detection) = &mut state!(self).detection
         {
             detection.draw(node, self.now, suspicion);
+        }
+    }
+
+    /// A worker's silence so far. The moments crowd around the deadline, where φ is steep.
+    pub(super) fn silence(&self, control: ReplicaId, node: NodeId) -> Option<Silence> {
+        let from = self.controls[control.index()].dispatcher.members.get(node.index())?.last_heard;
+        self.with_monitor(control, node, |monitor| {
+            let span = Time(monitor.deadline().ceil() as u64).min(self.now).since(from).0 as f64;
+            let shares = [0.0, 0.4, 0.6, 0.75, 0.85, 0.93, 1.0, 1.04, 1.25, f64::MAX];
+            let moments = shares.map(|share| (from + Duration((span * share) as u64)).min(self.now));
+            moments.map(|at| (at, monitor.suspicion(at) as f32))
+        })
+    }
+
+    fn keep_silence(&mut self, control: ReplicaId, node: NodeId) {
+        if node.index() < DRAWN
+            && let Some(silence) = self.silence(control, node)
+            && let Some(detection) = &mut state!(self).detection
+        {
+            let silences = &mut detection.silences[node.index()];
+            if silences.len() == SILENCES {
+                silences.pop_front();
+            }
+            silences.push_back(silence);
         }
     }
 

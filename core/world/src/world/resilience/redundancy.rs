@@ -15,6 +15,29 @@ use crate::view::AvailabilityFigures;
 use crate::world::World;
 use std::collections::{BTreeMap, VecDeque};
 
+/// The labels that name a worker's zone.
+const ZONE: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];
+
+/// What a unit of a redundant service does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum UnitState {
+    /// It serves.
+    Serving,
+    /// It is about to serve.
+    TakingOver,
+    /// It waits until it is needed.
+    Spare,
+    /// A crew works on it.
+    InRepair,
+    /// It is broken, and every crew is busy.
+    AwaitsCrew,
+    /// It is down with its zone, its region or all units.
+    CommonCause,
+    /// An input took it down.
+    Down,
+}
+
 #[derive(Clone)]
 pub(super) struct Units {
     pub spec: Redundancy,
@@ -70,6 +93,25 @@ fn exponential(rng: &mut Rng, mean: f64) -> Duration {
 }
 
 impl World {
+    /// The state of a unit, and the name of its zone or else of its region.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unit(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
+        let units = self.resilience.as_ref()?.units.as_ref()?;
+        let (unit, worker) = (units.all.get(node.index())?, self.workers.get(node.index())?);
+        let state = match unit.role {
+            Role::Serving => UnitState::Serving,
+            Role::TakingOver(..) => UnitState::TakingOver,
+            Role::Idle if worker.is_well() => UnitState::Spare,
+            _ if units.domains.iter().any(|it| it.down && it.units.contains(&node)) => UnitState::CommonCause,
+            _ if units.unrepaired.contains(&node) => UnitState::AwaitsCrew,
+            _ if unit.broken.is_some() => UnitState::InRepair,
+            _ => UnitState::Down,
+        };
+        let zone = ZONE.iter().chain(&[REGION]).find_map(|label| worker.marks.labels.get(*label));
+        Some((state, zone.map(String::as_str)))
+    }
+
     fn units(&mut self) -> &mut Units {
         state!(self).units.as_mut().expect("only redundancy sets these timers")
     }
@@ -108,7 +150,7 @@ impl World {
         let micros = |mttf: Option<Duration>| mttf.map(|mttf| mttf.0 as f64);
         let kinds: [(_, &[&str]); 3] = [
             ((spec.common_cause > 0.0).then(|| spec.mttf.0 as f64 / spec.common_cause), &[]),
-            (micros(spec.zone_mttf), &["zone", "topology.kubernetes.io/zone"]),
+            (micros(spec.zone_mttf), &ZONE),
             (micros(spec.region_mttf), &[REGION]),
         ];
         let mut domains = Vec::new();

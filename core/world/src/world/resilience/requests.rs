@@ -39,7 +39,7 @@ pub(super) struct Request {
     pub order: Order,
     began: Time,
     deadline: Time,
-    attempts: u32,
+    pub attempts: u32,
     /// The attempts that the client waits for.
     pub live: Vec<TaskId>,
     retrying: bool,
@@ -57,7 +57,7 @@ pub(super) struct Attempt {
     pub who: Who,
     pub class: ClassId,
     pub key: u64,
-    number: u32,
+    pub number: u32,
     sent: Time,
     /// The deadline that the server knows of.
     pub deadline: Time,

@@ -101,8 +101,13 @@ impl World {
 
     /// How many tasks wait for the workers that could run this one.
     fn backlog(&self, task: TaskId) -> u32 {
+        self.backlog_of(self.own_workers(task))
+    }
+
+    /// The same for these workers; none stands for all.
+    pub(super) fn backlog_of(&self, workers: &[NodeId]) -> u32 {
         let waiting = |node: &NodeId| self.workers[node.index()].queue.len() + self.workers[node.index()].inbox.len();
-        match self.own_workers(task) {
+        match workers {
             [] => self.tally().waiting as u32,
             nodes => nodes.iter().map(waiting).sum::<usize>() as u32,
         }

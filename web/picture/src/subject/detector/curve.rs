@@ -1,0 +1,84 @@
+//! The suspicion of the worker in question from heartbeat to heartbeat, below the threshold at which it is declared dead.
+
+use super::circle::heart;
+use super::watch::Watch;
+use super::{lanes, titled};
+use crate::numbers::{seconds, short};
+use crate::subject::Canvas;
+use crate::subject::parts::{small, width};
+use crate::subject::plot::Scale;
+use crate::subject::requests::past;
+use crate::text::Text;
+use switchyard::clock::{Duration, Time};
+use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+
+/// The top of the axis, in thresholds.
+const TOP: f64 = 1.25;
+
+pub fn draw(pen: &mut Pen, canvas: &Canvas, watch: &Watch, area: Area) {
+    let (world, now, values) = (past::world(canvas.frame), canvas.frame.view.now, watch.policy.values());
+    let (title, text, threshold) = match watch.policy.key() {
+        "phi_accrual" => (Text::DetectorPhiOf, Text::DetectorThreshold, short(values.real(2), 1)),
+        "chen" => {
+            (Text::DetectorScheduleOf, Text::DetectorMargin, seconds((watch.period + values.duration(1)).as_secs_f64()))
+        }
+        _ => (Text::DetectorSilenceOf, Text::DetectorTimeout, seconds(values.duration(1).as_secs_f64())),
+    };
+    let room = titled(pen, area, &canvas.fill(title, &[&Font::bold(13.0).cut(&watch.focus.name, 60.0)]));
+    let silences = world.silences(watch.focus.id);
+    // The axis stands still soon after a deadline that has passed.
+    let deadline = world.heartbeat_deadline(watch.focus.id).unwrap_or(now);
+    let end = now.min(deadline + watch.periods(3)) + watch.period;
+    let heard = silences.last().map_or(now, |silence| silence[0].0);
+    let from = watch.before(end, 14).min(watch.before(heard, 4));
+    let left = width(small(), &threshold) + 8.0;
+    let inner = Area::new(room.x + left, room.y + 16.0, room.width - left, (room.height - 54.0).max(10.0));
+    let scale = Scale { area: inner, span: (from, end.max(from + watch.periods(14))), top: TOP };
+    let y = scale.y(1.0);
+    pen.line([inner.x, inner.bottom(), inner.right(), inner.bottom()], Look::line(Ink::Line, 1.0));
+    pen.text(inner.x - 6.0, inner.bottom() + 3.0, small().end(), "0");
+    pen.text(inner.x - 6.0, y + 4.0, small().end(), &threshold);
+    pen.line([inner.x, y, inner.right(), y], Look::line(Ink::Text, 1.3).dash("5 4"));
+    lanes::marks(pen, canvas, watch, scale);
+    let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
+    pen.polyline(&clipped(scale, &points.collect::<Vec<_>>()), Look::line(Ink::Accent, 2.2));
+    pen.haloed((inner.x + 4.0, y - 4.0), Type::new(12.0, Ink::Text).bold(), Ink::Panel, canvas.say(text));
+    for verdict in watch.verdicts.iter().rev().filter(|it| it.node == watch.focus.id && it.from >= from).take(24) {
+        pen.circle(
+            scale.x(verdict.from),
+            y,
+            4.5,
+            Look::fill(if verdict.failed.is_some() { Ink::Text } else { Ink::Bad }),
+        );
+    }
+    beats(pen, canvas, watch, silences.iter().map(|silence| silence[0].0).collect(), scale);
+}
+
+/// Below the scale, a heart for each heartbeat that came and a hollow one for each that is overdue; below them the time.
+fn beats(pen: &mut Pen, canvas: &Canvas, watch: &Watch, heard: Vec<Time>, scale: Scale) {
+    let (y, now) = (scale.area.bottom() + 10.0, canvas.frame.view.now);
+    let last = heard.last().copied().unwrap_or(now);
+    for at in heard.into_iter().filter(|at| *at > scale.span.0) {
+        heart(pen, (scale.x(at), y), Look::fill(Ink::Term1));
+    }
+    let missed = (1..40).map(|count| last + watch.periods(count));
+    for at in missed.take_while(|at| *at + Duration(watch.period.0 / 2) < now && *at < scale.span.1) {
+        heart(pen, (scale.x(at), y), Look::line(Ink::Strong, 1.0));
+    }
+    Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }.time_axis(pen);
+}
+
+/// The curve within the scale: it runs along the top while it is above.
+fn clipped(scale: Scale, points: &[(Time, f64)]) -> Vec<(f64, f64)> {
+    let mut line = Vec::new();
+    for pair in points.windows(2).filter(|pair| pair[0].0 >= scale.span.0) {
+        let ((from, low), (to, high)) = (pair[0], pair[1]);
+        line.push((scale.x(from), scale.y(low)));
+        if low < TOP && high > TOP {
+            let share = (TOP - low) / (high.min(1e9) - low);
+            line.push((scale.x(from + Duration((to.since(from).0 as f64 * share) as u64)), scale.y(TOP)));
+        }
+    }
+    line.extend(points.last().map(|(at, value)| (scale.x(*at), scale.y(*value))));
+    line
+}

@@ -1,0 +1,120 @@
+use super::PICTURE;
+use super::watch::Watch;
+use crate::frame::Frame;
+use crate::player::Player;
+use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::subject::{Choice, requests::past};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::ids::NodeId;
+use switchyard::subject::Subject;
+use switchyard::view::Health;
+
+const MANY: &str = "version: 1
+title: Many members
+until: 12s
+nodes: [{name: '<b>&a-member-with-a-very-long-name', count: 200}]
+policies: {detect: swim}
+script: [{at: 2s, crash: '<b>&a-member-with-a-very-long-name150'}]";
+const ALONE: &str = "version: 1
+title: One worker that comes back, and no latency
+until: 30s
+nodes: [{count: 1}]
+policies: {detect: phi_accrual}
+script: [{at: 3s, crash: w1}, {at: 20s, restart: w1}]";
+const FLEET: &str = "version: 1
+title: A fleet without a standby policy
+until: 20h
+nodes: [{count: 300, labels: {zone: a-zone-with-a-very-long-name}}, {count: 1}]
+redundancy: {needed: 280, mttf: 100h, repair: 1h, zone_mttf: 10h}";
+
+fn at(player: &mut Player, millis: u64) -> Frame {
+    player.seek(Time(millis * 1_000));
+    player.frame()
+}
+
+#[test]
+fn it_is_sound() {
+    assert_is_sound(Subject::Detector, &[MANY, ALONE, FLEET]);
+}
+
+#[test]
+fn verdicts_are_those_that_the_run_counts() {
+    for key in ["detect-timeout", "detect-chen", "detect-swim", "detect-gossip", ALONE] {
+        moments(&mut player(key), 9, |frame| {
+            let (watch, figures) = (Watch::of(frame).unwrap(), frame.view.metrics.detector().unwrap());
+            let wrong = watch.verdicts.iter().filter(|verdict| verdict.failed.is_none()).count() as u64;
+            assert_eq!([wrong, watch.verdicts.len() as u64 - wrong], [figures.false_alarms, figures.detected], "{key}");
+            let (said, focus) = ((PICTURE.caption)(frame, Lang::En).said, watch.focus);
+            assert!(!said.contains("has not declared") || focus.health == Health::Crashed && !focus.suspected);
+            assert!(!said.starts_with("The monitor declared") || focus.health == Health::Crashed && focus.suspected);
+        });
+    }
+}
+
+#[test]
+fn the_monitors_opinion_is_the_ledgers() {
+    for key in ["detect-swim", "detect-gossip"] {
+        let mut player = player(key);
+        for millis in [44_000, 30_000, 24_000, 20_500] {
+            let frame = at(&mut player, millis);
+            let drawn = Drawn::of(&frame, Lang::En, DESK);
+            assert_eq!(
+                drawn.texts_of("member-0")[1] == "w3: dead",
+                frame.view.workers[2].suspected,
+                "{key} at {millis}"
+            );
+            assert_eq!(drawn.texts_of("member-3"), ["w3", "down"]);
+        }
+    }
+}
+
+#[test]
+fn an_unanswered_ping_is_drawn_with_its_three_steps() {
+    let drawn = Drawn::of(&at(&mut player("detect-swim"), 21_990), Lang::En, DESK);
+    let steps: Vec<_> = drawn.texts_of("").into_iter().filter(|text| text.contains("ping")).collect();
+    assert_eq!(steps, ["1. ping: no answer", "2. “ping w3 for me”", "3. ping"]);
+}
+
+#[test]
+fn the_curve_meets_the_threshold_at_the_verdict() {
+    for key in ["detect-timeout", "detect-phi", "detect-chen"] {
+        let frame = at(&mut player(key), 30_000);
+        let verdict = Watch::of(&frame).unwrap().verdict().unwrap().from;
+        let silences = past::world(&frame).silences(NodeId(2));
+        let (_, suspicion) = silences.last().unwrap().iter().find(|point| point.0 == verdict).unwrap();
+        assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");
+    }
+}
+
+#[test]
+fn units_serve_as_the_view_says() {
+    for key in ["cold-standby", "common-cause", "shared-spares", "three-zones"] {
+        moments(&mut player(key), 24, |frame| {
+            let (drawn, view) = (Drawn::of(frame, Lang::En, DESK), frame.view.metrics.resilience.as_ref().unwrap());
+            for worker in &frame.view.workers {
+                let serves = worker.health == Health::Up && !view.spares.contains(&worker.id);
+                assert_eq!(drawn.texts_of(&format!("unit-{}", worker.id.0))[1] == "serving", serves, "{key}");
+            }
+            let is_up = view.availability.as_ref().unwrap().up;
+            assert_eq!(drawn.texts_of("service")[0] == "Service up", is_up);
+            assert!(frame.view.over || (PICTURE.caption)(frame, Lang::En).said.contains("is down") != is_up);
+        });
+    }
+}
+
+#[test]
+fn each_knob_changes_the_result() {
+    let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
+    for (key, scenario) in scenarios.filter(|(_, it)| Subject::of(it) == Subject::Detector) {
+        let result = |choice: &Choice| {
+            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            (PICTURE.caption)(&player.frame(), Lang::En)
+        };
+        let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
+        let own = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().any(|choice| result(choice) != own), "{key}");
+    }
+}

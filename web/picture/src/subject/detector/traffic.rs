@@ -1,0 +1,86 @@
+//! The detector's latest messages, and among them the steps of one SWIM probe.
+
+use super::watch::Watch;
+use crate::frame::Frame;
+use crate::subject::requests::past;
+use switchyard::clock::Time;
+use switchyard::ids::{NodeId, Seq};
+use switchyard::trace::{EventKind, MessageKind, ResilienceMessage, Site};
+
+const PING: MessageKind = MessageKind::Resilience(ResilienceMessage::Probe);
+const REQUEST: MessageKind = MessageKind::Resilience(ResilienceMessage::ProbeRequest);
+const GOSSIP: MessageKind = MessageKind::Resilience(ResilienceMessage::Gossip);
+/// For how many periods a probe is shown.
+const SHOWN: u64 = 3;
+
+/// A worker, or none for the monitor.
+pub type Member = Option<NodeId>;
+
+pub struct Message {
+    seq: Seq,
+    /// The message that it follows from.
+    after: Option<Seq>,
+    what: MessageKind,
+    pub from: Member,
+    pub to: Member,
+    pub sent: Time,
+    pub due: Time,
+    pub is_lost: bool,
+}
+
+impl Message {
+    /// Whether a member sent it because its period began.
+    pub fn is_periodic(&self) -> bool {
+        self.after.is_none() && [PING, GOSSIP].contains(&self.what)
+    }
+}
+
+/// The messages among the members that are drawn, the oldest first.
+pub fn recent(frame: &Frame, watch: &Watch) -> Vec<Message> {
+    let member = |site| match site {
+        Site::Worker(node) => watch.drawn.iter().any(|worker| worker.id == node).then_some(Some(node)),
+        Site::Control(_) => Some(None),
+        _ => None,
+    };
+    let (trace, mut messages) = (frame.trace(), Vec::<Message>::new());
+    for event in past::since(frame, &trace, watch.before(frame.view.now, SHOWN)) {
+        match event.kind {
+            EventKind::MessageSent {
+                to,
+                due,
+                what: what @ (MessageKind::Heartbeat | MessageKind::Resilience(_)),
+                ..
+            } => {
+                let (Some(from), Some(to)) = (member(event.site), member(to)) else { continue };
+                let after = event.cause.and_then(|delivery| trace.get(delivery)?.cause);
+                messages.push(Message { seq: event.seq, after, what, from, to, sent: event.at, due, is_lost: false });
+            }
+            EventKind::MessageDropped { message, .. } => {
+                if let Ok(place) = messages.binary_search_by_key(&message, |it| it.seq) {
+                    messages[place].is_lost = true;
+                }
+            }
+            _ => {}
+        }
+    }
+    messages
+}
+
+/// The latest probe of the worker in question, by preference one that went unanswered: the ping, the requests to others, and
+/// their pings.
+pub fn probe<'a>(messages: &'a [Message], watch: &Watch) -> [Vec<&'a Message>; 3] {
+    let requests = |ping: &Message| {
+        let period = ping.sent..ping.sent + watch.period;
+        let own = |it: &&Message| it.what == REQUEST && it.from == ping.from && period.contains(&it.sent);
+        messages.iter().filter(own).collect::<Vec<_>>()
+    };
+    let pings =
+        || messages.iter().rev().filter(|it| it.what == PING && it.is_periodic() && it.to == Some(watch.focus.id));
+    let Some(ping) = pings().find(|ping| !requests(ping).is_empty()).or(pings().next()) else {
+        return Default::default();
+    };
+    let requests = requests(ping);
+    let is_asked = |it: &&Message| it.what == PING && requests.iter().any(|request| Some(request.seq) == it.after);
+    let indirect = messages.iter().filter(is_asked).collect();
+    [vec![ping], requests, indirect]
+}

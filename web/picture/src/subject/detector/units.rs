@@ -1,0 +1,203 @@
+//! A redundant service: its units in their zones, what each did lately, and what other numbers of spares would buy.
+
+use super::lanes::{self, Lane, Tone};
+use super::titled;
+use crate::frame::Frame;
+use crate::numbers::short;
+use crate::subject::canvas::{item, touchable};
+use crate::subject::parts::{inside, label, name, not_yet, small, width};
+use crate::subject::plot::Scale;
+use crate::subject::requests::past;
+use crate::subject::{Canvas, Touch};
+use crate::text::Text;
+use switchyard::clock::{SECOND, Time};
+use switchyard::trace::{EventKind, Incident};
+use switchyard::view::{AvailabilityFigures, WorkerView};
+use switchyard::world::UnitState;
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
+
+pub const DAY: u64 = 86_400 * SECOND;
+const SERVING: Tone = Tone(Text::Serving, Ink::Good, false);
+const SPARE: Tone = Tone(Text::Spare, Ink::Strong, false);
+const DOWN: Tone = Tone(Text::Crashed, Ink::Text, true);
+const UP: Tone = Tone(Text::DetectorUp, Ink::Good, false);
+const OUTAGE: Tone = Tone(Text::Outage, Ink::Bad, true);
+
+pub struct Unit<'a> {
+    pub worker: &'a WorkerView,
+    pub state: UnitState,
+    zone: String,
+}
+
+pub fn all(frame: &Frame) -> Vec<Unit<'_>> {
+    let world = past::world(frame);
+    let known = frame.view.workers.iter().filter_map(|worker| Some((worker, world.unit(worker.id)?)));
+    known.map(|(worker, (state, zone))| Unit { worker, state, zone: zone.unwrap_or_default().to_owned() }).collect()
+}
+
+/// How many units serve, and how many have to.
+pub fn serving(frame: &Frame, units: &[Unit]) -> [String; 2] {
+    let needed = frame.session().scenario().redundancy.map_or(0, |it| it.needed);
+    [units.iter().filter(|unit| unit.state == UnitState::Serving).count().to_string(), needed.to_string()]
+}
+
+pub fn word(state: UnitState) -> Text {
+    match state {
+        UnitState::Serving => Text::Serving,
+        UnitState::TakingOver => Text::DetectorTakingOver,
+        UnitState::Spare => Text::Spare,
+        UnitState::InRepair => Text::DetectorInRepair,
+        UnitState::AwaitsCrew => Text::DetectorNoCrew,
+        UnitState::CommonCause => Text::DetectorCommonCause,
+        _ => Text::Crashed,
+    }
+}
+
+/// The service above its units, with a line to each that serves.
+pub fn draw(pen: &mut Pen, canvas: &Canvas, area: Area) {
+    let (units, is_small) = (all(canvas.frame), area.height < 250.0);
+    let is_up = canvas.frame.view.metrics.availability().is_some_and(|figures| figures.up);
+    let (top, below) = area.split_top(if is_small { 38.0 } else { 56.0 }, if is_small { 18.0 } else { 44.0 });
+    let service = Area::around(top.middle(), top.width.min(300.0) - 2.0, top.height - 2.0);
+    let mut zones: Vec<&str> = Vec::new();
+    for unit in &units {
+        let is_new = !zones.contains(&unit.zone.as_str()) && zones.len() < (area.width / 92.0) as usize;
+        zones.extend(is_new.then_some(unit.zone.as_str()));
+    }
+    let mut tiles = Vec::new();
+    for (place, zone) in zones.iter().enumerate() {
+        let own: Vec<_> = units.iter().filter(|unit| unit.zone == *zone).collect();
+        let room = zone_box(pen, canvas, zone, below.cell(place, [zones.len(), 1], if is_small { 4.0 } else { 12.0 }));
+        let columns = own.len().min(((room.width + 6.0) / 88.0) as usize).max(1);
+        let rows = own.len().div_ceil(columns).min((room.height / 38.0) as usize).clamp(1, 2);
+        let columns = own.len().div_ceil(rows).min(columns).min(12 / zones.len()).max(1);
+        let cells = (0..columns * rows).map(|place| room.cell(place, [columns, rows], 6.0));
+        tiles.extend(
+            own.into_iter().zip(cells.map(|it| Area::around(it.middle(), it.width.min(170.0), it.height.min(150.0)))),
+        );
+    }
+    for (unit, tile) in tiles.iter().filter(|(it, _)| matches!(it.state, UnitState::Serving | UnitState::TakingOver)) {
+        let (from, x) = ((service.middle().0, service.bottom()), tile.middle().0);
+        let look = if unit.state == UnitState::Serving {
+            Look::line(Ink::Good, 2.5)
+        } else {
+            Look::line(Ink::Term3, 2.0).dash("5 4")
+        };
+        pen.curve([from, (from.0, below.y), (x, from.1), (x, below.y)], look);
+        pen.line([x, below.y, x, tile.y], look);
+    }
+    for (unit, area) in &tiles {
+        let draw = |pen: &mut Pen| {
+            touchable(pen, Touch::Worker(unit.worker.id), &unit.worker.name, |pen| tile(pen, canvas, unit, *area))
+        };
+        item(pen, &format!("unit-{}", unit.worker.id.0), (0.0, 0.0), draw);
+    }
+    let [count, needed] = serving(canvas.frame, &units);
+    let (ink, text) = if is_up { (Ink::Good, Text::DetectorServiceUp) } else { (Ink::Bad, Text::DetectorServiceDown) };
+    let note = if tiles.len() < units.len() { Text::DetectorServingOf } else { Text::DetectorServing };
+    pen.rect(service, 10.0, Look::fill(if is_up { Ink::Panel } else { Ink::BadWash }).edge(ink, 2.0));
+    let (upper, lower) =
+        service.inset(0.0, if is_small { 2.0 } else { 7.0 }).split_top(if is_small { 17.0 } else { 22.0 }, 0.0);
+    item(pen, "service", (0.0, 0.0), |pen| {
+        inside(pen, upper, Type { ink, ..name() }, &[canvas.say(text)]);
+        inside(pen, lower, small(), &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])]);
+    });
+}
+
+/// The boundary of a zone, if it has a name; returns the room within.
+fn zone_box(pen: &mut Pen, canvas: &Canvas, zone: &str, area: Area) -> Area {
+    if zone.is_empty() {
+        return area;
+    }
+    pen.rect(area.inset(0.5, 0.5), 10.0, Look::fill(Ink::Line).thin(0.4).edge(Ink::Strong, 1.0));
+    let (inner, title) =
+        (area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0), canvas.fill(Text::DetectorZone, &[zone]));
+    label(pen, (area.middle().0, inner.bottom() - 1.0), small().bold().middle(), inner.width, &title);
+    inner.split_top(inner.height - 16.0, 0.0).0
+}
+
+fn tile(pen: &mut Pen, canvas: &Canvas, unit: &Unit, area: Area) {
+    let (ink, look) = match unit.state {
+        UnitState::Serving => (Ink::Good, Look::fill(Ink::Panel).edge(Ink::Good, 2.0)),
+        UnitState::TakingOver => (Ink::Term3, Look::fill(Ink::Panel).edge(Ink::Term3, 2.0).dash("5 4")),
+        UnitState::Spare => (Ink::Soft, not_yet()),
+        _ => (Ink::Bad, Look::fill(Ink::BadWash).edge(Ink::Bad, 1.5)),
+    };
+    pen.rect(area.inset(1.0, 1.0), 8.0, look);
+    // A rack of as many shelves as there is room for, whose lamps are lit while it serves.
+    let shelves = (((area.height - 50.0) / 22.0) as u32).min(3);
+    let (x, mut y) = (area.middle().0, area.middle().1 - (f64::from(shelves) * 22.0 + 32.0) / 2.0);
+    for _ in 0..shelves {
+        pen.rect([x - 28.0, y, 56.0, 17.0], 3.0, Look::fill(ink).thin(0.12).edge(ink, 1.2));
+        pen.circle(x + 18.0, y + 8.5, 3.0, if ink == Ink::Good { Look::fill(ink) } else { Look::line(ink, 1.0) });
+        y += 22.0;
+    }
+    let bold = Type::new(if shelves > 0 { 15.0 } else { 13.0 }, Ink::Text).bold().middle();
+    label(pen, (x, y + 14.0), bold, area.width - 6.0, &unit.worker.name);
+    label(pen, (x, y + 29.0), Type::new(12.0, ink).middle(), area.width - 4.0, canvas.say(word(unit.state)));
+}
+
+/// The service and its first units over a stretch in which a few dozen failures are to be expected.
+pub fn history(pen: &mut Pen, canvas: &Canvas, area: Area) {
+    let (frame, units) = (canvas.frame, all(canvas.frame));
+    let Some(redundancy) = frame.session().scenario().redundancy else { return };
+    let standby = frame.view.metrics.resilience.as_ref().and_then(|view| view.policies.standby.as_ref());
+    let idle = if standby.is_some_and(|policy| policy.build().serves) { SERVING } else { SPARE };
+    let lane = |name: &str, tone| Lane { name: name.to_owned(), changes: vec![(Time::ZERO, tone)] };
+    let first =
+        |(place, unit): (u32, &Unit)| lane(&unit.worker.name, if place < redundancy.needed { SERVING } else { idle });
+    let mut lanes: Vec<_> =
+        [lane(canvas.say(Text::DetectorService), UP)].into_iter().chain((0..12).zip(&units).map(first)).collect();
+    let trace = frame.trace();
+    for event in past::since(frame, &trace, Time::ZERO) {
+        let (place, tone) = match event.kind {
+            EventKind::NodeCrashed { node, .. } | EventKind::NodePaused { node } => (node.index() + 1, DOWN),
+            EventKind::NodeRestarted { node } | EventKind::NodeResumed { node } => (node.index() + 1, idle),
+            EventKind::Resilience(ref incident) => match **incident {
+                Incident::TookOver { node, .. } => (node.index() + 1, SERVING),
+                Incident::OutageBegan { .. } => (0, OUTAGE),
+                Incident::OutageEnded { .. } => (0, UP),
+                _ => continue,
+            },
+            _ => continue,
+        };
+        lanes.get_mut(place).into_iter().for_each(|lane| lane.changes.push((event.at, tone)));
+    }
+    let length = redundancy.mttf.0.saturating_mul((area.width / 130.0) as u64 + 1).min(frame.view.until.0);
+    let from = Time(frame.view.now.0.saturating_sub(length)).max(past::horizon(frame, &trace));
+    let span = (from, if from == Time::ZERO { Time(length) } else { frame.view.now });
+    let room = lanes::keyed(pen, canvas, canvas.say(Text::DetectorHistory), &[SERVING, SPARE, DOWN, OUTAGE], area);
+    let scale = lanes::draw(pen, canvas, ("history", &lanes), span, room);
+    if span.1.since(span.0).0 < 3 * DAY { scale.time_axis(pen) } else { day_axis(pen, canvas, scale) }
+}
+
+fn day_axis(pen: &mut Pen, canvas: &Canvas, scale: Scale) {
+    let (area, (from, to)) = (scale.area, scale.span);
+    let step = crate::ticks::top((to.since(from).0 / DAY) as f64 * 90.0 / area.width).max(1.0) as u64;
+    for day in (from.0.div_ceil(step * DAY)..=to.0 / (step * DAY)).map(|count| count * step) {
+        let (x, text) = (scale.x(Time(day * DAY)), canvas.fill(Text::DetectorDay, &[&day.to_string()]));
+        pen.line([x, area.bottom(), x, area.bottom() + 4.0], Look::line(Ink::Strong, 1.0));
+        if x + width(small(), &text) / 2.0 <= area.right() + 10.0 {
+            pen.text(x, area.bottom() + 17.0, small().middle(), &text);
+        }
+    }
+}
+
+/// A bar of nines for each number of spares, the present one solid.
+pub fn options(pen: &mut Pen, canvas: &Canvas, figures: &AvailabilityFigures, area: Area) {
+    let room = titled(pen, area, canvas.say(Text::DetectorOptions));
+    let most = figures.options.iter().map(|option| option.nines).fold(1.0, f64::max);
+    let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
+    let own = all(canvas.frame).len().saturating_sub(needed as usize);
+    for (place, option) in figures.options.iter().enumerate() {
+        let (row, is_own) = (room.cell(place, [1, figures.options.len()], 0.0), option.spares as usize == own);
+        let (y, kind) = (row.middle().1 + 4.0, if is_own { Type::new(12.0, Ink::Text).bold() } else { small() });
+        let spares = canvas.lang.count(option.spares.into(), Text::DetectorOneSpare, Text::DetectorManySpares);
+        label(pen, (row.x, y), kind, 70.0, &spares);
+        let bar = Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / most, 20.0);
+        pen.rect(bar, 3.0, Look::fill(Ink::Accent).thin(if is_own { 1.0 } else { 0.25 }));
+        let values = [short(option.nines, 1), short(option.downtime, u32::from(option.downtime < 100.0))];
+        let text = canvas.fill(Text::DetectorOption, &[&values[0], &values[1]]);
+        label(pen, (bar.right() + 8.0, y), kind, row.right() - bar.right() - 8.0, &text);
+    }
+}

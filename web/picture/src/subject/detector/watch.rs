@@ -1,0 +1,109 @@
+//! The worker in question, the failures so far, and the verdicts of the detector on them.
+
+use crate::frame::Frame;
+use crate::subject::requests::past::{self, Fault};
+use crate::text::Text;
+use switchyard::clock::{Duration, Time};
+use switchyard::detect::DetectPolicy;
+use switchyard::ids::NodeId;
+use switchyard::trace::EventKind;
+use switchyard::view::{Health, WorkerView};
+
+/// The most workers that are drawn.
+const DRAWN: usize = 7;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Method {
+    Heartbeats,
+    Swim,
+    Gossip,
+}
+
+pub struct Watch<'a> {
+    pub policy: &'a DetectPolicy,
+    pub method: Method,
+    pub period: Duration,
+    /// The worker that is down and failed last; or else the one that failed or was declared dead last; or else the first.
+    pub focus: &'a WorkerView,
+    /// The first workers, with the one in question.
+    pub drawn: Vec<&'a WorkerView>,
+    /// Crashes and freezes.
+    pub faults: Vec<Fault>,
+    pub verdicts: Vec<Verdict>,
+}
+
+/// A stretch of time in which a worker was held to be dead.
+pub struct Verdict {
+    pub node: NodeId,
+    pub from: Time,
+    pub to: Option<Time>,
+    pub silence: Duration,
+    /// When the worker had failed; none for a false alarm.
+    pub failed: Option<Time>,
+}
+
+pub fn is_down(worker: &WorkerView) -> bool {
+    !matches!(worker.health, Health::Up | Health::Slow)
+}
+
+impl<'a> Watch<'a> {
+    pub fn of(frame: &'a Frame) -> Option<Self> {
+        let policy = frame.view.metrics.resilience.as_ref()?.policies.detector.as_ref()?;
+        let mut faults = past::faults(frame);
+        faults.retain(|fault| matches!(fault.kind, Text::Crashed | Text::Paused));
+        let (verdicts, workers) = (verdicts(frame, &faults), &frame.view.workers);
+        let open = faults.iter().rfind(|fault| fault.to.is_none()).and_then(|fault| fault.node);
+        let last = [faults.last().map(|it| (it.from, it.node)), verdicts.last().map(|it| (it.from, Some(it.node)))];
+        let named = open.or(last.into_iter().flatten().max().and_then(|last| last.1)).and_then(|it| frame.worker(it));
+        let focus = named.or(workers.iter().find(|it| is_down(it))).or(workers.first())?;
+        let mut drawn: Vec<_> = workers.iter().take(DRAWN).collect();
+        if focus.id.index() >= DRAWN {
+            drawn[DRAWN - 1] = focus;
+        }
+        let method = match policy.key() {
+            "swim" => Method::Swim,
+            "gossip" => Method::Gossip,
+            _ => Method::Heartbeats,
+        };
+        Some(Self { policy, method, period: policy.values().duration(0), focus, drawn, faults, verdicts })
+    }
+
+    /// The latest failure of the worker in question.
+    pub fn fault(&self) -> Option<&Fault> {
+        self.faults.iter().rfind(|fault| fault.node == Some(self.focus.id))
+    }
+
+    /// The latest verdict on it.
+    pub fn verdict(&self) -> Option<&Verdict> {
+        self.verdicts.iter().rfind(|verdict| verdict.node == self.focus.id)
+    }
+
+    pub fn periods(&self, count: u64) -> Duration {
+        Duration(self.period.0.saturating_mul(count))
+    }
+
+    /// So many periods before a moment, or the start.
+    pub fn before(&self, at: Time, count: u64) -> Time {
+        Time(at.0.saturating_sub(self.periods(count).0))
+    }
+}
+
+fn verdicts(frame: &Frame, faults: &[Fault]) -> Vec<Verdict> {
+    let (trace, mut verdicts) = (frame.trace(), Vec::<Verdict>::new());
+    for event in past::since(frame, &trace, Time::ZERO) {
+        match event.kind {
+            EventKind::NodeDown { node, silence, .. } => {
+                let own = faults.iter().rev().take(256).find(|it| it.node == Some(node) && it.from <= event.at);
+                let failed = own.filter(|fault| fault.to.is_none_or(|to| to > event.at)).map(|fault| fault.from);
+                verdicts.push(Verdict { node, from: event.at, to: None, silence, failed });
+            }
+            EventKind::NodeUp { node } => {
+                if let Some(verdict) = verdicts.iter_mut().rev().take(256).find(|it| it.node == node) {
+                    verdict.to.get_or_insert(event.at);
+                }
+            }
+            _ => {}
+        }
+    }
+    verdicts
+}

@@ -1,0 +1,138 @@
+//! The cards above a pipeline: the attempts of the retry policy, a breaker's states, and levels of budgets and limits.
+
+use super::gauge::{Gauge, Reading};
+use super::model::Layer;
+use crate::numbers::length;
+use crate::subject::Canvas;
+use crate::subject::canvas::item;
+use crate::subject::parts::{arrow, heading, inside, label, not_yet, small, width};
+use crate::text::Text;
+use crate::wording::incident::circuit_text;
+use switchyard::guard::Circuit;
+use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
+
+/// The card of the family at this place of the layer's gauges.
+pub fn draw(pen: &mut Pen, canvas: &Canvas, layer: &Layer, place: usize, area: Area) {
+    let gauge = &layer.gauges[place];
+    let inner = area.inset(10.0, if area.height < 80.0 { 4.0 } else { 9.0 });
+    if !gauge.is_on {
+        pen.rect(area.inset(0.5, 0.5), 10.0, not_yet());
+        let note = [Text::RequestsNoRetry, Text::RequestsNoGuard, Text::RequestsNoAdmission][place];
+        let title = canvas.fill(Text::RequestsOff, &[&gauge.title]);
+        label(pen, (inner.x, inner.y + 13.0), heading(), inner.width, &title);
+        return lines(pen, inner.split_top(24.0, 0.0).1, small(), canvas.say(note));
+    }
+    pen.rect(area.inset(0.5, 0.5), 10.0, Look::fill(Ink::Panel).edge(Ink::Strong, 1.0));
+    let title = Type::new(if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 }, Ink::Text).bold();
+    label(pen, (inner.x, inner.y + 12.0), title, inner.width, &gauge.title);
+    let body = inner.split_top(16.0, if area.height < 80.0 { 0.0 } else { 6.0 }).1;
+    match place {
+        0 => attempts(pen, canvas, layer, body),
+        _ => item(pen, &format!("gauge-{}-{place}", layer.depth), (0.0, 0.0), |pen| readings(pen, canvas, gauge, body)),
+    }
+}
+
+/// A text in as many lines as the area has.
+fn lines(pen: &mut Pen, area: Area, kind: Type, text: &str) {
+    let most = (area.height / 15.0) as usize;
+    for (place, line) in Font::plain(kind.size).wrap(text, area.width, most).iter().take(most).enumerate() {
+        pen.text(area.x, area.y + 12.0 + 15.0 * place as f64, kind, line);
+    }
+}
+
+/// A disc for each attempt that a request may take, filled as far as requests have come lately.
+fn attempts(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
+    let most = layer.attempts_max.to_string();
+    let note = match (layer.hedge, layer.timeout) {
+        (Some(delay), _) => canvas.fill(Text::RequestsCopyAfter, &[&length(delay)]),
+        (None, Some(timeout)) => canvas.fill(Text::RequestsUpToEach, &[&most, &length(timeout)]),
+        (None, None) => canvas.fill(Text::RequestsUpTo, &[&most]),
+    };
+    if area.height < 40.0 {
+        return lines(pen, area, small(), &note);
+    }
+    let (row, below) = area.split_top((area.height - 34.0).clamp(22.0, 52.0), 2.0);
+    let count = layer.attempts_max.min((row.width / 24.0) as u32).max(1);
+    let step = (row.width / f64::from(count)).min(46.0);
+    let (radius, y) = ((step / 2.0 - 2.0).min(row.height / 2.0).min(14.0), row.middle().1);
+    for number in 1..=count {
+        let (x, ink) = (row.x + radius + step * f64::from(number - 1), Ink::class(u16::from(number > 1)));
+        if number < count {
+            pen.line([x + radius, y, x + step - radius, y], Look::line(Ink::Strong, 1.0));
+        }
+        let is_used = number <= layer.attempt;
+        pen.circle(x, y, radius, if is_used { Look::fill(ink) } else { not_yet() });
+        let kind = Type::new(12.0, if is_used { Ink::OnClass } else { Ink::Soft }).bold().middle();
+        pen.text(x, y + 4.0, kind, &number.to_string());
+    }
+    lines(pen, below, small(), &note);
+}
+
+fn readings(pen: &mut Pen, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
+    let count = gauge.readings.len().min((area.height / 22.0) as usize).max(1);
+    if let Some(circuit) =
+        gauge.readings.first().and_then(|it| it.circuit).filter(|_| count == 1 && area.height >= 42.0)
+    {
+        let (states, below) = area.split_top(if area.height >= 76.0 { area.height - 26.0 } else { 20.0 }, 2.0);
+        breaker(pen, canvas, circuit, states);
+        area = below;
+    }
+    for (place, reading) in gauge.readings.iter().take(count).enumerate() {
+        let room = area.cell(place, [1, count], 0.0);
+        let text = if room.height >= 56.0 { 32.0 } else { 15.0 };
+        let (bar, below) = room.split_top((room.height - text).min(48.0), 0.0);
+        level(pen, reading, bar.inset(0.0, (bar.height - 22.0).max(2.0) / 2.0));
+        lines(pen, Area { height: below.height.max(15.0), ..below }, Type::new(12.0, Ink::Text), &reading.text);
+    }
+}
+
+/// Tokens or places one by one, or as a bar where they are many or no whole number.
+fn level(pen: &mut Pen, reading: &Reading, area: Area) {
+    let [part, whole] = reading.level;
+    let is_counted = whole >= 1.0 && whole.fract() == 0.0 && whole <= area.width / 9.0 && area.height >= 8.0;
+    let ink = if reading.circuit.is_some_and(|it| it != Circuit::HalfOpen) { Ink::Bad } else { reading.ink };
+    let count = if is_counted { whole as usize } else { 1 };
+    let step = if is_counted { (area.width / whole).min(area.height + 4.0) } else { area.width };
+    for place in 0..count {
+        let wide = step - if is_counted { (step / 6.0).max(2.0) } else { 0.0 };
+        let is_round = is_counted && reading.is_tokens;
+        let high = if is_round { wide.min(area.height) } else { area.height };
+        let cell = Area::new(area.x + step * place as f64, area.middle().1 - high / 2.0, wide, high);
+        let share = if is_counted { part - place as f64 } else { part / whole.max(1e-9) }.clamp(0.0, 1.0);
+        pen.rect(cell, if is_round { high / 2.0 } else { 2.0 }, Look::line(Ink::Strong, 1.0));
+        match is_round {
+            _ if share <= 0.0 => {}
+            true => pen.circle(cell.middle().0, cell.middle().1, high / 2.0 * share, Look::fill(ink)),
+            false => pen.rect(Area { width: wide * share, ..cell }, 2.0, Look::fill(ink)),
+        }
+    }
+    if let Some(mark) = reading.mark.filter(|_| whole > 0.0) {
+        let x = area.x + step * count as f64 * (mark / whole).min(1.0) - 1.0;
+        pen.line([x, area.y - 3.0, x, area.bottom() + 2.0], Look::line(Ink::Text, 2.0));
+    }
+}
+
+/// The three states with their transitions; where it is tight, the present one alone.
+fn breaker(pen: &mut Pen, canvas: &Canvas, circuit: Circuit, area: Area) {
+    let state = |pen: &mut Pen, own, (along, y): (f64, f64)| {
+        let (word, is_lit) = (canvas.say(circuit_text(own)), own == circuit);
+        let kind = Type::new(12.0, if is_lit { Ink::OnClass } else { Ink::Soft }).bold();
+        let wide = width(kind, word) + 14.0;
+        let pill = Area::new(area.x + along * (area.width - wide), y, wide, 20.0);
+        let ink = [Ink::Good, Ink::Term3, Ink::Bad][own as usize];
+        pen.rect(pill, 10.0, if is_lit { Look::fill(ink) } else { Look::line(Ink::Strong, 1.0) });
+        inside(pen, pill, kind, &[word]);
+        pill
+    };
+    if area.height < 48.0 || area.width < 130.0 {
+        state(pen, circuit, (0.0, area.y));
+        return;
+    }
+    let [closed, open] = [(Circuit::Closed, 0.0), (Circuit::Open, 1.0)].map(|(own, x)| state(pen, own, (x, area.y)));
+    let half = state(pen, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
+    let (y, low) = (closed.middle().1, closed.bottom() + 2.0);
+    arrow(pen, (closed.right() + 3.0, y), (open.x - 3.0, y), Ink::Strong);
+    arrow(pen, (open.right() - 12.0, low), (half.right() + 3.0, half.y + 12.0), Ink::Strong);
+    arrow(pen, (half.right() - 10.0, half.y - 2.0), (open.x + 4.0, low - 2.0), Ink::Strong);
+    arrow(pen, (half.x - 3.0, half.y + 10.0), (closed.middle().0 - 6.0, low), Ink::Strong);
+}

@@ -1,0 +1,212 @@
+//! Below the pipelines: goodput over time with the faults, and beside it the alarms, the times to answer or the queue.
+
+use super::model::Model;
+use super::past;
+use crate::layout::chart::join;
+use crate::numbers::{length, seconds, short};
+use crate::subject::Canvas;
+use crate::subject::canvas::item;
+use crate::subject::parts::{GAP, card, heading, inside, label, small, width};
+use crate::subject::plot::{Line, Plot, Scale};
+use crate::text::Text;
+use crate::ticks;
+use std::fmt::Write as _;
+use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::ids::ClassId;
+use switchyard::trace::{EventKind, Incident, Site};
+use switchyard::view::AlarmView;
+use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type, number};
+
+/// The most answers that are drawn one by one.
+const ANSWERS: usize = 700;
+
+fn alarms<'a>(canvas: &Canvas<'a>) -> &'a [AlarmView] {
+    canvas.frame.view.metrics.resilience.as_ref().map_or(&[], |view| &view.alarms)
+}
+
+pub fn has_alarms(canvas: &Canvas) -> bool {
+    !alarms(canvas).is_empty()
+}
+
+pub fn has_second(canvas: &Canvas) -> bool {
+    canvas.area.width >= 900.0 && canvas.area.height >= 420.0
+}
+
+pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
+    let (first, second) = area.split_left(area.width * if has_second(canvas) { 0.64 } else { 1.0 }, GAP);
+    let room = if area.height < 140.0 { first } else { card(pen, first) };
+    goodput(pen, canvas, room);
+    if !has_second(canvas) {
+        return;
+    }
+    let room = if area.height < 140.0 { second } else { card(pen, second) };
+    let Some(layer) = model.layers.first() else { return };
+    match () {
+        () if has_alarms(canvas) => alarm_rows(pen, canvas, room),
+        () if layer.timeout.is_none() && model.layers.len() == 1 => {
+            answers(pen, canvas, &layer.classes, layer.hedge, room)
+        }
+        () => queue(pen, canvas, room),
+    }
+}
+
+fn span(canvas: &Canvas) -> (Time, Time) {
+    let view = &canvas.frame.view;
+    (Time::ZERO, if view.until == Time::NEVER { ticks::reach(view.now) } else { view.until })
+}
+
+/// A staircase of the means of buckets, joined until each step is at least `least` wide.
+fn steps(values: &[f32], bucket: Duration, least: u64, factor: f64) -> Vec<(Time, f64)> {
+    let count = least.div_ceil(bucket.0.max(1)).max(1);
+    let values: Vec<_> = values.iter().map(|value| Some(f64::from(*value) * factor)).collect();
+    let means = join(&values, count as usize);
+    let end = (means.len() as u64 * count).min(values.len() as u64);
+    let mut points: Vec<_> =
+        (0..).zip(means).map(|(at, mean)| (Time(at * count * bucket.0), mean.unwrap_or(0.0))).collect();
+    points.extend(points.last().map(|last| (Time(end * bucket.0), last.1)));
+    points
+}
+
+fn goodput(pen: &mut Pen, canvas: &Canvas, area: Area) {
+    let Some(trend) = canvas.frame.view.metrics.clients().map(|figures| &figures.trend) else { return };
+    let span = span(canvas);
+    let least = (span.1.0 / 128).max(if span.1.0 > 20 * SECOND { SECOND } else { 0 });
+    let [asked, sent, answered] =
+        [0, 1, 3].map(|line| steps(&trend.lines[line], trend.width, least, 1.0 / trend.width.as_secs_f64()));
+    let line = |name, points, look| Line { name: canvas.say(name), points, look, is_stepped: true };
+    let lines = [
+        line(Text::Requests, &asked, Look::line(Ink::Soft, 1.0).dash("3 3")),
+        line(Text::Attempts, &sent, Look::line(Ink::Class1, 1.3)),
+        line(Text::RequestsInTime, &answered, Look::line(Ink::Good, 2.5)),
+    ];
+    let title = canvas.say(if canvas.is_narrow() { Text::PerSecond } else { Text::RequestsChart });
+    let top = Some(top(asked.iter().chain(&sent).chain(&answered)));
+    let scale = Plot { title, lines: &lines, span, top, format: |value| short(value, 1) }.draw(pen, area);
+    let mut outline = vec![(scale.area.x, scale.area.bottom())];
+    for pair in answered.windows(2) {
+        outline.extend([pair[0].0, pair[1].0].map(|at| (scale.x(at), scale.y(pair[0].1))));
+    }
+    outline.extend(answered.last().map(|last| (scale.x(last.0), scale.area.bottom())));
+    pen.polyline(&outline, Look::fill(Ink::Good).thin(0.14));
+    faults(pen, canvas, scale);
+    now(pen, canvas, scale);
+}
+
+/// The top of an axis, in finer steps than 1, 2, 5: a line should not lie in the lower half.
+fn top<'a>(points: impl Iterator<Item = &'a (Time, f64)>) -> f64 {
+    let most = points.map(|point| point.1).fold(1.0, f64::max);
+    let step = ticks::top(most / 5.0);
+    (most / step).ceil() * step
+}
+
+fn now(pen: &mut Pen, canvas: &Canvas, scale: Scale) {
+    let x = scale.x(canvas.frame.view.now);
+    pen.line([x, scale.area.y, x, scale.area.bottom()], Look::line(Ink::Accent, 1.5));
+}
+
+fn faults(pen: &mut Pen, canvas: &Canvas, scale: Scale) {
+    let (frame, kind, mut free) = (canvas.frame, Type::new(12.0, Ink::Bad).bold(), f64::MIN);
+    let faults = past::faults(frame);
+    for fault in &faults[faults.len().saturating_sub(24)..] {
+        let [from, to] = [fault.from, fault.to.unwrap_or(frame.view.now)].map(|at| scale.x(at));
+        pen.rect([from, scale.area.y, (to - from).max(1.5), scale.area.height], 0.0, Look::fill(Ink::Bad).thin(0.13));
+        let name = fault.node.map(|node| frame.node_name(node)).unwrap_or_default();
+        let text = format!("{name} {}", canvas.say(fault.kind));
+        if from >= free && from + width(kind, &text) <= scale.area.right() {
+            pen.haloed((from + 2.0, scale.area.y - 1.0), kind, Ink::Panel, text.trim());
+            free = from + width(kind, &text) + 8.0;
+        }
+    }
+}
+
+fn queue(pen: &mut Pen, canvas: &Canvas, area: Area) {
+    let (series, span) = (&canvas.frame.view.metrics.series, span(canvas));
+    let points = steps(&series.waiting, series.width, span.1.0 / 160, 1.0);
+    let lines = [Line { name: "", points: &points, look: Look::line(Ink::Class0, 2.0), is_stepped: true }];
+    let (title, top) = (canvas.say(Text::RequestsQueueChart), Some(top(points.iter())));
+    let scale = Plot { title, lines: &lines, span, top, format: |value| short(value, 1) }.draw(pen, area);
+    now(pen, canvas, scale);
+}
+
+/// A dot for each answer to a first try, and a larger diamond for each that took more.
+fn answers(pen: &mut Pen, canvas: &Canvas, classes: &[ClassId], hedge: Option<Duration>, area: Area) {
+    let trace = canvas.frame.trace();
+    let events =
+        past::since(canvas.frame, &trace, Time::ZERO).rev().filter_map(|event| match (&event.kind, event.site) {
+            (EventKind::Resilience(incident), Site::Client(class)) if classes.contains(&class) => match **incident {
+                Incident::RequestAnswered { attempts, latency, .. } => {
+                    Some((event.at, latency.as_secs_f64(), attempts > 1))
+                }
+                _ => None,
+            },
+            _ => None,
+        });
+    let answers: Vec<_> = events.take(ANSWERS).collect();
+    let top = Some(ticks::top(answers.iter().map(|answer| answer.1).fold(0.01, f64::max)));
+    let line = |name, ink| Line { name: canvas.say(name), points: &[], look: Look::line(ink, 4.0), is_stepped: false };
+    let again = if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries };
+    let lines = [line(Text::RequestsFirst, Ink::Class0), line(again, Ink::Class1)];
+    let title = canvas.say(Text::RequestsAnswerChart);
+    let scale = Plot { title, lines: &lines, span: span(canvas), top, format: seconds }.draw(pen, area);
+    let mut paths = [String::new(), String::new()];
+    for (at, latency, is_retried) in answers {
+        let shape = if is_retried { "m0 -4l4 4l-4 4l-4 -4z" } else { "m-1 -1h2v2h-2z" };
+        let _ = write!(paths[usize::from(is_retried)], "M{} {}{shape}", number(scale.x(at)), number(scale.y(latency)));
+    }
+    pen.path(&paths[0], Look::fill(Ink::Class0));
+    pen.path(&paths[1], Look::fill(Ink::Class1));
+    if let Some(delay) = hedge {
+        let y = scale.y(delay.as_secs_f64());
+        pen.line([scale.area.x, y, scale.area.right(), y], Look::line(Ink::Text, 1.0).dash("4 3"));
+        let text = canvas.fill(Text::RequestsCopyAfter, &[&length(delay)]);
+        pen.haloed((scale.area.right(), y.max(scale.area.y + 16.0) - 4.0), small().end(), Ink::Panel, &text);
+    }
+    now(pen, canvas, scale);
+}
+
+pub fn alarm_state(alarm: &AlarmView) -> (Text, Ink) {
+    match (alarm.firing, alarm.holds) {
+        (true, _) => (Text::AlarmFiring, Ink::Bad),
+        (false, true) => (Text::AlarmPending, Ink::Term3),
+        (false, false) => (Text::AlarmQuiet, Ink::Soft),
+    }
+}
+
+/// An alarm's name, with its state at the right end.
+fn alarm(pen: &mut Pen, canvas: &Canvas, place: usize, area: Area) {
+    let alarm = &alarms(canvas)[place];
+    let ((state, ink), kind) = (alarm_state(alarm), Type::new(12.0, Ink::OnClass).bold());
+    let (name, pill) = area.split_left(area.width - width(kind, canvas.say(state)) - 14.0, 4.0);
+    item(pen, &format!("alarm-{place}"), (0.0, 0.0), |pen| {
+        label(pen, (name.x, name.y + 15.0), Type::new(12.0, Ink::Text).bold(), name.width, &alarm.name);
+        pen.rect(pill, 10.0, Look::fill(ink));
+        inside(pen, pill, kind, &[canvas.say(state)]);
+    });
+}
+
+pub fn alarms_in_line(pen: &mut Pen, canvas: &Canvas, area: Area) {
+    let count = alarms(canvas).len().min((area.width / 140.0) as usize);
+    for place in 0..count {
+        let cell = area.cell(place, [count, 1], GAP);
+        alarm(pen, canvas, place, Area { width: cell.width.min(200.0), height: 21.0, ..cell });
+    }
+}
+
+fn alarm_rows(pen: &mut Pen, canvas: &Canvas, area: Area) {
+    label(pen, (area.x, area.y + 12.0), heading(), area.width, canvas.say(Text::Alarms));
+    let (session, rows) = (canvas.frame.session(), area.split_top(22.0, 0.0).1);
+    let count = alarms(canvas).len().min((rows.height / 54.0) as usize);
+    for (place, (view, rule)) in alarms(canvas).iter().zip(&session.scenario().alarms).take(count).enumerate() {
+        let row = rows.cell(place, [1, count.max(2)], 0.0);
+        alarm(pen, canvas, place, Area { height: 21.0, ..row });
+        let (bound, value) = (rule.above.or(rule.below).unwrap_or(0.0), view.value.unwrap_or(0.0));
+        let (bar, most) = (Area::new(row.x, row.y + 26.0, row.width, 8.0), (2.0 * bound).max(value).max(1e-9));
+        pen.rect(bar, 3.0, Look::fill(Ink::Line));
+        pen.rect(Area { width: bar.width * value / most, ..bar }, 3.0, Look::fill(alarm_state(view).1));
+        let x = bar.x + bar.width * bound / most;
+        pen.line([x, bar.y - 3.0, x, bar.bottom() + 3.0], Look::line(Ink::Text, 2.0));
+        let text = if rule.above.is_some() { Text::RequestsAlarmAbove } else { Text::RequestsAlarmBelow };
+        let value = short(view.value.unwrap_or(f64::NAN), 1);
+        label(pen, (row.x, row.y + 50.0), small(), row.width, &canvas.fill(text, &[&value, &short(bound, 2)]));
+    }
+}

@@ -1,0 +1,309 @@
+//! The pipeline of one layer, from left to right. Cards stand above the flows; refusals and retries leave below them.
+
+use super::model::{Layer, Model, Reasons, per_second};
+use super::{cards, station};
+use crate::numbers::length;
+use crate::subject::Canvas;
+use crate::subject::canvas::item;
+use crate::subject::parts::{figure, label, small, width};
+use crate::text::Text;
+use crate::wording::incident::{circuit_text, failure_texts};
+use std::fmt::Write as _;
+use switchyard::failure::Failure;
+use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type, number};
+
+/// The least width and height of a card.
+const CARD: [f64; 2] = [170.0, 44.0];
+
+/// A pipeline with its room.
+struct Pipe<'a> {
+    canvas: &'a Canvas<'a>,
+    model: &'a Model,
+    layer: &'a Layer,
+    /// Above the flows, and below them.
+    head: Area,
+    foot: Area,
+    /// At the height of the flows.
+    clients: Area,
+    flows: Area,
+    queue: Area,
+    servers: Area,
+    out: Area,
+}
+
+pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, layer: &Layer, area: Area) {
+    let pipe = Pipe::new(canvas, model, layer, area);
+    let posts = if pipe.head.height >= CARD[1] { pipe.cards(pen) } else { pipe.line(pen) };
+    if pipe.foot.height >= 40.0 {
+        pipe.retries(pen);
+        pipe.refusals(pen, posts);
+    } else {
+        pipe.footnote(pen);
+    }
+    pipe.flows(pen, posts);
+    pipe.outcome(pen);
+    if !canvas.is_narrow() {
+        let caller = model.layers.get(layer.depth.wrapping_sub(1));
+        station::clients(pen, canvas, (layer, caller), pipe.clients);
+    }
+    station::queue(pen, layer, pipe.queue);
+    let right = if canvas.is_narrow() { area.right() } else { pipe.servers.right() };
+    let words = Area { x: pipe.queue.x + 4.0, width: right - pipe.queue.x - 4.0, ..pipe.head };
+    station::queue_words(pen, canvas, layer, words);
+    station::servers(pen, canvas, layer, pipe.servers);
+}
+
+impl<'a> Pipe<'a> {
+    fn new(canvas: &'a Canvas, model: &'a Model, layer: &'a Layer, area: Area) -> Self {
+        let foot = match (area.height, layer.attempts_max > 1) {
+            (280.0.., true) => 80.0,
+            (190.0.., true) => 54.0,
+            (190.0.., false) => 46.0,
+            _ => 15.0,
+        };
+        let body = ((area.height - foot) * 0.46).clamp(18.0 * layer.streams.len().max(2) as f64, 150.0);
+        let (head, rest) = area.split_top((area.height - foot - body).max(15.0), 0.0);
+        let (body, foot) = rest.split_top(rest.height - foot, 0.0);
+        let box_width = (area.width * 0.09).clamp(if canvas.is_narrow() { 58.0 } else { 78.0 }, 120.0);
+        let [first, last] = if canvas.is_narrow() { [0.0, 18.0] } else { [box_width, (area.width * 0.13).max(124.0)] };
+        let (clients, rest) = body.split_left(first, 0.0);
+        let between = rest.width - box_width - last;
+        let (flows, rest) = rest.split_left(between * if canvas.is_narrow() { 0.66 } else { 0.64 }, 0.0);
+        let (queue, rest) = rest.split_left(between - flows.width - 6.0, 6.0);
+        let (servers, out) = rest.split_left(box_width, 0.0);
+        Self { canvas, model, layer, head, foot, clients, flows, queue, servers, out }
+    }
+
+    /// The thickness of a flow. All flows of the picture have one scale.
+    fn thickness(&self, rate: f64) -> f64 {
+        let lane = self.flows.height / self.layer.streams.len().max(2) as f64 - 3.0;
+        if rate > 1e-9 { (lane * rate / self.model.scale).clamp(2.0, lane.max(2.0)) } else { 0.0 }
+    }
+
+    /// Where the guards and admission stand in the flows, if they have no cards.
+    fn posts(&self) -> [f64; 2] {
+        [self.flows.right() - 36.0, self.flows.right() - 14.0]
+    }
+
+    /// The cards that have room, those that are on first. Returns where the guards and admission stand.
+    fn cards(&self, pen: &mut Pen) -> [f64; 2] {
+        let (gauges, mut posts) = (&self.layer.gauges, self.posts());
+        let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD[0] { self.flows.x } else { self.head.x };
+        let mut room = Area { x, width: self.flows.right() - x, ..self.head }.split_top(self.head.height - 6.0, 0.0).0;
+        let (most, is_alone) = (((room.width / CARD[0]) as usize).max(1), self.model.layers.len() == 1);
+        let mut chosen: Vec<_> = [1, 2, 0].into_iter().filter(|place| gauges[*place].is_on).take(most).collect();
+        if most >= 3 && is_alone {
+            chosen = vec![0, 1, 2];
+        } else if chosen.is_empty() {
+            return if is_alone { self.off_card(pen, room) } else { self.line(pen) };
+        }
+        let weight = |place: usize| if place > 0 && gauges[place].is_on { 1.6 } else { 1.0 };
+        let unit = room.width / chosen.iter().copied().map(weight).sum::<f64>();
+        for place in (0..3).filter(|place| chosen.contains(place)) {
+            let (card, rest) = room.split_left(unit * weight(place) - 8.0, 8.0);
+            cards::draw(pen, self.canvas, self.layer, place, card);
+            if place > 0 {
+                posts[place - 1] = card.right() - 18.0;
+            }
+            room = rest;
+        }
+        [posts[0].min(posts[1] - if gauges[2].is_on { 22.0 } else { 0.0 }), posts[1]]
+    }
+
+    fn off_card(&self, pen: &mut Pen, room: Area) -> [f64; 2] {
+        cards::draw(pen, self.canvas, self.layer, 1, Area { width: room.width - 8.0, ..room });
+        self.posts()
+    }
+
+    /// Instead of cards: the layer's name and its first reading.
+    fn line(&self, pen: &mut Pen) -> [f64; 2] {
+        let (bold, y) = (Type::new(12.0, Ink::Text).bold(), self.head.bottom() - 4.0);
+        let name = Font::bold(12.0).cut(&self.layer.name, self.flows.width / 2.0);
+        pen.text(self.flows.x, y, bold, &name);
+        if let Some(reading) = self.layer.gauges.iter().flat_map(|gauge| &gauge.readings).next() {
+            let x = self.flows.x + width(bold, &name) + 6.0;
+            let text =
+                reading.circuit.map(|it| self.canvas.fill(Text::BreakerIs, &[self.canvas.say(circuit_text(it))]));
+            label(pen, (x, y), small(), self.flows.right() - x, text.as_ref().unwrap_or(&reading.text));
+        }
+        self.posts()
+    }
+
+    /// Each stream, which narrows at the posts that refuse some of it.
+    fn flows(&self, pen: &mut Pen, posts: [f64; 2]) {
+        let streams = &self.layer.streams;
+        let edges = [self.flows.x, posts[0], posts[1].max(posts[0]), self.flows.right()];
+        for (place, stream) in streams.iter().enumerate() {
+            let y = self.flows.cell(place, [1, streams.len()], 0.0).middle().1;
+            let rates = [stream.sent + stream.refused[0], stream.sent, stream.sent - stream.refused[1]];
+            for (ends, rate) in edges.windows(2).zip(rates) {
+                self.band(pen, [ends[0], ends[1]], y, rate, stream.ink);
+            }
+            let first = if self.layer.gauges[1].is_on { posts[0] } else { posts[1] };
+            item(pen, &format!("stream-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
+                tag(pen, (self.flows.x + 4.0, y), first - self.flows.x - 10.0, stream.ink, (&stream.name, rates[0]));
+            });
+        }
+        for (x, _) in posts.into_iter().zip(&self.layer.gauges[1..]).filter(|(_, gauge)| gauge.is_on) {
+            let top = self.flows.y - if self.head.height >= CARD[1] { 6.0 } else { 0.0 };
+            pen.rect([x - 2.0, top, 4.0, self.flows.bottom() - top], 2.0, Look::fill(Ink::Text));
+        }
+    }
+
+    /// A stretch of a flow, with chevrons that move with the clock; a dashed line where nothing flows.
+    fn band(&self, pen: &mut Pen, [from, to]: [f64; 2], y: f64, rate: f64, ink: Ink) {
+        let thick = self.thickness(rate);
+        if thick == 0.0 {
+            return pen.line([from, y, to, y], Look::line(ink, 1.0).dash("4 4"));
+        }
+        pen.rect([from, y - thick / 2.0, to - from + 0.5, thick], 0.0, Look::fill(ink));
+        let (mut path, half) = (String::new(), (thick / 2.0 - 2.0).min(7.0));
+        let phase = (self.canvas.frame.view.now.0 % 1_000_000) as f64 / 1e6;
+        let places = (0..).map(|step| ((from / 64.0).floor() + f64::from(step) + phase) * 64.0);
+        for x in places.take_while(|x| x + half < to).filter(|x| *x > from && half > 2.0) {
+            let _ = write!(path, "M{0} {1}l{2} {2}l-{2} {2}", number(x), number(y - half), number(half));
+        }
+        pen.path(&path, Look::line(Ink::OnClass, 2.0).pale(0.55));
+    }
+
+    /// An arrow downwards for what guards and admission refuse and what the server drops.
+    fn refusals(&self, pen: &mut Pen, posts: [f64; 2]) {
+        let (mut free, y) = (self.foot.x, self.foot.y);
+        let depth = if self.foot.height >= 70.0 { 30.0 } else { 22.0 };
+        for (place, x) in [posts[0], posts[1], self.queue.right() - 20.0].into_iter().enumerate() {
+            let Some(text) = self.loss(&self.layer.lost[place]) else { continue };
+            let half = (self.thickness(self.layer.lost[place].sum()) / 2.0).clamp(1.5, 14.0);
+            let side = [(half, 0.0), (half, depth - 11.0), (half + 5.0, depth - 11.0), (0.0, depth)];
+            let outline = side.into_iter().chain(side.into_iter().rev().map(|(across, down)| (-across, down)));
+            pen.polyline(
+                &outline.map(|(across, down)| (x + across, y + down)).collect::<Vec<_>>(),
+                Look::fill(Ink::Bad),
+            );
+            let end = x - half - 9.0;
+            item(pen, &format!("lost-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
+                let text = Font::bold(12.0).cut(&text, end - free);
+                pen.haloed((end, y + depth - 7.0), Type::new(12.0, Ink::Bad).bold().end(), Ink::Stage, &text);
+            });
+            free = x + half + 9.0;
+        }
+    }
+
+    /// A rate with its chief reason.
+    fn loss(&self, reasons: &Reasons) -> Option<String> {
+        let reason = self.canvas.say(failure_texts(reasons.chief()?)[0]);
+        Some(format!("{} {reason}", per_second(reasons.sum())))
+    }
+
+    /// The way back to the clients, with a dot for each request that waits on it; without retries, what fails.
+    fn retries(&self, pen: &mut Pen) {
+        let (layer, canvas) = (self.layer, self.canvas);
+        let high = if self.foot.height >= 70.0 { 42.0 } else { 24.0 };
+        let [left, right] = [self.clients.middle().0.max(self.foot.x + 10.0), self.queue.x + 22.0];
+        let (y, fails) = (self.foot.bottom() - high / 2.0, self.loss(&layer.failed));
+        let fails = fails.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
+        let (bad, middle) = (Type::new(12.0, Ink::Bad).bold(), f64::midpoint(left, right));
+        if layer.attempts_max == 1 {
+            let is_told = layer.lost.iter().any(|lost| lost.chief() == layer.failed.chief());
+            return label(pen, (self.foot.x, y + 8.0), bad, right - self.foot.x, if is_told { "" } else { &fails });
+        }
+        let thick = self.thickness(layer.retried).min(if canvas.is_narrow() { 18.0 } else { high });
+        let [a, b, top, low] = [left, right, self.foot.y, y - 14.0].map(number);
+        let way = format!("M{b} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{a} {low}V{top}", number(left + 14.0));
+        let look = if thick > 0.0 {
+            Look::line(Ink::Class1, thick).pale(0.3)
+        } else {
+            Look::line(Ink::Class1, 1.0).dash("4 4")
+        };
+        pen.path(&way, look);
+        pen.head((left, y), (left, self.foot.y + 1.0), Ink::Class1);
+        let kind = Type::new(if high > 30.0 { 13.0 } else { 12.0 }, Ink::Text).bold().middle();
+        let room = right - left - 16.0;
+        let texts = self.retry_texts();
+        let text = texts.iter().find(|text| width(kind, text) <= room).unwrap_or(&texts[1]);
+        let is_double = high > 30.0 && !fails.is_empty();
+        let base = y + if is_double { -4.0 } else { 4.0 };
+        let ground = Area::around((middle, base - 4.0), width(kind, text).min(room) + 10.0, 16.0);
+        pen.rect(ground, 4.0, Look::fill(Ink::Stage).thin(if thick < 16.0 { 1.0 } else { 0.0 }));
+        label(pen, (middle, base), kind, room, text);
+        label(pen, (middle, y + 15.0), bad.middle(), room, if is_double { &fails } else { "" });
+        let columns = ((ground.x - left - 24.0) / 9.0) as usize;
+        for place in 0..layer.backing_off.min(3 * columns).min(90) {
+            let down = [0.0, -8.0, 8.0][place % 3];
+            pen.circle(left + 22.0 + 9.0 * (place / 3) as f64, y + down, 3.4, Look::fill(Ink::Class1));
+        }
+    }
+
+    /// What goes back, in full and in short.
+    fn retry_texts(&self) -> [String; 2] {
+        let (layer, canvas, rate) = (self.layer, self.canvas, per_second(self.layer.retried));
+        let short = match (layer.backing_off, layer.retried > 0.0) {
+            (0, false) => return [0; 2].map(|_| canvas.say(Text::RequestsNoneAgain).to_owned()),
+            (0, true) => canvas.fill(Text::RequestsAgain, &[&rate]),
+            (count, _) => canvas.fill(Text::RequestsBackingOff, &[&count.to_string()]),
+        };
+        let reason = layer.failed_attempts.chief();
+        let why = match (layer.hedge.or(layer.timeout.filter(|_| reason == Some(Failure::Timeout))), reason) {
+            (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&length(wait)]),
+            (None, Some(reason)) => canvas.say(failure_texts(reason)[0]).to_owned(),
+            (None, None) => return [short.clone(), short],
+        };
+        [canvas.fill(Text::RequestsBecause, &[&why, &short]), short]
+    }
+
+    /// Instead of arrows below the flows: the greatest loss.
+    fn footnote(&self, pen: &mut Pen) {
+        let all = self.layer.lost.iter().chain([&self.layer.failed_attempts, &self.layer.failed]);
+        let worst = all.reduce(|most, other| if other.sum() > most.sum() + 1e-9 { other } else { most });
+        let text = worst.and_then(|reasons| self.loss(reasons)).unwrap_or_default();
+        let bad = Type::new(12.0, Ink::Bad).bold();
+        label(pen, (self.flows.x, self.foot.y + 12.0), bad, self.flows.width, &text);
+    }
+
+    /// What leaves the servers: answers in time, and wasted work.
+    fn outcome(&self, pen: &mut Pen) {
+        let (layer, canvas, out) = (self.layer, self.canvas, self.out);
+        let both = [(Text::RequestsInTime, layer.answered, Ink::Good), (Text::RequestsWasted, layer.wasted, Ink::Soft)];
+        for (place, (name, rate, ink)) in both.into_iter().enumerate() {
+            let (y, half) = (out.cell(place, [1, 2], 0.0).middle().1, self.thickness(rate) / 2.0);
+            let end = out.right() - 11.0;
+            self.band(pen, [out.x, end], y, rate, ink);
+            if place == 1 && half > 0.0 {
+                pen.hatch([out.x, y - half, end - out.x, 2.0 * half], 9.0, Look::line(Ink::Stage, 1.0));
+            }
+            pen.polyline(&[(end, y - half.max(4.0)), (out.right(), y), (end, y + half.max(4.0))], Look::fill(ink));
+            if !canvas.is_narrow() {
+                tag(pen, (out.x + 3.0, y), out.width - 12.0, ink, (canvas.say(name), rate));
+            } else if place == 1 && rate > 0.0 {
+                let text = format!("{} {}", canvas.say(name), per_second(rate));
+                let room = out.right() - self.queue.x - 34.0;
+                label(pen, (out.right(), self.foot.bottom() - 3.0), small().bold().end(), room, &text);
+            }
+        }
+        let room = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.head };
+        let (name, value) = (canvas.say(Text::RequestsGoodput), per_second(layer.answered));
+        if layer.depth == 0 && !canvas.is_narrow() {
+            let note = canvas.fill(Text::RequestsOfAsked, &[&per_second(layer.asked)]);
+            item(pen, "goodput", (0.0, 0.0), |pen| match room.height {
+                80.0.. => {
+                    figure(pen, Area { y: room.bottom() - 78.0, ..room }, layer.goodput_ink(), [name, &value, &note])
+                }
+                54.0.. => {
+                    figure(pen, Area { y: room.bottom() - 54.0, ..room }, layer.goodput_ink(), [name, &value, ""])
+                }
+                _ => {
+                    let kind = Type::new(if out.width > 150.0 { 15.0 } else { 12.0 }, layer.goodput_ink()).bold();
+                    label(pen, (room.x, room.bottom() - 3.0), kind, room.width, &format!("{name} {value}"));
+                }
+            });
+        }
+    }
+}
+
+/// The name and the rate of a flow on a ground of its colour, which a thick flow swallows. The name gives way to the rate.
+fn tag(pen: &mut Pen, (x, y): (f64, f64), room: f64, ink: Ink, (name, rate): (&str, f64)) {
+    let (kind, rate) = (Type::new(12.0, Ink::OnClass).bold(), per_second(rate));
+    let name = Font::bold(12.0).cut(name, room - 12.0 - width(kind, &rate));
+    let text = format!("{name} {rate}");
+    pen.rect([x, y - 8.5, width(kind, &text) + 8.0, 17.0], 5.0, Look::fill(ink));
+    pen.text(x + 4.0, y + 4.0, kind, &text);
+}

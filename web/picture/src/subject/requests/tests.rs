@@ -1,0 +1,150 @@
+use super::PICTURE;
+use super::model::{Model, per_second};
+use crate::frame::Frame;
+use crate::player::Player;
+use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
+use crate::text::Lang;
+use switchyard::builtin;
+use switchyard::clock::Time;
+use switchyard::guard::Circuit;
+use switchyard::subject::Subject;
+
+const CROWD: &str = "version: 1
+title: A crowd with all protections
+until: 3s
+nodes: [{name: a-worker-with-a-very-long-name-indeed, count: 300}]
+workload:
+  - {class: '<b>&a class with a very long name indeed', arrivals: {poisson: {rate: 400}}, service: {fixed: 2s}, clients: 40}
+  - {class: b, arrivals: {poisson: {rate: 9}}, service: {fixed: 1s}}
+  - {class: c, arrivals: {poisson: {rate: 9}}, service: {fixed: 1s}}
+  - {class: d, arrivals: {poisson: {rate: 9}}, service: {fixed: 1s}}
+policies:
+  client: {timeout: 200ms}
+  retry: fixed
+  guard: [consecutive_breaker, envoy_budget, bulkhead]
+  admit: [token_bucket, codel]";
+const CHAIN: &str = "version: 1
+title: A long chain without an end
+nodes: [{count: 1}]
+workload:
+  - {class: a, tasks: [{arrival: 100s, work: 1s}], calls: b}
+  - {class: b, service: {fixed: 1s}, calls: c}
+  - {class: c, service: {fixed: 1s}, calls: d}
+  - {class: d, service: {fixed: 1s}, calls: e}
+  - {class: e, service: {fixed: 1s}}
+policies: {client: {timeout: 3s}}";
+
+fn at(player: &mut Player, millis: u64) -> Frame {
+    player.seek(Time(millis * 1_000));
+    player.frame()
+}
+
+fn texts(frame: &Frame, key: &str) -> String {
+    Drawn::of(frame, Lang::En, DESK).texts_of(key).join("|")
+}
+
+#[test]
+fn it_is_sound() {
+    assert_is_sound(Subject::Requests, &[CROWD, CHAIN]);
+}
+
+#[test]
+fn the_queue_is_that_of_the_workers() {
+    for key in ["circuit-breaker", "newest-first", "bulkhead", "leaky-bucket", "backpressure"] {
+        moments(&mut player(key), 8, |frame| {
+            let model = Model::of(frame, Lang::En);
+            let abandoned = &frame.view.metrics.clients().unwrap().abandoned;
+            for layer in &model.layers {
+                let queues = layer.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
+                let waiting: Vec<_> = queues.flat_map(|queue| &queue.tasks).collect();
+                let gone = waiting.iter().filter(|task| abandoned.contains(&task.id)).count();
+                assert_eq!(
+                    texts(frame, &format!("waiting-{}", layer.depth)),
+                    format!("{} waiting", waiting.len()),
+                    "{key}"
+                );
+                assert_eq!(layer.abandoned(), gone, "{key}");
+            }
+        });
+    }
+}
+
+#[test]
+fn rates_are_the_growth_of_the_counts() {
+    for key in ["retry-budget", "token-bucket", "retry-layers"] {
+        let mut player = player(key);
+        for millis in [13_000, 8_500, 6_000] {
+            let before = at(&mut player, millis - 2_000).view.metrics.clients().unwrap().layers.clone();
+            let frame = at(&mut player, millis);
+            let (model, after) = (Model::of(&frame, Lang::En), &frame.view.metrics.clients().unwrap().layers);
+            for ((layer, old), new) in model.layers.iter().zip(&before).zip(after) {
+                let grown = [
+                    new.requests - old.requests,
+                    new.attempts - old.attempts,
+                    new.answered - old.answered,
+                    new.failed - old.failed,
+                ];
+                assert_eq!(
+                    [layer.asked, layer.sent(), layer.answered, layer.failed.sum()],
+                    grown.map(|it| it as f64 / 2.0),
+                    "{key}"
+                );
+            }
+            assert!(texts(&frame, "goodput").contains(&per_second(model.layers[0].answered)));
+        }
+    }
+}
+
+#[test]
+fn the_breaker_is_told_as_it_is() {
+    let (mut player, mut open) = (player("breaker-or-outage"), 0);
+    for millis in (1..15).rev().map(|second| second * 1_000) {
+        let frame = at(&mut player, millis);
+        let is_open = frame.view.metrics.clients().unwrap().each[0].circuit == Some(Circuit::Open);
+        assert_eq!((PICTURE.caption)(&frame, Lang::En).said.contains("breaker is open"), is_open);
+        assert_eq!(texts(&frame, "gauge-0-1").contains("open for"), is_open);
+        open += usize::from(is_open);
+    }
+    assert!(open >= 4);
+}
+
+#[test]
+fn a_budget_that_refuses_is_empty() {
+    for key in ["retry-budget", "retries-in-flight", "retry-throttling"] {
+        let (mut player, mut refusals) = (player(key), 0);
+        player.seek(Time::NEVER);
+        let end = player.frame();
+        let failures = &end.view.metrics.clients().unwrap().failures;
+        for count in failures.iter().filter(|count| count.reason == switchyard::failure::Failure::BudgetSpent) {
+            let moment = end.trace().get(count.last.unwrap()).unwrap().at;
+            player.seek(moment);
+            let model = Model::of(&player.frame(), Lang::En);
+            let reading = &model.layers[0].gauges[1].readings[0];
+            assert!(reading.level[0] <= reading.mark.unwrap_or(0.0), "{key}: {}", reading.text);
+            refusals += 1;
+        }
+        assert_eq!(refusals, 1, "{key}");
+    }
+}
+
+#[test]
+fn a_fault_beyond_the_reach_is_remembered() {
+    let said = (PICTURE.caption)(&at(&mut player("metastable"), 20_000), Lang::En).said;
+    assert!(said.starts_with("The fault ended 14 s ago, yet goodput is 0 /s"), "{said}");
+}
+
+#[test]
+fn each_knob_changes_the_result() {
+    let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
+    // Without a fault no protection has anything to do.
+    for (key, scenario) in scenarios.filter(|(key, it)| Subject::of(it) == Subject::Requests && *key != "retry-storm") {
+        let result = |choice: &crate::subject::Choice| {
+            let mut player = Player::new(choice.applied(&scenario).unwrap()).unwrap();
+            player.seek(Time::NEVER);
+            (PICTURE.caption)(&player.frame(), Lang::En)
+        };
+        let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
+        let own = result(&knob.choices[knob.chosen]);
+        assert!(knob.choices.iter().filter(|it| !it.sets.is_empty()).any(|it| result(it) != own), "{key}");
+    }
+}

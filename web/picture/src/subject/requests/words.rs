@@ -1,0 +1,205 @@
+//! The caption and the description of the pipelines.
+
+use super::charts::alarm_state;
+use super::model::{Layer, Model, per_second};
+use super::past;
+use super::station::trouble;
+use crate::frame::Frame;
+use crate::numbers::{length, percent, seconds, short};
+use crate::text::{Lang, Text, unfinished_sentence};
+use crate::wording::incident::{circuit_text, failure_texts};
+use crate::wording::story::Story;
+use switchyard::guard::Circuit;
+use switchyard::view::ClientFigures;
+use switchyard_diagram::svg::Font;
+
+/// A name that leaves room for the rest of a sentence.
+pub fn brief(name: &str) -> String {
+    Font::plain(1.0).cut(name, 20.0).chars().take(40).collect()
+}
+
+/// What the captions of a moment are made from.
+struct Teller<'a> {
+    frame: &'a Frame,
+    lang: Lang,
+    model: &'a Model,
+    /// The outermost layer.
+    layer: &'a Layer,
+    figures: &'a ClientFigures,
+}
+
+pub fn caption(frame: &Frame, lang: Lang) -> Story {
+    let model = Model::of(frame, lang);
+    let (Some(layer), Some(figures)) = (model.layers.first(), frame.view.metrics.clients()) else {
+        return Story { said: lang.say(Text::RequestsNoneYet).to_owned(), more: String::new() };
+    };
+    let teller = Teller { frame, lang, model: &model, layer, figures };
+    if frame.view.over {
+        return teller.result();
+    }
+    let news = [
+        Teller::alarm,
+        Teller::breaker,
+        Teller::multiplied,
+        Teller::refusal,
+        Teller::fault,
+        Teller::storm,
+        Teller::retries,
+    ];
+    news.iter().find_map(|news| news(&teller)).unwrap_or_else(|| teller.rates())
+}
+
+impl Teller<'_> {
+    fn fill(&self, text: Text, values: &[&dyn ToString]) -> String {
+        let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
+        self.lang.fill(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
+    }
+
+    fn goodput(&self) -> String {
+        self.fill(Text::RequestsSayGoodput, &[&per_second(self.layer.answered), &per_second(self.layer.asked)])
+    }
+
+    fn result(&self) -> Story {
+        let figures = self.figures;
+        let said = self.fill(Text::RequestsResult, &[&figures.requests, &figures.answered, &figures.failed]);
+        let unfinished = past::world(self.frame).progress().unfinished.filter(|it| it.stuck > 0);
+        let costs: [&dyn ToString; 3] =
+            [&short(figures.amplification, 2), &percent(figures.wasted), &seconds(figures.latency.p99)];
+        let mut more = self.fill(Text::RequestsCosts, &costs);
+        if let Some(chief) = figures.failures.iter().max_by_key(|count| count.requests) {
+            more = self
+                .fill(Text::RequestsMostly, &[&self.lang.say(failure_texts(chief.reason)[0]), &chief.requests, &more]);
+        }
+        Story { said, more: unfinished.map_or(more, |it| unfinished_sentence(self.lang, &it)) }
+    }
+
+    fn alarm(&self) -> Option<Story> {
+        let alarms = &self.frame.view.metrics.resilience.as_ref()?.alarms;
+        let alarm = alarms.iter().rfind(|alarm| alarm.firing)?;
+        let said = self.fill(Text::RequestsSayAlarm, &[&brief(&alarm.name), &short(alarm.value?, 1)]);
+        Some(Story { said, more: self.fault().map_or_else(|| self.goodput(), |fault| fault.said) })
+    }
+
+    fn breaker(&self) -> Option<Story> {
+        let layers = self.model.layers.iter();
+        let mut readings = layers.flat_map(|layer| layer.gauges[1].readings.iter().map(move |it| (layer, it)));
+        let (layer, reading) = readings.find(|(_, it)| it.circuit > Some(Circuit::Closed))?;
+        let [part, whole] = reading.level;
+        let said = match reading.circuit? {
+            Circuit::Open => self.fill(Text::RequestsSayOpen, &[&short(whole - part, 1)]),
+            _ => self.fill(Text::RequestsSayHalfOpen, &[&short(part, 0), &short(whole, 0)]),
+        };
+        let healthy = || self.fill(Text::RequestsSayRests, &[&layer.queue.len()]);
+        Some(Story { said, more: self.fault().map_or_else(healthy, |fault| fault.said) })
+    }
+
+    fn multiplied(&self) -> Option<Story> {
+        let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
+        let values: [&dyn ToString; 3] = [&per_second(self.layer.asked), &per_second(last.sent()), &brief(&last.name)];
+        let more = self.fill(Text::RequestsSayEachLayer, &[&last.attempts_max]);
+        (last.sent() > 1.5 * self.layer.asked)
+            .then(|| Story { said: self.fill(Text::RequestsSayMultiplied, &values), more })
+    }
+
+    /// Refusals of guards and admission, and drops by their rules or by deadlines.
+    fn refusal(&self) -> Option<Story> {
+        let places = self.model.layers.iter().flat_map(|layer| [0, 1, 2].map(|place| (layer, place)));
+        let (layer, place, reason) =
+            places.filter_map(|(layer, place)| Some((layer, place, layer.lost[place].chief()?))).next()?;
+        if place == 2 && self.fault().is_some() {
+            return None;
+        }
+        let all = layer.sent() + if place == 0 { layer.lost[0].sum() } else { 0.0 };
+        let [lost, all] = [layer.lost[place].sum(), all].map(per_second);
+        let said = match place {
+            2 => self.fill(Text::RequestsSayDropped, &[&brief(&self.server(layer)), &lost]),
+            _ => self.fill(Text::RequestsSayRefused, &[&brief(&layer.gauges[place + 1].title), &lost, &all]),
+        };
+        let more = self.fill(Text::RequestsSayWhy, &[&self.lang.say(failure_texts(reason)[1]), &self.goodput()]);
+        Some(Story { said, more })
+    }
+
+    /// What a layer's workers are called.
+    fn server(&self, layer: &Layer) -> String {
+        if self.model.layers.len() > 1 { layer.name.clone() } else { self.lang.say(Text::RequestsServer).to_owned() }
+    }
+
+    fn fault(&self) -> Option<Story> {
+        let (worker, state) = self.frame.view.workers.iter().find_map(|it| Some((it, trouble(it)?)))?;
+        let layer = self.model.layers.iter().find(|layer| layer.nodes.contains(&worker.id))?;
+        let (name, state) = (brief(&worker.name), self.lang.say(state));
+        let said = match layer.backing_off {
+            0 => self.fill(Text::RequestsSayFault, &[&name, &state, &layer.queue.len()]),
+            count => self.fill(Text::RequestsSayFaultBackoff, &[&name, &state, &count]),
+        };
+        (state != self.lang.say(Text::Removed)).then(|| Story { said, more: self.goodput() })
+    }
+
+    /// Work for clients that have left.
+    fn storm(&self) -> Option<Story> {
+        let layer = self.model.layers.iter().rfind(|it| it.abandoned() > 0 && it.wasted > 0.0 && it.hedge.is_none())?;
+        let faults = past::faults(self.frame);
+        let [goodput, asked] = [self.layer.answered, self.layer.asked].map(per_second);
+        let said = match faults.last().and_then(|fault| fault.to).filter(|_| 2.0 * layer.answered < layer.asked) {
+            Some(end) => {
+                let ago = short(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
+                self.fill(Text::RequestsSayStill, &[&ago, &goodput, &asked])
+            }
+            None => self.fill(Text::RequestsSayAbandoned, &[&layer.abandoned(), &layer.queue.len()]),
+        };
+        let rates = [layer.sent(), layer.retried, layer.served, layer.wasted].map(per_second);
+        Some(Story { said, more: self.lang.fill(Text::RequestsSayLoad, &rates.each_ref().map(String::as_str)) })
+    }
+
+    fn retries(&self) -> Option<Story> {
+        let (layer, rate) = (self.layer, per_second(self.layer.retried));
+        let said = match (layer.hedge, layer.backing_off) {
+            (None, count @ 1..) => self.fill(Text::RequestsSayBackoff, &[&count, &rate]),
+            _ if layer.retried == 0.0 => return None,
+            (Some(delay), _) => self.fill(Text::RequestsSayHedged, &[&length(delay), &rate]),
+            (None, _) => self.fill(Text::RequestsSayRetried, &[&rate, &per_second(layer.sent())]),
+        };
+        Some(Story { said, more: self.goodput() })
+    }
+
+    fn rates(&self) -> Story {
+        let (layer, figures) = (self.layer, self.figures);
+        let said = match () {
+            () if figures.requests == 0 => self.lang.say(Text::RequestsNoneYet).to_owned(),
+            () if layer.asked + layer.answered == 0.0 => {
+                self.fill(Text::RequestsSayQuiet, &[&length(self.model.window)])
+            }
+            () => self.goodput(),
+        };
+        let more = match layer.failed.chief() {
+            Some(reason) => self.fill(
+                Text::RequestsSayFailing,
+                &[&per_second(layer.failed.sum()), &self.lang.say(failure_texts(reason)[1])],
+            ),
+            None => self.fill(Text::RequestsSaySoFar, &[&figures.answered, &figures.failed]),
+        };
+        Story { said, more }
+    }
+}
+
+pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
+    let model = Model::of(frame, lang);
+    let mut sentences = vec![lang.fill(Text::RequestsTellWindow, &[&length(model.window)])];
+    let about = |name: &str, state: &str| lang.fill(Text::RequestsTellState, &[name, state]);
+    for layer in model.layers.iter().take(3) {
+        let rates = [layer.asked, layer.sent(), layer.served, layer.answered, layer.wasted].map(per_second);
+        let counts = [layer.queue.len(), layer.abandoned()].map(|count| count.to_string());
+        let values: Vec<_> = [&layer.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
+        sentences.push(lang.fill(Text::RequestsTellLayer, &values));
+        for gauge in &layer.gauges {
+            let circuit = gauge.readings.first().and_then(|reading| reading.circuit);
+            sentences.extend(circuit.map(|state| about(&gauge.title, lang.say(circuit_text(state)))));
+            sentences.extend(gauge.readings.iter().map(|reading| about(&gauge.title, &reading.text)));
+        }
+    }
+    let troubled = frame.view.workers.iter().filter_map(|worker| Some(about(&worker.name, lang.say(trouble(worker)?))));
+    sentences.extend(troubled.take(6));
+    let alarms = frame.view.metrics.resilience.iter().flat_map(|view| &view.alarms).take(6);
+    sentences.extend(alarms.map(|alarm| about(&alarm.name, lang.say(alarm_state(alarm).0))));
+    sentences
+}
