@@ -48,17 +48,11 @@ fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
 
 fn detection(pen: &mut Pen, canvas: &Canvas, watch: &Watch) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
+    let time = if counts.detected > 0 { seconds(counts.time_to_detect) } else { "–".to_owned() };
+    let ink = if counts.false_alarms > 0 { Ink::Bad } else { Ink::Text };
     let figures = [
-        (
-            Text::TimeToDetect,
-            if counts.detected > 0 { seconds(counts.time_to_detect) } else { "–".to_owned() },
-            Ink::Text,
-        ),
-        (
-            Text::FalseAlarms,
-            counts.false_alarms.to_string(),
-            if counts.false_alarms > 0 { Ink::Bad } else { Ink::Text },
-        ),
+        (Text::TimeToDetect, time, Ink::Text),
+        (Text::FalseAlarms, counts.false_alarms.to_string(), ink),
         (Text::DetectorMessages, short(counts.messages, 1), Ink::Text),
     ];
     let has_heartbeats = watch.method == Method::Heartbeats;

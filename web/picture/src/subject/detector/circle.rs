@@ -169,11 +169,7 @@ impl Circle<'_> {
             (_, tone) => (canvas.say(tone.0).to_owned(), tone),
         };
         let about = canvas.fill(Text::RequestsBecause, &[&Font::bold(12.0).cut(&focus.name, 30.0), &word]);
-        Some((
-            if width(tone.letters(), &about) <= (3.0 * self.radius).max(82.0) { about } else { word },
-            tone,
-            opinion.doubt(),
-        ))
+        Some((if width(tone.letters(), &about) <= 3.4 * self.radius { about } else { word }, tone, opinion.doubt()))
     }
 
     fn member(&mut self, pen: &mut Pen, place: usize) {

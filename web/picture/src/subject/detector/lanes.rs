@@ -22,9 +22,9 @@ const STRETCHES: usize = 40;
 pub struct Tone(pub Text, pub Ink, pub bool);
 
 pub const ALIVE: Tone = Tone(Text::DetectorAlive, Ink::Good, false);
-pub const SUSPECT: Tone = Tone(Text::DetectorSuspect, Ink::Term3, false);
+pub const SUSPECT: Tone = Tone(Text::DetectorSuspect, Ink::Class1, false);
 pub const DEAD: Tone = Tone(Text::DetectorDead, Ink::Text, true);
-const NO_NEWS: Tone = Tone(Text::DetectorNoNews, Ink::Term3, false);
+const NO_NEWS: Tone = Tone(Text::DetectorNoNews, Ink::Class1, false);
 const UNDETECTED: Tone = Tone(Text::DetectorUndetected, Ink::Bad, false);
 const FALSE_ALARM: Tone = Tone(Text::DetectorFalseAlarm, Ink::Bad, true);
 

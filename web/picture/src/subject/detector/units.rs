@@ -18,7 +18,7 @@ use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
 
 pub const DAY: u64 = 86_400 * SECOND;
 const SERVING: Tone = Tone(Text::Serving, Ink::Good, false);
-const SPARE: Tone = Tone(Text::Spare, Ink::Strong, false);
+const SPARE: Tone = Tone(Text::Spare, Ink::Line, false);
 const DOWN: Tone = Tone(Text::Crashed, Ink::Text, true);
 const UP: Tone = Tone(Text::DetectorUp, Ink::Good, false);
 const OUTAGE: Tone = Tone(Text::Outage, Ink::Bad, true);
@@ -59,23 +59,7 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, area: Area) {
     let is_up = canvas.frame.view.metrics.availability().is_some_and(|figures| figures.up);
     let (top, below) = area.split_top(if is_small { 38.0 } else { 56.0 }, if is_small { 18.0 } else { 44.0 });
     let service = Area::around(top.middle(), top.width.min(300.0) - 2.0, top.height - 2.0);
-    let mut zones: Vec<&str> = Vec::new();
-    for unit in &units {
-        let is_new = !zones.contains(&unit.zone.as_str()) && zones.len() < (area.width / 92.0) as usize;
-        zones.extend(is_new.then_some(unit.zone.as_str()));
-    }
-    let mut tiles = Vec::new();
-    for (place, zone) in zones.iter().enumerate() {
-        let own: Vec<_> = units.iter().filter(|unit| unit.zone == *zone).collect();
-        let room = zone_box(pen, canvas, zone, below.cell(place, [zones.len(), 1], if is_small { 4.0 } else { 12.0 }));
-        let columns = own.len().min(((room.width + 6.0) / 88.0) as usize).max(1);
-        let rows = own.len().div_ceil(columns).min((room.height / 38.0) as usize).clamp(1, 2);
-        let columns = own.len().div_ceil(rows).min(columns).min(12 / zones.len()).max(1);
-        let cells = (0..columns * rows).map(|place| room.cell(place, [columns, rows], 6.0));
-        tiles.extend(
-            own.into_iter().zip(cells.map(|it| Area::around(it.middle(), it.width.min(170.0), it.height.min(150.0)))),
-        );
-    }
+    let tiles = zones(pen, canvas, &units, below);
     for (unit, tile) in tiles.iter().filter(|(it, _)| matches!(it.state, UnitState::Serving | UnitState::TakingOver)) {
         let (from, x) = ((service.middle().0, service.bottom()), tile.middle().0);
         let look = if unit.state == UnitState::Serving {
@@ -102,6 +86,33 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, area: Area) {
         inside(pen, upper, Type { ink, ..name() }, &[canvas.say(text)]);
         inside(pen, lower, small(), &[&canvas.fill(note, &[&count, &needed, &units.len().to_string()])]);
     });
+}
+
+/// Draws the zones side by side; returns the place of each unit that has room.
+fn zones<'a>(pen: &mut Pen, canvas: &Canvas, units: &'a [Unit<'a>], area: Area) -> Vec<(&'a Unit<'a>, Area)> {
+    let mut zones: Vec<&str> = Vec::new();
+    for unit in units {
+        let is_new = !zones.contains(&unit.zone.as_str()) && zones.len() < (area.width / 92.0) as usize;
+        zones.extend(is_new.then_some(unit.zone.as_str()));
+    }
+    let mut tiles = Vec::new();
+    for (place, zone) in zones.iter().enumerate() {
+        let own: Vec<_> = units.iter().filter(|unit| unit.zone == *zone).collect();
+        let room = zone_box(
+            pen,
+            canvas,
+            zone,
+            area.cell(place, [zones.len(), 1], if area.width < 600.0 { 4.0 } else { 12.0 }),
+        );
+        let columns = own.len().min(((room.width + 6.0) / 88.0) as usize).max(1);
+        let rows = own.len().div_ceil(columns).min((room.height / 38.0) as usize).clamp(1, 2);
+        let columns = own.len().div_ceil(rows).min(columns).min(12 / zones.len()).max(1);
+        let cells = (0..columns * rows).map(|place| room.cell(place, [columns, rows], 6.0));
+        tiles.extend(
+            own.into_iter().zip(cells.map(|it| Area::around(it.middle(), it.width.min(170.0), it.height.min(150.0)))),
+        );
+    }
+    tiles
 }
 
 /// The boundary of a zone, if it has a name; returns the room within.

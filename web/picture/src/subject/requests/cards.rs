@@ -87,9 +87,11 @@ fn readings(pen: &mut Pen, canvas: &Canvas, gauge: &Gauge, mut area: Area) {
 }
 
 /// Tokens or places one by one, or as a bar where they are many or no whole number.
-fn level(pen: &mut Pen, reading: &Reading, area: Area) {
+pub fn level(pen: &mut Pen, reading: &Reading, area: Area) {
     let [part, whole] = reading.level;
-    let is_counted = whole >= 1.0 && whole.fract() == 0.0 && whole <= area.width / 9.0 && area.height >= 8.0;
+    let is_smooth = reading.circuit == Some(Circuit::Open) || reading.mark.is_some() && !reading.is_tokens;
+    let is_counted =
+        !is_smooth && whole >= 1.0 && whole.fract() == 0.0 && whole <= area.width / 9.0 && area.height >= 8.0;
     let ink = if reading.circuit.is_some_and(|it| it != Circuit::HalfOpen) { Ink::Bad } else { reading.ink };
     let count = if is_counted { whole as usize } else { 1 };
     let step = if is_counted { (area.width / whole).min(area.height + 4.0) } else { area.width };

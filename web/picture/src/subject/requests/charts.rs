@@ -35,12 +35,16 @@ pub fn has_second(canvas: &Canvas) -> bool {
 pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, area: Area) {
     let (first, second) = area.split_left(area.width * if has_second(canvas) { 0.64 } else { 1.0 }, GAP);
     let room = if area.height < 140.0 { first } else { card(pen, first) };
+    let Some(layer) = model.layers.first() else { return };
+    // Hedging is about the tail, not about goodput.
+    if layer.hedge.is_some() && !has_second(canvas) {
+        return answers(pen, canvas, &layer.classes, layer.hedge, room);
+    }
     goodput(pen, canvas, room);
     if !has_second(canvas) {
         return;
     }
     let room = if area.height < 140.0 { second } else { card(pen, second) };
-    let Some(layer) = model.layers.first() else { return };
     match () {
         () if has_alarms(canvas) => alarm_rows(pen, canvas, room),
         () if layer.timeout.is_none() && model.layers.len() == 1 => {
@@ -113,7 +117,7 @@ fn faults(pen: &mut Pen, canvas: &Canvas, scale: Scale) {
         let name = fault.node.map(|node| frame.node_name(node)).unwrap_or_default();
         let text = format!("{name} {}", canvas.say(fault.kind));
         if from >= free && from + width(kind, &text) <= scale.area.right() {
-            pen.haloed((from + 2.0, scale.area.y - 1.0), kind, Ink::Panel, text.trim());
+            pen.haloed((from + 2.0, scale.area.y + 9.0), kind, Ink::Panel, text.trim());
             free = from + width(kind, &text) + 8.0;
         }
     }

@@ -66,10 +66,12 @@ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
     };
     let (guards, rules) = (&policies.guard.0, &policies.admit.0);
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
-    let retry = retry.map_or(lang.say(Text::RetryFamily), |policy| policy_name::<Retry>(lang, policy.entry()));
+    let family = lang.say(Text::RetryFamily);
+    let retry = retry.map(|policy| policy_name::<Retry>(lang, policy.entry()));
+    let retry = retry.map_or_else(|| family.to_owned(), |name| lang.fill(Text::RequestsBecause, &[family, name]));
     let retries = sources.iter().any(|source| source.schedule().attempts > 1);
     vec![
-        gauge(Text::RetryFamily, retries.then_some(retry).into_iter().collect(), Vec::new()),
+        gauge(Text::RetryFamily, retries.then_some(retry.as_str()).into_iter().collect(), Vec::new()),
         gauge(
             Text::RequestsGuard,
             guards.iter().map(|policy| policy_name::<Guard>(lang, policy.entry())).collect(),

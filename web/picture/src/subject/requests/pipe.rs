@@ -33,7 +33,7 @@ struct Pipe<'a> {
 
 pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, layer: &Layer, area: Area) {
     let pipe = Pipe::new(canvas, model, layer, area);
-    let posts = if pipe.head.height >= CARD[1] { pipe.cards(pen) } else { pipe.line(pen) };
+    let posts = if pipe.has_cards() { pipe.cards(pen) } else { pipe.line(pen) };
     if pipe.foot.height >= 40.0 {
         pipe.retries(pen);
         pipe.refusals(pen, posts);
@@ -42,6 +42,7 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, model: &Model, layer: &Layer, area: 
     }
     pipe.flows(pen, posts);
     pipe.outcome(pen);
+    pipe.goodput(pen);
     if !canvas.is_narrow() {
         let caller = model.layers.get(layer.depth.wrapping_sub(1));
         station::clients(pen, canvas, (layer, caller), pipe.clients);
@@ -61,7 +62,9 @@ impl<'a> Pipe<'a> {
             (190.0.., false) => 46.0,
             _ => 15.0,
         };
-        let body = ((area.height - foot) * 0.46).clamp(18.0 * layer.streams.len().max(2) as f64, 150.0);
+        // In a chain a line takes the place of the cards.
+        let body = if model.layers.len() > 1 { (area.height - foot) * 0.7 } else { (area.height - foot) * 0.48 };
+        let body = body.clamp(18.0 * layer.streams.len().max(2) as f64, 150.0);
         let (head, rest) = area.split_top((area.height - foot - body).max(15.0), 0.0);
         let (body, foot) = rest.split_top(rest.height - foot, 0.0);
         let box_width = (area.width * 0.09).clamp(if canvas.is_narrow() { 58.0 } else { 78.0 }, 120.0);
@@ -72,6 +75,10 @@ impl<'a> Pipe<'a> {
         let (queue, rest) = rest.split_left(between - flows.width - 6.0, 6.0);
         let (servers, out) = rest.split_left(box_width, 0.0);
         Self { canvas, model, layer, head, foot, clients, flows, queue, servers, out }
+    }
+
+    fn has_cards(&self) -> bool {
+        self.head.height >= CARD[1] && self.model.layers.len() == 1
     }
 
     /// The thickness of a flow. All flows of the picture have one scale.
@@ -90,12 +97,12 @@ impl<'a> Pipe<'a> {
         let (gauges, mut posts) = (&self.layer.gauges, self.posts());
         let x = if self.canvas.is_narrow() || self.flows.width >= 2.0 * CARD[0] { self.flows.x } else { self.head.x };
         let mut room = Area { x, width: self.flows.right() - x, ..self.head }.split_top(self.head.height - 6.0, 0.0).0;
-        let (most, is_alone) = (((room.width / CARD[0]) as usize).max(1), self.model.layers.len() == 1);
+        let most = ((room.width / CARD[0]) as usize).max(1);
         let mut chosen: Vec<_> = [1, 2, 0].into_iter().filter(|place| gauges[*place].is_on).take(most).collect();
-        if most >= 3 && is_alone {
+        if most >= 3 {
             chosen = vec![0, 1, 2];
         } else if chosen.is_empty() {
-            return if is_alone { self.off_card(pen, room) } else { self.line(pen) };
+            chosen.push(1);
         }
         let weight = |place: usize| if place > 0 && gauges[place].is_on { 1.6 } else { 1.0 };
         let unit = room.width / chosen.iter().copied().map(weight).sum::<f64>();
@@ -110,22 +117,27 @@ impl<'a> Pipe<'a> {
         [posts[0].min(posts[1] - if gauges[2].is_on { 22.0 } else { 0.0 }), posts[1]]
     }
 
-    fn off_card(&self, pen: &mut Pen, room: Area) -> [f64; 2] {
-        cards::draw(pen, self.canvas, self.layer, 1, Area { width: room.width - 8.0, ..room });
-        self.posts()
-    }
-
-    /// Instead of cards: the layer's name and its first reading.
+    /// Instead of cards: the layer's name, and its first reading or else its attempts.
     fn line(&self, pen: &mut Pen) -> [f64; 2] {
-        let (bold, y) = (Type::new(12.0, Ink::Text).bold(), self.head.bottom() - 4.0);
-        let name = Font::bold(12.0).cut(&self.layer.name, self.flows.width / 2.0);
+        let (layer, canvas, y) = (self.layer, self.canvas, self.head.bottom() - 4.0);
+        let size = if self.head.height >= 24.0 && !canvas.is_narrow() { 15.0 } else { 12.0 };
+        let (bold, name) =
+            (Type::new(size, Ink::Text).bold(), Font::bold(size).cut(&layer.name, self.flows.width / 2.0));
         pen.text(self.flows.x, y, bold, &name);
-        if let Some(reading) = self.layer.gauges.iter().flat_map(|gauge| &gauge.readings).next() {
-            let x = self.flows.x + width(bold, &name) + 6.0;
-            let text =
-                reading.circuit.map(|it| self.canvas.fill(Text::BreakerIs, &[self.canvas.say(circuit_text(it))]));
-            label(pen, (x, y), small(), self.flows.right() - x, text.as_ref().unwrap_or(&reading.text));
+        let mut room = Area { y: y - 11.0, height: 12.0, ..self.flows }.split_left(width(bold, &name), 4.0).1;
+        let reading = layer.gauges.iter().flat_map(|gauge| &gauge.readings).next();
+        if let Some(reading) = reading.filter(|_| room.width > 360.0) {
+            let bar;
+            (room, bar) = room.split_left(room.width - 130.0, 0.0);
+            cards::level(pen, reading, bar.inset(6.0, 0.0));
         }
+        let text = match reading.map(|reading| (reading.circuit, &reading.text)) {
+            Some((Some(circuit), _)) => canvas.fill(Text::BreakerIs, &[canvas.say(circuit_text(circuit))]),
+            Some((None, text)) => text.clone(),
+            None if layer.attempts_max > 1 => canvas.fill(Text::RequestsUpTo, &[&layer.attempts_max.to_string()]),
+            None => String::new(),
+        };
+        label(pen, (room.x, y), small(), room.width, &text);
         self.posts()
     }
 
@@ -145,7 +157,7 @@ impl<'a> Pipe<'a> {
             });
         }
         for (x, _) in posts.into_iter().zip(&self.layer.gauges[1..]).filter(|(_, gauge)| gauge.is_on) {
-            let top = self.flows.y - if self.head.height >= CARD[1] { 6.0 } else { 0.0 };
+            let top = self.flows.y - if self.has_cards() { 6.0 } else { 0.0 };
             pen.rect([x - 2.0, top, 4.0, self.flows.bottom() - top], 2.0, Look::fill(Ink::Text));
         }
     }
@@ -181,7 +193,9 @@ impl<'a> Pipe<'a> {
             );
             let end = x - half - 9.0;
             item(pen, &format!("lost-{}-{place}", self.layer.depth), (0.0, 0.0), |pen| {
-                let text = Font::bold(12.0).cut(&text, end - free);
+                let plain = self.canvas.fill(Text::RequestsRefused, &[&per_second(self.layer.lost[place].sum())]);
+                let text = if Font::bold(12.0).width(&text) <= end - free { &text } else { &plain };
+                let text = Font::bold(12.0).cut(text, end - free);
                 pen.haloed((end, y + depth - 7.0), Type::new(12.0, Ink::Bad).bold().end(), Ink::Stage, &text);
             });
             free = x + half + 9.0;
@@ -201,7 +215,7 @@ impl<'a> Pipe<'a> {
         let [left, right] = [self.clients.middle().0.max(self.foot.x + 10.0), self.queue.x + 22.0];
         let (y, fails) = (self.foot.bottom() - high / 2.0, self.loss(&layer.failed));
         let fails = fails.map(|text| canvas.fill(Text::RequestsFail, &[&text])).unwrap_or_default();
-        let (bad, middle) = (Type::new(12.0, Ink::Bad).bold(), f64::midpoint(left, right));
+        let bad = Type::new(12.0, Ink::Bad).bold();
         if layer.attempts_max == 1 {
             let is_told = layer.lost.iter().any(|lost| lost.chief() == layer.failed.chief());
             return label(pen, (self.foot.x, y + 8.0), bad, right - self.foot.x, if is_told { "" } else { &fails });
@@ -216,20 +230,26 @@ impl<'a> Pipe<'a> {
         };
         pen.path(&way, look);
         pen.head((left, y), (left, self.foot.y + 1.0), Ink::Class1);
-        let kind = Type::new(if high > 30.0 { 13.0 } else { 12.0 }, Ink::Text).bold().middle();
-        let room = right - left - 16.0;
+        self.retry_words(pen, Area::new(left, y - high / 2.0, right - left, high), thick, &fails);
+    }
+
+    /// The words and the dots on a way back of this thickness.
+    fn retry_words(&self, pen: &mut Pen, area: Area, thick: f64, fails: &str) {
+        let ((middle, y), bad) = (area.middle(), Type::new(12.0, Ink::Bad).bold());
+        let kind = Type::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Ink::Text).bold().middle();
+        let room = area.width - 16.0;
         let texts = self.retry_texts();
         let text = texts.iter().find(|text| width(kind, text) <= room).unwrap_or(&texts[1]);
-        let is_double = high > 30.0 && !fails.is_empty();
+        let is_double = area.height > 30.0 && !fails.is_empty();
         let base = y + if is_double { -4.0 } else { 4.0 };
         let ground = Area::around((middle, base - 4.0), width(kind, text).min(room) + 10.0, 16.0);
-        pen.rect(ground, 4.0, Look::fill(Ink::Stage).thin(if thick < 16.0 { 1.0 } else { 0.0 }));
+        pen.rect(ground, 4.0, Look::fill(Ink::Stage).thin(if thick < 8.0 { 1.0 } else { 0.0 }));
         label(pen, (middle, base), kind, room, text);
-        label(pen, (middle, y + 15.0), bad.middle(), room, if is_double { &fails } else { "" });
-        let columns = ((ground.x - left - 24.0) / 9.0) as usize;
-        for place in 0..layer.backing_off.min(3 * columns).min(90) {
+        label(pen, (middle, y + 15.0), bad.middle(), room, if is_double { fails } else { "" });
+        let columns = ((ground.x - area.x - 24.0) / 9.0) as usize;
+        for place in 0..self.layer.backing_off.min(3 * columns).min(90) {
             let down = [0.0, -8.0, 8.0][place % 3];
-            pen.circle(left + 22.0 + 9.0 * (place / 3) as f64, y + down, 3.4, Look::fill(Ink::Class1));
+            pen.circle(area.x + 22.0 + 9.0 * (place / 3) as f64, y + down, 3.4, Look::fill(Ink::Class1));
         }
     }
 
@@ -279,6 +299,11 @@ impl<'a> Pipe<'a> {
                 label(pen, (out.right(), self.foot.bottom() - 3.0), small().bold().end(), room, &text);
             }
         }
+    }
+
+    /// Above the outcome of the outermost layer.
+    fn goodput(&self, pen: &mut Pen) {
+        let (layer, canvas, out) = (self.layer, self.canvas, self.out);
         let room = Area { x: out.x + 12.0, width: out.width - 12.0, ..self.head };
         let (name, value) = (canvas.say(Text::RequestsGoodput), per_second(layer.answered));
         if layer.depth == 0 && !canvas.is_narrow() {

@@ -10,7 +10,7 @@ use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type, number};
 
 /// The sides of a cell of the queue, of which the largest is taken that has room for all.
-const CELLS: [f64; 6] = [26.0, 18.0, 13.0, 10.0, 8.0, 6.0];
+const CELLS: [f64; 11] = [26.0, 21.0, 18.0, 15.0, 13.0, 11.0, 10.0, 9.0, 8.0, 7.0, 6.0];
 
 pub fn boxed(pen: &mut Pen, area: Area) {
     pen.rect(area.inset(0.5, 0.5), 8.0, Look::fill(Ink::Panel).edge(Ink::Strong, 1.0));
@@ -86,7 +86,12 @@ pub fn queue_words(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
         y -= if area.height >= 80.0 { 24.0 } else { 18.0 };
     }
     let text = canvas.fill(Text::RequestsWaiting, &[&layer.queue.len().to_string()]);
-    let most = if area.height >= 80.0 { 24.0 } else { (area.height / 3.0).clamp(12.0, 15.0) };
+    let (x, note) =
+        (area.x + Font::bold(15.0).width(&text), canvas.fill(Text::RequestsAbandoned, &[&abandoned.to_string()]));
+    if area.height < 36.0 && abandoned > 0 && x + width(small(), &note) <= area.right() {
+        pen.text(x, y, small(), &note);
+    }
+    let most = if area.height >= 80.0 { 24.0 } else { (area.height / 2.0).clamp(12.0, 15.0) };
     let size = (most * area.width / (Font::bold(most).width(&text) + 1.0)).clamp(11.0, most);
     item(pen, &format!("waiting-{}", layer.depth), (0.0, 0.0), |pen| {
         label(pen, (area.x, y), Type::new(size, Ink::Text).bold(), area.width, &text);

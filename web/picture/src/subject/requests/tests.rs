@@ -8,6 +8,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::guard::Circuit;
 use switchyard::subject::Subject;
+use switchyard::view::Health;
 
 const CROWD: &str = "version: 1
 title: A crowd with all protections
@@ -54,7 +55,10 @@ fn the_queue_is_that_of_the_workers() {
         moments(&mut player(key), 8, |frame| {
             let model = Model::of(frame, Lang::En);
             let abandoned = &frame.view.metrics.clients().unwrap().abandoned;
-            for layer in &model.layers {
+            let all: usize = model.layers.iter().map(|layer| layer.queue.len()).sum();
+            assert_eq!(all as u64, frame.view.tally.waiting, "{key}");
+            // A view does not list what has reached a frozen worker.
+            for layer in model.layers.iter().filter(|_| frame.view.workers.iter().all(|it| it.health == Health::Up)) {
                 let queues = layer.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
                 let waiting: Vec<_> = queues.flat_map(|queue| &queue.tasks).collect();
                 let gone = waiting.iter().filter(|task| abandoned.contains(&task.id)).count();

@@ -176,7 +176,10 @@ impl Teller<'_> {
                 Text::RequestsSayFailing,
                 &[&per_second(layer.failed.sum()), &self.lang.say(failure_texts(reason)[1])],
             ),
-            None => self.fill(Text::RequestsSaySoFar, &[&figures.answered, &figures.failed]),
+            None => match layer.gauges.iter().find_map(|gauge| Some((gauge, gauge.readings.first()?))) {
+                Some((gauge, reading)) => self.fill(Text::RequestsTellState, &[&gauge.title, &reading.text]),
+                None => self.fill(Text::RequestsSaySoFar, &[&figures.answered, &figures.failed]),
+            },
         };
         Story { said, more }
     }

@@ -42,6 +42,7 @@ sections! { $ requests_picture:
     RequestsBackingOff: "{0} waiting to retry", "{0} 个等待重试";
     RequestsNoAnswer: "no answer after {0}", "{0} 内没有答复";
     RequestsBecause: "{0}: {1}", "{0}：{1}";
+    RequestsRefused: "{0} refused", "拒绝 {0}";
     RequestsFail: "failing: {0}", "失败：{0}";
     RequestsChart: "Goodput: requests answered in time, each second", "有效吞吐量：每秒按时答复的请求";
     RequestsQueueChart: "Queue length", "队列长度";
@@ -69,7 +70,7 @@ sections! { $ requests_picture:
     RequestsSayRests: "The server is up, with {0} in its queue.", "服务器正常，队列里有 {0} 个请求。";
     RequestsSayMultiplied: "Retries multiply: requests at {0} become attempts at {1} for {2}.", "重试逐层放大：{0} 的请求到 {2} 变成了 {1} 的尝试。";
     RequestsSayEachLayer: "A layer makes up to {0} attempts for each attempt of the layer before it.", "上一层的每次尝试，在下一层最多变成 {0} 次。";
-    RequestsSayRefused: "{0} refuses {1} of the {2} attempts that reach it.", "{0}：到达的尝试有 {2}，其中 {1} 被拒绝。";
+    RequestsSayRefused: "{0}: attempts arrive at {2} and are refused at {1}.", "{0}：到达的尝试有 {2}，其中 {1} 被拒绝。";
     RequestsSayDropped: "{0} drops attempts at {1} without finishing them.", "{0}以 {1} 的速率丢弃尝试，不再处理。";
     RequestsSayWhy: "Why: {0}. {1}", "原因：{0}。{1}";
     RequestsSayFault: "{0} is {1}, with {2} in the queue.", "{0} {1}，队列里有 {2} 个请求。";
@@ -77,9 +78,9 @@ sections! { $ requests_picture:
     RequestsSayStill: "The fault ended {0} s ago, yet goodput is {1} while requests come at {2}.", "故障已结束 {0} 秒，有效吞吐量却只有 {1}，而请求速率为 {2}。";
     RequestsSayAbandoned: "The server works for clients that have given up: {0} of the {1} in its queue.", "服务器在做无用功：排队的 {1} 个请求中，{0} 个已被客户端放弃。";
     RequestsSayLoad: "Attempts come at {0}, of which retries are {1}. The server does {2}, and {3} of that is wasted.", "尝试速率 {0}，其中重试 {1}；服务器处理 {2}，其中 {3} 白做。";
-    RequestsSayBackoff: "Backing off before the next attempt: {0}. Retries are sent at {1}.", "{0} 个请求正在退避；重试速率为 {1}。";
+    RequestsSayBackoff: "Requests that back off before their next attempt: {0}. Retries are sent at {1}.", "{0} 个请求正在退避；重试速率为 {1}。";
     RequestsSayHedged: "Requests with no answer after {0} get a hedged copy, at {1}.", "{0} 内没有答复的请求会发出对冲副本，速率 {1}。";
-    RequestsSayRetried: "Retries are {0} of the {1} attempts that are sent.", "发出的尝试有 {1}，其中重试 {0}。";
+    RequestsSayRetried: "Attempts are sent at {1}, of which retries are {0}.", "发出的尝试有 {1}，其中重试 {0}。";
     RequestsSayQuiet: "No request began or was answered in the last {0}.", "最近 {0} 内没有新请求，也没有答复。";
     RequestsSayFailing: "Requests fail at {0}: {1}.", "请求以 {0} 的速率失败：{1}。";
     RequestsSaySoFar: "So far: {0} answered in time, {1} failed.", "到目前为止，{0} 个按时得到答复，{1} 个失败。";
