@@ -5,7 +5,7 @@ use super::titled;
 use crate::frame::Frame;
 use crate::numbers::short;
 use crate::subject::canvas::{item, touchable};
-use crate::subject::parts::{inside, label, name, not_yet, small, width};
+use crate::subject::parts::{inside, label, name, small, width};
 use crate::subject::plot::Scale;
 use crate::subject::requests::past;
 use crate::subject::{Canvas, Touch};
@@ -21,7 +21,7 @@ const SERVING: Tone = Tone(Text::Serving, Ink::Good, false);
 const SPARE: Tone = Tone(Text::Spare, Ink::Line, false);
 const DOWN: Tone = Tone(Text::Crashed, Ink::Text, true);
 const UP: Tone = Tone(Text::DetectorUp, Ink::Good, false);
-const OUTAGE: Tone = Tone(Text::Outage, Ink::Bad, true);
+const OUTAGE: Tone = Tone(Text::DetectorOutage, Ink::Bad, true);
 
 pub struct Unit<'a> {
     pub worker: &'a WorkerView,
@@ -131,7 +131,7 @@ fn tile(pen: &mut Pen, canvas: &Canvas, unit: &Unit, area: Area) {
     let (ink, look) = match unit.state {
         UnitState::Serving => (Ink::Good, Look::fill(Ink::Panel).edge(Ink::Good, 2.0)),
         UnitState::TakingOver => (Ink::Term3, Look::fill(Ink::Panel).edge(Ink::Term3, 2.0).dash("5 4")),
-        UnitState::Spare => (Ink::Soft, not_yet()),
+        UnitState::Spare => (Ink::Soft, Look::fill(Ink::Stage).edge(Ink::Strong, 1.0).dash("4 3")),
         _ => (Ink::Bad, Look::fill(Ink::BadWash).edge(Ink::Bad, 1.5)),
     };
     pen.rect(area.inset(1.0, 1.0), 8.0, look);

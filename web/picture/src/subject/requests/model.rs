@@ -227,13 +227,16 @@ impl Counter<'_> {
                 layer.streams[stream].sent += self.each;
                 layer.attempt = layer.attempt.max(1);
             }
-            (&EventKind::TaskFinished { task, .. }, _) => model.layer(self.world.class_of(task)?)?.served += self.each,
+            (&EventKind::TaskFinished { task, .. }, _) => {
+                let class = self.class_of(model, task, event.site)?;
+                model.layer(class)?.served += self.each;
+            }
             (EventKind::Resilience(incident), Site::Client(class)) => {
                 self.at_client(model.layer(class)?, class, incident)
             }
             (EventKind::Resilience(incident), site) => {
                 let Incident::TaskDropped { task, reason, admit, .. } = **incident else { return None };
-                let class = self.world.class_of(task).filter(|_| reason != Failure::Cancelled)?;
+                let class = self.class_of(model, task, site).filter(|_| reason != Failure::Cancelled)?;
                 let (layer, is_refused) = (model.layer(class)?, admit.is_some() && site == Site::Gateway);
                 layer.lost[if is_refused { 1 } else { 2 }].0[reason as usize] += self.each;
                 let stream = layer.stream(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
@@ -242,6 +245,12 @@ impl Counter<'_> {
             _ => {}
         }
         Some(())
+    }
+
+    /// The world forgets tasks soon after their end: then the first class that is served at the site.
+    fn class_of(&self, model: &Model, task: TaskId, site: Site) -> Option<ClassId> {
+        let serves = |layer: &&Layer| if let Site::Worker(node) = site { layer.nodes.contains(&node) } else { true };
+        self.world.class_of(task).or_else(|| model.layers.iter().find(serves)?.classes.first().copied())
     }
 
     fn at_client(&self, layer: &mut Layer, class: ClassId, incident: &Incident) {

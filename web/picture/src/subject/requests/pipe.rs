@@ -104,7 +104,7 @@ impl<'a> Pipe<'a> {
         } else if chosen.is_empty() {
             chosen.push(1);
         }
-        let weight = |place: usize| if place > 0 && gauges[place].is_on { 1.6 } else { 1.0 };
+        let weight = |place: usize| if gauges[place].is_on { [1.5, 1.8, 1.8][place] } else { 1.0 };
         let unit = room.width / chosen.iter().copied().map(weight).sum::<f64>();
         for place in (0..3).filter(|place| chosen.contains(place)) {
             let (card, rest) = room.split_left(unit * weight(place) - 8.0, 8.0);

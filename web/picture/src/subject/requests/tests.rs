@@ -138,6 +138,12 @@ fn a_fault_beyond_the_reach_is_remembered() {
 }
 
 #[test]
+fn work_on_forgotten_tasks_counts_as_served() {
+    let model = Model::of(&at(&mut player("metastable"), 40_000), Lang::En);
+    assert!(model.layers[0].served > 80.0 && model.layers[0].served == model.layers[0].wasted);
+}
+
+#[test]
 fn each_knob_changes_the_result() {
     let scenarios = builtin::SCENARIOS.iter().map(|(key, _)| (*key, builtin::scenario(key).unwrap()));
     // Without a fault no protection has anything to do.

@@ -9,6 +9,7 @@ use crate::numbers::{length, percent, seconds, short};
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::incident::{circuit_text, failure_texts};
 use crate::wording::story::Story;
+use switchyard::failure::Failure;
 use switchyard::guard::Circuit;
 use switchyard::view::ClientFigures;
 use switchyard_diagram::svg::Font;
@@ -106,17 +107,24 @@ impl Teller<'_> {
         let places = self.model.layers.iter().flat_map(|layer| [0, 1, 2].map(|place| (layer, place)));
         let (layer, place, reason) =
             places.filter_map(|(layer, place)| Some((layer, place, layer.lost[place].chief()?))).next()?;
-        if place == 2 && self.fault().is_some() {
+        // A fault, or a crowd that backs off, is the greater news.
+        if place == 2 && self.fault().is_some() || place == 1 && layer.backing_off > 1 {
             return None;
         }
         let all = layer.sent() + if place == 0 { layer.lost[0].sum() } else { 0.0 };
         let [lost, all] = [layer.lost[place].sum(), all].map(per_second);
         let said = match place {
+            0 if reason == Failure::BreakerOpen && layer.clients == 1 => {
+                self.fill(Text::RequestsSayClosed, &[&lost, &length(self.model.window)])
+            }
+            2 if reason == Failure::Shed => {
+                self.fill(Text::RequestsSayDropped, &[&brief(&layer.gauges[2].title), &lost])
+            }
             2 => self.fill(Text::RequestsSayDropped, &[&brief(&self.server(layer)), &lost]),
             _ => self.fill(Text::RequestsSayRefused, &[&brief(&layer.gauges[place + 1].title), &lost, &all]),
         };
         let more = self.fill(Text::RequestsSayWhy, &[&self.lang.say(failure_texts(reason)[1]), &self.goodput()]);
-        Some(Story { said, more })
+        Some(Story { said, more: if reason == Failure::BreakerOpen { self.goodput() } else { more } })
     }
 
     /// What a layer's workers are called.

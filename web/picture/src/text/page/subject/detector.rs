@@ -48,6 +48,7 @@ sections! { $ detector_picture:
     DetectorSpares: "Spares", "备机数";
     DetectorNeeded: "Units needed", "所需台数";
     DetectorService: "service", "服务";
+    DetectorOutage: "outage", "中断";
     DetectorUp: "up", "正常";
     DetectorServiceUp: "Service up", "服务正常";
     DetectorServiceDown: "Service down", "服务中断";
@@ -71,7 +72,7 @@ sections! { $ detector_picture:
     DetectorSayTakeover: "The service is down while the spare {0} takes over.", "备机 {0} 正在接管，服务暂时中断。";
     DetectorSayCommon: "The service is down: a common cause has taken out {0} of its units.", "服务中断：共因故障使 {0} 台机器同时宕机。";
     DetectorSaySurvives: "A common cause has taken out {0} of the units, and the service stays up: {1} serving, {2} needed.", "共因故障使 {0} 台机器同时宕机，服务仍然正常：{1} 台在服务，需要 {2} 台。";
-    DetectorSayAgo: "{0} ago: {1}.", "{0}前：{1}。";
+    DetectorSayAgo: "{0} ago: {1}.", "{0} 前：{1}。";
     DetectorServiceResult: "The service was available {0} % of the time. Outages: {1}.", "服务可用率为 {0}%，共中断 {1} 次。";
     DetectorServiceCosts: "The formula expects {0} %. Mean time to recover: {1}. Most writes lost: {2}.", "公式值为 {0}%；平均恢复时间 {1}，最多丢失 {2} 的写入。";
     }

@@ -67,6 +67,7 @@ sections! { $ requests_picture:
     RequestsSayAlarm: "The alarm {0} is firing, at a value of {1}.", "告警 {0} 正在触发，当前值 {1}。";
     RequestsSayOpen: "The circuit breaker is open: it refuses every request for another {0} s.", "熔断器已断开：接下来 {0} 秒内的请求都会被拒绝。";
     RequestsSayHalfOpen: "The circuit breaker is half open: {0} of {1} trial calls are sent.", "熔断器半开：已发出 {0}/{1} 次试探调用。";
+    RequestsSayClosed: "The circuit breaker has closed again. It refused {0} over the last {1}.", "熔断器已重新闭合；最近 {1} 内它拒绝了 {0}。";
     RequestsSayRests: "The server is up, with {0} in its queue.", "服务器正常，队列里有 {0} 个请求。";
     RequestsSayMultiplied: "Retries multiply: requests at {0} become attempts at {1} for {2}.", "重试逐层放大：{0} 的请求到 {2} 变成了 {1} 的尝试。";
     RequestsSayEachLayer: "A layer makes up to {0} attempts for each attempt of the layer before it.", "上一层的每次尝试，在下一层最多变成 {0} 次。";
@@ -76,7 +77,7 @@ sections! { $ requests_picture:
     RequestsSayFault: "{0} is {1}, with {2} in the queue.", "{0} {1}，队列里有 {2} 个请求。";
     RequestsSayFaultBackoff: "{0} is {1}, with {2} waiting at the client to retry.", "{0} {1}，{2} 个请求在客户端等待重试。";
     RequestsSayStill: "The fault ended {0} s ago, yet goodput is {1} while requests come at {2}.", "故障已结束 {0} 秒，有效吞吐量却只有 {1}，而请求速率为 {2}。";
-    RequestsSayAbandoned: "The server works for clients that have given up: {0} of the {1} in its queue.", "服务器在做无用功：排队的 {1} 个请求中，{0} 个已被客户端放弃。";
+    RequestsSayAbandoned: "The clients have given up on {0} of the {1} attempts in the queue.", "排队的 {1} 个请求中，{0} 个已被客户端放弃。";
     RequestsSayLoad: "Attempts come at {0}, of which retries are {1}. The server does {2}, and {3} of that is wasted.", "尝试速率 {0}，其中重试 {1}；服务器处理 {2}，其中 {3} 白做。";
     RequestsSayBackoff: "Requests that back off before their next attempt: {0}. Retries are sent at {1}.", "{0} 个请求正在退避；重试速率为 {1}。";
     RequestsSayHedged: "Requests with no answer after {0} get a hedged copy, at {1}.", "{0} 内没有答复的请求会发出对冲副本，速率 {1}。";
