@@ -45,6 +45,8 @@ mod view;
 
 pub use view::log::ReplicaLog;
 pub use elastic::Sharding;
+#[doc(hidden)]
+pub use resilience::{Clients, UnitState};
 
 use crate::clock::Time;
 use crate::consensus::Term;
