@@ -51,4 +51,6 @@ pub use read::read;
 pub use recording::{Broken, Chance, Mark, Message, Recording, Scale, Span, Tone};
 pub use story::Story;
 pub use svg::escaped;
-pub use text::{Language, Text};
+#[doc(hidden)]
+pub use text::filled;
+pub use text::{Language, Template, Text};

@@ -51,12 +51,81 @@ macro_rules! say {
 }
 pub(crate) use say;
 
+/// A key in a catalogue of strings. Placeholders are `{0}`, `{1}`, so that each language puts them where its grammar wants.
+pub trait Template: Copy {
+    /// Its string in one language.
+    fn words(self, language: Language) -> &'static str;
+}
+
 impl Language {
+    /// How the `lang` attribute spells it.
+    #[must_use]
+    pub fn tag(self) -> &'static str {
+        if self == Self::En { "en" } else { "zh-CN" }
+    }
+
+    /// The language of a tag such as `zh-Hans-CN`; English for all that the site does not speak.
+    #[must_use]
+    pub fn of_tag(tag: &str) -> Self {
+        if tag.starts_with("zh") { Self::Zh } else { Self::En }
+    }
+
+    /// The other one.
+    #[must_use]
+    pub fn other(self) -> Self {
+        if self == Self::En { Self::Zh } else { Self::En }
+    }
+
+    /// The words of `text`.
+    #[must_use]
+    pub fn say(self, text: impl Template) -> &'static str {
+        text.words(self)
+    }
+
+    /// The words of `text` with `values` where its placeholders stand.
+    #[must_use]
+    pub fn fill(self, text: impl Template, values: &[&str]) -> String {
+        filled(self.say(text), values)
+    }
+
+    /// `one` for a count of 1, else `many`, with the count as `{0}`. Chinese has one form and writes both alike.
+    #[must_use]
+    pub fn count<T: Template>(self, count: u64, one: T, many: T) -> String {
+        self.fill(if count == 1 { one } else { many }, &[&count.to_string()])
+    }
+
+    /// Names as people list them.
+    #[must_use]
+    pub fn list(self, names: &[String]) -> String {
+        let (comma, and) = if self == Self::En { (", ", " and ") } else { ("、", " 和 ") };
+        match names {
+            [first @ .., last] if !first.is_empty() => first.join(comma) + and + last,
+            _ => names.join(comma),
+        }
+    }
+
     /// Sentences as a paragraph. Chinese has no space between them.
     pub(crate) fn paragraph(self, sentences: impl IntoIterator<Item = String>) -> String {
         let sentences: Vec<_> = sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
         sentences.join(if self == Self::En { " " } else { "" })
     }
+}
+
+/// A template with `values` where its placeholders stand.
+#[must_use]
+pub fn filled(template: &str, values: &[&str]) -> String {
+    let mut out = String::new();
+    let mut rest = template;
+    while let Some(open) = rest.find('{') {
+        out.push_str(&rest[..open]);
+        let after = &rest[open + 1..];
+        let Some(close) = after.find('}') else { break };
+        let value = after[..close].parse::<usize>().ok().and_then(|place| values.get(place));
+        out.push_str(value.copied().unwrap_or_default());
+        rest = &after[close + 1..];
+    }
+    out.push_str(rest);
+    out
 }
 
 /// Chinese has a space beside a Latin name or a number, and none where what is filled in is Chinese too.

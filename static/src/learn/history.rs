@@ -11,7 +11,7 @@ use super::words::Word;
 use anyhow::{Context as _, Error, Result, ensure};
 use std::fs;
 use switchyard::lab::Subject;
-use switchyard_diagram::{Judged, Language, Options};
+use switchyard_diagram::{Judged, Options};
 use switchyard_history::Consistency;
 use switchyard_picture::text::Lang;
 
@@ -46,12 +46,12 @@ fn variant(history: &str, promise: &str, holds: &str, lang: Lang) -> Result<Stri
     let recording = subject.recording().map_err(Error::msg)?.context("it is no history")?;
     let consistency = Consistency::named(promise).with_context(|| format!("there is no promise {promise:?}"))?;
     let judged = Judged::new(recording, Some(consistency)).map_err(|error| Error::msg(error.to_string()))?;
-    let language = if lang == Lang::Zh { Language::Zh } else { Language::En };
-    let story = judged.story(language);
+    let story = judged.story(lang);
     ensure!(story.holds == Some(holds == "yes"), "holds={holds:?}, but the checker says: {}", story.headline);
 
     let link = subject.about().link.context("it is too long for a link")?;
-    let [broad, narrow] = [BROAD, NARROW].map(|width| judged.draw(&Options { width, language, ..Options::default() }));
+    let [broad, narrow] =
+        [BROAD, NARROW].map(|width| judged.draw(&Options { width, language: lang, ..Options::default() }));
     let reasons = story.reasons.iter();
     let reasons =
         reasons.map(|(asked, said)| format!("<p class=\"reason\"><b>{}</b> {}</p>", escaped(asked), escaped(said)));

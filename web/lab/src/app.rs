@@ -162,7 +162,7 @@ impl Component for Lab {
             }
             Message::Resized => return self.on_resize(cx),
             Message::SwitchLanguage => {
-                self.language = if self.language == Language::En { Language::Zh } else { Language::En };
+                self.language = self.language.other();
                 browser::set_language(self.language);
                 self.ask(cx);
             }

@@ -49,12 +49,12 @@ pub fn is_embedded() -> bool {
 
 /// The language of the page.
 pub fn language() -> Language {
-    if chosen("lang").is_some_and(|tag| tag.starts_with("zh")) { Language::Zh } else { Language::En }
+    Language::of_tag(&chosen("lang").unwrap_or_default())
 }
 
 /// Changes the language, for all pages of the site.
 pub fn set_language(language: Language) {
-    choose("lang", "lang", &say!(language, "en", "zh-CN"));
+    choose("lang", "lang", language.tag());
 }
 
 /// Whether the dark theme is seen.

@@ -3,7 +3,7 @@
 //! Reading happens before anything of the running simulation is touched; what cannot be read is a [`Refusal`] with its
 //! place.
 
-use crate::text::{Lang, Text};
+use crate::text::{Lang, Text, Told as _};
 use std::borrow::Cow;
 use switchyard::builtin::{self, TITLES};
 use switchyard::scenario::{Scenario, ScenarioError};

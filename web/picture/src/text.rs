@@ -15,6 +15,9 @@ mod scenario;
 mod trouble;
 pub mod pseudo;
 
+use switchyard_diagram::Template;
+pub(crate) use switchyard_diagram::filled;
+
 pub use class::class_name;
 pub use glossary::meaning;
 pub use page::Text;
@@ -22,94 +25,16 @@ pub use policy::{param_help, param_name, policy_name, policy_summary};
 pub use progress::unfinished_sentence;
 pub use protocol::{phrase, reason_sentence};
 pub use scenario::{GROUPS, scenario_group, scenario_summary, scenario_title};
+pub use switchyard_diagram::Language as Lang;
+pub use trouble::Told;
 
-/// A language of the page.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Lang {
-    /// English.
-    #[default]
-    En,
-    /// Simplified Chinese.
-    Zh,
-}
-
-impl Lang {
-    /// How the `lang` attribute spells it.
-    #[must_use]
-    pub fn tag(self) -> &'static str {
-        match self {
-            Self::En => "en",
-            Self::Zh => "zh-CN",
+impl Template for Text {
+    fn words(self, lang: Lang) -> &'static str {
+        match lang {
+            Lang::En => pseudo::shown(self.english()),
+            Lang::Zh => self.chinese(),
         }
     }
-
-    /// The language of a tag such as `zh-Hans-CN`; English for all that the page does not speak.
-    #[must_use]
-    pub fn of_tag(tag: &str) -> Self {
-        if tag.starts_with("zh") { Self::Zh } else { Self::En }
-    }
-
-    /// The other one.
-    #[must_use]
-    pub fn other(self) -> Self {
-        match self {
-            Self::En => Self::Zh,
-            Self::Zh => Self::En,
-        }
-    }
-
-    /// The words of `text`.
-    #[must_use]
-    pub fn say(self, text: Text) -> &'static str {
-        match self {
-            Self::En => pseudo::shown(text.english()),
-            Self::Zh => text.chinese(),
-        }
-    }
-
-    /// The words of `text` with `values` where its placeholders stand.
-    #[must_use]
-    pub fn fill(self, text: Text, values: &[&str]) -> String {
-        filled(self.say(text), values)
-    }
-
-    /// Names as people list them.
-    #[must_use]
-    pub fn list(self, names: &[String]) -> String {
-        match names {
-            [] => String::new(),
-            [one] => one.clone(),
-            [first @ .., last] => self.fill(Text::ListAnd, &[&first.join(self.say(Text::ListComma)), last]),
-        }
-    }
-
-    /// What the core said of something that it refuses.
-    #[must_use]
-    pub fn told(self, message: &str) -> String {
-        trouble::told(self, message)
-    }
-
-    /// `one` for a count of 1, else `many`, with the count as `{0}`. Chinese has one form and writes both alike.
-    #[must_use]
-    pub fn count(self, count: u64, one: Text, many: Text) -> String {
-        self.fill(if count == 1 { one } else { many }, &[&count.to_string()])
-    }
-}
-
-/// A template with `values` where its placeholders stand.
-pub(crate) fn filled(template: &str, values: &[&str]) -> String {
-    let mut out = String::new();
-    let mut rest = template;
-    while let Some(open) = rest.find('{') {
-        out.push_str(&rest[..open]);
-        let after = &rest[open + 1..];
-        let Some(close) = after.find('}') else { break };
-        let value = after[..close].parse::<usize>().ok().and_then(|place| values.get(place));
-        out.push_str(value.copied().unwrap_or_default());
-        rest = &after[close + 1..];
-    }
-    out.push_str(rest);
-    out
 }
 
 #[cfg(test)]

@@ -20,7 +20,7 @@ use switchyard_picture::library::{self, Refusal, describe_refusal};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::LONGEST;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::text::{Lang, Text, Told as _};
 use switchyard_picture::theme::Theme;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Context;

@@ -15,7 +15,7 @@ use switchyard_picture::embed::Wanted;
 use switchyard_picture::embed::talk::{Order, events};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::Shown;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::text::{Lang, Text, Told as _};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent};
 use yew::{Context, Html, MouseEvent, TargetCast, html};

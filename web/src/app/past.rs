@@ -9,7 +9,7 @@ use switchyard::ids::Seq;
 use switchyard::predicate::Happening;
 use switchyard::session::{BranchId, Rejected};
 use switchyard::trace::Site;
-use switchyard_picture::text::Text;
+use switchyard_picture::text::{Text, Told as _};
 use switchyard_picture::{timeline, wording};
 use yew::Context;
 

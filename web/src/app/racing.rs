@@ -11,7 +11,7 @@ use switchyard::race::Curves;
 use switchyard::scenario::{Binding, Policies, Scenario};
 use switchyard_picture::library;
 use switchyard_picture::race::{Choice, LEAST, MOST};
-use switchyard_picture::text::Text;
+use switchyard_picture::text::{Text, Told as _};
 use yew::Context;
 
 /// Lanes that say something about a built-in scenario: its key, and the policies that each lane sets.

@@ -4,7 +4,7 @@ use crate::state::{Command, Direction, Scene};
 use crate::widgets::icons::icon;
 use crate::widgets::sheet::Leaf;
 use switchyard::predicate::Happening;
-use switchyard_picture::text::Text;
+use switchyard_picture::text::{Text, Told as _};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, SubmitEvent, component, html, use_node_ref};
 

@@ -85,7 +85,7 @@ impl Lab {
                 <nav class="tools" aria-label="Switchyard">
                     <a class="wide" href="../play/">{ say!(language, "Playground", "实验台") }</a>
                     <a href={say!(language, "../learn/en/linearizable.html", "../learn/zh/linearizable.html")}>{ say!(language, "Lesson", "课程") }</a>
-                    <button data-testid="language" lang={say!(language, "zh-CN", "en")} onclick={cx.link().callback(|_| Message::SwitchLanguage)}>
+                    <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::SwitchLanguage)}>
                         { say!(language, "中文", "English") }
                     </button>
                     <button data-testid="theme" title={theme.clone()} aria-label={theme} onclick={|_| browser::switch_theme()}>

@@ -36,10 +36,16 @@ const WORDS: &[(&str, &str)] = &[
     ("nothing where {} was expected", "这里是空的，应为{0}"),
 ];
 
-/// What the core said, in this language.
-#[must_use]
-pub fn told(lang: Lang, message: &str) -> String {
-    if lang == Lang::Zh { chinese(message) } else { message.to_owned() }
+/// The core's errors in the reader's language.
+pub trait Told {
+    /// What the core said of something that it refuses.
+    fn told(self, message: &str) -> String;
+}
+
+impl Told for Lang {
+    fn told(self, message: &str) -> String {
+        if self == Self::Zh { chinese(message) } else { message.to_owned() }
+    }
 }
 
 /// Out of line: a page in English does not fetch these tables.
@@ -156,7 +162,7 @@ mod tests {
             ("nodes: []", "缺少“version”：场景以 version: 1 开头"),
         ];
         for (text, expected) in cases {
-            let said = told(Lang::Zh, &Scenario::parse(text).unwrap_err().to_string());
+            let said = Lang::Zh.told(&Scenario::parse(text).unwrap_err().to_string());
             assert!(said.contains(expected), "{said}");
         }
     }
@@ -165,16 +171,16 @@ mod tests {
     fn errors_of_sentences_speak_chinese() {
         for (text, expected) in [("queue of w3 >", "应为数或指标"), ("two leaders ?", "这里的“?”没有意义")]
         {
-            let said = told(Lang::Zh, &Predicate::parse(text).unwrap_err().message);
+            let said = Lang::Zh.told(&Predicate::parse(text).unwrap_err().message);
             assert!(said.contains(expected), "{said}");
         }
     }
 
     #[test]
     fn what_a_person_wrote_stays() {
-        assert_eq!(told(Lang::Zh, "there is no node \"is down\""), "没有节点“is down”");
-        assert_eq!(told(Lang::Zh, "some other words"), "some other words");
-        assert_eq!(told(Lang::En, "the run is over"), "the run is over");
+        assert_eq!(Lang::Zh.told("there is no node \"is down\""), "没有节点“is down”");
+        assert_eq!(Lang::Zh.told("some other words"), "some other words");
+        assert_eq!(Lang::En.told("the run is over"), "the run is over");
     }
 
     #[test]

@@ -5,7 +5,7 @@ use super::choices::{Choice, Choices, ROWS_MAX};
 use crate::browser;
 use crate::state::{Scene, when};
 use switchyard::cluster::{Move, Overview, Refusal, Sentence, span};
-use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::text::{Lang, Text, Told as _};
 use yew::{Callback, Event, Html, html};
 
 /// What every part of the view is a function of, and where choices go.

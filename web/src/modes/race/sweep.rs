@@ -7,7 +7,7 @@ use crate::state::{Command, Scene, when};
 use crate::widgets::draft::Draft;
 use switchyard::race::load;
 use switchyard_picture::numbers::{percent, short};
-use switchyard_picture::text::Text;
+use switchyard_picture::text::{Text, Told as _};
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
 

@@ -8,7 +8,7 @@ use switchyard::consensus::ReplicaSet;
 use switchyard::scenario::{ALL, ChangeWay, GATEWAY, Impair, Input, LEADER, NodeSpec, Slow};
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::text::{Lang, Text, Told as _};
 
 /// The input for the selected worker, when the run would take it.
 pub(super) fn on_worker(s: &Situation, input: impl Fn(String) -> Input) -> Result<Command, String> {

@@ -3,7 +3,7 @@
 use super::file;
 use super::store::{self, Trouble};
 use crate::browser::read;
-use switchyard_picture::text::{Lang, Text};
+use switchyard_picture::text::{Lang, Text, Told as _};
 use web_sys::File;
 
 /// Saves the runs of the files that were chosen; what came of it, in words.
