@@ -6,6 +6,7 @@ use gloo_timers::callback::Timeout;
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::cost::{self, MessageCost};
 use switchyard::scenario::Scenario;
+use switchyard_picture::layout::chart::polyline;
 use switchyard_picture::library;
 use switchyard_picture::numbers::{decimal, rate};
 use switchyard_picture::text::Text;
@@ -113,13 +114,7 @@ impl Scale {
     fn curve(&self, scene: &Scene, workers: u16) -> Html {
         let (width, height) = SHAPE;
         let line = |of: fn(&MessageCost) -> f64| {
-            let point =
-                |cost: &MessageCost| format!("{} {}", decimal(across(cost.workers), 1), decimal(up(of(cost)), 1));
-            self.costs
-                .iter()
-                .map(point)
-                .enumerate()
-                .fold(String::new(), |path, (n, point)| format!("{path}{}{point}", if n == 0 { "M" } else { "L" }))
+            polyline(self.costs.iter().map(|cost| [across(cost.workers), up(of(cost))].map(|it| decimal(it, 1))))
         };
         let here = self.costs.iter().find(|cost| cost.workers >= workers);
         let said = here.map_or_else(String::new, |cost| {

@@ -7,11 +7,13 @@ use crate::shell::transport::{density, merged, sign};
 use crate::stage::yard;
 use crate::state::{Command, Scene, Subject, about};
 use crate::widgets::icons::icon;
+use crate::widgets::plot;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
 use switchyard::session::{Contrast, Differs, Parting};
 use switchyard::trace::Event;
 use switchyard_picture::frame::{Beside, Side};
+use switchyard_picture::layout::gantt::Window;
 use switchyard_picture::numbers::{decimal, stamp};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording;
@@ -130,8 +132,7 @@ fn future(scene: &Scene, beside: &Beside, name: &str) -> Html {
 /// Density, marks, the parting and the playhead of one branch.
 fn strip(scene: &Scene, beside: &Beside) -> Html {
     let (reach, timeline) = (scene.frame.reach, &scene.frame.timeline);
-    let place =
-        |at: Time| format!("left:{}%", decimal((at.0 as f64 / reach.0.max(1) as f64 * 100.0).clamp(0.0, 100.0), 2));
+    let place = |at: Time| plot::left(Window { from: Time::ZERO, to: reach }.percent(at));
     let seek = seek_on(scene, ".compare-strip", reach);
     let parted = beside.parting.as_ref().map(|parting| parting.at);
     html! {

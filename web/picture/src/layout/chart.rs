@@ -2,6 +2,7 @@
 
 use crate::numbers::{decimal, percent, seconds, short};
 use crate::text::Text;
+use crate::ticks;
 use switchyard::clock::{Duration, Time};
 use switchyard::view::{Metrics, Series, Trend};
 
@@ -47,13 +48,33 @@ pub struct Chart {
     pub columns: f64,
 }
 
+/// The scales of a chart, with the values of each line joined to its columns.
+pub struct Scaled {
+    pub lines: Vec<Vec<Option<f64>>>,
+    /// The number of columns that fill the width.
+    pub steps: f64,
+    /// The greatest value, and the top of the value axis.
+    pub most: f64,
+    pub top: f64,
+}
+
+impl Chart {
+    pub fn scaled(&self) -> Scaled {
+        let steps = self.reach.0 as f64 / self.width.0.max(1) as f64;
+        let joined = ((steps / self.columns) as usize).max(1);
+        let lines: Vec<_> = self.lines.iter().map(|line| join(&line.values, joined)).collect();
+        let most = lines.iter().flatten().flatten().copied().fold(0.0, f64::max);
+        Scaled { lines, steps: steps / joined as f64, most, top: self.top.unwrap_or_else(|| ticks::top(most)) }
+    }
+}
+
 /// A number with as many digits as it needs.
 pub fn plain(value: f64) -> String {
     short(value, 3)
 }
 
 /// The means of so many neighbours each; a group that is not yet full is left out, unless it is the only one.
-pub fn join(values: &[Option<f64>], count: usize) -> Vec<Option<f64>> {
+fn join(values: &[Option<f64>], count: usize) -> Vec<Option<f64>> {
     let mean = |group: &[Option<f64>]| {
         let known: Vec<f64> = group.iter().flatten().copied().collect();
         (!known.is_empty()).then(|| known.iter().sum::<f64>() / known.len() as f64)
@@ -78,6 +99,11 @@ pub fn path(values: &[Option<f64>], top: f64, steps: f64, [width, height]: [f64;
         drawn = value.is_some();
     }
     path
+}
+
+/// Straight lines through points, whose coordinates are written out already.
+pub fn polyline(points: impl Iterator<Item = [String; 2]>) -> String {
+    points.map(|[x, y]| format!("L{x} {y}")).collect::<String>().replacen('L', "M", 1)
 }
 
 /// The charts over time.

@@ -35,6 +35,12 @@ impl Window {
         Self { from: Time(last.saturating_sub(5 * step)), to: Time(last.max(5 * step)) }
     }
 
+    /// True for a bar of which some part lies in it.
+    #[must_use]
+    pub fn shows(&self, span: &Span) -> bool {
+        span.start < self.to && span.end.is_none_or(|end| end > self.from)
+    }
+
     /// A moment's place, in percent of the chart's width.
     #[must_use]
     pub fn percent(&self, at: Time) -> f64 {
@@ -47,8 +53,7 @@ impl Window {
 pub fn shown<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a Span>) {
     let reach = ticks::reach(frame.known_until).min(frame.reach);
     let window = Window::of(frame.view.now, reach, spans.len());
-    let within = |span: &&Span| span.start < window.to && span.end.is_none_or(|end| end > window.from);
-    (window, spans.iter().filter(within).collect())
+    (window, spans.iter().filter(|span| window.shows(span)).collect())
 }
 
 /// A node's row: its first lane, counted over all rows, and how many it has, those of I/O last.

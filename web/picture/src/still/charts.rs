@@ -3,7 +3,7 @@
 
 use super::words::width_of;
 use crate::frame::Frame;
-use crate::layout::chart::{self, Chart, join, path};
+use crate::layout::chart::{self, Chart, Scaled, path};
 use crate::text::{Lang, Text};
 use crate::ticks;
 use switchyard::clock::Time;
@@ -64,12 +64,7 @@ fn draw(pen: &mut Pen, lang: Lang, chart: &Chart, until: Time, width: f64) {
         pen.line([x, 10.0, x + 18.0, 10.0], look(line.class));
         x -= 12.0;
     }
-    let steps = chart.reach.0 as f64 / chart.width.0.max(1) as f64;
-    let joined = ((steps / chart.columns) as usize).max(1);
-    let steps = steps / joined as f64;
-    let lines: Vec<_> = chart.lines.iter().map(|line| (line.class, join(&line.values, joined))).collect();
-    let most = lines.iter().flat_map(|line| &line.1).flatten().copied().fold(0.0, f64::max);
-    let top = chart.top.unwrap_or_else(|| ticks::top(most));
+    let Scaled { lines, steps, top, .. } = chart.scaled();
     let plot = width - VALUES;
     pen.moved(VALUES, 28.0, 1.0, |pen| {
         for part in [0.0, 0.5, 1.0] {
@@ -77,10 +72,10 @@ fn draw(pen: &mut Pen, lang: Lang, chart: &Chart, until: Time, width: f64) {
             pen.line([0.0, y, plot, y], Look::line(Ink::Line, 1.0));
             pen.text(-8.0, y + 4.0, Type::new(11.0, Ink::Soft).end(), &(chart.told)(top * part));
         }
-        for (class, values) in &lines {
+        for (line, values) in chart.lines.iter().zip(&lines) {
             let data = path(values, top, steps, [plot, PLOT]);
             if !data.is_empty() {
-                pen.path(&data, look(class));
+                pen.path(&data, look(line.class));
             }
         }
         for (at, label) in ticks::times(Time::ZERO, until, 5) {

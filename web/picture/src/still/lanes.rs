@@ -195,20 +195,8 @@ impl Picture<'_> {
                 (Ink::Soft, 3, 40, line.lost)
             }
             (_, Some(class)) => (Ink::class(class.0), 5, 90, line.lost),
-            (_, None) => (self.term_ink(line), 5, 80, line.lost),
+            (_, None) => (backdrop::term_of(&self.stretches, line).map_or(Ink::Soft, Ink::term), 5, 80, line.lost),
         }
-    }
-
-    /// What control nodes say to each other has the colour of the sender's term.
-    fn term_ink(&self, line: &Line) -> Ink {
-        let at = |stretch: &&Stretch| {
-            stretch.row == line.rows.0 && stretch.from <= line.times.0 && line.times.0 <= stretch.to
-        };
-        let term = self.stretches.iter().filter(at).find_map(|stretch| match stretch.what {
-            What::Reign(term, _) => Some(term),
-            _ => None,
-        });
-        term.map_or(Ink::Soft, Ink::term)
     }
 
     fn dot(&self, pen: &mut Pen, dot: &Dot) {

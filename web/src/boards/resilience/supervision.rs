@@ -6,7 +6,7 @@ use crate::widgets::plot::axis;
 use switchyard::clock::Time;
 use switchyard::ids::NodeId;
 use switchyard::view::{AlarmView, AvailabilityFigures, DetectorFigures, HealingFigures, SpareOption, Trend};
-use switchyard_picture::layout::chart::path;
+use switchyard_picture::layout::chart::{BOX, path};
 use switchyard_picture::numbers::{decimal, seconds, short};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
@@ -30,8 +30,7 @@ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
     let area = |line: &[f32], least: f32| {
         let values: Vec<_> =
             line.iter().map(|value| Some(if *value >= least { f64::from(*value) } else { 0.0 })).collect();
-        (!values.is_empty())
-            .then(|| path(&values, 1.0, reach.0 as f64 / trend.width.0 as f64, [1_000.0, 100.0]) + "V100H0Z")
+        (!values.is_empty()).then(|| path(&values, 1.0, reach.0 as f64 / trend.width.0 as f64, BOX) + "V100H0Z")
     };
     let strip = |(node, line): (u16, &Vec<f32>)| {
         let name = scene.frame.node_name(NodeId(node));

@@ -62,7 +62,7 @@ impl Rows {
 
 /// Bars of what runs; I/O is left to the chart of one run.
 fn is_within(span: &Span, window: Window) -> bool {
-    span.stretch == Stretch::Run && span.start < window.to && span.end.is_none_or(|end| end > window.from)
+    span.stretch == Stretch::Run && window.shows(span)
 }
 
 /// The bars.
@@ -126,7 +126,6 @@ pub(super) fn queue(lane: &LaneMoment, course: &Course) -> Html {
 /// A staircase over the values, closed along the ground.
 fn area(values: &[f64], width: u64, course: &Course) -> String {
     let mut path = String::new();
-    let mut end = units(course.window, Time::ZERO);
     for (place, value) in values.iter().enumerate() {
         let (from, to) = (place as u64 * width, ((place as u64 + 1) * width).min(course.now.0));
         let (left, right) = (units(course.window, Time(from)), units(course.window, Time(to)));
@@ -136,13 +135,11 @@ fn area(values: &[f64], width: u64, course: &Course) -> String {
                 true => write!(path, "M{} 100V{y}H{}", decimal(left, 1), decimal(right, 1)),
                 false => write!(path, "V{y}H{}", decimal(right, 1)),
             };
-            end = right;
         }
     }
     if !path.is_empty() {
         let _ = write!(path, "V100Z");
     }
-    debug_assert!(end <= 1_000.0);
     path
 }
 

@@ -3,7 +3,9 @@
 
 use super::lane::letter_class;
 use crate::state::Scene;
+use crate::widgets::plot::left;
 use switchyard::race::{Crossing, Curves, MEASURES, Measure, Point};
+use switchyard_picture::layout::chart::polyline;
 use switchyard_picture::numbers::{decimal, percent, seconds, short};
 use switchyard_picture::race::letter;
 use switchyard_picture::text::Text;
@@ -53,16 +55,14 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
     let y = |value: f64| decimal(100.0 - value / top * 100.0, 2);
     let line = |lane: usize| {
         let points = curves.points.iter().filter_map(|point| Some((point.rho, value(point, lane)?)));
-        let path: String = points.map(|(rho, value)| format!("L{} {}", x(rho), y(value))).collect();
-        path.replacen('L', "M", 1)
+        polyline(points.map(|(rho, value)| [x(rho), y(value)]))
     };
     let band = |lane: usize| {
         let interval = |point: &Point| Some((point.rho, point.lanes.get(lane)?.estimate(measure)?.interval?));
         let known: Vec<_> = curves.points.iter().filter_map(interval).collect();
         let within = |value: f64| y(value.clamp(0.0, top));
-        let upper = known.iter().map(|(rho, [_, high])| format!("L{} {}", x(*rho), within(*high)));
-        let lower = known.iter().rev().map(|(rho, [low, _])| format!("L{} {}", x(*rho), within(*low)));
-        upper.chain(lower).collect::<String>().replacen('L', "M", 1)
+        let upper = known.iter().map(|(rho, [_, high])| [x(*rho), within(*high)]);
+        polyline(upper.chain(known.iter().rev().map(|(rho, [low, _])| [x(*rho), within(*low)])))
     };
     let last = |lane: usize| curves.points.iter().rev().find_map(|point| Some((point.rho, value(point, lane)?)));
     let ends = (0..lanes).filter_map(|lane| last(lane).map(|(rho, value)| (lane, rho, value / top))).collect();
@@ -87,13 +87,11 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
                     <span key={lane} class={format!("{} end", letter_class(lane))} ~style={place(rho / right, height)} aria-hidden="true">{ letter(lane) }</span>
                 }) }
                 { for crossings.iter().filter(|crossing| crossing.clear).map(|crossing| html! {
-                    <span class="crossing-label" ~style={format!("left:{}%", decimal(crossing.rho / right * 100.0, 2))} aria-hidden="true">
+                    <span class="crossing-label" ~style={left(crossing.rho / right * 100.0)} aria-hidden="true">
                         { format!("ρ {}", short(crossing.rho, 2)) }</span>
                 }) }
                 </div><div class="axis" aria-hidden="true">
-                    { for loads(right).into_iter().map(|rho| html! {
-                        <span ~style={format!("left:{}%", decimal(rho / right * 100.0, 2))}>{ short(rho, 2) }</span>
-                    }) }
+                    { for loads(right).into_iter().map(|rho| html! { <span ~style={left(rho / right * 100.0)}>{ short(rho, 2) }</span> }) }
                 </div>
                 <p class="axis-name" aria-hidden="true">{ scene.say(Text::LoadAxis) }</p>
             </div>

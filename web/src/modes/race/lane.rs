@@ -7,6 +7,7 @@ use crate::inspector::resilience::Form;
 use crate::state::race::LaneRequest;
 use crate::state::{Command, Scene, when};
 use crate::widgets::icons::icon;
+use crate::widgets::plot::left;
 use switchyard::clock::Time;
 use switchyard::race::{Doing, Move, Work};
 use switchyard::scenario::{Binding, Input};
@@ -84,7 +85,7 @@ pub(super) fn chart(scene: &Scene, place: usize, lane: &LaneMoment, course: &Cou
     let tally = &lane.view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting].map(|count| count.to_string());
     let label = scene.fill(Text::LaneChart, &[&letter(place).to_string(), &counts[0], &counts[1], &counts[2]]);
-    let at = |at: Time| format!("left:{}%", decimal(course.window.percent(at), 2));
+    let at = |at: Time| left(course.window.percent(at));
     let onclick = {
         let (emit, window) = (scene.emit.clone(), course.window);
         Callback::from(move |event: MouseEvent| {

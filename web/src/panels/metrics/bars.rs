@@ -1,6 +1,7 @@
 //! How the turnarounds of all completed tasks are distributed: a bar for each range, two ranges to the doubling.
 
 use crate::state::Scene;
+use crate::widgets::plot::left;
 use switchyard::view::Stat;
 use switchyard_picture::numbers::{decimal, seconds};
 use switchyard_picture::text::Text;
@@ -30,7 +31,7 @@ pub fn bars(scene: &Scene, bars: &[(f64, u32)], stat: &Stat) -> Html {
         ((range - from) as f64 + ((length * 1e6 - low) / (high - low)).clamp(0.0, 1.0)) / count * 100.0
     };
     let mark = |class: &'static str, length: f64| {
-        html! { <span class={format!("quantile {class}")} ~style={format!("left:{}%", decimal(place(length), 2))} aria-hidden="true"></span> }
+        html! { <span class={format!("quantile {class}")} ~style={left(place(length))} aria-hidden="true"></span> }
     };
     let label = scene
         .fill(Text::BarsLabel, &[&seconds(lower(first.0)), &seconds(last.0), &seconds(stat.p50), &seconds(stat.p99)]);

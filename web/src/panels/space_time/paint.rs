@@ -9,7 +9,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, Seq, TaskId};
 use switchyard::trace::{MessageKind, Trace};
-use switchyard_picture::layout::space_time::backdrop::{Stretch, What};
+use switchyard_picture::layout::space_time::backdrop::{Stretch, What, term_of};
 use switchyard_picture::layout::space_time::marks::{Dot, Line, Marks, Weight};
 use switchyard_picture::layout::space_time::plan::{Rows, Window};
 use switchyard_picture::ticks;
@@ -251,7 +251,11 @@ impl Canvas {
             }
             _ => match line.task.and_then(|task| picture.classes.get(task.index())) {
                 Some(class) => (ink.class(class.0), 5, 85),
-                None => (self.term_colour(ink, picture, line), 5, 75),
+                None => (
+                    term_of(picture.stretches, line).map_or(ink.soft.as_str(), |term| ink.term(term.saturating_sub(1))),
+                    5,
+                    75,
+                ),
             },
         };
         match (chosen, faded) {
@@ -259,18 +263,6 @@ impl Canvas {
             (_, true) => (colour, width, opacity / 3, line.lost),
             _ => (colour, width, opacity, line.lost),
         }
-    }
-
-    /// What control nodes say to each other has the colour of the sender's term.
-    fn term_colour<'a>(&self, ink: &'a Ink, picture: &Picture, line: &Line) -> &'a str {
-        let at = |stretch: &&Stretch| {
-            stretch.row == line.rows.0 && stretch.from <= line.times.0 && line.times.0 <= stretch.to
-        };
-        let term = picture.stretches.iter().filter(at).find_map(|stretch| match stretch.what {
-            What::Reign(term, _) => Some(term),
-            _ => None,
-        });
-        term.map_or(&ink.soft, |term| ink.term(term.saturating_sub(1)))
     }
 
     fn dot(&self, ink: &Ink, picture: &Picture, dot: &Dot) {

@@ -1,5 +1,6 @@
 //! What lies behind the messages: who reigned, who was down, what ran. And of which class each task is.
 
+use super::marks::Line;
 use super::plan::{Owner, Rows, Window};
 use crate::frame::Frame;
 use switchyard::clock::Time;
@@ -94,4 +95,13 @@ pub enum What {
     Down,
     /// A worker ran a task.
     Run(ClassId, TaskId),
+}
+
+/// The term of a message's sender. What control nodes say to each other has its colour.
+pub fn term_of(stretches: &[Stretch], line: &Line) -> Option<u64> {
+    let (row, sent) = (line.rows.0, line.times.0);
+    stretches.iter().find_map(|stretch| match stretch.what {
+        What::Reign(term, _) if stretch.row == row && stretch.from <= sent && sent <= stretch.to => Some(term),
+        _ => None,
+    })
 }
