@@ -5,7 +5,7 @@ mod queues;
 mod stages;
 mod swarm;
 
-use switchyard::builtin;
+use crate::elastic::built_in;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
 use switchyard::trace::{Incident, JobEvent, Trace};
@@ -18,10 +18,6 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 fn parse(text: &str) -> Scenario {
     let policies = if text.contains("policies:") { "" } else { "policies: {binding: late}\n" };
     Scenario::parse(&format!("version: 1\n{policies}{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
-
-fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
-    builtin::scenario(key).unwrap().with(sets).unwrap()
 }
 
 /// A run at some moment.
