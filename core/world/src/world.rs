@@ -43,10 +43,10 @@ mod batch;
 mod progress;
 mod view;
 
-pub use view::log::ReplicaLog;
 pub use elastic::Sharding;
 #[doc(hidden)]
 pub use resilience::{Clients, UnitState};
+pub use view::log::ReplicaLog;
 
 use crate::clock::Time;
 use crate::consensus::Term;

@@ -8,6 +8,7 @@ use crate::ids::NodeId;
 
 /// The ring that a balancer makes of some nodes.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Circle {
     ring: Ring,
     /// `None` for ketama, whose places have 32 bits.

@@ -1,7 +1,6 @@
 //! The view of jobs that wait for room.
 
 use super::scheduler::{Ask, Scheduler};
-use crate::ids::TaskId;
 use crate::scenario::GangAdmission;
 use crate::view::{GangView, SHOWN};
 use crate::world::World;
@@ -27,11 +26,5 @@ impl World {
             GangView { job: ask.job, members: ask.count, demand: amounts(&ask.need), holds, reservation }
         };
         scheduler.asks().into_iter().take(SHOWN).map(view).collect()
-    }
-
-    /// The place in the scenario of the job that a task belongs to.
-    #[must_use]
-    pub fn owning_job(&self, task: TaskId) -> Option<usize> {
-        Some(self.batch.as_deref()?.member(task)?.job)
     }
 }

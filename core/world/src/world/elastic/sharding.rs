@@ -7,6 +7,7 @@ use crate::world::World;
 
 /// Where shards are to be, where they are, and which are being copied.
 #[derive(Clone, Copy)]
+#[non_exhaustive]
 pub struct Sharding<'a>(&'a Store);
 
 impl World {

@@ -7,6 +7,7 @@ use crate::world::control::host::Process;
 use crate::world::control::node::Replica;
 
 /// The log of a control node.
+#[non_exhaustive]
 pub struct ReplicaLog<'a> {
     replica: &'a Replica,
     /// What a restart would find, while that is not what the node has in memory.

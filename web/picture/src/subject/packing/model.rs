@@ -104,7 +104,7 @@ impl<'a> Model<'a> {
     /// A task has the colour of its job, else of its tenant where tenants matter, else of its class.
     pub fn ink(&self, task: TaskId, class: ClassId) -> Ink {
         let tenant = || self.world.width_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
-        match self.world.owning_job(task) {
+        match self.world.job_task(task).map(|task| task.place()[0]) {
             Some(job) => job_ink(job),
             None if !self.jobs().is_empty() => Ink::Strong,
             None => tenant().map_or(Ink::class(class.0), |(_, tenant)| tenant_ink(tenant)),
@@ -126,7 +126,8 @@ impl<'a> Model<'a> {
         };
         let of_gang = |gang: &GangView| {
             let start = gang.reservation().filter(|_| self.is_planned())?;
-            let task = waiting().find(|task| self.world.owning_job(task.id) == Some(gang.job()))?;
+            let task =
+                waiting().find(|task| self.world.job_task(task.id).map(|task| task.place()[0]) == Some(gang.job()))?;
             let processors = gang.members() as f64 * gang.demand()[0];
             Some(Reservation { name: self.job_name(gang.job()), task, processors, start })
         };

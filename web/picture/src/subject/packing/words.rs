@@ -156,7 +156,11 @@ fn reservation(model: &Model) -> Option<String> {
     let passing = model.running().map(|(_, task)| task).filter(|task| task.arrival > first.task.arrival);
     Some(match passing.max_by_key(|task| task.since) {
         Some(task) => {
-            let passer = model.world.owning_job(task.id).map_or_else(|| task.name.clone(), |job| model.job_name(job));
+            let passer = model
+                .world
+                .job_task(task.id)
+                .map(|task| task.place()[0])
+                .map_or_else(|| task.name.clone(), |job| model.job_name(job));
             lang.fill(Text::PackingBackfilled, &[&brief(&passer), &name, &start])
         }
         None => lang.fill(Text::PackingReservation, &[&name, &processors(lang, first.processors), &start]),
