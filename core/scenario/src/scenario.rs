@@ -8,6 +8,8 @@ mod batch;
 mod bounds;
 mod check;
 mod compare;
+#[doc(hidden)]
+pub mod constraints;
 mod disks;
 mod elastic;
 mod faults;

@@ -23,7 +23,8 @@ mod node;
 #[doc(hidden)]
 pub mod object;
 mod parameters;
-mod placement;
+#[doc(hidden)]
+pub mod placement;
 mod pod;
 mod rules;
 #[doc(hidden)]
@@ -263,7 +264,7 @@ pub fn priority(node: &Node) -> Result<i32, ReadError> {
 pub fn objects<'a, T>(
     node: &Node<'a>,
     key: &str,
-    reader: impl Fn(&Node<'a>) -> Result<T, ReadError>,
+    reader: impl FnMut(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<Vec<T>, ReadError> {
     Ok(read(node, key, |list| each(list, reader))?.unwrap_or_default())
 }

@@ -59,7 +59,10 @@ pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
 }
 
 /// Reads every item of a list, with the place of an error.
-pub fn each<'a, T>(node: &Node<'a>, read: impl Fn(&Node<'a>) -> Result<T, ReadError>) -> Result<Vec<T>, ReadError> {
+pub fn each<'a, T>(
+    node: &Node<'a>,
+    mut read: impl FnMut(&Node<'a>) -> Result<T, ReadError>,
+) -> Result<Vec<T>, ReadError> {
     let numbered = items(node)?.iter().enumerate();
     numbered.map(|(place, item)| read(item).map_err(|error| error.within_list(place))).collect()
 }

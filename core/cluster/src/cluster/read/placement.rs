@@ -1,13 +1,17 @@
 //! Where a pod may go, in the scheduler's own types: selectors, affinities, tolerations, spread constraints.
+//!
+//! Expressions and taints are the importer's. The rest is read here because a scenario cannot hold it: namespaces, absent
+//! selectors, fields of nodes, tolerations that compare numbers, and the API server's wider bounds.
 
-use super::shape::{PREFERRED, REQUIRED};
 use super::value::{invalid, word};
 use crate::import::kubernetes::objects;
+use crate::import::kubernetes::placement::{self, PREFERRED, REQUIRED};
 use crate::import::tree::{labels, need, one_of, read, text, whole};
 use crate::kube::{
-    Effect, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector, SpreadConstraint, Taint,
-    Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
+    Effect, NodePolicy, NodeTerm, PodTemplate, PodTerm, Requirement, Selector, SpreadConstraint, Taint, Toleration,
+    TolerationOperator, Weighted, WhenUnsatisfiable,
 };
+use crate::scenario::constraints;
 use crate::yaml::{Node, ReadError};
 
 /// A template with the constraints of a pod's `spec`.
@@ -39,9 +43,7 @@ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
 }
 
 fn requirement(node: &Node) -> Result<Requirement, ReadError> {
-    let operator = need(node, "operator", |it| one_of(it, &Operator::ALL))?;
-    Requirement::new(need(node, "key", text)?, operator, objects(node, "values", text)?)
-        .map_err(|it| invalid(it).or_at(node.mark))
+    constraints::requirement(&placement::expression(node)?).map_err(|it| invalid(it).or_at(node.mark))
 }
 
 pub fn node_terms(node: &Node) -> Result<Vec<NodeTerm>, ReadError> {
@@ -94,6 +96,7 @@ fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
 fn toleration(node: &Node) -> Result<Toleration, ReadError> {
     use TolerationOperator::{Equal, Exists, Gt, Lt};
     let operators = [("Equal", Equal), ("Exists", Exists), ("Lt", Lt), ("Gt", Gt), ("", Equal)];
+    let effect = |it: &Node| one_of(it, &Effect::ALL);
     Ok(Toleration {
         key: read(node, "key", text)?.unwrap_or_default(),
         operator: read(node, "operator", |it| one_of(it, &operators))?.unwrap_or_default(),
@@ -103,13 +106,48 @@ fn toleration(node: &Node) -> Result<Toleration, ReadError> {
 }
 
 pub fn taint(node: &Node) -> Result<Taint, ReadError> {
-    Ok(Taint {
-        key: need(node, "key", text)?,
-        value: read(node, "value", text)?.unwrap_or_default(),
-        effect: need(node, "effect", effect)?,
-    })
+    Ok(constraints::taint(&placement::taint(node)?))
 }
 
-fn effect(node: &Node) -> Result<Effect, ReadError> {
-    one_of(node, &Effect::ALL)
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{import, yaml};
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    /// The rules of a pod's `spec` as a run has them, and as a question about a dump has them.
+    fn both_ways(rules: &str) -> [Option<PodTemplate>; 2] {
+        let spec = format!("{{containers: [{{image: a}}], {rules}}}");
+        let manifest =
+            format!("{{apiVersion: v1, kind: Pod, metadata: {{name: a, labels: {{app: a}}}}, spec: {spec}}}");
+        let imported = import::open("pod.yaml", manifest.as_bytes()).ok();
+        let run = imported.map(|it| constraints::constraints(&it.scenario.services[0], &Selector::default()).unwrap());
+        [run, constraints(&yaml::documents(&spec).unwrap()[0]).ok()]
+    }
+
+    #[test]
+    fn a_manifest_has_the_same_rules_in_a_run_and_in_a_dump() {
+        let nodes = "{matchExpressions: [{key: zone, operator: NotIn, values: [b, a]}, {key: cores, operator: Gt, values: ['4']}]}";
+        let labels = "labelSelector: {matchLabels: {app: a}, matchExpressions: [{key: old, operator: DoesNotExist}]}";
+        let term = format!("{{topologyKey: zone, {labels}, mismatchLabelKeys: [tenant]}}");
+        let pods = format!("{{{REQUIRED}: [{term}], {PREFERRED}: [{{weight: 7, podAffinityTerm: {term}}}]}}");
+        let [run, dump] = both_ways(&format!(
+            "nodeSelector: {{disk: ssd}}, tolerations: [{{key: a, value: b, effect: NoExecute}}, {{key: c, operator: Exists, effect: ''}}], \
+             topologySpreadConstraints: [{{maxSkew: 2, minDomains: 3, topologyKey: zone, whenUnsatisfiable: DoNotSchedule, {labels}}}], \
+             affinity: {{podAffinity: {pods}, podAntiAffinity: {pods}, \
+             nodeAffinity: {{{REQUIRED}: {{nodeSelectorTerms: [{nodes}]}}, {PREFERRED}: [{{weight: 3, preference: {nodes}}}]}}}}"
+        ));
+        assert_eq!(run.unwrap(), dump.unwrap());
+    }
+
+    #[test]
+    fn a_dump_may_hold_rules_that_a_scenario_cannot() {
+        for rules in [
+            "tolerations: [{key: a, operator: Lt, value: '3'}]",
+            "topologySpreadConstraints: [{maxSkew: 70000, topologyKey: zone}]",
+        ] {
+            assert_eq!(both_ways(rules).map(|pod| pod.is_some()), [false, true], "{rules}");
+        }
+    }
 }

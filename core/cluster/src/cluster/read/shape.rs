@@ -1,5 +1,6 @@
 //! The fields of objects that answers depend on. All others are skipped in large files, and are never shared.
 
+use crate::import::kubernetes::placement::{PREFERRED, REQUIRED};
 use Shape::{Fields, Image, Labels, Name, Plain, Quantities, Text};
 
 /// What a value holds. A list has the shape of its items.
@@ -35,8 +36,6 @@ impl Shape {
 pub const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 pub const NO_SCALE_DOWN: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 pub const DO_NOT_DISRUPT: &str = "karpenter.sh/do-not-disrupt";
-pub const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
-pub const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
 /// An object of any kind, or a list of objects: the kind may be the last field of a text.
 pub static OBJECT: Shape = Fields(&[

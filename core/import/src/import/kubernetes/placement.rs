@@ -2,7 +2,7 @@
 
 use super::{Context, NAMESPACE, objects};
 use crate::clock::Duration;
-use crate::import::tree::{each, field, items, labels, misfit, need, note_others, one_of, read, text, whole};
+use crate::import::tree::{each, field, labels, misfit, need, note_others, one_of, read, text, whole};
 use crate::scenario::{
     Affinity, Expression, Match, NodeAffinity, NodeAffinityPolicy, NodePreference, NodeTaintsPolicy, Operator,
     PodAffinity, PodPreference, PodTerm, Spread, Taint, TaintEffect, Toleration, TolerationOperator, Unsatisfied,
@@ -25,13 +25,13 @@ const OPERATORS: [(&str, Operator); 6] = [
 ];
 
 /// A label selector: `matchLabels` and `matchExpressions`, all of which must hold.
-pub fn selector(node: &Node) -> Result<Match, ReadError> {
+pub(super) fn selector(node: &Node) -> Result<Match, ReadError> {
     let exact = read(node, "matchLabels", labels)?.unwrap_or_default();
     let exact = exact.into_iter().map(|(key, value)| Expression { key, values: vec![value], ..Expression::default() });
     Ok(exact.chain(objects(node, "matchExpressions", expression)?).collect())
 }
 
-fn expression(node: &Node) -> Result<Expression, ReadError> {
+pub fn expression(node: &Node) -> Result<Expression, ReadError> {
     let operator = need(node, "operator", |it| one_of(it, &OPERATORS))?;
     let values = objects(node, "values", text)?;
     let fault = |message: &str| Err(ReadError::at(node.mark, message).within("values"));
@@ -57,10 +57,10 @@ fn node_term(node: &Node) -> Result<Match, ReadError> {
     Ok(all)
 }
 
-const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
-const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+pub const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+pub const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
-pub fn affinity(node: &Node, cx: &mut Context) -> Result<Affinity, ReadError> {
+pub(super) fn affinity(node: &Node, cx: &mut Context) -> Result<Affinity, ReadError> {
     note_others(node, &["nodeAffinity", "podAffinity", "podAntiAffinity"], "affinity", &mut cx.ignored)?;
     Ok(Affinity {
         node: read(node, "nodeAffinity", node_affinity)?.unwrap_or_default(),
@@ -78,24 +78,19 @@ fn node_affinity(node: &Node) -> Result<NodeAffinity, ReadError> {
 }
 
 fn pod_affinity(node: &Node, cx: &mut Context) -> Result<PodAffinity, ReadError> {
-    let mut affinity = PodAffinity::default();
-    read(node, REQUIRED, |list| {
-        for (place, it) in items(list)?.iter().enumerate() {
-            affinity.required.push(pod_term(it, cx).map_err(|error| error.within_list(place))?);
-        }
-        Ok(())
+    let required = objects(node, REQUIRED, |it| pod_term(it, cx))?;
+    let preferred = objects(node, PREFERRED, |it| {
+        let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } =
+            need(it, "podAffinityTerm", |term| pod_term(term, cx))?;
+        Ok(PodPreference {
+            weight: need(it, "weight", weight)?,
+            labels,
+            topology,
+            match_label_keys,
+            mismatch_label_keys,
+        })
     })?;
-    read(node, PREFERRED, |list| {
-        for (place, it) in items(list)?.iter().enumerate() {
-            let term = need(it, "podAffinityTerm", |term| pod_term(term, cx));
-            let PodTerm { labels, topology, match_label_keys, mismatch_label_keys } =
-                term.map_err(|error| error.within_list(place))?;
-            let weight = need(it, "weight", weight).map_err(|error| error.within_list(place))?;
-            affinity.preferred.push(PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys });
-        }
-        Ok(())
-    })?;
-    Ok(affinity)
+    Ok(PodAffinity { required, preferred })
 }
 
 fn pod_term(node: &Node, cx: &mut Context) -> Result<PodTerm, ReadError> {
@@ -153,14 +148,14 @@ fn weight(node: &Node) -> Result<u8, ReadError> {
 }
 
 /// What a pod says of being bound to a node that is gone.
-pub enum Unreachable {
+pub(super) enum Unreachable {
     Unsaid,
     For(Duration),
     Always,
 }
 
 /// What lets a pod be placed on nodes in spite of their taints, and how long it tolerates a node that is gone.
-pub fn tolerations(spec: &Node) -> Result<(Vec<Toleration>, Unreachable), ReadError> {
+pub(super) fn tolerations(spec: &Node) -> Result<(Vec<Toleration>, Unreachable), ReadError> {
     let seconds = |node: &Node| Ok::<_, ReadError>(Duration::from_secs(whole(node, u32::MAX)?.into()));
     let gone = ["not-ready", "unreachable"].map(|what| Taint {
         key: format!("node.kubernetes.io/{what}"),
@@ -217,7 +212,7 @@ pub fn taint(node: &Node) -> Result<Taint, ReadError> {
     })
 }
 
-pub fn spread(node: &Node, cx: &Context) -> Result<Spread, ReadError> {
+pub(super) fn spread(node: &Node, cx: &Context) -> Result<Spread, ReadError> {
     let mut labels = read(node, "labelSelector", selector)?.unwrap_or_else(nobody);
     // A selector that asks for nothing counts no pods, which is upstream's rule.
     if cx.tells_namespaces && !labels.is_empty() {

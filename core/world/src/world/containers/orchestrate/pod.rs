@@ -5,13 +5,10 @@
 //! as nothing. Images are taken to be given in mebibytes, as those of imported scenarios are.
 
 use crate::ids::Resources;
-use crate::kube::{
-    Container, Effect, Invalid, NodeAffinity, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Quantities,
-    Requirement, Selector, SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
-};
-use crate::scenario::{
-    self, Expression, Image, NodeAffinityPolicy, NodeTaintsPolicy, ServiceKind, ServiceSpec, TaintEffect, Unsatisfied,
-};
+use crate::kube::{Container, Invalid, PodTemplate, Quantities, Requirement, Selector, Toleration, TolerationOperator};
+use crate::scenario::constraints::constraints;
+pub(in crate::world) use crate::scenario::constraints::taint;
+use crate::scenario::{Image, ServiceKind, ServiceSpec};
 use std::collections::BTreeMap;
 
 /// The label that says of which service a container is.
@@ -33,70 +30,17 @@ pub(in crate::world) fn template(spec: &ServiceSpec, demand: &Resources) -> Resu
     if spec.requests.cpu.or(spec.limits.cpu).is_none() {
         requests.remove("cpu");
     }
-    let own = Requirement::equals(SERVICE, labels[SERVICE].clone());
-    let spread = |spread: &scenario::Spread| {
-        let selector = match &spread.labels {
-            Some(all) => selector(all)?,
-            None => [own.clone()].into_iter().collect(),
-        };
-        Ok(SpreadConstraint {
-            max_skew: u32::from(spread.max_skew),
-            topology_key: spread.topology.clone(),
-            when_unsatisfiable: match spread.unsatisfied {
-                Unsatisfied::DoNotSchedule => WhenUnsatisfiable::DoNotSchedule,
-                Unsatisfied::ScheduleAnyway => WhenUnsatisfiable::ScheduleAnyway,
-            },
-            selector: Some(selector),
-            min_domains: spread.min_domains.map(u32::from),
-            node_affinity_policy: match spread.node_affinity_policy {
-                NodeAffinityPolicy::Honor => NodePolicy::Honor,
-                NodeAffinityPolicy::Ignore => NodePolicy::Ignore,
-            },
-            node_taints_policy: match spread.node_taints_policy {
-                NodeTaintsPolicy::Honor => NodePolicy::Honor,
-                NodeTaintsPolicy::Ignore => NodePolicy::Ignore,
-            },
-            match_label_keys: spread.match_label_keys.clone(),
-            optional: spread.optional,
-        })
-    };
-    let own = (spec.kind == ServiceKind::Daemon).then(unschedulable);
-    let affinity = &spec.affinity;
-    let required = affinity.node.required.iter().map(|all| node_term(all));
-    let required: Vec<NodeTerm> = required.collect::<Result<_, _>>()?;
-    let preferred =
-        affinity.node.preferred.iter().map(|preference| {
-            Ok(Weighted { weight: i32::from(preference.weight), term: node_term(&preference.labels)? })
-        });
-    let terms = |of: &scenario::PodAffinity| of.required.iter().map(pod_term).collect::<Result<_, _>>();
-    let preferences = |of: &scenario::PodAffinity| {
-        let weighted = of.preferred.iter().map(|preference| {
-            let scenario::PodPreference { labels, topology, match_label_keys, mismatch_label_keys, .. } =
-                preference.clone();
-            let term = pod_term(&scenario::PodTerm { labels, topology, match_label_keys, mismatch_label_keys })?;
-            Ok(Weighted { weight: i32::from(preference.weight), term })
-        });
-        weighted.collect::<Result<_, Invalid>>()
-    };
-    Ok(PodTemplate {
+    let own = [Requirement::equals(SERVICE, labels[SERVICE].clone())].into_iter().collect();
+    let mut pod = PodTemplate {
         namespace: NAMESPACE.to_owned(),
         containers: vec![Container { image: spec.image.name.clone(), requests, limits: Quantities::new() }],
         priority: spec.priority,
         never_preempts: !spec.preempts,
-        node_selector: spec.node_selector.clone(),
-        node_affinity: NodeAffinity {
-            required: (!required.is_empty()).then_some(required),
-            preferred: preferred.collect::<Result<_, Invalid>>()?,
-        },
-        tolerations: spec.tolerations.iter().map(toleration).chain(own).collect(),
-        affinity: terms(&affinity.pod)?,
-        anti_affinity: terms(&affinity.anti)?,
-        preferred_affinity: preferences(&affinity.pod)?,
-        preferred_anti_affinity: preferences(&affinity.anti)?,
-        spread: spec.spread.iter().map(spread).collect::<Result<_, Invalid>>()?,
         labels,
-        ..PodTemplate::default()
-    })
+        ..constraints(spec, &own)?
+    };
+    pod.tolerations.extend((spec.kind == ServiceKind::Daemon).then(unschedulable));
+    Ok(pod)
 }
 
 /// Whether containers of a service ask for labels of their own.
@@ -158,10 +102,6 @@ pub(in crate::world) fn bytes(image: &Image) -> i64 {
     (image.size * 1_048_576.0).clamp(0.0, LARGEST) as i64
 }
 
-pub(in crate::world) fn taint(taint: &scenario::Taint) -> Taint {
-    Taint { key: taint.key.clone(), value: taint.value.clone(), effect: effect(taint.effect) }
-}
-
 /// Tolerations as they are when nobody may tolerate that a node is drained or believed to be down: one that is for
 /// every taint is one for each of the taints that nodes were given.
 pub(super) fn for_taints(tolerations: &[Toleration], keys: &[&str]) -> Vec<Toleration> {
@@ -174,53 +114,4 @@ pub(super) fn for_taints(tolerations: &[Toleration], keys: &[&str]) -> Vec<Toler
         }
     }
     all
-}
-
-fn effect(effect: TaintEffect) -> Effect {
-    match effect {
-        TaintEffect::NoSchedule => Effect::NoSchedule,
-        TaintEffect::PreferNoSchedule => Effect::PreferNoSchedule,
-        TaintEffect::NoExecute => Effect::NoExecute,
-    }
-}
-
-fn toleration(toleration: &scenario::Toleration) -> Toleration {
-    Toleration {
-        key: toleration.key.clone(),
-        operator: match toleration.operator {
-            scenario::TolerationOperator::Equal => TolerationOperator::Equal,
-            scenario::TolerationOperator::Exists => TolerationOperator::Exists,
-        },
-        value: toleration.value.clone(),
-        effect: toleration.effect.map(effect),
-    }
-}
-
-fn selector(all: &[Expression]) -> Result<Selector, Invalid> {
-    let requirement = |one: &Expression| {
-        let operator = match one.operator {
-            scenario::Operator::In => Operator::In,
-            scenario::Operator::NotIn => Operator::NotIn,
-            scenario::Operator::Exists => Operator::Exists,
-            scenario::Operator::DoesNotExist => Operator::DoesNotExist,
-            scenario::Operator::Gt => Operator::Gt,
-            scenario::Operator::Lt => Operator::Lt,
-        };
-        Requirement::new(one.key.clone(), operator, one.values.clone())
-    };
-    all.iter().map(requirement).collect()
-}
-
-fn node_term(all: &[Expression]) -> Result<NodeTerm, Invalid> {
-    Ok(NodeTerm { labels: selector(all)?, fields: Selector::default() })
-}
-
-fn pod_term(term: &scenario::PodTerm) -> Result<PodTerm, Invalid> {
-    Ok(PodTerm {
-        selector: Some(selector(&term.labels)?),
-        topology_key: term.topology.clone(),
-        match_label_keys: term.match_label_keys.clone(),
-        mismatch_label_keys: term.mismatch_label_keys.clone(),
-        ..PodTerm::default()
-    })
 }
