@@ -107,6 +107,15 @@ impl Meter {
     }
 }
 
+/// The members of a bit set, in ascending order.
+fn members(mut set: u128) -> impl Iterator<Item = usize> + Clone {
+    std::iter::from_fn(move || {
+        let item = (set != 0).then(|| set.trailing_zeros() as usize)?;
+        set &= set - 1;
+        Some(item)
+    })
+}
+
 fn greatest_common_divisor(a: u128, b: u128) -> u128 {
     if b == 0 { a } else { greatest_common_divisor(b, a % b) }
 }

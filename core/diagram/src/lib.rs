@@ -15,7 +15,7 @@
 //!
 //! | module | what it is |
 //! | --- | --- |
-//! | [`Text`], [`Recording`], [`Drawing`] | words in both languages; what goes in; what comes out |
+//! | [`Text`], [`Recording`], [`Drawing`], [`Exploration`] | words in both languages; what goes in; what comes out; the result of a model check |
 //! | [`read()`] | histories, ShiViz logs and OpenTelemetry traces |
 //! | `clock`, `words`, [`definition()`], [`Story`] | times, operations, promises and verdicts in words |
 //! | `svg`, `canvas`, `frame`, `axis`, `window` | the pen; places for labels; what surrounds a picture; time in pixels; how much is shown |
@@ -25,6 +25,7 @@
 mod text;
 mod recording;
 mod drawing;
+mod exploration;
 mod read;
 mod clock;
 mod words;
@@ -46,6 +47,7 @@ mod judged;
 pub use chances::{chances, point_of_no_return};
 pub use definition::definition;
 pub use drawing::{Drawing, Options, Stop, Theme, View};
+pub use exploration::{Exploration, Outcome};
 pub use judged::Judged;
 pub use read::read;
 pub use recording::{Broken, Chance, Mark, Message, Recording, Scale, Span, Tone};

@@ -47,9 +47,10 @@ pub use builtin::{Builtin, Group, builtins};
 pub use experiment::Experiment;
 pub use model::Textbook;
 pub use replicas::Step;
-pub use report::{About, Catch, Exploration, Outcome};
+pub use report::{About, Catch};
 pub use schedule::Schedule;
 pub use subject::Subject;
+pub use switchyard_diagram::{Exploration, Outcome};
 pub use switchyard_explore::{Limits, Progress};
 
 /// Why there are no futures to sample.

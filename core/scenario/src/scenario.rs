@@ -251,7 +251,7 @@ pub struct NodeSpec {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// How many alike.
-    #[serde(default = "one_u16", skip_serializing_if = "is_one_u16")]
+    #[serde(default = "one_u16", skip_serializing_if = "is_one")]
     pub count: u16,
     /// Processors.
     #[serde(default = "one")]
@@ -266,7 +266,7 @@ pub struct NodeSpec {
     #[serde(default = "one", skip_serializing_if = "is_one")]
     pub speed: f64,
     /// Relative share of the tasks it should get.
-    #[serde(default = "one_u32", skip_serializing_if = "is_one_u32")]
+    #[serde(default = "one_u32", skip_serializing_if = "is_one")]
     pub weight: u32,
     /// What an hour of it costs, in any unit of money; default 1 for each processor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -313,7 +313,7 @@ pub struct Source {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<u64>,
     /// When the source begins.
-    #[serde(default, skip_serializing_if = "is_zero_time")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub start: Time,
     /// When it ends.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -584,24 +584,16 @@ fn one_u32() -> u32 {
     1
 }
 
+fn yes() -> bool {
+    true
+}
+
 fn is_zero(n: &f64) -> bool {
     *n == 0.0
 }
 
-fn is_one(n: &f64) -> bool {
-    *n == 1.0
-}
-
-fn is_one_u32(n: &u32) -> bool {
-    *n == 1
-}
-
-fn is_one_u16(n: &u16) -> bool {
-    *n == 1
-}
-
-fn is_zero_time(time: &Time) -> bool {
-    *time == Time::ZERO
+fn is_one<T: From<u8> + PartialEq>(n: &T) -> bool {
+    *n == T::from(1)
 }
 
 fn default_class() -> String {

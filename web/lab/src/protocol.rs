@@ -6,6 +6,7 @@
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use switchyard_diagram::{Drawing, Language, Story, Text, Theme, View};
+pub use switchyard_diagram::{Exploration, Outcome};
 
 /// What is asked about a source.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -154,34 +155,4 @@ pub struct Catch {
     pub playground: Option<String>,
     /// What happens in it.
     pub storyboard: Vec<Text>,
-}
-
-/// What the explorer has seen.
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Exploration {
-    /// Distinct states.
-    pub states: u64,
-    /// Steps between them.
-    pub transitions: u64,
-    /// The longest of the shortest paths.
-    pub depth: u32,
-    /// Whether no state is left.
-    pub complete: bool,
-    /// One for each property.
-    pub properties: Vec<Outcome>,
-}
-
-/// What became of a property.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Outcome {
-    /// The property.
-    pub name: Text,
-    /// `always`, `sometimes` or `eventually`.
-    pub expect: String,
-    /// None where the limits leave it open.
-    pub holds: Option<bool>,
-    /// The length of the example or counterexample.
-    pub steps: usize,
-    /// The same as a scenario.
-    pub text: Option<String>,
 }

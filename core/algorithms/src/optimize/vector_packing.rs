@@ -8,7 +8,7 @@
 
 use super::bin_packing::martello_toth_bound;
 use super::fit::{Fit, Order, Shares, bins, pack};
-use super::{Best, Budget, Meter, Search};
+use super::{Best, Budget, Meter, Search, members};
 use crate::order::Sort as _;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -238,15 +238,6 @@ impl Filling<'_> {
                 })
             })
     }
-}
-
-/// The items of a set, largest first.
-fn members(mut set: Set) -> impl Iterator<Item = usize> + Clone {
-    std::iter::from_fn(move || {
-        let item = (set != 0).then(|| set.trailing_zeros() as usize)?;
-        set &= set - 1;
-        Some(item)
-    })
 }
 
 #[cfg(test)]

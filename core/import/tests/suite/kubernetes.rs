@@ -1,11 +1,10 @@
 //! Kubernetes files as people have them: each is run, and what comes of it is told in a line for each service.
 
+use crate::manifests::{end, service};
 use std::fmt::Write;
-use switchyard::clock::{Duration, Time};
+use switchyard::clock::Duration;
 use switchyard::import::{Imported, open};
-use switchyard::scenario::{EvictionDelay, Scenario, ServiceKind, ServiceSpec, Unsatisfied};
-use switchyard_world::view::View;
-use switchyard_world::world::World;
+use switchyard::scenario::{EvictionDelay, Scenario, ServiceKind, Unsatisfied};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -14,12 +13,6 @@ fn read(text: &str) -> Imported {
     let scenario = &imported.scenario;
     assert_eq!(Scenario::parse(&scenario.to_yaml()).as_ref(), Ok(scenario), "it reads back as it was written");
     imported
-}
-
-fn end(scenario: &Scenario) -> View {
-    let mut world = World::new(scenario).unwrap();
-    world.run(Time::NEVER, &mut ());
-    world.view()
 }
 
 /// `web: w1 w2 -` for a service with containers on these nodes, and one that waits; `done` for one that has completed.
@@ -281,10 +274,6 @@ fn null_is_as_good_as_nothing() {
     runs(text, "a: w1\n");
     let generated = "apiVersion: batch/v1\nkind: Job\nmetadata: {generateName: migrate-}\nspec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}\n";
     runs(generated, "migrate: done\n");
-}
-
-fn service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
-    scenario.services.iter().find(|service| service.name == name).unwrap_or_else(|| panic!("there is no {name}"))
 }
 
 #[test]

@@ -27,13 +27,13 @@ fn wrong(name: &str, text: &str, expected: &str) {
     }
 }
 
-fn end(scenario: &Scenario) -> View {
+pub fn end(scenario: &Scenario) -> View {
     let mut world = World::new(scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     world.view()
 }
 
-fn service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
+pub fn service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
     scenario.services.iter().find(|service| service.name == name).unwrap_or_else(|| panic!("there is no {name}"))
 }
 

@@ -1,6 +1,7 @@
 //! Two-phase commit and single-decree Paxos as the textbooks have them: small enough for every order to be visited.
 
-use super::report::Exploration;
+use super::Exploration;
+use super::report::exploration;
 use crate::scenario::Problem;
 use crate::scenario::is_default;
 use serde::{Deserialize, Serialize};
@@ -93,7 +94,7 @@ impl Textbook {
         with_model!(self, |model, _steps| {
             let report = explore(model, limits, progress);
             let names = report.findings.iter().map(|finding| name(finding.property.name)).collect();
-            Exploration::of(report, names, |path| with_steps(words(model, &path)))
+            exploration(report, names, |path| with_steps(words(model, &path)))
         })
     }
 }

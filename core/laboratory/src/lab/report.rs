@@ -1,7 +1,7 @@
 //! What the laboratory answers, as plain data.
 
 use serde::{Deserialize, Serialize};
-use switchyard_diagram::Text;
+use switchyard_diagram::{Exploration, Outcome, Text};
 use switchyard_explore::{Expect, Report};
 
 /// What a subject is, and what can be asked about it.
@@ -42,60 +42,28 @@ pub struct Catch {
     pub storyboard: Vec<Text>,
 }
 
-/// What a walk through all states found.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Exploration {
-    /// Distinct states.
-    pub states: u64,
-    /// Steps that were taken.
-    pub transitions: u64,
-    /// The longest of the shortest paths.
-    pub depth: u32,
-    /// True when no state is left out.
-    pub complete: bool,
-    /// What came of each property.
-    pub properties: Vec<Outcome>,
-}
-
-/// What came of one property.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Outcome {
-    /// The property.
-    pub name: Text,
-    /// `always`, `sometimes` or `eventually`.
-    pub expect: String,
-    /// None while the states that were left out could decide it.
-    pub holds: Option<bool>,
-    /// The length of the path in `text`.
-    pub steps: usize,
-    /// A shortest counterexample, or for `sometimes` an example, as a scenario.
-    pub text: Option<String>,
-}
-
-impl Exploration {
-    /// `names` are those of the report's findings; `written` makes a scenario of a path.
-    pub(super) fn of<S>(report: Report<S>, names: Vec<Text>, written: impl Fn(Vec<S>) -> String) -> Self {
-        let Report { states, transitions, depth, complete, findings } = report;
-        let outcome = |(finding, name): (switchyard_explore::Finding<S>, Text)| {
-            let (expect, with_path) = match finding.property.expect {
-                Expect::Always => ("always", false),
-                Expect::Sometimes => ("sometimes", true),
-                Expect::Eventually => ("eventually", false),
-            };
-            Outcome {
-                name,
-                expect: expect.to_owned(),
-                holds: if finding.path.is_some() { Some(with_path) } else { complete.then_some(!with_path) },
-                steps: finding.path.as_ref().map_or(0, Vec::len),
-                text: finding.path.map(&written),
-            }
+/// `names` are those of the report's findings; `written` makes a scenario of a path.
+pub(super) fn exploration<S>(report: Report<S>, names: Vec<Text>, written: impl Fn(Vec<S>) -> String) -> Exploration {
+    let Report { states, transitions, depth, complete, findings } = report;
+    let outcome = |(finding, name): (switchyard_explore::Finding<S>, Text)| {
+        let (expect, with_path) = match finding.property.expect {
+            Expect::Always => ("always", false),
+            Expect::Sometimes => ("sometimes", true),
+            Expect::Eventually => ("eventually", false),
         };
-        Self {
-            states,
-            transitions,
-            depth,
-            complete,
-            properties: findings.into_iter().zip(names).map(outcome).collect(),
+        Outcome {
+            name,
+            expect: expect.to_owned(),
+            holds: if finding.path.is_some() { Some(with_path) } else { complete.then_some(!with_path) },
+            steps: finding.path.as_ref().map_or(0, Vec::len),
+            text: finding.path.map(&written),
         }
+    };
+    Exploration {
+        states,
+        transitions,
+        depth,
+        complete,
+        properties: findings.into_iter().zip(names).map(outcome).collect(),
     }
 }

@@ -1,8 +1,9 @@
 //! Anything that the laboratory opens, behind one set of questions.
 
+use super::Exploration;
 use super::builtin::{Builtin, builtins};
 use super::experiment::{self, Experiment, SYSTEMS, System, to_link};
-use super::report::{About, Catch, Exploration};
+use super::report::{About, Catch, exploration};
 use super::schedule::Walked;
 use super::script;
 use super::store::Caught;
@@ -185,7 +186,7 @@ impl Subject {
             Some((it, System::Schedule(schedule))) => {
                 let (space, states) = (schedule.space()?, limits.states.min(REPLICA_STATES_MAX));
                 let report = explore(&space, &Limits { states, ..*limits }, progress);
-                Ok(Exploration::of(report, space.names(), |steps| it.with_steps(steps).to_yaml()))
+                Ok(exploration(report, space.names(), |steps| it.with_steps(steps).to_yaml()))
             }
             _ => Err("only a schedule or a model has steps to choose from".to_owned()),
         }

@@ -1,6 +1,6 @@
 //! What a scenario says of batch jobs: their stages, the queues that share the cluster, and the rules of their scheduler.
 
-use super::{Distribution, TaskTraits, is_zero, is_zero_time, one, one_u32};
+use super::{Distribution, TaskTraits, is_default, is_zero, one, one_u32};
 use crate::clock::{Duration, Time};
 use serde::{Deserialize, Serialize};
 
@@ -37,7 +37,7 @@ pub struct BatchJob {
     /// Its name.
     pub name: String,
     /// When it arrives.
-    #[serde(default, skip_serializing_if = "is_zero_time")]
+    #[serde(default, skip_serializing_if = "is_default")]
     pub arrival: Time,
     /// Its queue: one without queues below it.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -125,7 +125,7 @@ pub struct Redundancy {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region_mttf: Option<Duration>,
     /// Whether units go on failing while too few are up. Default true.
-    #[serde(default = "yes")]
+    #[serde(default = "super::yes")]
     pub fails_while_down: bool,
 }
 
@@ -175,8 +175,4 @@ impl Scenario {
 
 fn minute() -> Duration {
     Duration::from_secs(60)
-}
-
-fn yes() -> bool {
-    true
 }

@@ -21,6 +21,7 @@ pub use placement::{
 };
 pub use update::{Budget, Portion, UpdateStrategy};
 
+use super::{is_one, one_u16, yes};
 use crate::clock::Duration;
 use std::collections::BTreeMap;
 
@@ -38,7 +39,7 @@ pub struct ServiceSpec {
     #[serde(default, skip_serializing_if = "is_default")]
     pub image: Image,
     /// How many containers; of a job, how many have to complete. Not said of a daemon.
-    #[serde(default = "one", skip_serializing_if = "is_one")]
+    #[serde(default = "one_u16", skip_serializing_if = "is_one")]
     pub replicas: u16,
     /// The most containers of a job at a time; default all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -229,18 +230,6 @@ pub struct Amounts {
     /// Whatever else nodes have a number of, such as `nvidia.com/gpu: 1`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub extended: BTreeMap<String, u64>,
-}
-
-fn one() -> u16 {
-    1
-}
-
-fn is_one(n: &u16) -> bool {
-    *n == 1
-}
-
-fn yes() -> bool {
-    true
 }
 
 fn is_yes(value: &bool) -> bool {

@@ -5,6 +5,7 @@ mod queues;
 mod stages;
 mod swarm;
 
+use crate::elastic::built_in;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
@@ -18,10 +19,6 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 fn parse(text: &str) -> Scenario {
     let policies = if text.contains("policies:") { "" } else { "policies: {binding: late}\n" };
     Scenario::parse(&format!("version: 1\n{policies}{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
-
-fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
-    builtin::scenario(key).unwrap().with(sets).unwrap()
 }
 
 /// A run at some moment.

@@ -17,7 +17,7 @@ fn parse(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
+pub fn built_in(key: &str, sets: &[(&str, &str)]) -> Scenario {
     builtin::scenario(key).unwrap().with(sets).unwrap()
 }
 

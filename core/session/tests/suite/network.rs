@@ -1,5 +1,6 @@
 //! What can be done to messages and to those who read them: on every way between two sites, and without bound nowhere.
 
+use crate::world::scenario;
 use std::collections::BTreeMap;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ReplicaId, Seq};
@@ -10,10 +11,6 @@ use switchyard::view::Health;
 use switchyard::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
-
-fn scenario(text: &str) -> Scenario {
-    Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
 
 fn run(text: &str) -> (World, Trace) {
     let mut world = World::new(&scenario(text)).unwrap();

@@ -1,27 +1,17 @@
 //! Claims about the replicated control plane: no task is lost and none is done twice, however leaders fail.
 
+use crate::world::{run, scenario};
 use std::collections::BTreeMap;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::raft::Why;
 use switchyard::ids::TaskId;
 use switchyard::rng::Rng;
-use switchyard::scenario::{All, ChangeWay, Impair, Input, Scenario, Step};
+use switchyard::scenario::{All, ChangeWay, Impair, Input, Step};
 use switchyard::session::Session;
 use switchyard::trace::{DropReason, Event, EventKind, Fingerprint, Trace};
 use switchyard::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
-
-fn scenario(text: &str) -> Scenario {
-    Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
-}
-
-fn run(text: &str) -> (World, Trace) {
-    let mut world = World::new(&scenario(text)).unwrap();
-    let mut trace = Trace::new(1_000_000);
-    world.run(Time::NEVER, &mut trace);
-    (world, trace)
-}
 
 const LOAD: &str = "
 version: 1

@@ -9,11 +9,11 @@ use switchyard::world::World;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
-fn scenario(text: &str) -> Scenario {
+pub fn scenario(text: &str) -> Scenario {
     Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-fn run(text: &str) -> (World, Trace) {
+pub fn run(text: &str) -> (World, Trace) {
     let mut world = World::new(&scenario(text)).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);

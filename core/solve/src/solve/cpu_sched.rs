@@ -269,6 +269,13 @@ fn ticks(given: &Given) -> Result<Duration, Problem> {
     Duration::from_secs_f64(ticks).ok_or_else(|| given.not(&format!("a number of ticks from 0 to {max}")))
 }
 
+fn above_zero(given: &Given) -> Result<Duration, Problem> {
+    match ticks(given)? {
+        Duration::ZERO => Err(given.not("a number of ticks from 0.000001 up")),
+        ticks => Ok(ticks),
+    }
+}
+
 /// Numbers by size, then texts by letters.
 fn compare_ids(a: &serde_json::Value, b: &serde_json::Value) -> Ordering {
     match (a.as_f64(), b.as_f64()) {

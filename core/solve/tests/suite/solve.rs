@@ -17,17 +17,17 @@ const BALANCE: &str = include_str!("../../../tests/oracles/balance.json");
 const PLACEMENT: &str = include_str!("../../../tests/oracles/placement.json");
 const QUEUEING: &str = include_str!("../../../tests/oracles/queueing.json");
 
-fn documents(text: &str) -> Vec<Value> {
+pub fn documents(text: &str) -> Vec<Value> {
     serde_json::Deserializer::from_str(text).into_iter().map(|document| document.expect("a document")).collect()
 }
 
-fn answers(document: &Value) -> Vec<Value> {
+pub fn answers(document: &Value) -> Vec<Value> {
     let answers = solve(&document.to_string());
     let answers: Value = serde_json::from_str(&answers.text).expect("answers are JSON");
     answers.as_array().expect("answers are a list").clone()
 }
 
-fn cases(document: &Value) -> &Vec<Value> {
+pub fn cases(document: &Value) -> &Vec<Value> {
     document["cases"].as_array().expect("cases are a list")
 }
 

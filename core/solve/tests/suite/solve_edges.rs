@@ -1,24 +1,12 @@
 //! Exercises at their edges: nothing given, nothing left, numbers that are no numbers, ends that cut.
 
+use crate::solve::{answers, cases, documents};
 use serde_json::{Value, json};
 use switchyard::solve::solve;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const PREDICTION: &str = include_str!("../../../tests/oracles/prediction.json");
-
-fn documents(text: &str) -> Vec<Value> {
-    serde_json::Deserializer::from_str(text).into_iter().map(|document| document.expect("a document")).collect()
-}
-
-fn answers(document: &Value) -> Vec<Value> {
-    let answers: Value = serde_json::from_str(&solve(&document.to_string()).text).expect("answers are JSON");
-    answers.as_array().expect("answers are a list").clone()
-}
-
-fn cases(document: &Value) -> &Vec<Value> {
-    document["cases"].as_array().expect("cases are a list")
-}
 
 #[test]
 fn periodic_tasks_that_make_no_sense_are_errors_in_their_place() {

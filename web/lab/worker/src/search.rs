@@ -3,7 +3,7 @@
 use std::ops::Range;
 use switchyard::lab::{self, Subject};
 use switchyard_explore::{Limits, Progress};
-use switchyard_lab::protocol::{Catch, Exploration, Outcome, Reply};
+use switchyard_lab::protocol::{Catch, Exploration, Reply};
 
 /// The lowest of the seeds with which the condition comes true.
 pub fn hunt(
@@ -37,8 +37,5 @@ pub fn explore(
         report(Reply::Exploring(Exploration { states, transitions, depth, ..Exploration::default() }));
         true
     };
-    let lab::Exploration { states, transitions, depth, complete, properties, .. } =
-        subject.explore(&Limits { depth, states, threads: 1 }, &mut progress)?;
-    let outcome = |lab::Outcome { name, expect, holds, steps, text, .. }| Outcome { name, expect, holds, steps, text };
-    Ok(Exploration { states, transitions, depth, complete, properties: properties.into_iter().map(outcome).collect() })
+    subject.explore(&Limits { depth, states, threads: 1 }, &mut progress)
 }

@@ -1,5 +1,6 @@
 //! Raft's reasons as sentences.
 
+use super::filled;
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::consensus::raft::{AppendRule, FollowReason, ReadRule, TransferStep, VoteRule, Why};
@@ -10,12 +11,7 @@ use switchyard::ids::ReplicaId;
 #[must_use]
 pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
-    let own = name(at);
-    let fill = |text: Text, values: &[&dyn ToString]| {
-        let mut all = vec![own.clone()];
-        all.extend(values.iter().map(|value| value.to_string()));
-        lang.fill(text, &all.iter().map(String::as_str).collect::<Vec<_>>())
-    };
+    let fill = |text, values: &[&dyn ToString]| filled(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
     match *why {
         Why::BecameFollower { term, leader, reason } => {
             let leader = leader.map_or_else(String::new, name);
@@ -67,12 +63,7 @@ pub fn sentence(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
 /// The part of [`sentence`] about snapshots, reads, transfers and members.
 fn lesser(frame: &Frame, lang: Lang, at: ReplicaId, why: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
-    let own = name(at);
-    let fill = |text: Text, values: &[&dyn ToString]| {
-        let mut all = vec![own.clone()];
-        all.extend(values.iter().map(|value| value.to_string()));
-        lang.fill(text, &all.iter().map(String::as_str).collect::<Vec<_>>())
-    };
+    let fill = |text, values: &[&dyn ToString]| filled(lang, text, &[&[&name(at) as &dyn ToString], values].concat());
     match *why {
         Why::LogCompacted { base, .. } => fill(Text::WhyCompacted, &[&base]),
         Why::SnapshotSent { peer, last_included_index, .. } => {

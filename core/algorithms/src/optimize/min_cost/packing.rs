@@ -7,7 +7,7 @@
 
 use super::{Node, RESOURCES_MAX, Set};
 use crate::optimize::fit::Shares;
-use crate::optimize::{Budget, Meter};
+use crate::optimize::{Budget, Meter, members};
 use crate::order::Sort as _;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -234,12 +234,4 @@ fn minus(a: &Amounts, b: &Amounts) -> Amounts {
 
 fn fits(demand: &Amounts, room: &Amounts) -> bool {
     demand.iter().zip(room).all(|(demand, room)| demand <= room)
-}
-
-fn members(mut set: Items) -> impl Iterator<Item = usize> {
-    std::iter::from_fn(move || {
-        let item = (set != 0).then(|| set.trailing_zeros() as usize)?;
-        set &= set - 1;
-        Some(item)
-    })
 }

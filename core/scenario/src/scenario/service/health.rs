@@ -1,6 +1,6 @@
 //! How containers are found healthy, how they fail, and when they are started again.
 
-use super::is_default;
+use super::{is_default, is_one};
 use crate::clock::Duration;
 use crate::scenario::Distribution;
 use serde::{Deserialize, Serialize};
@@ -152,8 +152,4 @@ impl Restart {
         let delay = u128::from(self.backoff.0) << doublings;
         Duration(delay.min(self.max.0.into()) as u64)
     }
-}
-
-fn is_one(n: &u32) -> bool {
-    *n == 1
 }

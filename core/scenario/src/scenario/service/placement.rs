@@ -1,7 +1,7 @@
 //! Which nodes a container may be placed on, and which it prefers: labels and taints of nodes, and what containers say
 //! of them and of each other. The meaning is that of the kube-scheduler.
 
-use super::is_default;
+use super::{is_default, is_one, one_u16};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -206,7 +206,7 @@ pub struct PodPreference {
 #[serde(deny_unknown_fields)]
 pub struct Spread {
     /// The most that one place may have more than the one that has the fewest. Default 1.
-    #[serde(default = "one", skip_serializing_if = "is_one")]
+    #[serde(default = "one_u16", skip_serializing_if = "is_one")]
     pub max_skew: u16,
     /// What makes two nodes the same place: a label of nodes. Default: each node is a place of its own.
     #[serde(default = "hostname", skip_serializing_if = "is_hostname")]
@@ -350,12 +350,4 @@ fn hostname() -> String {
 
 fn is_hostname(topology: &str) -> bool {
     topology == HOSTNAME
-}
-
-fn one() -> u16 {
-    1
-}
-
-fn is_one(n: &u16) -> bool {
-    *n == 1
 }

@@ -6,7 +6,7 @@
 
 use super::bounds::check_slices;
 use super::chart::{Bar, Chart};
-use super::{JOBS_MAX, STEPS_MAX, number, ticks};
+use super::{JOBS_MAX, STEPS_MAX, above_zero, number, ticks};
 use crate::clock::{Duration, LONGEST, Time};
 use crate::order::Sort as _;
 use crate::queue::QueuePolicy;
@@ -76,13 +76,6 @@ fn read_task(task: &Given) -> Result<Task, Problem> {
     let deadline = task.optional("deadline")?.map_or(Ok(period), |deadline| above_zero(&deadline))?;
     let offset = task.optional("offset")?.map_or(Ok(Duration::ZERO), |offset| ticks(&offset))?;
     Ok(Task { period, wcet, deadline, offset: Time(offset.0) })
-}
-
-fn above_zero(given: &Given) -> Result<Duration, Problem> {
-    match ticks(given)? {
-        Duration::ZERO => Err(given.not("a number of ticks from 0.000001 up")),
-        ticks => Ok(ticks),
-    }
 }
 
 /// The jobs that are released before the horizon, in the order in which they are; `None` when there are too many.

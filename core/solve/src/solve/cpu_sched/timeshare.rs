@@ -2,7 +2,7 @@
 //! told of a lottery.
 
 use super::chart::Chart;
-use super::{Job, number, one_or_many, ticks};
+use super::{Job, above_zero, number, one_or_many, ticks};
 use crate::clock::{Duration, LONGEST};
 use crate::policy::{ParamKind, Value};
 use crate::queue::QueuePolicy;
@@ -37,13 +37,6 @@ pub(super) fn policy(key: &str, params: &Given) -> Result<Option<QueuePolicy>, P
         }
         _ => return Ok(None),
     }))
-}
-
-fn above_zero(given: &Given) -> Result<Duration, Problem> {
-    match ticks(given)? {
-        Duration::ZERO => Err(given.not("a number of ticks from 0.000001 up")),
-        ticks => Ok(ticks),
-    }
 }
 
 fn quantum(params: &Given) -> Result<Value, Problem> {

@@ -12,7 +12,7 @@
 
 use crate::clock::{Duration, Time};
 use crate::consensus::ReplicaSet;
-use crate::ids::{ContainerId, NodeId, ReplicaId, Seq, TaskId};
+use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
 use crate::pending::{Rank, TimerId};
 use crate::queue::Item;
 use crate::trace::{AnySink, EventKind, MessageKind, Site};
@@ -246,16 +246,20 @@ impl World {
         let post = &mut plane.posts[node.index()];
         let silent = post.silent;
         post.hear(from);
+        let refusal = |task, attempt, term, what| {
+            move |current| EventKind::OrderRefused { task, node, attempt, term, current, what }
+        };
         match envelope.body {
             Body::Order { term, ref item } => {
-                let heeded = self.obeys(node, from, term, (item.task, item.attempt), MessageKind::Order, cause, sink);
-                heeded && self.is_new(node, item, cause, sink)
+                let refusal = refusal(item.task, item.attempt, term, MessageKind::Order);
+                self.obeys(node, from, term, refusal, cause, sink) && self.is_new(node, item, cause, sink)
             }
             Body::Recall { task, attempt, term } => {
-                self.obeys(node, from, term, (task, attempt), MessageKind::Recall, cause, sink)
+                self.obeys(node, from, term, refusal(task, attempt, term, MessageKind::Recall), cause, sink)
             }
             Body::Host { term, container, attempt, .. } | Body::Halt { term, container, attempt } => {
-                self.obeys_about(node, from, term, (container, attempt), cause, sink)
+                let refusal = |current| EventKind::ContainerOrderRefused { container, node, attempt, term, current };
+                self.obeys(node, from, term, refusal, cause, sink)
             }
             Body::Noted { container, serial } => {
                 let noted = |said: &Body| match *said {
@@ -299,15 +303,14 @@ impl World {
         }
     }
 
-    /// Whether what a control node wants is of the latest term that the worker knows; else it is refused.
-    #[allow(clippy::too_many_arguments)]
+    /// Whether what a control node wants is of the latest term that the worker knows; else it is refused, with the event
+    /// that `refusal` makes of the worker's term.
     fn obeys(
         &mut self,
         node: NodeId,
         from: ReplicaId,
         term: u32,
-        (task, attempt): (TaskId, u32),
-        what: MessageKind,
+        refusal: impl FnOnce(u32) -> EventKind,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
@@ -316,34 +319,7 @@ impl World {
         let current = post.term;
         if term < current {
             self.counts.refused += 1;
-            let kind = EventKind::OrderRefused { task, node, attempt, term, current, what };
-            self.emit(sink, Site::Worker(node), cause, kind);
-            return false;
-        }
-        post.term = term;
-        if post.leader != from {
-            self.find_leader(node, from, cause, sink);
-        }
-        true
-    }
-
-    /// The same for what is wanted of a container.
-    fn obeys_about(
-        &mut self,
-        node: NodeId,
-        from: ReplicaId,
-        term: u32,
-        (container, attempt): (ContainerId, u32),
-        cause: Option<Seq>,
-        sink: &mut AnySink<'_>,
-    ) -> bool {
-        let Some(plane) = &mut self.plane else { return true };
-        let post = &mut plane.posts[node.index()];
-        let current = post.term;
-        if term < current {
-            self.counts.refused += 1;
-            let kind = EventKind::ContainerOrderRefused { container, node, attempt, term, current };
-            self.emit(sink, Site::Worker(node), cause, kind);
+            self.emit(sink, Site::Worker(node), cause, refusal(current));
             return false;
         }
         post.term = term;
