@@ -6,6 +6,7 @@ mod stages;
 mod swarm;
 
 use crate::elastic::built_in;
+use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
 use switchyard::trace::{Incident, JobEvent, Trace};

@@ -119,7 +119,8 @@ mod tests {
     /// The rules of a pod's `spec` as a run has them, and as a question about a dump has them.
     fn both_ways(rules: &str) -> [Option<PodTemplate>; 2] {
         let spec = format!("{{containers: [{{image: a}}], {rules}}}");
-        let manifest = format!("{{apiVersion: v1, kind: Pod, metadata: {{name: a}}, spec: {spec}}}");
+        let manifest =
+            format!("{{apiVersion: v1, kind: Pod, metadata: {{name: a, labels: {{app: a}}}}, spec: {spec}}}");
         let imported = import::open("pod.yaml", manifest.as_bytes()).ok();
         let run = imported.map(|it| constraints::constraints(&it.scenario.services[0], &Selector::default()).unwrap());
         [run, constraints(&yaml::documents(&spec).unwrap()[0]).ok()]
