@@ -74,7 +74,7 @@ pub fn plain(value: f64) -> String {
 }
 
 /// The means of so many neighbours each; a group that is not yet full is left out, unless it is the only one.
-fn join(values: &[Option<f64>], count: usize) -> Vec<Option<f64>> {
+pub fn join(values: &[Option<f64>], count: usize) -> Vec<Option<f64>> {
     let mean = |group: &[Option<f64>]| {
         let known: Vec<f64> = group.iter().flatten().copied().collect();
         (!known.is_empty()).then(|| known.iter().sum::<f64>() / known.len() as f64)

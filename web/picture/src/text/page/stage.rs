@@ -85,7 +85,6 @@ sections! { $ stage:
     StoryWon: "{0} voted for it.", "{0} 投票给它。";
     StoryMajority: "With its own, that is {0} of {1} votes. ", "加上它自己的一票，共 {1} 票中的 {0} 票。";
     StoryCounts: "{0} tasks have come: {1} are done, {2} run, {3} wait.", "共到达 {0} 个任务：完成 {1} 个，运行 {2} 个，等待 {3} 个。";
-    ListAnd: "{0} and {1}", "{0} 和 {1}";
     ListComma: ", ", "、";
     RunAgain: "The run begins again, under this policy.", "已用此策略从头重新运行。";
     LookCloser: "Look closer", "查看细节";
