@@ -220,6 +220,10 @@ impl Component for App {
             Msg::Tick(ms) => return self.tick(cx, ms),
             Msg::Resized => {
                 self.layout.0 = u32::MAX;
+                if self.stages.0 == Stages::Picture {
+                    // Pictures read the world too, which has run on since the last frame.
+                    self.frame = self.player.frame();
+                }
                 self.paint();
                 self.tell(false);
                 let wide = browser::is_wide();

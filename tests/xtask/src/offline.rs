@@ -35,7 +35,8 @@ const LANGUAGES: [&str; 2] = ["en", "zh"];
 const APART: [&str; 6] = ["module/", "learn/scenarios/", SHOTS, WORKER, PLAIN, HEADERS];
 
 fn is_apart(name: &str) -> bool {
-    APART.iter().any(|apart| name.starts_with(apart))
+    // Stills of subjects are for snippets in other people's pages.
+    APART.iter().any(|apart| name.starts_with(apart)) || name.ends_with(".subject.svg")
 }
 
 /// Adds what is needed to the finished site.
@@ -116,8 +117,8 @@ fn lists(files: &[(String, Vec<u8>)]) -> Result<String> {
     let others: Vec<_> =
         files.iter().filter(|(name, _)| name.ends_with(".html") && !DOORS.contains(&&**name)).collect();
     let named = |name: &str| {
-        let by_others = others.iter().any(|(_, page)| String::from_utf8_lossy(page).contains(name));
-        !name.contains('/') && !name.ends_with(".html") && door.contains(name) && !by_others
+        let by_others = || others.iter().any(|(_, page)| String::from_utf8_lossy(page).contains(name));
+        !name.contains('/') && !name.ends_with(".html") && door.contains(name) && !by_others()
     };
     let group = |name: &str| match name {
         _ if DOORS.contains(&name) => "doors",

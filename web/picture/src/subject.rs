@@ -9,6 +9,7 @@ mod canvas;
 mod check;
 mod knob;
 mod parts;
+mod past;
 mod plot;
 mod lanes;
 

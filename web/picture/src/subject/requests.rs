@@ -2,7 +2,6 @@
 //!
 //! Each layer of a chain has a pipeline of its own. Single requests are drawn only where they wait.
 
-pub(super) mod past;
 mod model;
 mod gauge;
 mod cards;

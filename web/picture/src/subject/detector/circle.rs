@@ -6,7 +6,7 @@ use super::traffic::{self, Member, Message};
 use super::watch::{Method, Watch, is_down};
 use crate::subject::canvas::{item, touchable};
 use crate::subject::parts::{inside, label, small, width};
-use crate::subject::requests::past;
+use crate::subject::past;
 use crate::subject::{Canvas, Touch};
 use crate::text::Text;
 use std::f64::consts::TAU;

@@ -3,7 +3,7 @@ use super::watch::Watch;
 use crate::frame::Frame;
 use crate::player::Player;
 use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
-use crate::subject::{Choice, requests::past};
+use crate::subject::{Choice, past};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;

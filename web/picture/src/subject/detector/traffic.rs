@@ -2,7 +2,7 @@
 
 use super::watch::Watch;
 use crate::frame::Frame;
-use crate::subject::requests::past;
+use crate::subject::past;
 use switchyard::clock::Time;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::{EventKind, MessageKind, ResilienceMessage, Site};

@@ -1,7 +1,7 @@
 //! The worker in question, the failures so far, and the verdicts of the detector on them.
 
 use crate::frame::Frame;
-use crate::subject::requests::past::{self, Fault};
+use crate::subject::past::{self, Fault};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::detect::DetectPolicy;

@@ -5,7 +5,7 @@ use super::units::{self, DAY};
 use super::watch::{Method, Watch, is_down};
 use crate::frame::Frame;
 use crate::numbers::{decimal, length, seconds, short};
-use crate::subject::requests::past;
+use crate::subject::past;
 use crate::subject::requests::words::brief;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::sentence;

@@ -1,12 +1,12 @@
 //! Below the pipelines: goodput over time with the faults, and beside it the alarms, the times to answer or the queue.
 
 use super::model::Model;
-use super::past;
 use crate::layout::chart::join;
 use crate::numbers::{length, seconds, short};
 use crate::subject::Canvas;
 use crate::subject::canvas::item;
 use crate::subject::parts::{GAP, card, heading, inside, label, small, width};
+use crate::subject::past;
 use crate::subject::plot::{Line, Plot, Scale};
 use crate::text::Text;
 use crate::ticks;

@@ -1,9 +1,9 @@
 //! The rates of each layer over the last seconds, counted in the trace, and what waits in it now.
 
 use super::gauge::{self, Gauge};
-use super::past;
 use crate::frame::Frame;
 use crate::numbers::{rate, short};
+use crate::subject::past;
 use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, SECOND, Time};
 use switchyard::failure::Failure;

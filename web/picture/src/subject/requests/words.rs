@@ -2,10 +2,10 @@
 
 use super::charts::alarm_state;
 use super::model::{Layer, Model, per_second};
-use super::past;
 use super::station::trouble;
 use crate::frame::Frame;
 use crate::numbers::{length, percent, seconds, short};
+use crate::subject::past;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::incident::{circuit_text, failure_texts};
 use crate::wording::story::Story;
