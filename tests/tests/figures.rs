@@ -8,12 +8,18 @@
 
 use roxmltree::{Document, Node};
 use std::fs;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use switchyard::builtin;
 use switchyard::clock::Time;
+use switchyard::scenario::{Scenario, from_text};
+use switchyard_diagram::svg::{Ink, Pen};
 use switchyard_picture::player::Player;
 use switchyard_picture::still::{Dress, Kind, Request, draw};
+use switchyard_picture::subject::{Canvas, Picture};
 use switchyard_picture::text::Lang;
+use switchyard_support::scope::cases;
+use switchyard_tests::soak::progress;
 
 /// Runs with their moments in milliseconds, dresses and languages.
 const RUNS: [(&str, u64, Dress, Lang); 6] = [
@@ -32,8 +38,7 @@ fn figure(key: &str, millis: u64, request: &Request) -> String {
 
 fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, dress, lang)| {
-        let has_picture =
-            switchyard_picture::subject::Picture::of(&builtin::scenario(key).expect("it is built in")).is_some();
+        let has_picture = Picture::of(&builtin::scenario(key).expect("it is built in")).is_some();
         Kind::ALL.into_iter().filter(move |kind| has_picture || *kind != Kind::Subject).map(move |kind| {
             let request = Request { kind, dress: *dress, lang: *lang, ..Request::default() };
             (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
@@ -114,4 +119,52 @@ fn words_stand_within_the_figure() {
             assert!((0.0..=width).contains(&x) && (0.0..=height).contains(&y), "{name}: {:?} at {x} {y}", text.text());
         }
     }
+}
+
+/// Draws a scenario's picture with its words, before and after what a reader may do, and under each value of its knob.
+fn try_picture(scenario: Scenario) {
+    const INPUTS: [&str; 8] = [
+        "add_node: {cpu: 3}",
+        "crash: NODE",
+        "set_queue: mlfq",
+        "set_balance: ketama",
+        "restart: NODE",
+        "submit: {class: other, work: 2s}",
+        "remove_node: NODE",
+        "crash: leader",
+    ];
+    let Some(picture) = Picture::of(&scenario) else { return };
+    let look = |player: &mut Player| {
+        let frame = player.frame();
+        for (size, lang) in [([1_300.0, 540.0], Lang::En), ([330.0, 230.0], Lang::Zh)] {
+            let mut pen = Pen::new(Dress::Light);
+            (picture.draw)(&mut pen, &Canvas::new(&frame, lang, size));
+            let said = (picture.caption)(&frame, lang).said + &(picture.describe)(&frame, lang).concat();
+            assert!(!pen.finish(size, Ink::Stage, "en", "", &said).contains("NaN"), "{said}");
+        }
+    };
+    let choices = (picture.knob)(&scenario, Lang::En).map(|knob| knob.choices).unwrap_or_default();
+    for turned in choices.iter().filter_map(|choice| choice.applied(&scenario).ok()) {
+        let mut player = Player::new(turned).expect("it was checked");
+        player.seek(Time(700_000));
+        look(&mut player);
+    }
+    let mut player = Player::new(scenario).expect("it runs");
+    for (second, input) in (1..).zip(INPUTS) {
+        let node = player.view().workers.first().map_or_else(String::new, |worker| worker.name.clone());
+        // Not every run takes every input.
+        let _ = player.act(from_text(&input.replace("NODE", &format!("{node:?}"))).expect("it is an input"));
+        look(&mut player);
+        player.seek(Time(second * 1_300_000));
+        look(&mut player);
+    }
+}
+
+#[test]
+fn pictures_bear_features_drawn_together_and_what_readers_do() {
+    let drawn = (0..cases(40, 1_000)).map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
+    let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(cases(4, 1));
+    let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::scenario(key)?)));
+    let fails = |(name, scenario)| catch_unwind(AssertUnwindSafe(|| try_picture(scenario))).is_err().then_some(name);
+    assert_eq!(built_in.chain(drawn).filter_map(fails).collect::<Vec<String>>(), [""; 0]);
 }
