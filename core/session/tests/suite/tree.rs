@@ -357,3 +357,12 @@ fn branches_without_a_difference_part_nowhere() {
     session.undo();
     assert_eq!(session.parting(), None);
 }
+
+#[test]
+fn a_run_in_which_a_replacement_was_crashed_opens_again() {
+    let mut session = Session::new(builtin("replace-node")).unwrap();
+    session.seek(Time(20_000_000));
+    session.act(Input::Crash("w4".to_owned())).unwrap();
+    session.seek(Time(29_000_000));
+    assert_straight(&mut session, "w4 has replaced w2");
+}

@@ -5,8 +5,10 @@ use super::services::{check_rollout, check_scale, service_named};
 use super::{Checked, NODES, Problem, TASKS};
 use crate::clock::{LONGEST, Time};
 use crate::consensus::{CONTROL_NODES, ControlPolicy};
+use crate::heal::Heal;
 use crate::hint::hint;
 use crate::order::sort_by_key;
+use crate::policy::Stack;
 use crate::scenario::{
     ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, Label, NodeSpec, OTHERS, Pool, ReadWay, Scenario,
     Slow, Step, Submit,
@@ -148,11 +150,14 @@ pub(super) fn check(
 }
 
 /// The beginnings of the names that only a run can tell: those of the pools' nodes, and `w` where nodes are added without a
-/// name, whose numbers then depend on how far the pools have grown.
+/// name, whose numbers then depend on how far the pools have grown, or where healing replaces nodes.
 fn open_stems(scenario: &Scenario) -> Vec<String> {
     let mut stems: Vec<_> = scenario.pools().iter().map(|pool| format!("{}-", pool.name)).collect();
     let is_unnamed = |step: &Step| matches!(&step.input, Input::AddNode(NodeSpec { name: None, .. }));
-    if !stems.is_empty() && scenario.script.iter().any(is_unnamed) {
+    let replaces = |rules: &Stack<Heal>| rules.0.iter().any(|rule| rule.key() == "replace");
+    let is_replacing = |step: &Step| matches!(&step.input, Input::SetHeal(rules) if replaces(rules));
+    let heals = replaces(&scenario.policies.heal) || scenario.script.iter().any(is_replacing);
+    if heals || !stems.is_empty() && scenario.script.iter().any(is_unnamed) {
         stems.push("w".to_owned());
     }
     stems
