@@ -124,8 +124,11 @@ fn views_and_bounds_are_as_the_program_has_them() {
         let text = chapter(folder, "figure");
         let row = text.lines().find(|line| line.starts_with("| `views`")).expect("a row about views");
         let named: BTreeSet<_> = row.split('`').skip(1).step_by(2).collect();
-        let known: BTreeSet<_> =
-            Tab::ALL.iter().map(|tab| tab.key()).chain(["stage", "views", "operations", "messages"]).collect();
+        let known: BTreeSet<_> = Tab::ALL
+            .iter()
+            .map(|tab| tab.key())
+            .chain(["subject", "stage", "views", "operations", "messages"])
+            .collect();
         assert_eq!(named, known, "{folder}");
         for number in ["`120`", "`4000`", "`200`"] {
             assert!(text.contains(number), "{folder}: {number}");

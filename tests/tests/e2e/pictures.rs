@@ -1,6 +1,6 @@
 //! The pictures of subjects on the page, in a lecture and in an embed, and the addresses of scenarios.
 
-use crate::harness::{Page, few, visit};
+use crate::harness::{Page, visit};
 use crate::resilience::is_accessible;
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
@@ -40,7 +40,6 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
     visit("each_knob_runs_the_same_seed_again", async |page| {
         page.as_a_newcomer().await?;
         page.open("").await?;
-        let checked = few(2, SHOWN);
         for (key, millis) in SHOWN {
             let (scenario, at) = (builtin::scenario(key).context("it is built in")?, Time(millis * 1_000));
             let link = link::encode(&scenario, &[], at, None);
@@ -60,9 +59,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             page.find("knob").await?.send_keys(&press).await?;
             page.says("knob-value", &[&choice.label]).await?;
             page.says("description", &[&after]).await?;
-            if checked.contains(&(key, millis)) {
-                is_accessible(page, key).await?;
-            }
+            is_accessible(page, key).await?;
         }
         Ok(())
     })
@@ -76,7 +73,7 @@ async fn a_picture_is_touched_presented_and_one_click_from_the_cluster() -> Resu
         page.open_at("two-choices", Time(20_000_000)).await?;
         shows(page, "balance").await?;
         page.client.find(Locator::Css("[data-touch=worker-2]")).await?.send_keys(&Key::Enter).await?;
-        page.says("subject", &["w3"]).await?;
+        ensure!(page.focused("subject").await?.name == "w3", "the inspector shows another worker");
         page.press(&[Key::Escape]).await?;
         page.click("switch-stage").await?;
         page.find("gateway").await?;

@@ -11,7 +11,7 @@
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`verbs`], [`library`] | colour themes; the table of verbs with their keys; where scenarios come from |
-//! | [`speed`], [`term_history`], [`timeline`], [`cue`], [`race`] | the pace of a run; what is read from a trace as it grows; the runs of a race |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`race`] | who can form a majority; the pace of a run; what is read from a trace as it grows; the runs of a race |
 //! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
 //! | [`wording`] | events and states as sentences |
 //! | [`layout`] | where things stand: stage, ring, cards, Gantt chart, space-time diagram, charts |
@@ -28,6 +28,7 @@ pub mod ticks;
 pub mod theme;
 pub mod verbs;
 pub mod library;
+pub mod quorum;
 pub mod speed;
 pub mod term_history;
 pub mod timeline;

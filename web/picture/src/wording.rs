@@ -207,6 +207,15 @@ pub struct Narration {
     pub news: bool,
 }
 
+/// What is told below the stage: what happened, and what that means or how things are since.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Story {
+    /// What happened.
+    pub said: String,
+    /// What stands below it, in smaller type.
+    pub more: String,
+}
+
 /// Simulated time for which news stays: at least this long, and longer when time runs fast.
 const NEWS_SECONDS: u64 = 4;
 

@@ -31,6 +31,9 @@ pub fn picture(scene: &Scene) -> Html {
             Some(command) => {
                 event.prevent_default();
                 event.stop_propagation();
+                if matches!(command, Command::Look(_)) {
+                    browser::focus_soon("subject".to_owned());
+                }
                 pressed.emit(command);
             }
             None => rove::keys(event),
@@ -131,5 +134,21 @@ fn annotate(elements: &mut [Element], chosen: Subject, is_first: &mut bool) {
             add("data-about", &about(subject).unwrap_or_default());
             add("aria-pressed", if subject == chosen { "true" } else { "false" });
         }
+        let shown = visible_text(&mut element.children);
+        if let Some((_, label)) = element.attributes.iter_mut().find(|(name, _)| *name == "aria-label") {
+            *label = format!("{label} {shown}").trim_end().to_owned();
+        }
     }
+}
+
+/// The texts within a button, which its name has to contain for speech input. Each gets a space that is not drawn, so that they are
+/// read as separate words.
+fn visible_text(elements: &mut [Element]) -> String {
+    let read = |element: &mut Element| {
+        if element.name == "text" {
+            element.text.push(' ');
+        }
+        element.text.clone() + &visible_text(&mut element.children)
+    };
+    elements.iter_mut().map(read).collect()
 }

@@ -13,7 +13,7 @@
 //! | `controllers` | the view of what both autoscalers are doing |
 //! | `store` | the copies of shards, and reads |
 //! | `migration` | from the copies that there are to those that there are to be |
-//! | `sharding` | the shards, for whoever draws them |
+//! | `sharding` | the shards, for pictures |
 //! | `figures` | the bill, the trend and the view |
 
 mod replicas;

@@ -2,10 +2,10 @@
 //!
 //! An election that does not end would hold the run for minutes, so slow motion ends after [`HOLD`] of watching.
 
+use crate::quorum::can_elect;
 use crate::race::LaneMoment;
 use crate::speed::Speed;
 use crate::timeline::{Mark, Timeline};
-use crate::wording::standing::can_elect;
 use switchyard::clock::Duration;
 use switchyard::consensus::Role;
 use switchyard::trace::Site;

@@ -2,6 +2,7 @@
 
 mod model;
 mod columns;
+mod grid;
 mod table;
 mod row;
 mod cell;

@@ -19,15 +19,23 @@ use super::balance::knob::{balancer_param, balancers};
 use super::balance::recent::Recent;
 use super::parts::{GAP, card};
 use super::{Canvas, Choice, Knob, Picture, balance};
+use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use owners::Owners;
+use std::rc::Rc;
 use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::{Area, Pen};
 
 pub const PICTURE: Picture = Picture { draw, caption: words::caption, describe: words::describe, knob };
 
+/// `None` where nothing has an owner.
+fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
+    let has_data = frame.session().scenario().data.is_some();
+    if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
+}
+
 fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
-    let Some(owners) = Owners::of(canvas.frame) else { return (balance::PICTURE.draw)(pen, canvas) };
+    let Some(owners) = owners_of(canvas.frame) else { return (balance::PICTURE.draw)(pen, canvas) };
     let (area, recent) = (canvas.area, Recent::of(canvas.frame));
     let is_upright = area.width < 1.3 * area.height;
     let (main, side) = match is_upright {
@@ -69,7 +77,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let choice = |count: f64| Choice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string());
         return Some(Knob::numeric(lang.say(Text::RingKnobReplicas), data.replicas.into(), &[1.0, 2.0, 3.0], choice));
     }
-    let (all, own) = (shards::PARTITIONERS, shards::named(data.partitioner).0);
+    let (all, own) = (owners::PARTITIONERS, owners::named(data.partitioner).0);
     let name = |key: &str| all.iter().find(|it| it.1 == key).map_or("", |it| lang.say(it.2));
     let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
     Some(Knob::among(lang.say(Text::RingKnobPartitioner), own, &all.map(|it| it.1), choice))

@@ -3,8 +3,8 @@
 //! What is rare goes first, since a scenario that has it is most likely about it: a violated safety property, stuck work,
 //! stale reads, remedies, containers, elections. What became of the tasks is always said.
 
+use super::Story;
 use super::standing::{leadership, violation};
-use super::story::Story;
 use super::{excuses, filled, incident};
 use crate::frame::{Frame, Side};
 use crate::numbers::{decimal, length, seconds};

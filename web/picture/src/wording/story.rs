@@ -2,11 +2,13 @@
 //!
 //! An event is told only while the state still agrees with it; after that, [`standing`] speaks.
 
+pub use super::Story;
 use super::ending::ending;
-use super::standing::{self, able_leader, after_crash, is_awake, leadership};
+use super::standing::{self, able_leader, after_crash, leadership};
 use super::{counts, excuses, headline, narrate, news_lasts};
 use crate::frame::Frame;
 use crate::numbers::length;
+use crate::quorum::{is_awake, reaches_majority};
 use crate::text::{Lang, Text};
 use crate::timeline::{Mark, mark_of, node_of};
 use switchyard::clock::{Duration, Time};
@@ -20,15 +22,6 @@ use switchyard::view::{ControlView, Health};
 const REACH: usize = 20_000;
 /// For how many seconds of watching the result of an election goes before news of workers.
 const RESULT_SECONDS: u64 = 4;
-
-/// What is told below the stage: what happened, and what that means or how things are since.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Story {
-    /// What happened.
-    pub said: String,
-    /// What stands below it, in smaller type.
-    pub more: String,
-}
 
 /// What stands below the stage at this moment.
 #[must_use]
@@ -202,7 +195,7 @@ fn stands(frame: &Frame, lang: Lang, node: &ControlView, event: &Event) -> Story
     let needed = (node.replica.membership.voters.len() / 2 + 1).to_string();
     let more = match refusal(past().take_while(|later| later.seq > event.seq), node.id) {
         Some(refusal) => headline(frame, lang, refusal),
-        None if !standing::reaches_majority(&frame.view, node) => lang.fill(Text::StoryAsksInVain, &[&needed]),
+        None if !reaches_majority(&frame.view, node) => lang.fill(Text::StoryAsksInVain, &[&needed]),
         None if yes.is_empty() => lang.fill(Text::StoryAsks, &[&needed]),
         None => lang.fill(Text::StoryYes, &[&yes, &needed]),
     };

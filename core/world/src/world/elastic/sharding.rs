@@ -1,4 +1,4 @@
-//! The shards at one moment, for whoever draws them. A view has only their figures, as there may be very many.
+//! The shards at one moment, for pictures. A view has only their figures, as there may be very many.
 
 use super::store::Store;
 use crate::ids::{NodeId, Seq};

@@ -1,7 +1,7 @@
 //! A strip of cells: what a memory or a disk holds at each index.
 
+use super::grid::Table;
 use super::model::Row;
-use super::table::Table;
 use crate::subject::parts::{inside, not_yet, small};
 use crate::text::Text;
 use switchyard::consensus::{Index, Term};

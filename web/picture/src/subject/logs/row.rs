@@ -1,8 +1,8 @@
 //! The row of one node: who it is, its strips of cells, its commit mark and a note.
 
 use super::cell::{self, Store};
+use super::grid::Table;
 use super::model::Row;
-use super::table::Table;
 use super::words;
 use crate::subject::Touch;
 use crate::subject::canvas::{item, touchable};

@@ -1,6 +1,7 @@
 //! The table of logs: its layout, its head and foot, and what is drawn across its rows.
 
-use super::columns::{self, Column};
+use super::columns;
+use super::grid::Table;
 use super::model::Logs;
 use super::{row, words};
 use crate::subject::Canvas;
@@ -12,18 +13,6 @@ use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
 
 /// The height of the hint and the indices.
 const HEAD: f64 = 36.0;
-
-/// What every part of the table is drawn from.
-pub struct Table<'a> {
-    pub canvas: &'a Canvas<'a>,
-    pub logs: &'a Logs<'a>,
-    pub words: Vocabulary,
-    pub columns: Vec<Column>,
-    /// The cells of all rows.
-    pub cells: Area,
-    /// True when memory and disk have a strip each.
-    pub is_split: bool,
-}
 
 pub fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
@@ -65,21 +54,6 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas) -> f64 {
 }
 
 impl Table<'_> {
-    fn row(&self, place: usize) -> Area {
-        self.cells.cell(place, [1, self.logs.rows.len()], 0.0)
-    }
-
-    /// The part of a strip that belongs to a column.
-    pub fn within(&self, strip: Area, column: usize) -> Area {
-        strip.cell(column, [self.columns.len(), 1], 0.0)
-    }
-
-    /// Where the entries up to an index end: within a folded column, in its middle.
-    pub fn edge(&self, index: u64) -> f64 {
-        let halves: usize = self.columns.iter().map(|it| usize::from(it.0 <= index) + usize::from(it.1 <= index)).sum();
-        self.cells.x + self.cells.width * halves as f64 / (2 * self.columns.len()) as f64
-    }
-
     /// The indices, and above them what is violated or else what a cell is.
     fn head(&self, pen: &mut Pen) {
         let (canvas, mut hint_end) = (self.canvas, self.canvas.area.width);

@@ -110,7 +110,7 @@ fn tenants(model: &Model) -> Vec<Row> {
         let part = shares.into_iter().fold(0.0, f64::max);
         let note = match model.has_memory {
             true => lang.fill(Text::PackingBoth, &[&percent(shares[0]), &percent(shares[1])]),
-            false => super::words::processors(lang, held[0]),
+            false => super::model::processors(lang, held[0]),
         };
         let name = if place == 0 { lang.say(Text::PackingNoTenant).to_owned() } else { model.named(name) };
         let value = lang.fill(Text::PackingPercent, &[&percent(part)]);

@@ -1,7 +1,8 @@
 //! What the run says about room: who has it, who is promised some, and who fits nowhere.
 
 use crate::frame::{Frame, Side};
-use crate::text::{Lang, class_name};
+use crate::numbers::short;
+use crate::text::{Lang, Text, class_name};
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, TaskId};
 use switchyard::scenario::{GangAdmission, Scenario};
@@ -172,4 +173,8 @@ fn asks_for_memory(scenario: &Scenario) -> bool {
     let stages = scenario.batch.iter().flat_map(|batch| &batch.jobs).flat_map(|job| &job.stages);
     let asked = scenario.workload.iter().map(|source| source.memory).chain(listed).flatten();
     asked.chain(stages.map(|stage| stage.memory)).any(|memory| memory > 0.0)
+}
+
+pub fn processors(lang: Lang, amount: f64) -> String {
+    lang.fill(if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount }, &[&short(amount, 2)])
 }

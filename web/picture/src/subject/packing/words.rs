@@ -1,7 +1,7 @@
 //! The caption and the description. A caption is the first of several that applies, and says what is drawn.
 
 use super::bars;
-use super::model::{Model, SLACK, Topic};
+use super::model::{Model, SLACK, Topic, processors};
 use crate::frame::Frame;
 use crate::numbers::{length, percent, seconds, short};
 use crate::text::{Lang, Text, unfinished_sentence};
@@ -38,10 +38,6 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let rows = bars.rows.iter().take(12).map(|row| lang.fill(Text::PackingRow, &[bars.title, &row.name, &row.value]));
     let waits = misfit(&model).into_iter().chain(reservation(&model)).chain(holding(&model).map(|story| story.said));
     [state(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
-}
-
-pub fn processors(lang: Lang, amount: f64) -> String {
-    lang.fill(if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount }, &[&short(amount, 2)])
 }
 
 /// A name that leaves room for its sentence.

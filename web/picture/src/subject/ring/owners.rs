@@ -1,10 +1,8 @@
 //! Who owns what, before and after the members last changed. Keys and the replicas of shards are alike here.
 
-use super::{keys, shards};
 use crate::frame::{Frame, Side};
 use crate::subject::balance::reason::balancer_name;
 use crate::text::{Lang, Text};
-use std::rc::Rc;
 use switchyard::balance::BalancePolicy;
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::partition::Partitioner;
@@ -68,12 +66,6 @@ pub struct Owners {
 }
 
 impl Owners {
-    /// `None` where nothing has an owner.
-    pub fn of(frame: &Frame) -> Option<Rc<Self>> {
-        let has_data = frame.session().scenario().data.is_some();
-        if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
-    }
-
     pub fn has_ring(&self) -> bool {
         !self.points[1].is_empty()
     }
@@ -135,7 +127,7 @@ impl Method {
     pub fn name(&self, lang: Lang) -> &'static str {
         match self {
             Self::Balancer(policy) => balancer_name(lang, policy.key()),
-            Self::Partitioner(partitioner) => lang.say(shards::named(*partitioner).1),
+            Self::Partitioner(partitioner) => lang.say(named(*partitioner).1),
         }
     }
 }
@@ -155,4 +147,18 @@ pub fn ink(node: NodeId) -> Ink {
     const INKS: [Ink; 8] =
         [Ink::Class0, Ink::Class3, Ink::Class5, Ink::Class7, Ink::Class2, Ink::Term2, Ink::Term0, Ink::Class6];
     INKS[node.index() % INKS.len()]
+}
+
+/// Each with its spelling in a scenario, and its name.
+pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
+    (Partitioner::Ring, "ring", Text::RingByRing),
+    (Partitioner::Rendezvous, "rendezvous", Text::RingByRendezvous),
+    (Partitioner::Jump, "jump", Text::RingByJump),
+    (Partitioner::Ranges, "ranges", Text::RingByRanges),
+    (Partitioner::Modulo, "modulo", Text::RingByModulo),
+];
+
+pub fn named(partitioner: Partitioner) -> (&'static str, Text) {
+    let (_, key, name) = PARTITIONERS.into_iter().find(|it| it.0 == partitioner).unwrap_or(PARTITIONERS[0]);
+    (key, name)
 }

@@ -6,22 +6,8 @@ use crate::text::Text;
 use switchyard::ids::NodeId;
 use switchyard::partition::{Layout, Partitioner};
 
-/// Each with its spelling in a scenario, and its name.
-pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
-    (Partitioner::Ring, "ring", Text::RingByRing),
-    (Partitioner::Rendezvous, "rendezvous", Text::RingByRendezvous),
-    (Partitioner::Jump, "jump", Text::RingByJump),
-    (Partitioner::Ranges, "ranges", Text::RingByRanges),
-    (Partitioner::Modulo, "modulo", Text::RingByModulo),
-];
-
 /// The most hashes of one layout for a frame: rendezvous takes one for each replica and node.
 const HASHES: usize = 12_000;
-
-pub fn named(partitioner: Partitioner) -> (&'static str, Text) {
-    let (_, key, name) = PARTITIONERS.into_iter().find(|it| it.0 == partitioner).unwrap_or(PARTITIONERS[0]);
-    (key, name)
-}
 
 pub fn owners(frame: &Frame) -> Option<Owners> {
     let (data, seed) = (frame.session().scenario().data.clone()?, frame.session().scenario().seed);

@@ -1,5 +1,5 @@
 use super::PICTURE;
-use super::owners::{Owners, State};
+use super::owners::State;
 use crate::player::Player;
 use crate::subject::balance::recent::Recent;
 use crate::subject::check::{DESK, Drawn, assert_is_sound, moments, player};
@@ -34,7 +34,7 @@ fn tasks_go_to_the_owner_that_is_drawn() {
     for key in ["sessions-modulo", "sessions-ketama", "sessions-ring", "sessions-maglev", "sessions-jump", "hot-key"] {
         let mut seen = 0;
         moments(&mut player(key), 4, |frame| {
-            let owners = Owners::of(frame).unwrap();
+            let owners = super::owners_of(frame).unwrap();
             for pick in Recent::of(frame).picks.iter().take(20) {
                 let Some(thing) = owners.thing_of(frame, pick.task) else { continue };
                 let has_overflowed = owners.is_bounded() && pick.looked_at(frame).len() > 1;
@@ -81,7 +81,7 @@ fn shards_arrive_as_the_trace_tells() {
                 _ => {}
             }
         }
-        let owners = Owners::of(frame).unwrap();
+        let owners = super::owners_of(frame).unwrap();
         let missing = owners.things.iter().filter(|thing| thing.state == State::Missing).count();
         assert_eq!((missing, owners.transfers.len()), (planned - arrived, begun - arrived));
         let drawn = Drawn::of(frame, Lang::En, DESK);

@@ -35,13 +35,13 @@ pub fn figure(frame: &Frame, lang: Lang, owners: &Owners, recent: &Recent) -> (I
 }
 
 pub fn caption(frame: &Frame, lang: Lang) -> Story {
-    let Some(owners) = Owners::of(frame) else { return (balance::PICTURE.caption)(frame, lang) };
+    let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.caption)(frame, lang) };
     let story = if frame.view.over { result(frame, lang, &owners) } else { news(frame, lang, &owners) };
     Story { said: brief(&story.said), ..story }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let Some(owners) = Owners::of(frame) else { return (balance::PICTURE.describe)(frame, lang) };
+    let Some(owners) = super::owners_of(frame) else { return (balance::PICTURE.describe)(frame, lang) };
     let Story { said, more } = news(frame, lang, &owners);
     let owns = |node: &NodeId| {
         let [before, after] = owners.counts(*node);
