@@ -89,6 +89,9 @@ async fn a_picture_is_touched_presented_and_one_click_from_the_cluster() -> Resu
         shows(page, "requests").await?;
         let fits = "return document.documentElement.scrollHeight <= innerHeight";
         ensure!(page.ask::<bool>(fits, Vec::new()).await?, "an embed of 400 px scrolls");
+        for id in ["knob", "switch-stage"] {
+            ensure!(page.find(id).await?.is_displayed().await?, "an embed of 400 px has no {id}");
+        }
         page.client.goto("about:blank").await?;
         page.client.goto(&format!("{}embed/#scenario=metastable&at=12s", page.address)).await?;
         page.find("gateway").await.map(drop)
