@@ -1,4 +1,4 @@
-// What a lesson does with a script: search, and guesses that are kept. Everything can be read without it.
+// What a lesson does with a script: guesses and completion codes that are kept. Everything can be read without it.
 (() => {
   "use strict";
   const root = document.documentElement;
@@ -112,68 +112,4 @@
       tick();
     });
   }
-
-  // The search: every section that has all the words, those with words in their titles first.
-  const box = one(".search");
-  const [field, list] = [one("input", box), one("ol", box)];
-  box.hidden = false;
-  let sections = null;
-  const load = () => (sections ??= fetch("search.json").then((answer) => answer.json()).then((found) =>
-    found.map((part) => ({ ...part, low: `${part.page} ${part.title} ${part.text}`.toLowerCase(), head: `${part.page} ${part.title}`.toLowerCase() }))));
-  const count = (text, word) => text.split(word).length - 1;
-  const rank = (part, words) => {
-    if (!words.every((word) => part.low.includes(word))) return 0;
-    return words.reduce((sum, word) => sum + count(part.low, word) + 20 * count(part.head, word), 0);
-  };
-  // A stretch of text around the first word, with all words marked.
-  const teaser = (text, words) => {
-    const low = text.toLowerCase();
-    const first = Math.max(0, Math.min(...words.map((word) => low.indexOf(word)).filter((at) => at >= 0), low.length) - 30);
-    const shown = text.slice(first, first + 120);
-    const out = make("p", first > 0 ? "…" : "");
-    let rest = shown;
-    while (rest) {
-      const here = words.map((word) => [rest.toLowerCase().indexOf(word), word]).filter(([at]) => at >= 0).sort((a, b) => a[0] - b[0])[0];
-      if (!here) break;
-      out.append(rest.slice(0, here[0]), make("mark", rest.slice(here[0], here[0] + here[1].length)));
-      rest = rest.slice(here[0] + here[1].length);
-    }
-    out.append(rest, first + 120 < text.length ? "…" : "");
-    return out;
-  };
-  const show = async () => {
-    const words = field.value.toLowerCase().split(/\s+/).filter(Boolean);
-    list.hidden = !words.length;
-    if (!words.length) return;
-    const known = await load();
-    const found = known.map((part) => [rank(part, words), part]).filter(([score]) => score > 0).sort((a, b) => b[0] - a[0]).slice(0, 10);
-    list.replaceChildren(...found.map(([, part]) => {
-      const item = make("li");
-      const link = make("a", "", { href: part.href });
-      link.append(make("strong", part.title || part.page), part.title ? make("small", part.page) : "", teaser(part.text, words));
-      item.append(link);
-      return item;
-    }));
-    if (!found.length) list.append(make("li", box.dataset.none, { class: "none" }));
-  };
-  field.addEventListener("focus", () => void load());
-  field.addEventListener("input", () => void show());
-  addEventListener("keydown", (event) => {
-    const typing = event.target.closest?.("input, textarea, select, [contenteditable]");
-    if (event.key === "/" && !typing && !event.ctrlKey && !event.metaKey) {
-      event.preventDefault();
-      field.focus();
-    } else if (event.key === "Escape" && box.contains(event.target)) {
-      list.hidden = true;
-      field.focus();
-    } else if ((event.key === "ArrowDown" || event.key === "ArrowUp") && box.contains(event.target) && !list.hidden) {
-      event.preventDefault();
-      const stops = [field, ...all("a", list)];
-      const next = stops.indexOf(event.target) + (event.key === "ArrowDown" ? 1 : -1);
-      stops[Math.max(0, Math.min(next, stops.length - 1))].focus();
-    }
-  });
-  addEventListener("pointerdown", (event) => {
-    if (!box.contains(event.target)) list.hidden = true;
-  });
 })();

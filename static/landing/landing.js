@@ -21,7 +21,7 @@
   addEventListener("load", () => {
     const calm = matchMedia("(prefers-reduced-motion: reduce), (max-width: 899px)").matches || navigator.connection?.saveData;
     const hero = document.querySelector(".hero switchyard-figure");
-    if (calm || !hero.start) return;
+    if (calm || !hero?.start) return;
     (window.requestIdleCallback ?? setTimeout)(() => {
       hero.setAttribute("autoplay", "");
       // It says itself why it does not run.

@@ -61,7 +61,17 @@ async function activate() {
 
 async function answer(path, request) {
   const found = await (await caches.open(own)).match(addressOf(path), { ignoreVary: true });
-  return found || (hashed(path) && (await caches.match(addressOf(path), { ignoreVary: true }))) || fetch(request);
+  const kept = found || (hashed(path) && (await caches.match(addressOf(path), { ignoreVary: true })));
+  return kept || (request.mode === "navigate" ? fetch(request).catch(unkept) : fetch(request));
+}
+
+// What a page that was never visited says without a network, in place of the browser's error.
+function unkept() {
+  const page = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark"><title>Switchyard</title><style>main { max-width: 36em; margin: 15vh auto; padding: 0 20px; font: 17px/1.6 system-ui, sans-serif; }</style>
+<main><h1>Offline</h1><p>This page is not saved yet. The laboratory and each language are saved at their first visit with a network.</p>
+<p lang="zh-CN">此页面尚未保存。实验室和每种语言的页面，要先联网访问一次，才能离线使用。</p><p><a href="${base}">Switchyard</a></p></main>`;
+  return new Response(page, { headers: { "Content-Type": "text/html; charset=utf-8" } });
 }
 
 addEventListener("install", (event) => event.waitUntil(install()));

@@ -10,7 +10,7 @@ pub mod search;
 
 use crate::learn::chapter::filled;
 use crate::learn::runs::Runs;
-use crate::{LANGUAGES, csp, guide, in_lang, learn, reference, sources};
+use crate::{LANGUAGES, csp, frame, guide, in_lang, learn, reference, sources};
 use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::MDBook;
 use mdbook_driver::book::{Book as Chapters, Chapter};
@@ -21,6 +21,7 @@ use std::hash::{DefaultHasher, Hasher as _};
 use std::path::{Path, PathBuf};
 use std::thread;
 use switchyard_picture::text::Lang;
+use switchyard_places::Place;
 
 /// A word of the template: its name there, English, Chinese.
 pub type Word = (&'static str, &'static str, &'static str);
@@ -28,6 +29,8 @@ pub type Word = (&'static str, &'static str, &'static str);
 /// A book of the site.
 #[derive(Clone, Copy, Debug)]
 pub struct Book {
+    /// Its place in the header.
+    pub place: Place,
     /// Its folder in the site; each language has one below.
     pub folder: &'static str,
     /// The folder of its Markdown, beside this package's `src`.
@@ -44,18 +47,7 @@ pub struct Book {
 pub const BOOKS: [Book; 3] = [learn::BOOK, reference::BOOK, guide::BOOK];
 
 /// What the template says in every book.
-const WORDS: [Word; 10] = [
-    ("home", "", "zh/"),
-    ("skip", "Skip to the text", "跳到正文"),
-    ("books", "Books", "手册"),
-    ("playground", "Playground", "实验台"),
-    ("laboratory", "Laboratory", "实验室"),
-    ("search", "Search", "搜索"),
-    ("none", "Nothing found.", "没有找到。"),
-    ("theme", "Light or dark", "浅色或深色"),
-    ("other-name", "中文", "English"),
-    ("done", "answered", "已作答"),
-];
+const WORDS: [Word; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "answered", "已作答")];
 
 impl Book {
     /// A word of this book.
@@ -95,20 +87,16 @@ pub fn folder_of(lang: Lang) -> &'static str {
     LANGUAGES.iter().find(|(known, _)| *known == lang).map_or("en", |(_, folder)| folder)
 }
 
-/// Writes all books into the site at `out`, with what they share.
+/// Writes all books into the site at `out`, with what they share, and the door of the gallery.
 ///
 /// # Errors
 /// The first thing that cannot be read, run or written, with its chapter.
 pub fn build(out: &Path) -> Result<()> {
     let shared = shared(&replaced(&out.join("book"))?)?;
+    door(&replaced(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &shared)?;
     for book in &BOOKS {
         let out = replaced(&out.join(book.folder))?;
-        // The way in, for those who name no language.
-        let choose = source("book/choose.html")?;
-        let root = "../".repeat(book.folder.split('/').count());
-        let [english, chinese] = LANGUAGES.map(|(lang, _)| book.word(lang, "book"));
-        let choose = named(&choose, &shared).replace("[[english]]", english).replace("[[chinese]]", chinese);
-        fs::write(out.join("index.html"), choose.replace("[[root]]", &root))?;
+        door(&out, book.place, &shared)?;
         let write = |(lang, folder)| written(book, &std::path::absolute(out.join(folder))?, &shared, lang);
         thread::scope(|scope| {
             let made = LANGUAGES.map(|language| scope.spawn(move || write(language)));
@@ -116,6 +104,14 @@ pub fn build(out: &Path) -> Result<()> {
         })?;
     }
     Ok(())
+}
+
+/// Writes the way into a place for those who name no language.
+fn door(out: &Path, place: Place, shared: &[(&str, String)]) -> Result<()> {
+    let root = "../".repeat(place.folder().split('/').count());
+    let page = named(&source("book/choose.html")?, shared).replace("[[root]]", &root);
+    let page = page.replace("[[english]]", place.name(Lang::En)).replace("[[chinese]]", place.name(Lang::Zh));
+    Ok(fs::write(out.join("index.html"), page)?)
 }
 
 /// Writes a book in one language.
@@ -153,7 +149,7 @@ fn shared(out: &Path) -> Result<Vec<(&'static str, String)>> {
 /// # Errors
 /// The file that cannot be read.
 pub fn style(own: &str) -> Result<String> {
-    ["tokens.css", "pages.css", own].map(source).into_iter().collect()
+    ["tokens.css", "header/header.css", "pages.css", own].map(source).into_iter().collect()
 }
 
 /// A source of this package.
@@ -251,7 +247,7 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
         let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let mut page = named(&fs::read_to_string(&path)?, shared);
         page = page.replace("[[toc]]", &contents::list(&made.items, &file));
-        page = page.replace("[[book-links]]", &contents::books(book, lang));
+        page = page.replace("[[header]]", &frame::header(Some(book.place), lang, "../[[other-folder]]/[[file]]"));
         let print = if book.printed { contents::PRINT } else { "" };
         page = page.replace("[[print-link]]", print);
         if !element {

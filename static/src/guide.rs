@@ -12,9 +12,11 @@ use switchyard::exercise::{EXERCISES, exercise};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::verbs::shown;
 use switchyard_picture::verbs::{ACTIONS, Group};
+use switchyard_places::Place;
 
 /// The guide's book.
 pub const BOOK: Book = Book {
+    place: Place::Guide,
     folder: "embed/guide",
     source: "guide",
     chapters,
@@ -27,7 +29,6 @@ pub const BOOK: Book = Book {
             "怎样把 Switchyard 的图、练习和课程放进一门课。",
         ),
         ("contents", "Guide", "指南"),
-        ("search-here", "Search the guide", "搜索指南"),
         ("print", "The whole guide on one page, for printing", "整本指南合为一页，便于打印"),
         ("previous", "Previous", "上一章"),
         ("next", "Next", "下一章"),

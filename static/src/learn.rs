@@ -19,9 +19,11 @@ pub mod words;
 
 use crate::book::{Book, read};
 use std::path::PathBuf;
+use switchyard_places::Place;
 
 /// The lessons' book.
 pub const BOOK: Book = Book {
+    place: Place::Lessons,
     folder: "learn",
     source: "learn",
     chapters: |lang, _| read("learn", lang),
@@ -34,7 +36,6 @@ pub const BOOK: Book = Book {
             "九课讲调度、共识与一致性，每幅图都由程序算出。",
         ),
         ("contents", "Lessons", "课程"),
-        ("search-here", "Search the lessons", "搜索课程"),
         ("print", "All lessons on one page, for printing", "全部课程合为一页，便于打印"),
         ("previous", "Previous", "上一课"),
         ("next", "Next", "下一课"),

@@ -1,11 +1,13 @@
 //! The books beside the playground, in which every figure and every measured number comes out of a run.
 //!
 //! [`book`] makes them, [`learn`] has what the lessons are made of, [`reference`] writes a page for every policy, [`guide`]
-//! is for those who teach with all of it.
+//! is for those who teach with all of it. [`landing`] and [`gallery`] are single pages in a [`frame`].
 
 pub mod learn;
 pub mod stills;
 pub mod landing;
+pub mod gallery;
+pub mod frame;
 pub mod reference;
 pub mod guide;
 pub mod book;

@@ -8,7 +8,7 @@ use clap::{Parser, Subcommand};
 use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard_site::{book, landing, stills};
+use switchyard_site::{book, gallery, landing, stills};
 
 #[derive(Parser)]
 #[command(name = "switchyard-site", version, about = "Builds the site around the playground")]
@@ -19,7 +19,7 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Write the first page, the lessons, the reference and the guide, in both languages
+    /// Write the first page, the gallery, the lessons, the reference and the guide, in both languages
     Build {
         /// The folder of the site; each book has a folder in it
         #[arg(long, default_value = "dist")]
@@ -35,6 +35,7 @@ fn main() -> ExitCode {
     let done = match command {
         Command::Build { out } => book::build(&out)
             .and_then(|()| landing::build(&out))
+            .and_then(|()| gallery::build(&out))
             .and_then(|()| stills::build(&out.join("embed/stills"))),
         Command::Figure(options) => figure::figure(&options),
     };

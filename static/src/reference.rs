@@ -17,10 +17,12 @@ use lessons::Lessons;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
 use policy::{FAMILIES, Policy};
 use switchyard_picture::text::Lang;
+use switchyard_places::Place;
 
 /// The reference's book. Not on one page for printing: it would be a hundred pages of paper, heavier than any other page
 /// by far. Each page has a form for paper, an overview fits on two sheets.
 pub const BOOK: Book = Book {
+    place: Place::Reference,
     folder: "reference",
     source: "reference",
     chapters,
@@ -33,7 +35,6 @@ pub const BOOK: Book = Book {
             "每个策略的出处、参数，以及一次能看出其特点的运行。",
         ),
         ("contents", "Policies", "策略"),
-        ("search-here", "Search the reference", "搜索参考手册"),
         ("previous", "Previous", "上一个"),
         ("next", "Next", "下一个"),
         ("pages", "Neighbouring policies", "前后策略"),

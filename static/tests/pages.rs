@@ -66,8 +66,18 @@ fn each_language_has_pages_of_the_same_names() {
     assert_eq!(lessons, 11, "the start, nine lessons, and all on one page");
 }
 
-/// What is built elsewhere: the start, the playground, the laboratory, the element.
-const OTHERS: [&str; 7] = ["", "zh/", "play/", "lab/", "lab/index.html", "embed/", "figure.js"];
+/// What is built elsewhere: the start, the playground, the laboratory, the element, the gallery.
+const OTHERS: [&str; 9] = [
+    "",
+    "zh/",
+    "play/",
+    "lab/",
+    "lab/index.html",
+    "embed/",
+    "figure.js",
+    "scenarios/en/index.html",
+    "scenarios/zh/index.html",
+];
 
 /// The way from a page to the root of the site.
 fn root_of(file: &Path) -> String {

@@ -91,6 +91,13 @@ pub fn push(fragment: &str) {
     }
 }
 
+/// Goes to another address, as a link would.
+pub fn go_to(address: &str) {
+    if let Some(location) = location() {
+        let _ = location.set_href(address);
+    }
+}
+
 fn location() -> Option<Location> {
     Some(browser::window()?.location())
 }

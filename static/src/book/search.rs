@@ -1,7 +1,7 @@
 //! What the search looks through: the text of every section of a book.
 //!
-//! The page loads it when the search is opened and looks for the words in it as they are typed, in titles first. There is
-//! no index: all the lessons of a language are a few dozen kilobytes packed, and looking for a word as it stands needs no
+//! `static/header/search.js` loads these files when the search is opened, and looks for the words in them as they are typed.
+//! There is no inverted index: a language's text is about 100 kB packed, and looking for a word as it stands needs no
 //! segmentation, which is what Chinese search in mdBook lacks (rust-lang/mdBook issues 1081 and 2393).
 
 use serde::Serialize;
@@ -11,7 +11,7 @@ use serde::Serialize;
 pub struct Section {
     /// Its address, seen from the pages of its language.
     pub href: String,
-    /// The lesson that it is in.
+    /// The title of its page.
     pub page: String,
     /// Its heading; empty before the first.
     pub title: String,

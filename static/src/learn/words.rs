@@ -65,7 +65,7 @@ impl Word {
             Self::Code => ("Solved. Your completion code:", "完成了。你的完成码："),
             Self::Check => (
                 "Solved in the figure, it gives you a code, which is kept in this browser. Solved in the playground, choose Share and copy the link. This command replays either, offline, and says how far it came:",
-                "在图中完成后会给出完成码，并保存在这个浏览器里；在实验台完成后，点“分享”并复制链接。下面的命令可离线重放两者中的任意一个，并说明完成到哪一步：",
+                "在图中完成后会给出完成码，并保存在这个浏览器里；在演练场完成后，点“分享”并复制链接。下面的命令可离线重放两者中的任意一个，并说明完成到哪一步：",
             ),
         };
         if lang == Lang::Zh { chinese } else { english }

@@ -27,6 +27,14 @@ pub struct Lesson {
     values: Vec<(String, String)>,
 }
 
+impl Lesson {
+    /// Whether a figure or a question of it runs the built-in scenario with this key.
+    #[must_use]
+    pub fn runs(&self, key: &str) -> bool {
+        self.scenarios.iter().any(|scenario| scenario == key)
+    }
+}
+
 /// All lessons of a language.
 pub struct Lessons(Vec<Lesson>);
 
@@ -40,6 +48,11 @@ impl Lessons {
         Ok(Self(book.chapters().map(lesson).collect::<Result<_>>()?))
     }
 
+    /// In the order of the book.
+    pub fn all(&self) -> impl Iterator<Item = &Lesson> {
+        self.0.iter()
+    }
+
     /// Those that turn to a policy, or run a scenario that shows it. Of control planes all that have it: it is what they are
     /// about.
     pub fn with<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Lesson> {
@@ -50,7 +63,7 @@ impl Lessons {
         let shown = policy.shown_by().filter(|_| !control);
         self.0.iter().filter(move |lesson| {
             lesson.values.iter().any(|(path, value)| path == policy.path && key(value))
-                || shown.is_some_and(|shown| lesson.scenarios.iter().any(|scenario| scenario == shown))
+                || shown.is_some_and(|shown| lesson.runs(shown))
                 || control && !policy.first && lesson.replicated
         })
     }

@@ -230,7 +230,7 @@ impl Page<'_> {
         out += "```\n";
         if lanes.len() > 1 {
             let link = race_link(&self.scenario, path, &lanes)?;
-            let said = self.say("Race it against those beside it in the playground", "在实验台里与前后策略竞赛");
+            let said = self.say("Race it against those beside it in the playground", "在演练场里与前后策略竞赛");
             out += &format!("\n<p class=\"race\"><a href=\"{PLAYGROUND}#{link}\">{said}</a></p>\n");
         }
         Ok(out)

@@ -34,17 +34,17 @@ pub struct Family {
 
 /// All families, in the order of the book.
 pub const FAMILIES: [Family; 11] = [
-    family::<Queue>("stage gantt"),
-    family::<Balance>("stage"),
-    family::<Place>("stage gantt"),
-    family::<Predict>("stage gantt"),
+    family::<Queue>("subject"),
+    family::<Balance>("subject"),
+    family::<Place>("subject"),
+    family::<Predict>("subject"),
     family::<Consensus>("stage lanes"),
-    family::<Retry>("stage resilience"),
-    family::<Guard>("stage resilience"),
-    family::<Admit>("stage resilience"),
-    family::<Detection>("stage resilience"),
-    family::<Heal>("stage resilience"),
-    family::<Standby>("stage"),
+    family::<Retry>("subject"),
+    family::<Guard>("subject"),
+    family::<Admit>("subject"),
+    family::<Detection>("subject"),
+    family::<Heal>("subject"),
+    family::<Standby>("subject"),
 ];
 
 const fn family<F: Slot>(views: &'static str) -> Family {

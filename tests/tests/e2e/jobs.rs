@@ -28,6 +28,9 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         page.click("jobs-sjf").await?;
         page.says("jobs-waiting", &["8.2"]).await?;
         page.says("jobs-chart", &["(0 + ", ") ÷ 5 ="]).await?;
+        page.says("job-end-2", &["28"]).await?;
+        let times = "return [...document.querySelectorAll('[data-testid=jobs-sjf] .time')].map(one => one.textContent).join(' ')";
+        ensure!(page.ask::<String>(times, Vec::new()).await? == "0 8 10 14 19 28");
         // A cell that makes no sense says so, and the others stay.
         page.fill("job-4-2", "two").await?;
         page.says("jobs-hint", &["row 5", "number"]).await?;

@@ -133,7 +133,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
         let count = |begin: &str| met.iter().filter(|id| id.starts_with(begin)).count();
         ensure!((count("control-"), count("worker-")) == (1, 1), "{met:?}");
         for wanted in
-            ["skip", "scenario", "lessons", "share", "menu", "lead-do", "gateway", "crash-leader", "scrubber", "play"]
+            ["skip", "scenario", "search", "share", "menu", "lead-do", "gateway", "crash-leader", "scrubber", "play"]
         {
             ensure!(met.iter().any(|id| id == wanted), "{wanted} is not among {met:?}");
         }

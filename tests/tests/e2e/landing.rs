@@ -32,8 +32,8 @@ async fn the_first_page_reads_without_a_script() -> Result<()> {
             ensure!(count > 1_000, "{path:?} has {count} letters");
             let stills =
                 "return [...document.querySelectorAll('.still svg')].filter(one => one.checkVisibility()).length";
-            ensure!(page.ask::<usize>(stills, Vec::new()).await? == 3, "the pictures of {path:?} are seen");
-            let buttons = "return [...document.querySelectorAll('button')].filter(one => one.checkVisibility()).length";
+            ensure!(page.ask::<usize>(stills, Vec::new()).await? == 6, "the pictures of {path:?} are seen");
+            let buttons = "return [...document.querySelectorAll('button')].filter(one => one.checkVisibility({ visibilityProperty: true })).length";
             ensure!(page.ask::<usize>(buttons, Vec::new()).await? == 0, "nothing is there that needs a script");
         }
         Ok(())

@@ -1,7 +1,7 @@
-//! The lessons in a browser: they fit every screen, axe-core finds nothing, guesses are kept, and both languages are found.
+//! The lessons in a browser: they fit every screen, axe-core finds nothing, and guesses are kept.
 
 use anyhow::{Result, ensure};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use crate::access::{axe, look};
 use crate::harness::{Page, few, visit, visit_under};
@@ -132,30 +132,6 @@ async fn the_lessons_open_in_the_language_that_was_chosen() -> Result<()> {
         here("/learn/zh/log.html").await?;
         open(page, "").await?;
         here("/learn/zh/index.html").await
-    })
-    .await
-}
-
-#[tokio::test]
-async fn the_search_finds_words_in_both_languages() -> Result<()> {
-    visit("lesson_search", async |page| {
-        for (folder, words, lesson) in [
-            ("en", "little's law", "queues.html"),
-            ("zh", "护航效应", "queues.html"),
-            ("zh", "选票瓜分", "election.html"),
-        ] {
-            open(page, &format!("{folder}/index.html")).await?;
-            let script = "const field = document.querySelector('.search input'); field.value = arguments[0];
-                field.dispatchEvent(new Event('input'))";
-            page.client.execute(script, vec![Value::from(words)]).await?;
-            let first = "return document.querySelector('.search li a')?.getAttribute('href') ?? ''";
-            let found = async || {
-                let href = page.ask::<String>(first, Vec::new()).await?;
-                Ok(href.starts_with(lesson).then_some(()))
-            };
-            page.until(words, found).await?;
-        }
-        Ok(())
     })
     .await
 }

@@ -11,7 +11,7 @@ use std::{
 };
 
 use anyhow::{Context, Result, ensure};
-use switchyard::{lab::Subject, link};
+use switchyard::{builtin, lab::Subject, link};
 use switchyard_picture::embed::Wanted;
 use url::Url;
 use xtask::{site, sizes};
@@ -65,7 +65,8 @@ impl Site {
     fn arrive(&self, said: &Said, to: &Url) -> Result<()> {
         let fragment = percent_encoding::percent_decode_str(to.fragment().unwrap_or_default()).decode_utf8()?;
         match said.program {
-            Some(said::Program::Playground) if fragment == "jobs" => {}
+            Some(said::Program::Playground) if matches!(&*fragment, "jobs" | "cluster") => {}
+            Some(said::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
             Some(said::Program::Playground) if link::is_link(&fragment) => drop(link::decode(&fragment)?),
             Some(said::Program::Laboratory) if !fragment.is_empty() => {
                 Subject::open(&fragment).map_err(anyhow::Error::msg)?;

@@ -57,6 +57,7 @@ mod access;
 mod looks;
 mod stretched;
 mod landing;
+mod places;
 mod lessons;
 mod links;
 mod offline;

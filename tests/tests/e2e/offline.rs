@@ -120,16 +120,14 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         .await?;
 
         page.client.goto(&format!("{}learn/en/queues.html", page.address)).await?;
-        let field = page.client.find(fantoccini::Locator::Css(".search input")).await?;
-        field.send_keys("Little's law").await?;
-        page.until("what was searched", async || {
-            Ok(page.ask::<bool>("return !!document.querySelector('.search mark')", Vec::new()).await?.then_some(()))
-        })
-        .await?;
+        crate::places::search(page, "Little's law", "learn/en/queues.html").await?;
         let figure = "const done = arguments[0]; const figure = document.querySelector('switchyard-figure');
             figure.start().then(() => figure.state()).then(done, (error) => done(String(error)))";
         let state: Value = page.client.execute_async(figure, Vec::new()).await?;
         ensure!(state["playing"].is_boolean(), "a figure says {state}");
+        page.client.goto(&format!("{}lab/", page.address)).await?;
+        let said: String = page.ask("return document.body.innerText", Vec::new()).await?;
+        ensure!(said.contains("not saved yet"), "a page that was never visited says {said:?}");
         // That the host is not there is all there is to complain about.
         let said = page.complaints().await?;
         ensure!(said.iter().all(|line| line.contains("sw.js") || line.contains("ERR_CONNECTION_REFUSED")), "{said:?}");

@@ -106,6 +106,7 @@ impl Checks<'_> {
             // An error of the compiler comes again when the site is built.
             let wasm = threads.spawn(|| compile(root, Profile::Release, &programs));
             self.lint_scripts();
+            self.check_script_types();
             // The program that writes the books and the one that runs tests in wasm are among what native tests compile.
             let (true, Some(browser)) = (self.lint_and_compile(), &browser) else {
                 self.native_tests();
@@ -137,6 +138,15 @@ impl Checks<'_> {
         let mut command = Command::new("node");
         command.current_dir(self.root).arg(linter);
         command.args(["--config", "tests/oxlint.json", "--deny-warnings", "static", "tests", "web"]);
+        self.check(WHAT, command);
+    }
+
+    fn check_script_types(&mut self) {
+        const WHAT: &str = "the types of the header's scripts";
+        let Some(checker) = self.step("the type checker", tools::typescript) else { return };
+        let Some(checker) = checker else { return self.missing(WHAT, "Node") };
+        let mut command = Command::new("node");
+        command.current_dir(self.root).arg(checker).args(["--project", "static/header"]);
         self.check(WHAT, command);
     }
 

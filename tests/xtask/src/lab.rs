@@ -19,7 +19,7 @@ pub const PAGE: &str = "page-";
 /// See [`PAGE`].
 pub const WORKER: &str = "worker-";
 /// The style sheets in `static/`, which become one.
-const STYLES: [&str; 3] = ["tokens.css", "pages.css", "lab/lab.css"];
+const STYLES: [&str; 4] = ["tokens.css", "header/header.css", "pages.css", "lab/lab.css"];
 /// What starts the page's program.
 const START: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });

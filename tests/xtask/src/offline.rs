@@ -1,5 +1,6 @@
 //! What makes the site one that can be installed and used without a network: a service worker that knows every file by its
-//! digest, a manifest with icons, and two lines in each page that lead to them. Their sources are in `static/offline/`.
+//! digest, a manifest with icons, and lines in each page that lead to them. Their sources are in `static/offline/`. The
+//! header's scripts come with them, since the search too needs the finished site.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -18,8 +19,8 @@ use crate::{
 const SOURCES: &str = "static/offline";
 /// What is copied as it is; the logo lies one folder above.
 const COPIED: [&str; 5] = ["icon-192.png", "icon-512.png", "../logo.svg", "maskable-512.png", "manifest.webmanifest"];
-/// What every page fetches.
-const SCRIPT: &str = "offline.js";
+/// The scripts, below `static/`. Every page fetches the first two.
+const SCRIPTS: [&str; 4] = ["offline/offline.js", "header/header.js", "header/search.js", "header/handover.js"];
 const WORKER: &str = "sw.js";
 /// The pages that start the program.
 const DOORS: [&str; 2] = ["play/index.html", "embed/index.html"];
@@ -35,8 +36,9 @@ const LANGUAGES: [&str; 2] = ["en", "zh"];
 const APART: [&str; 6] = ["module/", "learn/scenarios/", SHOTS, WORKER, PLAIN, HEADERS];
 
 fn is_apart(name: &str) -> bool {
-    // Stills of subjects are for snippets in other people's pages.
-    APART.iter().any(|apart| name.starts_with(apart)) || name.ends_with(".subject.svg")
+    // Stills of subjects are for snippets in other people's pages, and the gallery can be read without its thumbnails.
+    let is_still = name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
+    is_still || APART.iter().any(|apart| name.starts_with(apart))
 }
 
 /// Adds what is needed to the finished site.
@@ -48,7 +50,10 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
         let to = dist.join(name.trim_start_matches("../"));
         fs::copy(root.join(SOURCES).join(name), to).with_context(|| format!("cannot copy {name}"))?;
     }
-    fs::write(dist.join(SCRIPT), trimmed(&fs::read_to_string(root.join(SOURCES).join(SCRIPT))?))?;
+    for script in SCRIPTS {
+        let name = script.rsplit('/').next().unwrap_or(script);
+        fs::write(dist.join(name), trimmed(&fs::read_to_string(root.join("static").join(script))?))?;
+    }
     for file in sizes::files(dist)?.iter().filter(|file| file.extension().is_some_and(|ending| ending == "html")) {
         let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
         if is_apart(&name) {
@@ -95,7 +100,10 @@ fn installable(name: &str, page: &str) -> Result<String> {
 "##
         );
     }
-    lines += &format!("<script type=\"module\" src=\"{up}offline.js\"></script>\n</head>");
+    for script in ["offline.js", "header.js"] {
+        lines += &format!("<script type=\"module\" src=\"{up}{script}\"></script>\n");
+    }
+    lines += "</head>";
     let policy = "connect-src 'self'; manifest-src 'self';";
     ensure!(
         page.contains("</head>") && page.contains("connect-src 'self';"),

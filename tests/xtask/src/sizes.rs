@@ -214,7 +214,7 @@ pub fn within(folder: &str, path: &str) -> String {
 impl Row {
     fn is_first_view(&self) -> bool {
         self.name.starts_with(playground::NAME)
-            || self.name == "offline.js"
+            || ["offline.js", "header.js"].contains(&self.name.as_str())
             || self.name.strip_prefix(PAINT) == Some("play/index.html")
     }
 }

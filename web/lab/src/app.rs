@@ -14,7 +14,7 @@ use crate::controls::lost;
 use crate::host;
 use crate::line::{Line, Source};
 use crate::protocol::{About, Catalogue, Reply, Request, Shown, Wish};
-use files::{dragged, read};
+use files::{dragged, open};
 use gloo_events::{EventListener, EventListenerOptions};
 use location::addressed;
 use std::rc::Rc;
@@ -150,7 +150,7 @@ impl Component for Lab {
                 let query = Query { consistency, ..Query::default() };
                 self.wish(cx, Look { source, origin, query, window: None });
             }
-            Message::OpenFile(file) => cx.link().send_future(read(file, self.language)),
+            Message::OpenFile(file) => cx.link().send_future_batch(open(file, self.language, self.embedded)),
             Message::Unreadable(error) => self.error = Some((Origin::Chooser, error)),
             Message::Navigated => self.wish(cx, addressed()),
             Message::Choose(query) => self.wish(cx, Look { query, window: None, ..self.wished.clone() }),

@@ -59,7 +59,7 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
             <p class="soft">{ say!(
                 language,
                 "A scenario in YAML, a link of the playground, or a history: client,operation,key,value,called,answered.",
-                "可以是 YAML 场景、实验台的链接，或一段历史：client,operation,key,value,called,answered。"
+                "可以是 YAML 场景、演练场的链接，或一段历史：client,operation,key,value,called,answered。"
             ) }</p>
             <div class="editor">
                 <pre aria-hidden="true">

@@ -115,7 +115,7 @@ impl Component for Hunt {
                     { conditions(cx.props(), running) }
                     <div class="fields">
                         <Number node={&self.seeds} id="seeds" label={say!(language, "Seeds", "种子数")} usual={count(SEEDS)} most={SEEDS_MAX} />
-                        <Number node={&self.workers} id="workers" label={say!(language, "Workers", "线程数")} usual={usual_workers().to_string()} most={cores() as u64} />
+                        <Number node={&self.workers} id="workers" label={say!(language, "Threads", "线程数")} usual={usual_workers().to_string()} most={cores() as u64} />
                         <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
                             { if running { say!(language, "Cancel", "取消") } else { say!(language, "Hunt", "搜寻") } }
                         </button>
@@ -229,7 +229,7 @@ fn caught(props: &Props, catch: &Catch, seconds: f64) -> Html {
             </dl>
             <ol class="storyboard">{ for catch.storyboard.iter().map(|step| html! { <li>{ step.of(language) }</li> }) }</ol>
             if let Some(link) = &catch.playground {
-                <a class="button main" data-testid="catch" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在实验台中打开") }</a>
+                <a class="button main" data-testid="catch" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在演练场中打开") }</a>
             } else {
                 <button data-testid="catch" onclick={props.show.reform(move |_| text.clone())}>{ say!(language, "Show this run", "显示这次运行") }</button>
             }

@@ -13,7 +13,7 @@ use crate::widgets::icons::icon;
 use crate::widgets::stylesheet;
 use chart::Axis;
 use switchyard::clock::Duration;
-use switchyard::jobs::table::{self, Fault};
+use switchyard::jobs::table::{Fault, number};
 use switchyard::jobs::{Discipline, Plan, Rules, Schedule, Times};
 use switchyard_picture::numbers::short;
 use switchyard_picture::text::{Lang, Text};
@@ -37,7 +37,7 @@ pub fn names(discipline: Discipline) -> [Text; 2] {
 #[must_use]
 pub fn rule_of(lang: Lang, discipline: Discipline, rules: &Rules) -> String {
     match discipline {
-        Discipline::RoundRobin => lang.fill(Text::JobsQuantumOf, &[&table::number(rules.quantum.0)]),
+        Discipline::RoundRobin => lang.fill(Text::JobsQuantumOf, &[&number(rules.quantum.0)]),
         Discipline::Priority | Discipline::PreemptivePriority => {
             lang.say(if rules.larger_first { Text::JobsLargerFirst } else { Text::JobsSmallerFirst }).to_owned()
         }
@@ -135,6 +135,7 @@ fn compare(
                 <td class="jobs-strip" onclick={choose}>
                     if let Some(schedule) = schedule { { chart::strip(plan, places, schedule, axis) } }
                 </td>
+                <td data-label={scene.say(Text::JobsEnd)}>{ schedule.as_ref().and_then(|one| one.bars.last()).map(|bar| number(bar.end.0)) }</td>
                 <td class={classes!("main", best.then_some("least"))} data-label={scene.say(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
                 <td data-label={scene.say(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
                 <td data-label={scene.say(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
@@ -177,7 +178,7 @@ pub fn copied(lang: Lang, jobs: &Jobs) -> Option<String> {
     let mut lines = vec![head.map(|text| lang.say(text).to_owned()).join("\t")];
     for (job, times) in plan.jobs.iter().zip(&schedule.times) {
         let figures = [job.arrival.0, job.burst.0, times.end.0, times.waiting.0, times.turnaround.0, times.response.0];
-        lines.push(format!("{}\t{}", job.name, figures.map(table::number).join("\t")));
+        lines.push(format!("{}\t{}", job.name, figures.map(number).join("\t")));
     }
     let means =
         [schedule.mean(|job| job.waiting), schedule.mean(|job| job.turnaround), schedule.mean(|job| job.response)];

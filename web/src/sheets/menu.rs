@@ -2,6 +2,7 @@
 
 use crate::state::action::Situation;
 use crate::state::{Command, Layout, Scene, Sheet};
+use crate::widgets::headline::related;
 use crate::widgets::icons::icon;
 use crate::widgets::sheet::Leaf;
 use switchyard_picture::text::Text;
@@ -35,9 +36,9 @@ pub fn menu(scene: &Scene) -> Html {
     let look = if ui.layout.closer { Text::LessClose } else { Text::LookCloser };
     html! {
         <Leaf scene={scene.clone()} title={Text::Menu} name="menu-sheet">
+            { related(scene) }
             { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, name)| entry(scene, key, name)) }</ul> }) }
             <ul class="menu">
-                <li><a class="plain" href="../lab/">{ icon("find") }<span>{ scene.say(Text::Laboratory) }</span></a></li>
                 <li><button class="plain" data-testid="menu-closer" onclick={chosen(scene, Command::Divide(closer))}>
                     { icon(if ui.layout.closer { "down" } else { "up" }) }<span>{ scene.say(look) }</span></button></li>
                 <li><button class="plain" data-testid="theme" onclick={chosen(scene, Command::Dress(ui.theme.next()))}>

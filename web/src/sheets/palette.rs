@@ -1,17 +1,20 @@
 //! The command palette: every verb of the one table, and every place to go to, found by a few letters.
 //!
 //! A combobox over a list box: the cursor stays in the field, arrows move the mark, Enter does what is marked, Escape closes.
-//! It keeps no list of its own. What cannot be done now stands last, with the reason.
+//! It keeps no list of its own: what the site's search finds follows the nearest entries. What cannot be done now stands last, with the reason.
 
 use crate::state::action::Situation;
 use crate::state::{Command, Scene, Sheet, Subject};
 use crate::widgets::sheet::Leaf;
-use crate::{browser, panels};
+use crate::{address, browser, panels};
+use js_sys::{Array, Reflect};
 use switchyard::view::Health;
 use switchyard_picture::library;
 use switchyard_picture::text::{Text, scenario_title};
 use switchyard_picture::theme::Theme;
 use switchyard_picture::verbs::{ACTIONS, Action, shown};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Component, Context, Html, InputEvent, KeyboardEvent, TargetCast, html};
 
@@ -29,11 +32,13 @@ enum Pick {
     Verb(&'static Action),
     /// A command, and the element on which the keys go on.
     Go(Box<Command>, String),
+    /// The address of a page of the site.
+    Page(String),
 }
 
 /// An entry.
 struct Entry {
-    kind: Text,
+    kind: String,
     label: String,
     /// What else it is found by.
     alias: &'static str,
@@ -46,6 +51,8 @@ struct Entry {
 pub enum Msg {
     /// Other words stand in the field.
     Words(String),
+    /// The site's search has found these pages for these words.
+    Found(String, Array),
     /// The mark moves so far.
     Move(isize),
     /// The entry at this place is picked, or the marked one.
@@ -54,6 +61,7 @@ pub enum Msg {
 
 /// The sheet.
 pub struct Palette {
+    words: String,
     entries: Vec<Entry>,
     mark: usize,
 }
@@ -63,16 +71,24 @@ impl Component for Palette {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        Self { entries: entries(cx.props(), ""), mark: 0 }
+        Self { words: String::new(), entries: entries(cx.props(), "", &Array::new()), mark: 0 }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let scene = cx.props();
         match msg {
             Msg::Words(words) => {
-                self.entries = entries(scene, &words.trim().to_ascii_lowercase());
-                self.mark = 0;
+                let words = words.trim().to_ascii_lowercase();
+                *self = Self { entries: entries(scene, &words, &Array::new()), words: words.clone(), mark: 0 };
+                if let Some(found) = switchyard_browser::search(&words) {
+                    let found =
+                        async { JsFuture::from(found).await.map_or_else(|_| Array::new(), JsCast::unchecked_into) };
+                    cx.link().send_future(async { Msg::Found(words, found.await) });
+                }
             }
+            // Entries do not move under a mark that the reader has moved.
+            Msg::Found(words, _) if words != self.words || self.mark > 0 => return false,
+            Msg::Found(words, pages) => self.entries = entries(scene, &words, &pages),
             Msg::Move(by) => {
                 let last = self.entries.len().saturating_sub(1);
                 self.mark = match (by, self.mark) {
@@ -94,6 +110,10 @@ impl Component for Palette {
                         scene.send(Command::Lay(Sheet::None));
                         scene.send((**command).clone());
                         browser::focus_soon(place.clone());
+                    }
+                    Pick::Page(page) => {
+                        scene.send(Command::Lay(Sheet::None));
+                        address::go_to(page);
                     }
                 }
                 return false;
@@ -153,15 +173,14 @@ impl Component for Palette {
 
 impl Palette {
     fn entry(&self, cx: &Context<Self>, place: usize, entry: &Entry) -> Html {
-        let scene = cx.props();
         let key = match entry.pick {
             Pick::Verb(action) => action.keys.first().map(|key| html! { <kbd>{ shown(key) }</kbd> }),
-            Pick::Go(..) => None,
+            Pick::Go(..) | Pick::Page(_) => None,
         };
         html! {
             <li key={place} id={format!("entry-{place}")} role="option" aria-selected={(place == self.mark).to_string()}
                 aria-disabled={entry.reason.is_some().then_some("true")} data-testid="entry" onclick={cx.link().callback(move |_| Msg::Pick(Some(place)))}>
-                <span class="entry-kind">{ scene.say(entry.kind) }</span>
+                <span class="entry-kind">{ &entry.kind }</span>
                 <span class="entry-label">{ &entry.label }if let Some(reason) = &entry.reason { <small>{ reason }</small> }</span>
                 { key }
             </li>
@@ -170,7 +189,7 @@ impl Palette {
 }
 
 /// Everything that these words stand for: what is nearest first, and last what cannot be done now.
-fn entries(scene: &Scene, words: &str) -> Vec<Entry> {
+fn entries(scene: &Scene, words: &str, pages: &Array) -> Vec<Entry> {
     let mut ranks: [Vec<Entry>; 2 * RANKS as usize] = Default::default();
     let mut take = |entry: Entry| {
         if let Some(rank) = rank(words, &entry.label, entry.alias) {
@@ -180,9 +199,11 @@ fn entries(scene: &Scene, words: &str) -> Vec<Entry> {
     let situation = Situation::of(&scene.frame, &scene.ui);
     for action in ACTIONS.iter().filter(|action| action.key != "palette") {
         let (label, reason) = (scene.say(action.label).to_owned(), situation.command(action).err());
-        take(Entry { kind: Text::EntryVerb, label, alias: action.key, pick: Pick::Verb(action), reason });
+        let kind = scene.say(Text::EntryVerb).to_owned();
+        take(Entry { kind, label, alias: action.key, pick: Pick::Verb(action), reason });
     }
     let mut go = |kind: Text, label: String, alias: &'static str, command: Command, place: &str| {
+        let kind = scene.say(kind).to_owned();
         take(Entry { kind, label, alias, pick: Pick::Go(Box::new(command), place.to_owned()), reason: None });
     };
     for tab in panels::all(scene) {
@@ -212,7 +233,10 @@ fn entries(scene: &Scene, words: &str) -> Vec<Entry> {
     }
     for (place, (key, title)) in library::builtins().enumerate() {
         let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
-        go(Text::Scenario, title.to_owned(), key, Command::Builtin(place), "");
+        // Some title has the letters of any short word in their order.
+        if rank(words, title, key) == Some(0) {
+            go(Text::Scenario, title.to_owned(), key, Command::Builtin(place), "");
+        }
     }
     if !words.is_empty() {
         let on_nodes = view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
@@ -223,7 +247,18 @@ fn entries(scene: &Scene, words: &str) -> Vec<Entry> {
             go(Text::EntryTask, task.name.clone(), "", look(Subject::Task(task.id)), "subject");
         }
     }
+    for page in pages.iter().filter_map(|page| found(&page)) {
+        if !ranks[0].iter().any(|entry| entry.label == page.label && entry.kind == page.kind) {
+            ranks[0].push(page);
+        }
+    }
     ranks.into_iter().flatten().collect()
+}
+
+/// A result of the site's search as an entry.
+fn found(page: &JsValue) -> Option<Entry> {
+    let text = |name: &str| Reflect::get(page, &name.into()).ok()?.as_string();
+    Some(Entry { kind: text("kind")?, label: text("title")?, alias: "", pick: Pick::Page(text("href")?), reason: None })
 }
 
 /// How far an entry is from these lower-case words: 0 where each begins a word of it, 1 where each is in it, 2 where the

@@ -1,7 +1,7 @@
 //! Files that a person hands to the page, by the picker or by dropping them on it.
 //!
 //! A folder, and files among which is a dump of a Kubernetes cluster, are shown as a cluster. A database is listed. Of
-//! other files the first is run.
+//! other files the first is run, or handed to the laboratory if it is a history, a trace or an experiment.
 
 mod folder;
 
@@ -9,13 +9,14 @@ use crate::browser::read::{self, bytes};
 use crate::state::Command;
 use crate::state::cluster::{Dump, Source};
 use crate::state::database::{LOG, Opened, Refusal, Request};
-use js_sys::{Function, Reflect};
+use js_sys::{Array, Function, Reflect};
 use std::rc::Rc;
 use switchyard::cluster::{is_dump, is_manifest_name};
 use switchyard_database::Contents;
 use switchyard_database::sqlite::{is_database, is_log};
+use switchyard_places::Place;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::spawn_local;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DragEvent, Event, File, FileList, HtmlInputElement};
 use yew::{Callback, TargetCast};
 
@@ -57,8 +58,18 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
                 return emit.emit(as_cluster(files.clone()));
             }
         }
-        files.into_iter().take(1).for_each(|file| read(file, emit.clone()));
+        if let Some(file) = files.into_iter().next()
+            && hand_over(&file).await.is_none()
+        {
+            read(file, emit);
+        }
     });
+}
+
+/// Leaves for the laboratory if the file is one of its own.
+async fn hand_over(file: &File) -> Option<JsValue> {
+    let place = Place::reading(&file.name(), &head(file).await?).filter(|place| *place == Place::Laboratory)?;
+    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), place.folder())?).await.ok()
 }
 
 /// Opens the files of a picked folder as a cluster. Hidden ones are left out.

@@ -1,4 +1,4 @@
-//! The bar on top: which scenario runs, and what can be done with the page.
+//! The header: the places of the site, which scenario runs, and what can be done with the page.
 
 use super::files;
 use crate::browser;
@@ -9,6 +9,7 @@ use crate::widgets::icons::icon;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
 use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
+use switchyard_places::{Place, header};
 use yew::{Event, Html, html};
 
 /// The value of the chooser's line for a scenario that is not built in.
@@ -18,6 +19,7 @@ const JOBS: &str = "jobs";
 
 /// The bar.
 pub fn top_bar(scene: &Scene) -> Html {
+    let lang = scene.ui.lang;
     html! {
         <header class="top">
             <a class="skip" href="#stage" onclick={|event: yew::MouseEvent| {
@@ -26,18 +28,10 @@ pub fn top_bar(scene: &Scene) -> Html {
                 browser::focus("stage");
                 browser::focus_first("[data-member][tabindex='0'], #at-ledger, #field");
             }}>{ scene.say(Text::SkipToStage) }</a>
-            <h1 class="logo"><a href="../">
-                <svg viewBox="0 0 24 24" aria-hidden="true">
-                    <path d="M3 5h18M3 19h18M6 19 18 5" fill="none" stroke="var(--accent)" stroke-width="2.4" stroke-linecap="round" />
-                    <circle cx="12" cy="12" r="2.6" fill="var(--class-2)" />
-                </svg>
-                <span>{ "Switchyard" }</span>
-            </a></h1>
+            <h1 class="unseen">{ "Switchyard" }</h1>
+            { Html::from_html_unchecked(header::places("../", lang, Some(Place::Playground)).into()) }
             { chooser(scene) }
-            <span class="fill"></span>
-            <a class="plain" href="../learn/" title={scene.say(Text::LessonsHint)} aria-label={scene.say(Text::Lessons)} data-testid="lessons">
-                { icon("lessons") }<span class="word">{ scene.say(Text::Lessons) }</span>
-            </a>
+            { Html::from_html_unchecked(header::search(lang).into()) }
             <button class="plain" data-testid="share" title={scene.say(Text::ShareHint)} aria-label={scene.say(Text::Share)} onclick={scene.on(Command::Share)}>
                 { icon("share") }<span class="word">{ scene.say(Text::Share) }</span>
             </button>
@@ -104,7 +98,7 @@ fn opener(scene: &Scene) -> Html {
     let onchange = move |event: Event| files::open(files::picked(&event), emit.clone());
     // The menu clicks it: a browser asks for files at a click alone.
     html! {
-        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.json,.gz,.swf,.csv,.dot,.gv,.txt,.switchyard,.db,.db-wal" data-testid="open"
+        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.json,.gz,.swf,.csv,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"
             aria-label={scene.say(Text::OpenHint)} {onchange} />
     }
 }

@@ -10,7 +10,15 @@ use yew::{Callback, Html, html};
 /// A sentence with its button, and the knob of the picture.
 pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
     let knob = scene.ui.shows_picture(&scene.frame).then(|| knob(scene));
-    html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }{ knob }</div> }
+    // The first view fetches no links.
+    let links = scene.ui.builtin.is_some_and(|place| place > 0).then(|| related(scene));
+    html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }{ knob }{ links }</div> }
+}
+
+/// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js` defines the element.
+pub fn related(scene: &Scene) -> Html {
+    let of = key(scene).map(|key| format!("play/#{key}"));
+    html! { <switchyard-related {of} lang={scene.ui.lang.tag()} /> }
 }
 
 /// The button beside the sentence. Without a command it is disabled.

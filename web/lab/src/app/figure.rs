@@ -64,7 +64,7 @@ impl Lab {
                 say!(
                     language,
                     "It is a run of the scheduler, which the playground shows.",
-                    "这是调度器的运行，可以在实验台中观看。"
+                    "这是调度器的运行，可以在演练场中观看。"
                 ),
             ),
             _ => (
@@ -86,7 +86,7 @@ impl Lab {
                         <button class={(!hunted).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ say!(language, "Explore every order", "遍历所有次序") }</button>
                     }
                     if let Some(link) = &about.playground {
-                        <a class={classes!("button", is_finding.then_some("main"))} href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在实验台中打开") }</a>
+                        <a class={classes!("button", is_finding.then_some("main"))} href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在演练场中打开") }</a>
                     }
                 </p>
             </div>

@@ -4,14 +4,18 @@ use super::{Lab, Message, Origin, Seen};
 use crate::browser;
 use crate::line::Source;
 use crate::protocol::{Request, Wish};
+use js_sys::{Array, Uint8Array};
 use switchyard_diagram::{Language, Theme};
-use wasm_bindgen::JsCast;
+use switchyard_places::Place;
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, Event, File};
 use yew::Context;
 
 /// The most bytes of a file, as on the command line.
 const FILE_MAX: f64 = 10_000_000.0;
+/// How many bytes of a file tell which program reads it.
+const HEAD: i32 = 131_072;
 /// The width of a picture that is saved.
 const SAVED_WIDTH: u32 = 960;
 
@@ -49,7 +53,22 @@ pub(super) fn dragged(event: &Event) -> Option<File> {
     data.files()?.get(0)
 }
 
-pub(super) async fn read(file: File, language: Language) -> Message {
+/// Reads a file; one of the playground's is handed to it, unless this page is `embedded` in another.
+pub(super) async fn open(file: File, language: Language, embedded: bool) -> Option<Message> {
+    if !embedded && hand_over(&file).await.is_some() {
+        return None;
+    }
+    Some(read(file, language).await)
+}
+
+async fn hand_over(file: &File) -> Option<JsValue> {
+    let head = JsFuture::from(file.slice_with_i32_and_i32(0, HEAD).ok()?.array_buffer()).await.ok()?;
+    let place = Place::reading(&file.name(), &Uint8Array::new(&head).to_vec());
+    let folder = place.filter(|place| *place == Place::Playground)?.folder();
+    JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), folder)?).await.ok()
+}
+
+async fn read(file: File, language: Language) -> Message {
     let name = file.name();
     if file.size() > FILE_MAX {
         return Message::Unreadable(say!(

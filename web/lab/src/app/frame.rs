@@ -10,6 +10,7 @@ use crate::futures::Futures;
 use crate::hunt::Hunt;
 use crate::share::Share;
 use switchyard_diagram::Text;
+use switchyard_places::{Place, header};
 use web_sys::HtmlInputElement;
 use yew::{Context, Event, Html, MouseEvent, TargetCast, html};
 
@@ -74,24 +75,17 @@ impl Lab {
         html! {
             <header class="top">
                 <a class="skip" href="#headline" onclick={skip}>{ say!(language, "Skip to the picture", "跳到图") }</a>
-                <a class="logo" href={say!(language, "../", "../zh/")} aria-label="Switchyard">
-                    <svg viewBox="0 0 24 24" aria-hidden="true">
-                        <path d="M3 5h18M3 19h18M6 19 18 5" fill="none" stroke="var(--accent)" stroke-width="2.4" stroke-linecap="round" />
-                        <circle cx="12" cy="12" r="2.6" fill="var(--class-2)" />
-                    </svg>
-                    <span>{ "Switchyard" }</span>
-                </a>
-                <h1>{ say!(language, "Laboratory", "实验室") }</h1>
-                <nav class="tools" aria-label="Switchyard">
-                    <a class="wide" href="../play/">{ say!(language, "Playground", "实验台") }</a>
-                    <a href={say!(language, "../learn/en/linearizable.html", "../learn/zh/linearizable.html")}>{ say!(language, "Lesson", "课程") }</a>
+                <h1 class="unseen">{ Place::Laboratory.name(language) }</h1>
+                { Html::from_html_unchecked(header::places("../", language, Some(Place::Laboratory)).into()) }
+                { Html::from_html_unchecked(header::search(language).into()) }
+                <div class="tools">
                     <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::SwitchLanguage)}>
                         { say!(language, "中文", "English") }
                     </button>
                     <button data-testid="theme" title={theme.clone()} aria-label={theme} onclick={|_| browser::switch_theme()}>
                         <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z" /></svg>
                     </button>
-                </nav>
+                </div>
             </header>
         }
     }
@@ -147,6 +141,7 @@ impl Lab {
                         { summary }
                     }
                 </p>
+                <switchyard-related of={(!value.is_empty()).then(|| format!("lab/#{value}"))} lang={language.tag()} />
             </div>
         }
     }
@@ -193,8 +188,8 @@ impl Lab {
                 <h2 id="files-title">{ say!(self.language, "Your own files", "你自己的文件") }</h2>
                 <p class="soft">{ say!(
                     self.language,
-                    "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV table, a ShiViz log, an OpenTelemetry trace, or a scenario. It is read in this browser and sent nowhere.",
-                    "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 表格，ShiViz 日志，OpenTelemetry 追踪数据，或者场景文件。文件只在本浏览器中读取，不会发往别处。"
+                    "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV table, a ShiViz log, an OpenTelemetry trace, or a scenario. A cluster or a workload goes on to the playground. It is read in this browser and sent nowhere.",
+                    "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 表格，ShiViz 日志，OpenTelemetry 追踪数据，或者场景文件。集群和工作负载文件会转到演练场打开。文件只在本浏览器中读取，不会发往别处。"
                 ) }</p>
             </section>
         }

@@ -71,7 +71,7 @@ pub(super) fn head(scene: &Scene, axis: Option<&Axis>) -> Html {
     };
     html! {
         <>
-        <colgroup><col class="jobs-name" /><col /><col class="jobs-time" /><col class="jobs-time" /><col class="jobs-time" /></colgroup>
+        <colgroup><col class="jobs-name" /><col /><col class="jobs-end" /><col class="jobs-time" /><col class="jobs-time" /><col class="jobs-time" /></colgroup>
         <thead class={classes!(axis.is_none().then_some("jobs-quiet"))}><tr>
             <th scope="col"><span class="unseen">{ scene.say(Text::JobsJob) }</span></th>
             <td class="jobs-axis">
@@ -81,6 +81,7 @@ pub(super) fn head(scene: &Scene, axis: Option<&Axis>) -> Html {
                     </svg>
                 }
             </td>
+            <th scope="col" class="figure">{ scene.say(Text::JobsEnd) }</th>
             { figure(Text::JobsWaiting, Text::JobsWaitingIs) }
             { figure(Text::JobsTurnaround, Text::JobsTurnaroundIs) }
             { figure(Text::JobsResponse, Text::JobsResponseIs) }
@@ -110,6 +111,7 @@ pub(super) fn chart(scene: &Scene, plan: &Plan, places: &[usize], schedule: &Sch
             <tr key={place} data-testid={format!("job-row-{place}")}>
                 <th scope="row" title={job.name.clone()}>{ &job.name }</th>
                 <td class="jobs-bars">{ bars(scene, plan, places, schedule, axis, place) }</td>
+                <td data-testid={format!("job-end-{place}")} data-label={scene.say(Text::JobsEnd)}>{ number(times.end.0) }</td>
                 <td class="main" data-label={scene.say(Text::JobsWaiting)}>{ figure(times.waiting) }</td>
                 <td data-label={scene.say(Text::JobsTurnaround)}>{ figure(times.turnaround) }
                     if late { <small class="bad">{ scene.say(Text::JobsLate) }</small> }</td>
@@ -126,7 +128,7 @@ pub(super) fn chart(scene: &Scene, plan: &Plan, places: &[usize], schedule: &Sch
             <tbody>{ for schedule.times.iter().enumerate().map(row) }</tbody>
             <tfoot><tr>
                 <th scope="row">{ scene.say(Text::JobsAverage) }</th>
-                <td class="jobs-sum">{ sum(schedule) }</td>
+                <td class="jobs-sum" colspan="2">{ sum(schedule) }</td>
                 <td class="main" data-testid="jobs-waiting" data-label={scene.say(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
                 <td data-label={scene.say(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
                 <td data-label={scene.say(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
@@ -176,11 +178,25 @@ fn bars(scene: &Scene, plan: &Plan, places: &[usize], schedule: &Schedule, axis:
     }
 }
 
-/// All jobs in one strip.
+/// All jobs in one strip, with the times at which bars begin and end.
 pub(super) fn strip(plan: &Plan, places: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
     html! {
-        <svg width="100%" height="28" aria-hidden="true">
+        <svg width="100%" height="42" aria-hidden="true">
             { for schedule.bars.iter().map(|one| bar(axis, one, places[one.job], &plan.jobs[one.job].name, [0.0, 28.0])) }
+            { for boundaries(&schedule.bars, axis).map(|(x, time)| html! { <text class="time" x={percent(x)} y="40">{ time }</text> }) }
         </svg>
     }
+}
+
+/// The places and times of the bars' boundaries, without those that would run into the one before.
+fn boundaries(bars: &[Bar], axis: &Axis) -> impl Iterator<Item = (f64, String)> {
+    let mut free = f64::MIN;
+    bars.iter().flat_map(|bar| [bar.start, bar.end]).filter_map(move |at| {
+        let (x, time) = (axis.part(at.0), number(at.0));
+        let half = (width_of(&time, 10.0) + 3.0) / NARROWEST * 50.0;
+        (x - half >= free).then(|| {
+            free = x + half;
+            (x, time)
+        })
+    })
 }

@@ -31,7 +31,6 @@ sections! { $ frame:
     Saved: "Saved", "已保存";
     Lessons: "Lessons", "课程";
     LessonsHint: "Nine short lessons with figures, questions and exercises", "九节短课，配有图、问题与练习";
-    Laboratory: "Laboratory", "实验室";
     Race: "Race", "竞赛";
     Export: "Figure", "图";
     Share: "Share", "分享";

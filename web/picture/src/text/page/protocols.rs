@@ -12,7 +12,7 @@ sections! { $ protocols:
     ShowHarm: "Show what goes wrong", "看看后果";
     RuleBroken: "A rule is broken on purpose.", "本次运行故意违反了一条规则。";
     BrokenAt: "{0} broken at {1}: see why", "{1} 违反{0}：查看原因";
-    SeeWhy: "See why", "查看原因";
+    SeeWhy: "Show why", "查看原因";
     LaneBroke: "{0} has broken a promise: {1}.", "{0} 违反了性质：{1}。";
     LanesWho: "The leader is gone. Which lane answers first?", "领导者失联了。哪一个先恢复服务？";
     LanesSome: "Answering again: {0}. Not yet: {1}.", "{0} 已恢复服务，{1} 还没有。";

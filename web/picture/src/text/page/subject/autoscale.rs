@@ -34,8 +34,8 @@ sections! { $ autoscale_picture:
     AutoscaleNext: "the next joins in {0}", "下一个 {0} 后加入";
     AutoscaleGone: "{0} replaced, {1} reclaimed", "已替换 {0}，被回收 {1}";
     AutoscalePriceTitle: "Price of the cluster", "集群单价";
-    AutoscaleMoney: "${0}", "{0} 元";
-    AutoscaleHourly: "${0}/h", "{0} 元/时";
+    AutoscaleMoney: "${0}", "${0}";
+    AutoscaleHourly: "${0}/h", "${0}/时";
     AutoscaleBill: "Bill so far", "累计账单";
     AutoscaleBillNote: "{0} node-hours, now {1}", "{0} 节点小时，现为 {1}";
     AutoscaleWithBill: "{0} · bill {1}", "{0} · 账单 {1}";
@@ -59,7 +59,7 @@ sections! { $ autoscale_picture:
     AutoscaleNotice: "spot notice", "回收通知";
     AutoscaleAllNodes: "Nodes: {0}", "节点：{0}";
     AutoscaleLoadLine: "load", "负载";
-    AutoscalePriceLine: "$ an hour", "元/时";
+    AutoscalePriceLine: "$ an hour", "$/时";
     AutoscaleNodesLine: "nodes", "节点数";
     AutoscaleNodesAndPrice: "Nodes and price", "节点与单价";
     AutoscaleLives: "Containers over time", "容器随时间的变化";

@@ -10,7 +10,7 @@ sections! { $ packing_picture:
     PackingNobody: "empty", "空";
     PackingFree: "{0} free", "空闲 {0}";
     PackingBusy: "{0} % busy", "利用率 {0}%";
-    PackingPrice: "${0}/h", "{0} 元/时";
+    PackingPrice: "${0}/h", "${0}/时";
     PackingSpeed: "speed {0}", "速度 {0}";
     PackingStranded: "{0} stranded", "碎片 {0}";
     PackingMisfit: "{0} won't fit", "{0} 放不下";
@@ -47,7 +47,7 @@ sections! { $ packing_picture:
     PackingResult: "Tasks done: {0}, after a mean wait of {1}. The processors were {2} % busy.", "完成 {0} 个任务，平均等待 {1}，处理器利用率 {2}%。";
     PackingResultWaits: "Mean waits: {0}.", "平均等待：{0}。";
     PackingResultCounts: "Tasks done: {0}.", "完成的任务数：{0}。";
-    PackingResultCost: "The processors that were used cost ${0}.", "实际用到的处理器花费 {0} 元。";
+    PackingResultCost: "The processors that were used cost ${0}.", "实际用到的处理器花费 ${0}。";
     PackingResultJobs: "{0} of {1} jobs are done. The longest wait was that of {2}: {3}.", "{1} 个作业完成了 {0} 个。等得最久的是 {2}：{3}。";
     PackingResultTeams: "{0} of {1} jobs are done. No team waited longer than {2} for its guaranteed share.", "{1} 个作业完成了 {0} 个。各团队等待保底份额最长 {2}。";
     PackingPreempted: "Tasks preempted so far: {0}.", "至今抢占了 {0} 个任务。";

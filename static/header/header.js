@@ -1,0 +1,42 @@
+// What the header of every page does. The search and the hand-over of files are fetched when they are first needed.
+const root = document.documentElement;
+const search = () => import("./search.js");
+const handover = () => import("./handover.js");
+
+// The programs call these: see web/browser/src/site.rs.
+Object.assign(window, {
+  switchyardSite: {
+    find: async (/** @type {string} */ words) => (await search()).find(words),
+    handOver: async (/** @type {File[]} */ files, /** @type {string} */ folder) => (await handover()).send(files, folder),
+  },
+});
+if (new URLSearchParams(location.search).has("handover")) void handover().then((module) => module.receive());
+
+root.dataset.searchable = "";
+const closePlaces = () => document.querySelector(".places details")?.removeAttribute("open");
+addEventListener("click", ({ target }) => {
+  if (!(target instanceof Element)) return;
+  if (!target.closest(".places summary")) closePlaces();
+  if (target.closest(".top .find")) void search().then((module) => module.open());
+});
+addEventListener("keydown", (event) => {
+  if (event.key === "Escape") closePlaces();
+  // The playground has these keys for its filter and its palette, which lists the same results.
+  if (document.querySelector("#playground, [data-embed]")) return;
+  const typing = event.target instanceof Element && event.target.closest("input, textarea, select, [contenteditable]");
+  if (event.ctrlKey || event.metaKey ? event.key !== "k" : event.key !== "/" || typing) return;
+  event.preventDefault();
+  void search().then((module) => module.open());
+});
+
+/** Links to the lesson and the reference page of the scenario whose address is the attribute `of`. */
+class Related extends HTMLElement {
+  static observedAttributes = ["of", "lang"];
+
+  async attributeChangedCallback() {
+    const [of, lang] = [this.getAttribute("of"), this.lang];
+    const links = of && lang ? await search().then((module) => module.related(of, lang), () => []) : [];
+    if (of === this.getAttribute("of") && lang === this.lang) this.replaceChildren(...links);
+  }
+}
+customElements.define("switchyard-related", Related);

@@ -1,0 +1,195 @@
+// The site's search over scenarios, lessons, reference and guide, and its dialog. static/src/book/search.rs writes what it reads.
+
+/** @typedef {{href: string, page: string, title: string, text: string, keywords?: string, kind?: string}} Section */
+/** @typedef {Section & {kind: string, name: string, head: string, all: string}} Entry */
+/** @typedef {{href: string, kind: string, title: string, text: string}} Hit */
+/** @typedef {"en" | "zh"} Language */
+
+/** The folders that are searched, with what their pages are called. */
+const SOURCES = [
+  { folder: "scenarios", en: "Scenario", zh: "场景" },
+  { folder: "learn", en: "Lesson", zh: "课程" },
+  { folder: "reference", en: "Reference", zh: "参考" },
+  { folder: "embed/guide", en: "Guide", zh: "指南" },
+];
+const WORDS = {
+  en: { label: "Search the site", hint: "Raft, retry, kubectl…", close: "Close", none: "Nothing found.", failed: "The search could not be loaded.", count: "Results: " },
+  zh: { label: "搜索本站", hint: "Raft、时间片、kubectl…", close: "关闭", none: "没有找到。", failed: "无法加载搜索。", count: "结果数：" },
+};
+const HITS_MAX = 20;
+const STYLE = `
+.search { width: min(640px, 100vw - 16px); max-width: none; max-height: min(640px, 88dvh); margin: max(8px, 8dvh) auto auto; padding: 0; flex-direction: column;
+  color: var(--ink); background: var(--panel); border: 1px solid var(--line); border-radius: var(--r3); box-shadow: 0 24px 60px rgb(0 0 0 / 28%); font: 15px/1.45 var(--face); }
+.search[open] { display: flex; }
+.search::backdrop { background: rgb(0 0 0 / 35%); }
+.search form { display: flex; gap: 6px; padding: 12px; }
+.search input[type] { flex: 1; min-width: 0; min-height: 44px; padding: 0 14px; color: inherit; background: var(--ground); border: 1px solid var(--line-strong); border-radius: var(--r2); font: inherit; font-size: 16px; }
+.search ::placeholder { color: var(--soft); }
+.search button { min-height: 44px; padding: 0 10px; color: var(--soft); background: none; border: 0; font: inherit; cursor: pointer; }
+.search ol { margin: 0; padding: 0 12px; overflow-y: auto; list-style: none; }
+.search a { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0 12px; align-items: baseline; padding: 8px 14px; border-radius: var(--r2); color: inherit; text-decoration: none; outline-offset: -2px; }
+.search a:is(:hover, :focus), .search form:focus-within + ol li:first-child a { background: var(--accent-wash); }
+.search :is(small, p) { margin: 0; color: var(--soft); font-size: 13px; }
+.search a p { grid-column: 1 / -1; }
+.search > p:not(:empty) { padding: 8px 26px 12px; }
+.search mark { color: var(--accent); background: none; font-weight: 600; }`;
+
+const languageOf = (/** @type {string} */ tag) => /** @type {Language} */ (tag.startsWith("zh") ? "zh" : "en");
+const wordsOf = (/** @type {string} */ query) => query.toLowerCase().split(/\s+/).filter(Boolean).slice(0, 12);
+
+/** @type {Map<string, Promise<any>>} */
+const loading = new Map();
+
+/**
+ * Makes something once; after a failure it is tried again.
+ * @template T
+ * @param {string} key
+ * @param {() => Promise<T>} make
+ * @returns {Promise<T>}
+ */
+function once(key, make) {
+  const made = loading.get(key) ?? make();
+  loading.set(key, made);
+  made.catch(() => loading.delete(key));
+  return made;
+}
+
+const json = async (/** @type {URL} */ address) => (await fetch(address)).json();
+
+/** @type {(language: Language) => Promise<Entry[]>} */
+const entries = (language) =>
+  once(language, async () => {
+    const lists = SOURCES.map(async (source) => {
+      const address = new URL(`${source.folder}/${language}/search.json`, import.meta.url);
+      return /** @type {Section[]} */ (await json(address)).map((part) => {
+        const head = `${part.page} ${part.title} ${part.keywords ?? ""}`.toLowerCase();
+        const [href, name] = [new URL(part.href, address).href, (part.title || part.page).toLowerCase()];
+        return { kind: source[language], ...part, href, name, head, all: `${head} ${part.text.toLowerCase()}` };
+      });
+    });
+    return (await Promise.all(lists)).flat();
+  });
+
+/** Matches a word: in Latin letters only where a word begins, so that "raft" is not found in "draft". */
+const pattern = (/** @type {string} */ word) => (/^[a-z\d]/.test(word) ? "(?<![a-z])" : "") + word.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+
+/**
+ * How well an entry fits; 0 unless it has every word. A word counts most in the name, and more the more of the name it is.
+ * @param {Entry} entry
+ * @param {RegExp[]} patterns
+ */
+function score(entry, patterns) {
+  let sum = 0;
+  for (const word of patterns) {
+    const found = entry.all.match(word);
+    if (!found) return 0;
+    const named = entry.name.search(word) >= 0 ? 20 + (60 * found[0].length) / entry.name.length : 0;
+    sum += Math.min(found.length, 6) + (entry.head.search(word) >= 0 ? 15 : 0) + (entry.title ? named / 3 : named);
+  }
+  return sum;
+}
+
+/**
+ * The best section of each page that has all the words, in the page's language; in the other one if there is none.
+ * @param {string} query
+ * @returns {Promise<Hit[]>}
+ */
+export async function find(query) {
+  const patterns = wordsOf(query).map((word) => new RegExp(pattern(word), "g"));
+  const within = async (/** @type {Language} */ language) => {
+    const scored = (await entries(language)).map((entry) => ({ entry, points: score(entry, patterns) }));
+    const best = scored.filter(({ points }) => points > 0).sort((a, b) => b.points - a.points).map(({ entry }) => entry);
+    const pages = best.map((entry) => entry.href.replace(/\.html#.*/, ".html"));
+    return best.filter((_, place) => pages.indexOf(pages[place]) === place).slice(0, HITS_MAX);
+  };
+  const own = languageOf(document.documentElement.lang);
+  let found = await within(own);
+  if (!found.length && patterns.length) found = await within(own === "zh" ? "en" : "zh").catch(() => []);
+  return found.map(({ href, kind, page, title, text }) => ({ href, kind, title: title ? `${page} › ${title}` : page, text }));
+}
+
+/**
+ * @template {keyof HTMLElementTagNameMap} Name
+ * @param {Name} name
+ * @param {Partial<HTMLElementTagNameMap[Name]>} properties
+ * @param {(Node | string)[]} children
+ */
+function make(name, properties, ...children) {
+  const element = document.createElement(name);
+  Object.assign(element, properties);
+  element.append(...children);
+  return element;
+}
+
+/**
+ * A result with a stretch of its text around the first word, all words marked.
+ * @param {Hit} hit
+ * @param {string} query
+ */
+function item({ href, kind, title, text }, query) {
+  const words = new RegExp(`(${wordsOf(query).map(pattern).join("|")})`, "i");
+  const body = text.startsWith(title) ? text.slice(title.length).trim() : text;
+  const at = body.search(words);
+  const from = at < 80 ? 0 : Math.min(at, body.indexOf(" ", at - 30) + 1 || at - 30);
+  const shown = `${from ? "…" : ""}${body.slice(from, from + 140)}${from + 140 < body.length ? "…" : ""}`;
+  const marked = shown.split(words).map((part, place) => (place % 2 ? make("mark", {}, part) : part));
+  return make("li", {}, make("a", { href }, make("strong", {}, title), make("small", {}, kind), make("p", {}, ...marked)));
+}
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(STYLE);
+document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+
+/** Opens the dialog. Arrows move through the results; Enter in the field takes the first. */
+export function open() {
+  if (document.querySelector("dialog.search")) return;
+  const language = languageOf(document.documentElement.lang);
+  const said = WORDS[language];
+  const field = make("input", { type: "search", placeholder: said.hint, autocomplete: "off", spellcheck: false, maxLength: 200 });
+  const [list, status, close] = [make("ol", {}), make("p", {}), make("button", { type: "button" }, said.close)];
+  const dialog = make("dialog", { className: "search" }, make("form", {}, field, close), list, status);
+  for (const named of [field, dialog]) named.setAttribute("aria-label", said.label);
+  status.setAttribute("role", "status");
+  const show = async () => {
+    const query = field.value;
+    const hits = await find(query).catch(() => null);
+    if (query !== field.value) return;
+    list.replaceChildren(...(hits ?? []).map((hit) => item(hit, query)));
+    const count = hits?.length ? `${said.count}${hits.length}` : said.none;
+    status.textContent = hits ? query.trim() && count : said.failed;
+  };
+  field.oninput = show;
+  dialog.onsubmit = (event) => {
+    event.preventDefault();
+    void show().then(() => list.querySelector("a")?.click());
+  };
+  dialog.onkeydown = (event) => {
+    // The page below has keys of its own.
+    event.stopPropagation();
+    if (event.key === "Escape" && !event.isComposing) dialog.close();
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (!step || event.isComposing) return;
+    event.preventDefault();
+    const stops = [field, ...list.querySelectorAll("a")];
+    stops[stops.findIndex((stop) => stop === event.target) + step]?.focus();
+  };
+  dialog.onclick = ({ target }) => {
+    if (target === dialog || (target instanceof Element && target.closest("a, button"))) dialog.close();
+  };
+  dialog.onclose = () => dialog.remove();
+  document.body.append(dialog);
+  dialog.showModal();
+  void show();
+}
+
+/**
+ * Links to the lesson and the reference page of a scenario.
+ * @param {string} scenario Its address from the root of the site.
+ * @param {string} tag
+ */
+export async function related(scenario, tag) {
+  const address = new URL(`scenarios/${languageOf(tag)}/related.json`, import.meta.url);
+  /** @type {Record<string, {href: string, label: string}[]>} */
+  const all = await once(address.href, () => json(address)).catch(() => ({}));
+  return (all[scenario] ?? []).map(({ href, label }) => make("a", { href: new URL(href, address).href }, label));
+}

@@ -1,0 +1,120 @@
+//! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its lesson and its reference page.
+//!
+//! It needs no script. Beside it lie what the search reads of it, and the links that playground and laboratory show.
+
+mod card;
+mod related;
+mod thumbnail;
+
+use crate::book::folder_of;
+use crate::frame::Page;
+use crate::learn::element::escaped;
+use crate::{LANGUAGES, in_lang};
+use anyhow::Result;
+use card::{Card, Topic};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use switchyard_picture::text::Lang;
+use switchyard_places::Place;
+
+/// What is no scenario and is searched for all the same: address, keywords, and title and sentence in both languages.
+const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
+    (
+        "play/#cluster",
+        "kubectl kubernetes k8s pod pending drain",
+        [
+            ["Your Kubernetes cluster", "你的 Kubernetes 集群"],
+            [
+                "Drop the output of kubectl, and ask why a pod is pending, what a drain does, and how much more fits.",
+                "拖入 kubectl 的输出，查看 Pod 为什么 Pending、排空节点会怎样、还能放下多少。",
+            ],
+        ],
+    ),
+    (
+        "play/#jobs",
+        "gantt homework calculator fcfs sjf srtf 甘特图",
+        [
+            ["Type your jobs", "输入作业"],
+            [
+                "A table of jobs gives its Gantt chart, with waiting, turnaround and response times under each discipline.",
+                "输入作业表，得到各种调度算法下的甘特图、等待时间、周转时间和响应时间。",
+            ],
+        ],
+    ),
+    (
+        "lab/",
+        "jepsen elle porcupine shiviz opentelemetry",
+        [
+            ["Check your own history", "检查你自己的历史"],
+            [
+                "Drop a history of Jepsen, Elle or porcupine on the laboratory, and see whether it is linearizable.",
+                "把 Jepsen、Elle 或 porcupine 的历史拖进实验室，检查它是否满足线性一致性。",
+            ],
+        ],
+    ),
+];
+
+/// Writes the gallery in both languages into the site at `out`.
+///
+/// # Errors
+/// The first thing that cannot be read, run or written.
+pub fn build(out: &Path) -> Result<()> {
+    for (lang, folder) in LANGUAGES {
+        let topics = card::topics(lang)?;
+        let title = &format!("Switchyard · {}", Place::Scenarios.name(lang));
+        let description = in_lang(
+            lang,
+            "Each is a run of the simulator. Open one, change a setting, break something, and rewind.",
+            "每个场景都是模拟器的一次真实运行。打开它，改一个参数，制造故障，再倒回去看。",
+        );
+        Page { place: Some(Place::Scenarios), lang, title, description, body: &body(&topics, description, lang) }
+            .write(out)?;
+
+        let cards = || topics.iter().flat_map(|topic| &topic.cards);
+        let found: Vec<_> = cards().map(|card| card.searched(lang)).chain(tools(lang)).collect();
+        let related: BTreeMap<_, _> = cards().map(|card| (card.address(), &card.related)).collect();
+        let out = out.join(Place::Scenarios.folder()).join(folder);
+        fs::write(out.join("search.json"), serde_json::to_vec(&found)?)?;
+        fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
+    }
+    thumbnail::write_all(&out.join(Place::Scenarios.folder()))
+}
+
+/// The cards of some scenarios, for another page.
+///
+/// # Errors
+/// A key that no built-in scenario has.
+pub fn samples(keys: &[&'static str], lang: Lang) -> Result<String> {
+    let cards = keys.iter().map(|key| Card::of_scenario(key, lang)).collect::<Result<Vec<_>>>()?;
+    Ok(list(&cards, lang))
+}
+
+fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
+    let (mut links, mut sections) = (String::new(), String::new());
+    for Topic { id, title, cards } in topics {
+        let title = escaped(title);
+        links += &format!("<li><a href=\"#{id}\">{title} <small>{}</small></a></li>", cards.len());
+        sections += &format!("<section id=\"{id}\"><h2>{title}</h2>{}</section>\n", list(cards, lang));
+    }
+    format!(
+        "<div class=\"gallery\"><h1>{}</h1><p class=\"lead\">{description}</p>\
+         <nav aria-label=\"{}\"><ul class=\"topics\">{links}</ul></nav><div>\n{sections}</div></div>",
+        in_lang(lang, "Scenarios and experiments", "场景与实验"),
+        in_lang(lang, "Topics", "主题"),
+    )
+}
+
+fn list(cards: &[Card], lang: Lang) -> String {
+    let thumbnails = format!("[[root]]{}/{}/", Place::Scenarios.folder(), folder_of(lang));
+    format!("<ul class=\"cards\">{}</ul>", cards.iter().map(|card| card.html(&thumbnails)).collect::<String>())
+}
+
+fn tools(lang: Lang) -> [Value; 3] {
+    TOOLS.map(|(address, keywords, words)| {
+        let [page, text] = words.map(|[english, chinese]| in_lang(lang, english, chinese));
+        let (href, kind) = (format!("../../{address}"), in_lang(lang, "Tool", "工具"));
+        json!({ "href": href, "kind": kind, "page": page, "title": "", "text": text, "keywords": keywords })
+    })
+}

@@ -1,0 +1,119 @@
+//! The lesson and the reference page of a scenario. A scenario that no lesson or policy is about has none.
+
+use crate::book::folder_of;
+use crate::in_lang;
+use crate::reference::lessons::{Lesson, Lessons};
+use crate::reference::policies;
+use crate::reference::policy::Policy;
+use anyhow::{Context as _, Result};
+use serde::Serialize;
+use serde_json::Value;
+use switchyard::builtin;
+use switchyard::lab::Group;
+use switchyard::scenario::Scenario;
+use switchyard::subject::Subject;
+use switchyard_picture::text::Lang;
+use switchyard_places::Place;
+
+/// A link, from the gallery's page.
+#[derive(Serialize)]
+pub struct Link {
+    pub href: String,
+    pub label: String,
+}
+
+/// The lessons and policies of a language.
+pub struct Related {
+    lang: Lang,
+    lessons: Lessons,
+    policies: Vec<Policy>,
+}
+
+impl Related {
+    pub fn read(lang: Lang) -> Result<Self> {
+        Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang) })
+    }
+
+    /// The lesson that runs the scenario, or else one that uses its policy; and the page of that policy.
+    pub fn of_scenario(&self, key: &str) -> Result<Vec<Link>> {
+        let policy = self.policy(key, &builtin::scenario(key).context("a built-in scenario")?)?;
+        let lesson = self.lessons.all().find(|lesson| lesson.runs(key)).or_else(|| self.lessons.with(policy?).next());
+        let page = policy.map(|policy| {
+            self.link(Place::Reference, &policy.file(), in_lang(self.lang, "Reference: ", "参考："), &policy.name)
+        });
+        Ok(lesson.map(|lesson| self.lesson(lesson)).into_iter().chain(page).collect())
+    }
+
+    /// The lesson of a group of experiments.
+    pub fn of_experiments(&self, group: Group) -> Vec<Link> {
+        let file = match group {
+            Group::Consistency | Group::Coordination => "linearizable.html",
+            Group::BrokenRules => "log.html",
+            _ => return Vec::new(),
+        };
+        self.lessons.all().filter(|lesson| lesson.file == file).map(|lesson| self.lesson(lesson)).collect()
+    }
+
+    /// The policy that a scenario is about: of the families of its subject, the one whose page shows this scenario, or else the
+    /// first that is chosen.
+    fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
+        let families: &[&str] = match Subject::of(scenario) {
+            Subject::Queue => &["predict", "queue"],
+            Subject::Balance => &["balance", "queue"],
+            Subject::Ring => &["balance"],
+            Subject::Packing => &["place", "queue"],
+            Subject::Requests => &["guard", "admit", "retry"],
+            Subject::Detector => &["standby", "heal", "detect"],
+            Subject::Job | Subject::Autoscale => &[],
+            _ => &["consensus", "heal", "detect"],
+        };
+        let written = serde_json::to_value(scenario)?;
+        let is_chosen = |policy: &Policy| {
+            written
+                .pointer(&format!("/{}", policy.path.replace('.', "/")))
+                .is_some_and(|value| names(value, policy.key))
+        };
+        let of = |family| self.policies.iter().filter(move |policy| policy.family == family);
+        let ranked = || families.iter().copied().flat_map(of);
+        let is_shown = |policy: &&Policy| policy.shown_by() == Some(key);
+        Ok(ranked()
+            .find(|policy| is_shown(policy) && !policy.first)
+            .or_else(|| ranked().find(|policy| is_chosen(policy) && !policy.first))
+            .or_else(|| self.policies.iter().find(is_shown))
+            .or_else(|| ranked().find(|policy| is_chosen(policy) && policy.key != "none")))
+    }
+
+    fn lesson(&self, lesson: &Lesson) -> Link {
+        self.link(Place::Lessons, &lesson.file, in_lang(self.lang, "Lesson: ", "课程："), &lesson.title)
+    }
+
+    fn link(&self, place: Place, file: &str, kind: &str, title: &str) -> Link {
+        Link {
+            href: format!("../../{}/{}/{file}", place.folder(), folder_of(self.lang)),
+            label: [kind, title].concat(),
+        }
+    }
+}
+
+/// Whether a scenario's choice of policies has this key.
+fn names(choice: &Value, key: &str) -> bool {
+    match choice {
+        Value::Array(all) => all.iter().any(|one| names(one, key)),
+        one => one.as_str() == Some(key) || one.get(key).is_some(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_scenario_leads_to_the_page_of_its_own_policy() {
+        let related = Related::read(Lang::En).unwrap();
+        let links = |key| related.of_scenario(key).unwrap().into_iter().map(|link| link.href).collect::<Vec<_>>();
+        assert_eq!(links("convoy-fcfs"), ["../../learn/en/queues.html", "../../reference/en/queue-fcfs.html"]);
+        assert_eq!(links("detect-swim"), ["../../reference/en/detect-swim.html"]);
+        assert_eq!(links("paxos-duel").last().unwrap(), "../../reference/en/consensus-paxos.html");
+        assert!(links("autoscaler-settles").is_empty());
+    }
+}

@@ -1,0 +1,75 @@
+//! A thumbnail of each scenario and experiment in each language: its picture at the telling moment, as a file that follows the theme.
+
+use crate::reference::moment::telling;
+use crate::{LANGUAGES, book};
+use anyhow::{Context as _, Error, Result};
+use std::path::Path;
+use std::{fs, thread};
+use switchyard::builtin::{self, TITLES};
+use switchyard::lab::{Subject, builtins};
+use switchyard::scenario::Scenario;
+use switchyard_diagram::{Judged, Options, View};
+use switchyard_picture::player::Player;
+use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_places::Place;
+
+/// The width at which they are drawn, in CSS pixels.
+const WIDTH: u32 = 760;
+/// The same for the laboratory's, which are lower.
+const DIAGRAM_WIDTH: u32 = 480;
+/// How many are drawn at a time.
+const THREADS: usize = 4;
+
+/// The name of a thumbnail's file.
+pub fn file(place: Place, key: &str) -> String {
+    format!("{}-{key}.svg", place.folder())
+}
+
+/// Writes all into the folders of the languages in `out`.
+pub fn write_all(out: &Path) -> Result<()> {
+    let scenarios = TITLES.iter().map(|(key, _)| (Place::Playground, *key));
+    let all: Vec<_> = scenarios.chain(builtins().map(|builtin| (Place::Laboratory, builtin.name))).collect();
+    let dark = dark_style()?;
+    let write = |&(place, key): &(Place, &str)| {
+        let drawn = match place {
+            Place::Laboratory => of_experiment(key),
+            _ => of_scenario(builtin::scenario(key).context("a built-in scenario")?),
+        };
+        for ((_, folder), svg) in LANGUAGES.into_iter().zip(drawn.with_context(|| key.to_owned())?) {
+            let end = svg.rfind("</svg>").context("a picture is SVG")?;
+            fs::write(out.join(folder).join(file(place, key)), [&svg[..end], &dark, &svg[end..]].concat())?;
+        }
+        Ok(())
+    };
+    let share = |first: usize| all.iter().skip(first).step_by(THREADS).try_for_each(write);
+    thread::scope(|scope| {
+        let shares: Vec<_> = (0..THREADS).map(|first| scope.spawn(move || share(first))).collect();
+        shares.into_iter().try_for_each(|share| share.join().expect("pictures are drawn without a panic"))
+    })
+}
+
+/// The dark theme's tokens. An image does not inherit the page's, but its media query follows the page's colour scheme.
+fn dark_style() -> Result<String> {
+    let tokens = book::source("tokens.css")?;
+    let dark = tokens.split_once(":root[data-theme=\"dark\"] {").and_then(|(_, rest)| rest.split_once('}'));
+    let dark: String = dark.context("tokens.css has a dark theme")?.0.split_whitespace().collect::<Vec<_>>().join(" ");
+    Ok(format!("<style>@media (prefers-color-scheme: dark) {{ :root {{ {dark} }} }}</style>"))
+}
+
+fn of_scenario(scenario: Scenario) -> Result<[String; 2]> {
+    let at = telling(&scenario)?;
+    let mut player = Player::new(scenario).map_err(Error::msg)?;
+    let request = |lang| Request { kind: Kind::Subject, lang, width: WIDTH, caption: false, ..Request::default() };
+    Ok(LANGUAGES.map(|(lang, _)| draw(&mut player, at, &request(lang))))
+}
+
+fn of_experiment(name: &str) -> Result<[String; 2]> {
+    let subject = Subject::open(name).map_err(Error::msg)?;
+    let Some(recording) = subject.recording().map_err(Error::msg)? else {
+        return of_scenario(Scenario::parse(&subject.about().text)?);
+    };
+    let view = if recording.history.is_some() { View::Operations } else { View::Messages };
+    let judged = Judged::new(recording, None).map_err(|error| Error::msg(error.to_string()))?;
+    Ok(LANGUAGES
+        .map(|(language, _)| judged.draw(&Options { view, width: DIAGRAM_WIDTH, language, ..Options::default() }).svg))
+}

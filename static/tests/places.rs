@@ -1,0 +1,28 @@
+//! The rules that send a dropped file to the playground or to the laboratory, held against the readers of both.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use switchyard::lab::Subject;
+use switchyard::{cluster, import};
+use switchyard_places::Place;
+use switchyard_site::sources;
+
+fn files(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder).expect("a folder of the site").map(|entry| entry.expect("a listed file").path());
+    paths.flat_map(|path| if path.is_dir() { files(&path) } else { vec![path] }).collect()
+}
+
+#[test]
+fn a_file_is_sent_exactly_where_it_alone_can_be_read() {
+    let folders = ["scenarios", "lab/scenarios", "learn/histories", "clusters"];
+    for file in folders.into_iter().flat_map(|folder| files(&sources().join(folder))) {
+        let (name, text) = (file.file_name().unwrap().to_string_lossy(), fs::read_to_string(&file).unwrap());
+        let on_playground = cluster::is_dump(text.as_bytes()) || import::open(&name, text.as_bytes()).is_ok();
+        let expected = match (on_playground, Subject::open(&text).is_ok()) {
+            (true, false) => Some(Place::Playground),
+            (false, true) => Some(Place::Laboratory),
+            _ => None,
+        };
+        assert_eq!(Place::reading(&name, text.as_bytes()), expected, "{}", file.display());
+    }
+}

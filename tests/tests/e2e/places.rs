@@ -1,0 +1,138 @@
+//! The site as one place: its header, its search, its gallery, and files that go to the program that reads them.
+
+use anyhow::{Result, ensure};
+use fantoccini::key::Key;
+use serde_json::json;
+
+use crate::access::{axe, look};
+use crate::files::open_file;
+use crate::harness::{Page, few, visit, visit_under};
+
+/// A page of each kind.
+const PAGES: [&str; 6] = ["play/", "", "lab/", "scenarios/en/", "embed/guide/en/", "learn/en/log.html"];
+
+async fn open(page: &Page, path: &str) -> Result<()> {
+    page.client.goto("about:blank").await?;
+    Ok(page.client.goto(&format!("{}{path}", page.address)).await?)
+}
+
+/// Waits until a script gives a text that contains `wanted`.
+async fn gives(page: &Page, script: &str, wanted: &str) -> Result<()> {
+    let mut last = String::new();
+    let found = page.until(wanted, async || {
+        // A page that is being left answers nothing.
+        last = page.ask::<Option<String>>(script, Vec::new()).await.ok().flatten().unwrap_or_default();
+        Ok(last.contains(wanted).then_some(()))
+    });
+    found.await.map_err(|error| error.context(format!("{script} gave {last:?}")))
+}
+
+/// Searches by the header's button, and waits until the first result leads to `first`. The dialog stays open.
+pub async fn search(page: &Page, words: &str, first: &str) -> Result<()> {
+    if !page.ask::<bool>("return !!document.querySelector('.search')", Vec::new()).await? {
+        gives(page, "return String('searchable' in document.documentElement.dataset)", "true").await?;
+        page.click("search").await?;
+        gives(page, "return document.activeElement.type", "search").await?;
+    }
+    let typed = "const field = document.querySelector('.search input'); field.value = arguments[0];
+        document.querySelector('.search ol').replaceChildren(); field.dispatchEvent(new Event('input'))";
+    page.client.execute(typed, vec![json!(words)]).await?;
+    gives(page, "return document.querySelector('.search a')?.href", first).await
+}
+
+#[tokio::test]
+async fn the_search_finds_the_right_page_first() -> Result<()> {
+    visit_under("search_first", "switchyard/", async |page| {
+        open(page, "scenarios/en/").await?;
+        for (words, first) in [
+            ("raft", "reference/en/consensus-raft.html"),
+            ("paxos", "reference/en/consensus-paxos.html"),
+            ("zab", "reference/en/consensus-zab.html"),
+            ("autoscale", "play/#autoscaler-"),
+            ("retry", "play/#retry-storm"),
+            ("little's law", "learn/en/queues.html"),
+            ("时间片", "reference/zh/queue-round_robin.html"),
+            ("一致性哈希", "reference/zh/balance-ring_hash.html"),
+            ("选票瓜分", "play/#split-vote"),
+            ("kubectl", "play/#cluster"),
+        ] {
+            search(page, words, first).await?;
+        }
+        page.press(&[Key::Enter]).await?;
+        gives(page, "return document.querySelector('.kube-head')?.id", "cluster").await?;
+
+        page.press_with_control('k').await?;
+        page.focused("palette-words").await?;
+        page.type_text("zab").await?;
+        page.says("entry", &["Reference", "Zab"]).await?;
+        page.press(&[Key::Enter]).await?;
+        gives(page, "return location.href", "consensus-zab.html").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> {
+    visit("gallery", async |page| {
+        open(page, "scenarios/en/").await?;
+        let cards = page.ask::<usize>("return document.querySelectorAll('.cards li').length", Vec::new()).await?;
+        let all = switchyard::builtin::SCENARIOS.len() + switchyard::lab::builtins().count();
+        ensure!(cards == all, "{cards} of {all} have a card");
+        gives(page, "return String(document.querySelector('.cards img').naturalWidth > 0)", "true").await?;
+        page.client.execute("document.querySelector('[href$=convoy-fcfs]').click()", Vec::new()).await?;
+        gives(page, "return document.querySelector('.lead switchyard-related a')?.href", "learn/en/queues.html").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
+    visit_under("handover", "switchyard/", async |page| {
+        page.open_calm().await?;
+        gives(page, "return typeof switchyardSite", "object").await?;
+        let history = "client,operation,key,value,called,answered\nA,write,x,1,0,1\nB,read,x,2,2,3\n";
+        open_file(page, "handed.csv", history.as_bytes()).await?;
+        gives(page, "return document.querySelector('#headline')?.textContent", "Not linearizable").await?;
+        open_file(page, "handed.dot", b"digraph { fetch -> build }").await?;
+        gives(page, "return document.querySelector('.picture')?.textContent", "fetch").await?;
+        ensure!(page.client.current_url().await?.query().is_none(), "the address would ask for the file again");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
+    let axe = axe()?;
+    visit("header", async |page| {
+        page.size(320, 700).await?;
+        for path in few(3, PAGES) {
+            open(page, path).await?;
+            page.click("places").await?;
+            let links = "return [...document.querySelectorAll('.places details a')]
+                .filter(one => one.getBoundingClientRect().right <= innerWidth).map(one => one.innerText).join(', ')";
+            gives(page, links, "Playground, Scenarios, Laboratory, Lessons, Reference, For teachers").await?;
+            search(page, "raft", "consensus-raft").await?;
+            if let Some(axe) = &axe {
+                look(page, axe, &format!("the search on {path:?}")).await?;
+            }
+        }
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn axe_finds_nothing_in_the_gallery() -> Result<()> {
+    let Some(axe) = axe()? else { return Ok(()) };
+    visit("gallery_axe", async |page| {
+        for (width, path) in [(1440, "scenarios/en/"), (320, "scenarios/zh/")] {
+            page.size(width, 800).await?;
+            open(page, path).await?;
+            look(page, &axe, path).await?;
+        }
+        Ok(())
+    })
+    .await
+}

@@ -1,0 +1,23 @@
+//! What `static/header/header.js` does for the programs. A page without it, such as an embed, finds nothing and keeps its files.
+
+use crate::window;
+use js_sys::{Array, Function, Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+
+/// Searches the site. The promise gives an array of `{href, kind, title}`, the best first.
+#[must_use]
+pub fn search(words: &str) -> Option<Promise> {
+    call("find", &words.into(), &JsValue::UNDEFINED)
+}
+
+/// Leaves the page for the program in `folder`, which opens the files. The promise fails where the browser stores nothing.
+#[must_use]
+pub fn hand_over(files: &Array, folder: &str) -> Option<Promise> {
+    call("handOver", files, &folder.into())
+}
+
+fn call(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {
+    let site = Reflect::get(&window()?.into(), &"switchyardSite".into()).ok()?;
+    let function: Function = Reflect::get(&site, &name.into()).ok()?.dyn_into().ok()?;
+    Some(function.call2(&site, first, second).ok()?.unchecked_into())
+}

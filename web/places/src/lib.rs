@@ -1,0 +1,71 @@
+//! The places of the site. The playground, the laboratory and the written pages all make their [`header`] from this table.
+//!
+//! This crate must not know the simulation, Yew or the browser. Its styles and scripts are in `static/header/`.
+
+pub mod header;
+mod reader;
+
+use switchyard_diagram::Language;
+
+/// A part of the site that the header leads to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Place {
+    /// Where a scenario runs.
+    Playground,
+    /// The gallery of scenarios and experiments.
+    Scenarios,
+    /// Where histories are checked and counterexamples hunted.
+    Laboratory,
+    /// The course.
+    Lessons,
+    /// A page for each policy.
+    Reference,
+    /// The guide for teachers.
+    Guide,
+}
+
+impl Place {
+    /// In the order of the header.
+    pub const ALL: [Self; 6] =
+        [Self::Playground, Self::Scenarios, Self::Laboratory, Self::Lessons, Self::Reference, Self::Guide];
+
+    /// Its folder, and its name in English and in Chinese.
+    const fn line(self) -> [&'static str; 3] {
+        match self {
+            Self::Playground => ["play", "Playground", "演练场"],
+            Self::Scenarios => ["scenarios", "Scenarios", "场景库"],
+            Self::Laboratory => ["lab", "Laboratory", "实验室"],
+            Self::Lessons => ["learn", "Lessons", "课程"],
+            Self::Reference => ["reference", "Reference", "参考手册"],
+            Self::Guide => ["embed/guide", "For teachers", "教师指南"],
+        }
+    }
+
+    /// Its folder in the site.
+    #[must_use]
+    pub const fn folder(self) -> &'static str {
+        self.line()[0]
+    }
+
+    /// What it is called.
+    #[must_use]
+    pub fn name(self, language: Language) -> &'static str {
+        let [_, english, chinese] = self.line();
+        choose(language, english, chinese)
+    }
+
+    /// Its address from the root of the site. A program has one page for both languages.
+    #[must_use]
+    pub fn address(self, language: Language) -> String {
+        let page = match self {
+            Self::Playground | Self::Laboratory => "/",
+            _ => choose(language, "/en/index.html", "/zh/index.html"),
+        };
+        [self.folder(), page].concat()
+    }
+}
+
+fn choose(language: Language, english: &'static str, chinese: &'static str) -> &'static str {
+    if language == Language::Zh { chinese } else { english }
+}

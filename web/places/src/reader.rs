@@ -1,0 +1,105 @@
+//! Which of the two programs reads a file, told from its first lines: neither program has the other's parsers.
+//!
+//! A file that no rule claims stays where it was dropped, and gets that program's error.
+
+use crate::Place;
+
+/// The top-level keys of experiments.
+const EXPERIMENT: [&str; 4] = ["store", "schedule", "model", "threat"];
+/// The top-level keys of scenarios, which both programs read.
+const SCENARIO: [&str; 3] = ["nodes", "workload", "control"];
+/// The top-level keys of Kubernetes objects and of Compose files.
+const DEPLOYMENT: [&str; 2] = ["apiVersion", "services"];
+/// What Jepsen, Elle, porcupine, ShiViz, OpenTelemetry and Jaeger write, without white space.
+const RECORDED: [&str; 5] = [":invoke", "\"type\":\"invoke\"", "(?<clock>", "\"resourceSpans\":", "\"traceID\":"];
+/// The same for `kubectl -o json` and WfCommons.
+const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
+
+impl Place {
+    /// The only program that reads a file of this name and beginning; `None` where both do, or neither is known to.
+    #[must_use]
+    pub fn reading(name: &str, head: &[u8]) -> Option<Self> {
+        if head.starts_with(b"\x1f\x8b") || head.starts_with(b"SQLite format 3") {
+            return Some(Self::Playground);
+        }
+        // Without the other bytes, a byte order mark is gone and UTF-16 reads like ASCII.
+        let text: String = head.iter().filter(|byte| (1..128).contains(*byte)).map(|byte| char::from(*byte)).collect();
+        let lines = || text.lines().filter(|line| !line.trim().is_empty() && !line.starts_with('#'));
+        let has_key =
+            |keys: &[&str]| lines().any(|line| line.split_once(':').is_some_and(|(key, _)| keys.contains(&key)));
+        let tight: String = lines().flat_map(str::split_whitespace).collect();
+        let has = |marks: &[&str]| marks.iter().any(|mark| tight.contains(mark));
+        let first = lines().next()?.to_ascii_lowercase();
+        match () {
+            () if has_key(&EXPERIMENT) => Some(Self::Laboratory),
+            () if has_key(&SCENARIO) || has(&["\"nodes\":["]) => None,
+            () if has_key(&DEPLOYMENT) || has(&WORKLOAD) || has(&["digraph"]) && has(&["->"]) => Some(Self::Playground),
+            () if name.to_ascii_lowercase().ends_with(".swf") => Some(Self::Playground),
+            () if has(&RECORDED) || lines().take(4).any(has_vector_clock) => Some(Self::Laboratory),
+            () => of_table(&first),
+        }
+    }
+}
+
+/// Whether a line is `host {"host":1}`, as ShiViz reads it.
+fn has_vector_clock(line: &str) -> bool {
+    line.split_once(" {").is_some_and(|(host, clock)| clock.contains(&format!("\"{host}\":")))
+}
+
+/// The program for a table with this header row.
+fn of_table(header: &str) -> Option<Place> {
+    let has =
+        |names: &[&str]| header.split([',', ';', '\t']).any(|cell| names.contains(&cell.trim_matches([' ', '"'])));
+    if has(&["client", "process", "thread", "session"]) && has(&["operation", "op", "f", "action"]) {
+        return Some(Place::Laboratory);
+    }
+    has(&["arrival", "burst", "work"]).then_some(Place::Playground)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn reader(text: &str) -> Option<Place> {
+        Place::reading("file", text.as_bytes())
+    }
+
+    #[test]
+    fn histories_traces_and_experiments_go_to_the_laboratory() {
+        for text in [
+            "{:type :invoke, :f :read, :value nil, :process 0}",
+            "INFO  jepsen.util - 0\t:invoke\t:read\tnil",
+            "[\n  {\n    \"type\": \"invoke\",",
+            "\u{feff}Client;Operation;Key;Value;Called;Answered\r\n",
+            "sent a vote\nn1 {\"n1\":1}\n",
+            "{\"resourceSpans\": []}",
+            "# a lock\nversion: 1\nstore: {}",
+        ] {
+            assert_eq!(reader(text), Some(Place::Laboratory), "{text}");
+        }
+    }
+
+    #[test]
+    fn clusters_workloads_and_databases_go_to_the_playground() {
+        for text in [
+            "apiVersion: v1\nitems:\n- command: [\":invoke\"]",
+            "{\n  \"apiVersion\": \"v1\",",
+            "services:\n  web: {}",
+            "strict digraph { a -> b }",
+            "process,arrival,burst\nP1,0,8",
+            "SQLite format 3\0",
+        ] {
+            assert_eq!(reader(text), Some(Place::Playground), "{text}");
+        }
+        assert_eq!(Place::reading("jobs.SWF", b"1 0 0 10 1"), Some(Place::Playground));
+    }
+
+    #[test]
+    fn scenarios_and_unknown_files_stay() {
+        for text in
+            ["version: 1\nsummary: the :invoke of a digraph\nnodes: []\nservices: []", "{\"nodes\": [", "", "a,b"]
+        {
+            assert_eq!(reader(text), None, "{text}");
+        }
+    }
+}
