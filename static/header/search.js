@@ -1,7 +1,7 @@
 // The site's search over scenarios, lessons, reference and guide, and its dialog. static/src/book/search.rs writes what it reads.
 
 /** @typedef {{href: string, page: string, title: string, text: string, keywords?: string, kind?: string}} Section */
-/** @typedef {Section & {kind: string, name: string, head: string, all: string}} Entry */
+/** @typedef {Section & {kind: string, names: string[], head: string, all: string}} Entry */
 /** @typedef {{href: string, kind: string, title: string, text: string}} Hit */
 /** @typedef {"en" | "zh"} Language */
 
@@ -30,7 +30,7 @@ const STYLE = `
 .search a { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0 12px; align-items: baseline; padding: 8px 14px; border-radius: var(--r2); color: inherit; text-decoration: none; outline-offset: -2px; }
 .search a:is(:hover, :focus), .search form:focus-within + ol li:first-child a { background: var(--accent-wash); }
 .search :is(small, p) { margin: 0; color: var(--soft); font-size: 13px; }
-.search a p { grid-column: 1 / -1; }
+.search a p { grid-column: 1 / -1; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
 .search > p:not(:empty) { padding: 8px 26px 12px; }
 .search mark { color: var(--accent); background: none; font-weight: 600; }`;
 
@@ -63,8 +63,8 @@ const entries = (language) =>
       const address = new URL(`${source.folder}/${language}/search.json`, import.meta.url);
       return /** @type {Section[]} */ (await json(address)).map((part) => {
         const head = `${part.page} ${part.title} ${part.keywords ?? ""}`.toLowerCase();
-        const [href, name] = [new URL(part.href, address).href, (part.title || part.page).toLowerCase()];
-        return { kind: source[language], ...part, href, name, head, all: `${head} ${part.text.toLowerCase()}` };
+        const names = [(part.title || part.page).toLowerCase(), ...(part.keywords?.split(" ") ?? [])];
+        return { kind: source[language], ...part, href: new URL(part.href, address).href, names, head, all: `${head} ${part.text.toLowerCase()}` };
       });
     });
     return (await Promise.all(lists)).flat();
@@ -74,7 +74,7 @@ const entries = (language) =>
 const pattern = (/** @type {string} */ word) => (/^[a-z\d]/.test(word) ? "(?<![a-z])" : "") + word.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
 
 /**
- * How well an entry fits; 0 unless it has every word. A word counts most in the name, and more the more of the name it is.
+ * How well an entry fits; 0 unless it has every word. A word counts most in a name: more at its start, and the more of it it is.
  * @param {Entry} entry
  * @param {RegExp[]} patterns
  */
@@ -83,8 +83,12 @@ function score(entry, patterns) {
   for (const word of patterns) {
     const found = entry.all.match(word);
     if (!found) return 0;
-    const named = entry.name.search(word) >= 0 ? 20 + (60 * found[0].length) / entry.name.length : 0;
-    sum += Math.min(found.length, 6) + (entry.head.search(word) >= 0 ? 15 : 0) + (entry.title ? named / 3 : named);
+    const fit = (/** @type {string} */ name) => {
+      const at = name.search(word);
+      return at < 0 ? 0 : (at ? 20 : 35) + (60 * found[0].length) / name.length;
+    };
+    const named = Math.max(...entry.names.map(fit));
+    sum += Math.min(found.length, 4) + (entry.head.search(word) >= 0 ? 15 : 0) + (entry.title ? named / 3 : named);
   }
   return sum;
 }

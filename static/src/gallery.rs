@@ -34,7 +34,7 @@ const TOOLS: [(&str, &str, [[&str; 2]; 2]); 3] = [
     ),
     (
         "play/#jobs",
-        "gantt homework calculator fcfs sjf srtf 甘特图",
+        "gantt homework calculator 甘特图",
         [
             ["Type your jobs", "输入作业"],
             [
@@ -72,9 +72,10 @@ pub fn build(out: &Path) -> Result<()> {
         Page { place: Some(Place::Scenarios), lang, title, description, body: &body(&topics, description, lang) }
             .write(out)?;
 
-        let cards = || topics.iter().flat_map(|topic| &topic.cards);
-        let found: Vec<_> = cards().map(|card| card.searched(lang)).chain(tools(lang)).collect();
-        let related: BTreeMap<_, _> = cards().map(|card| (card.address(), &card.related)).collect();
+        let cards: BTreeMap<_, _> =
+            topics.iter().flat_map(|topic| &topic.cards).map(|card| (card.address(), card)).collect();
+        let found: Vec<_> = cards.values().map(|card| card.searched(lang)).chain(tools(lang)).collect();
+        let related: BTreeMap<_, _> = cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(Place::Scenarios.folder()).join(folder);
         fs::write(out.join("search.json"), serde_json::to_vec(&found)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
@@ -82,13 +83,13 @@ pub fn build(out: &Path) -> Result<()> {
     thumbnail::write_all(&out.join(Place::Scenarios.folder()))
 }
 
-/// The cards of some scenarios, for another page.
+/// The cards of a few subjects, for the site's first page.
 ///
 /// # Errors
-/// A key that no built-in scenario has.
-pub fn samples(keys: &[&'static str], lang: Lang) -> Result<String> {
-    let cards = keys.iter().map(|key| Card::of_scenario(key, lang)).collect::<Result<Vec<_>>>()?;
-    Ok(list(&cards, lang))
+/// One of them is no built-in scenario.
+pub fn samples(lang: Lang) -> Result<String> {
+    let cards = card::SAMPLES.map(|key| Card::of_scenario(key, lang));
+    Ok(list(&cards.into_iter().collect::<Result<Vec<_>>>()?, lang))
 }
 
 fn body(topics: &[Topic], description: &str, lang: Lang) -> String {

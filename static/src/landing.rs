@@ -17,18 +17,6 @@ use switchyard::race::LANES;
 use switchyard::session::Session;
 use switchyard_picture::text::Lang;
 
-/// The scenarios that stand for the gallery.
-const SAMPLES: [&str; 8] = [
-    "multilevel-feedback",
-    "two-choices",
-    "sessions-ketama",
-    "packing-vector",
-    "graph-heft",
-    "autoscaler-oscillates",
-    "detect-swim",
-    "paxos-duel",
-];
-
 /// Writes `index.html` in English and `zh/index.html` into the site's folder.
 ///
 /// # Errors
@@ -65,7 +53,7 @@ fn body(lang: Lang, folder: &str, runs: &Runs) -> Result<String> {
         ("lanes", LANES.end().to_string()),
         ("scenarios", builtin::SCENARIOS.len().to_string()),
         ("policies", reference::policies(lang).len().to_string()),
-        ("samples", gallery::samples(&SAMPLES, lang)?),
+        ("samples", gallery::samples(lang)?),
         ("chapters", lessons(lang, folder)?),
         ("address", "https://example.org/switchyard/".to_owned()),
     ];
@@ -80,7 +68,7 @@ fn fingerprint() -> Result<String> {
     let scenario = builtin::scenario("leader-crash").context("it comes with the program")?;
     let mut session = Session::new(scenario).context("a built-in scenario")?;
     while session.step().is_some() {}
-    Ok(format!("fingerprint {} of {} events", session.fingerprint(), session.world().next_seq()))
+    Ok(format!("fingerprint {} of {} events", session.fingerprint(), session.world().next_seq().0))
 }
 
 /// The lessons by their titles, in order, as their contents have them.

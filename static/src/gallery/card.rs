@@ -11,6 +11,10 @@ use switchyard::lab::{Builtin, Group, builtins};
 use switchyard_picture::text::{GROUPS, Lang, scenario_group, scenario_headline, scenario_summary, scenario_title};
 use switchyard_places::Place;
 
+/// The scenarios to start with. All but the first stand in their own topics, too.
+pub const SAMPLES: [&str; 8] =
+    ["playground", "paxos-duel", "detect-swim", "feedback", "two-choices", "hot-key", "gang-deadlock", "graph-heft"];
+
 /// A group of the playground's or the laboratory's chooser.
 pub struct Topic {
     /// Its anchor, the same in both languages.
@@ -36,7 +40,8 @@ pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
     let related = Related::read(lang)?;
     let mut topics = Vec::new();
     for group in GROUPS {
-        let keys = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
+        let own = TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
+        let keys = own.chain(SAMPLES.into_iter().skip(1).filter(|_| group == GROUPS[0]));
         let card = |key| Ok(Card { related: related.of_scenario(key)?, ..Card::of_scenario(key, lang)? });
         let cards = keys.map(card).collect::<Result<_>>()?;
         topics.push(Topic { id: anchor(Lang::En.say(group)), title: lang.say(group).to_owned(), cards });

@@ -8,12 +8,16 @@ use crate::reference::policy::Policy;
 use anyhow::{Context as _, Result};
 use serde::Serialize;
 use serde_json::Value;
+use std::cmp::Reverse;
 use switchyard::builtin;
 use switchyard::lab::Group;
 use switchyard::scenario::Scenario;
 use switchyard::subject::Subject;
 use switchyard_picture::text::Lang;
 use switchyard_places::Place;
+
+/// A scenario that has the default policy of every family.
+const PLAIN: &str = "version: 1\nnodes: [{count: 1}]";
 
 /// A link, from the gallery's page.
 #[derive(Serialize)]
@@ -34,10 +38,12 @@ impl Related {
         Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang) })
     }
 
-    /// The lesson that runs the scenario, or else one that uses its policy; and the page of that policy.
+    /// The lesson that runs the scenario most, or else one that uses its policy; and the page of that policy.
     pub fn of_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let policy = self.policy(key, &builtin::scenario(key).context("a built-in scenario")?)?;
-        let lesson = self.lessons.all().find(|lesson| lesson.runs(key)).or_else(|| self.lessons.with(policy?).next());
+        let running = self.lessons.all().filter(|lesson| lesson.runs(key) > 0);
+        let lesson =
+            running.min_by_key(|lesson| Reverse(lesson.runs(key))).or_else(|| self.lessons.with(policy?).next());
         let page = policy.map(|policy| {
             self.link(Place::Reference, &policy.file(), in_lang(self.lang, "Reference: ", "参考："), &policy.name)
         });
@@ -55,32 +61,26 @@ impl Related {
     }
 
     /// The policy that a scenario is about: of the families of its subject, the one whose page shows this scenario, or else the
-    /// first that is chosen.
+    /// first that it chooses. A default counts only where the picture is about that very decision.
     fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
-        let families: &[&str] = match Subject::of(scenario) {
-            Subject::Queue => &["predict", "queue"],
-            Subject::Balance => &["balance", "queue"],
-            Subject::Ring => &["balance"],
-            Subject::Packing => &["place", "queue"],
-            Subject::Requests => &["guard", "admit", "retry"],
-            Subject::Detector => &["standby", "heal", "detect"],
-            Subject::Job | Subject::Autoscale => &[],
-            _ => &["consensus", "heal", "detect"],
+        let (families, default): (&[&str], _) = match Subject::of(scenario) {
+            Subject::Queue => (&["predict", "queue"], "queue"),
+            Subject::Balance => (&["heal", "balance"], "balance"),
+            Subject::Ring if scenario.data.is_none() => (&["balance"], ""),
+            Subject::Packing => (&["place", "queue"], ""),
+            Subject::Requests => (&["guard", "admit", "retry"], ""),
+            Subject::Detector => (&["standby", "heal", "detect"], ""),
+            Subject::Job | Subject::Autoscale | Subject::Ring => (&[], ""),
+            _ => (&["consensus", "heal", "place", "detect"], ""),
         };
-        let written = serde_json::to_value(scenario)?;
-        let is_chosen = |policy: &Policy| {
-            written
-                .pointer(&format!("/{}", policy.path.replace('.', "/")))
-                .is_some_and(|value| names(value, policy.key))
-        };
+        let (own, plain) = (serde_json::to_value(scenario)?, serde_json::to_value(Scenario::parse(PLAIN)?)?);
+        let is_default = |policy: &Policy| policy.key == "none" || chooses(&plain, policy);
         let of = |family| self.policies.iter().filter(move |policy| policy.family == family);
-        let ranked = || families.iter().copied().flat_map(of);
+        let chosen =
+            || families.iter().copied().flat_map(of).filter(|policy| chooses(&own, policy) && !is_default(policy));
         let is_shown = |policy: &&Policy| policy.shown_by() == Some(key);
-        Ok(ranked()
-            .find(|policy| is_shown(policy) && !policy.first)
-            .or_else(|| ranked().find(|policy| is_chosen(policy) && !policy.first))
-            .or_else(|| self.policies.iter().find(is_shown))
-            .or_else(|| ranked().find(|policy| is_chosen(policy) && policy.key != "none")))
+        let shown = || self.policies.iter().filter(|policy| !is_default(policy)).find(is_shown);
+        Ok(chosen().find(is_shown).or_else(shown).or_else(|| chosen().next()).or_else(|| of(default).next()))
     }
 
     fn lesson(&self, lesson: &Lesson) -> Link {
@@ -93,6 +93,10 @@ impl Related {
             label: [kind, title].concat(),
         }
     }
+}
+
+fn chooses(scenario: &Value, policy: &Policy) -> bool {
+    scenario.pointer(&format!("/{}", policy.path.replace('.', "/"))).is_some_and(|choice| names(choice, policy.key))
 }
 
 /// Whether a scenario's choice of policies has this key.
@@ -114,6 +118,9 @@ mod tests {
         assert_eq!(links("convoy-fcfs"), ["../../learn/en/queues.html", "../../reference/en/queue-fcfs.html"]);
         assert_eq!(links("detect-swim"), ["../../reference/en/detect-swim.html"]);
         assert_eq!(links("paxos-duel").last().unwrap(), "../../reference/en/consensus-paxos.html");
-        assert!(links("autoscaler-settles").is_empty());
+        assert!(
+            links("autoscaler-settles").is_empty() && links("shard-join").is_empty(),
+            "their balancer is beside the point"
+        );
     }
 }

@@ -11,11 +11,14 @@ use switchyard::scenario::Scenario;
 use switchyard_diagram::{Judged, Options, View};
 use switchyard_picture::player::Player;
 use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_picture::subject::Picture;
 use switchyard_places::Place;
 
 /// The width at which they are drawn, in CSS pixels.
 const WIDTH: u32 = 760;
-/// The same for the laboratory's, which are lower.
+/// The same for the whole cluster, which needs room for two columns of workers.
+const STAGE_WIDTH: u32 = 960;
+/// The same for the laboratory's diagrams.
 const DIAGRAM_WIDTH: u32 = 480;
 /// How many are drawn at a time.
 const THREADS: usize = 4;
@@ -29,15 +32,14 @@ pub fn file(place: Place, key: &str) -> String {
 pub fn write_all(out: &Path) -> Result<()> {
     let scenarios = TITLES.iter().map(|(key, _)| (Place::Playground, *key));
     let all: Vec<_> = scenarios.chain(builtins().map(|builtin| (Place::Laboratory, builtin.name))).collect();
-    let dark = dark_style()?;
+    let style = style()?;
     let write = |&(place, key): &(Place, &str)| {
         let drawn = match place {
             Place::Laboratory => of_experiment(key),
             _ => of_scenario(builtin::scenario(key).context("a built-in scenario")?),
         };
         for ((_, folder), svg) in LANGUAGES.into_iter().zip(drawn.with_context(|| key.to_owned())?) {
-            let end = svg.rfind("</svg>").context("a picture is SVG")?;
-            fs::write(out.join(folder).join(file(place, key)), [&svg[..end], &dark, &svg[end..]].concat())?;
+            fs::write(out.join(folder).join(file(place, key)), cut(&svg, &style).context("a picture has a size")?)?;
         }
         Ok(())
     };
@@ -48,18 +50,40 @@ pub fn write_all(out: &Path) -> Result<()> {
     })
 }
 
-/// The dark theme's tokens. An image does not inherit the page's, but its media query follows the page's colour scheme.
-fn dark_style() -> Result<String> {
+/// The tokens of both themes. An image does not inherit the page's, but its media query follows the page's colour scheme.
+fn style() -> Result<String> {
     let tokens = book::source("tokens.css")?;
-    let dark = tokens.split_once(":root[data-theme=\"dark\"] {").and_then(|(_, rest)| rest.split_once('}'));
-    let dark: String = dark.context("tokens.css has a dark theme")?.0.split_whitespace().collect::<Vec<_>>().join(" ");
-    Ok(format!("<style>@media (prefers-color-scheme: dark) {{ :root {{ {dark} }} }}</style>"))
+    let colours = |selector: &str| {
+        let (block, _) = tokens.split_once(selector)?.1.split_once('}')?;
+        Some(
+            block
+                .lines()
+                .map(str::trim)
+                .filter(|line| line.contains(": #") || line.contains(": rgb"))
+                .collect::<String>(),
+        )
+    };
+    let (light, dark) =
+        colours(":root {").zip(colours(":root[data-theme=\"dark\"] {")).context("tokens.css has two themes")?;
+    Ok(format!(
+        "<style>:root{{{light}}}@media (prefers-color-scheme: dark){{:root{{color-scheme: dark;{dark}}}}}</style>"
+    ))
+}
+
+/// The picture at 3 to 2: a lower one in the middle, a higher one without its bottom.
+fn cut(svg: &str, style: &str) -> Option<String> {
+    let (width, height) = svg.split_once("viewBox=\"0 0 ")?.1.split_once('"')?.0.split_once(' ')?;
+    let (width, height): (f64, f64) = (width.parse().ok()?, height.parse().ok()?);
+    let room = (width / 1.5).round();
+    let top = ((height - room) / 2.0).min(0.0);
+    Some(format!("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 {top} {width} {room}\">{style}{svg}</svg>"))
 }
 
 fn of_scenario(scenario: Scenario) -> Result<[String; 2]> {
     let at = telling(&scenario)?;
+    let width = if Picture::of(&scenario).is_some() { WIDTH } else { STAGE_WIDTH };
     let mut player = Player::new(scenario).map_err(Error::msg)?;
-    let request = |lang| Request { kind: Kind::Subject, lang, width: WIDTH, caption: false, ..Request::default() };
+    let request = |lang| Request { kind: Kind::Subject, lang, width, caption: false, ..Request::default() };
     Ok(LANGUAGES.map(|(lang, _)| draw(&mut player, at, &request(lang))))
 }
 

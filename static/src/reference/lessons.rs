@@ -28,10 +28,10 @@ pub struct Lesson {
 }
 
 impl Lesson {
-    /// Whether a figure or a question of it runs the built-in scenario with this key.
+    /// How many of its figures and questions run the built-in scenario with this key.
     #[must_use]
-    pub fn runs(&self, key: &str) -> bool {
-        self.scenarios.iter().any(|scenario| scenario == key)
+    pub fn runs(&self, key: &str) -> usize {
+        self.scenarios.iter().filter(|scenario| *scenario == key).count()
     }
 }
 
@@ -63,7 +63,7 @@ impl Lessons {
         let shown = policy.shown_by().filter(|_| !control);
         self.0.iter().filter(move |lesson| {
             lesson.values.iter().any(|(path, value)| path == policy.path && key(value))
-                || shown.is_some_and(|shown| lesson.runs(shown))
+                || shown.is_some_and(|shown| lesson.runs(shown) > 0)
                 || control && !policy.first && lesson.replicated
         })
     }

@@ -75,7 +75,12 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
 async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> {
     visit("gallery", async |page| {
         open(page, "scenarios/en/").await?;
-        let cards = page.ask::<usize>("return document.querySelectorAll('.cards li').length", Vec::new()).await?;
+        let cards = page
+            .ask::<usize>(
+                "return new Set([...document.querySelectorAll('.cards h3 a')].map(one => one.href)).size",
+                Vec::new(),
+            )
+            .await?;
         let all = switchyard::builtin::SCENARIOS.len() + switchyard::lab::builtins().count();
         ensure!(cards == all, "{cards} of {all} have a card");
         gives(page, "return String(document.querySelector('.cards img').naturalWidth > 0)", "true").await?;
@@ -94,7 +99,7 @@ async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
         open_file(page, "handed.csv", history.as_bytes()).await?;
         gives(page, "return document.querySelector('#headline')?.textContent", "Not linearizable").await?;
         open_file(page, "handed.dot", b"digraph { fetch -> build }").await?;
-        gives(page, "return document.querySelector('.picture')?.textContent", "fetch").await?;
+        gives(page, "return document.querySelector('.chooser')?.innerText", "handed.dot").await?;
         ensure!(page.client.current_url().await?.query().is_none(), "the address would ask for the file again");
         Ok(())
     })

@@ -44,7 +44,7 @@ struct Seen {
 }
 
 const SEEN: &str = r#"
-const seen = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
+const seen = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility({ visibilityProperty: true }));
 return {
   heading: seen("h1")[0]?.innerText ?? "",
   letters: (seen("main")[0]?.innerText ?? "").replace(/[^\p{L}\p{N}]/gu, "").length,
@@ -63,7 +63,7 @@ async fn every_page_reads_without_a_script() -> Result<()> {
             page.client.goto(&format!("{}{path}", page.address)).await?;
             let seen: Seen = page.ask(SEEN, Vec::new()).await?;
             // The pages that only lead to a language have little to say.
-            let doors = ["learn/index.html", "reference/index.html", "embed/guide/index.html"];
+            let doors = ["scenarios/index.html", "learn/index.html", "reference/index.html", "embed/guide/index.html"];
             let least = if doors.contains(&path.as_str()) { 15 } else { 200 };
             let good = !seen.heading.is_empty() && seen.letters >= least && seen.idle.is_empty() && seen.wider <= 0;
             ensure!(good, "{path}: {seen:?}");
