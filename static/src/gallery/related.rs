@@ -74,12 +74,11 @@ impl Related {
             _ => (&["consensus", "heal", "place", "detect"], ""),
         };
         let (own, plain) = (serde_json::to_value(scenario)?, serde_json::to_value(Scenario::parse(PLAIN)?)?);
-        let is_default = |policy: &Policy| policy.key == "none" || chooses(&plain, policy);
+        let is_chosen = |policy: &&Policy| policy.key != "none" && chooses(&own, policy) && !chooses(&plain, policy);
         let of = |family| self.policies.iter().filter(move |policy| policy.family == family);
-        let chosen =
-            || families.iter().copied().flat_map(of).filter(|policy| chooses(&own, policy) && !is_default(policy));
+        let chosen = || families.iter().copied().flat_map(of).filter(is_chosen);
         let is_shown = |policy: &&Policy| policy.shown_by() == Some(key);
-        let shown = || self.policies.iter().filter(|policy| !is_default(policy)).find(is_shown);
+        let shown = || self.policies.iter().filter(is_chosen).find(is_shown);
         Ok(chosen().find(is_shown).or_else(shown).or_else(|| chosen().next()).or_else(|| of(default).next()))
     }
 

@@ -1,9 +1,12 @@
 //! The places of the site. The playground, the laboratory and the written pages all make their [`header`] from this table.
 //!
-//! This crate must not know the simulation, Yew or the browser. Its styles and scripts are in `static/header/`.
+//! This crate must not know the simulation or the browser. Its styles and scripts are in `static/header/`.
 
 pub mod header;
+mod node;
 mod reader;
+
+pub use node::Node;
 
 use switchyard_diagram::Language;
 

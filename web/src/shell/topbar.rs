@@ -29,9 +29,9 @@ pub fn top_bar(scene: &Scene) -> Html {
                 browser::focus_first("[data-member][tabindex='0'], #at-ledger, #field");
             }}>{ scene.say(Text::SkipToStage) }</a>
             <h1 class="unseen">{ "Switchyard" }</h1>
-            { Html::from_html_unchecked(header::places("../", lang, Some(Place::Playground)).into()) }
+            { header::places("../", lang, Some(Place::Playground)).view() }
             { chooser(scene) }
-            { Html::from_html_unchecked(header::search(lang).into()) }
+            { header::search(lang).view() }
             <button class="plain" data-testid="share" title={scene.say(Text::ShareHint)} aria-label={scene.say(Text::Share)} onclick={scene.on(Command::Share)}>
                 { icon("share") }<span class="word">{ scene.say(Text::Share) }</span>
             </button>

@@ -19,7 +19,7 @@ use yew::{Callback, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
 /// Columns of the density drawing.
 const COLUMNS: usize = 200;
 /// Marks on the timeline that are nearer than this become one, in CSS pixels.
-const MARK_PX: f64 = 22.0;
+const MARK_PX: f64 = 32.0;
 /// The most leaders that the rail shows.
 const LEADERS: usize = 200;
 /// A mark names at most so many events.

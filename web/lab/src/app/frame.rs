@@ -76,8 +76,8 @@ impl Lab {
             <header class="top">
                 <a class="skip" href="#headline" onclick={skip}>{ say!(language, "Skip to the picture", "跳到图") }</a>
                 <h1 class="unseen">{ Place::Laboratory.name(language) }</h1>
-                { Html::from_html_unchecked(header::places("../", language, Some(Place::Laboratory)).into()) }
-                { Html::from_html_unchecked(header::search(language).into()) }
+                { header::places("../", language, Some(Place::Laboratory)).view() }
+                { header::search(language).view() }
                 <div class="tools">
                     <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::SwitchLanguage)}>
                         { say!(language, "中文", "English") }

@@ -5,6 +5,7 @@ use crate::state::action::doing;
 use crate::state::{Command, Scene};
 use crate::widgets::headline::{self, summary};
 use switchyard::clock::Duration;
+use switchyard::ids::Seq;
 use switchyard::scenario::{Input, Scenario, Spell};
 use switchyard::view::Health;
 use switchyard_picture::numbers::{length, seconds};
@@ -77,8 +78,9 @@ pub fn headline(scene: &Scene) -> Html {
 fn Headline(scene: &Scene) -> Html {
     let cures = use_memo(scene.frame.run, |_| cures(scene.frame.session().scenario()));
     let (said, offer) = of_outage(scene, &cures).unwrap_or_else(|| (summary(scene), None));
+    let play = if scene.frame.view.next == Seq(0) { Text::LeadRun } else { Text::LeadResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
-        .then(|| (scene.say(Text::LeadRun).to_owned(), Some(Command::Play(true))));
+        .then(|| (scene.say(play).to_owned(), Some(Command::Play(true))));
     headline::line(scene, said, run.or(offer).or_else(|| headline::race(scene)))
 }
 

@@ -64,6 +64,7 @@ sections! { $ stage:
     LeadNewWhole: "{0} leads now, and no task was lost.", "现在由 {0} 担任领导者，没有任务丢失。";
     LeadNone: "{0} of {1} nodes are up. Nobody can lead until {2} are.", "{1} 个节点中只有 {0} 个在运行，至少要有 {2} 个才能选出领导者。";
     LeadRun: "Start the run", "开始运行";
+    LeadResume: "Continue", "继续运行";
     LeadRunOn: "Run on and see", "继续运行，看结果";
     LeadBack: "Restart {0}", "重启 {0}";
     LeadWorkerDown: "{0} has crashed. Its tasks go to the other workers.", "{0} 已宕机，它的任务由其他工作节点接手。";

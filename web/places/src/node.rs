@@ -1,0 +1,47 @@
+//! A tree of elements that is written as HTML for the written pages, and becomes virtual DOM for the programs, which never
+//! parse markup.
+
+use std::fmt;
+use switchyard_diagram::escaped;
+
+/// An element with its text, which follows its children.
+#[derive(Clone, Debug)]
+pub struct Node {
+    tag: &'static str,
+    attributes: Vec<(&'static str, String)>,
+    children: Vec<Node>,
+    text: &'static str,
+}
+
+impl Node {
+    pub(crate) fn new(tag: &'static str, attributes: &[(&'static str, &str)], children: Vec<Self>) -> Self {
+        let attributes = attributes.iter().map(|(name, value)| (*name, (*value).to_owned())).collect();
+        Self { tag, attributes, children, text: "" }
+    }
+
+    pub(crate) fn text(tag: &'static str, attributes: &[(&'static str, &str)], text: &'static str) -> Self {
+        Self { text, ..Self::new(tag, attributes, Vec::new()) }
+    }
+
+    /// As Yew draws it.
+    #[cfg(feature = "yew")]
+    pub fn view(self) -> yew::Html {
+        let mut tag = yew::virtual_dom::VTag::new(self.tag);
+        for (name, value) in self.attributes {
+            tag.add_attribute(name, value);
+        }
+        let text = (!self.text.is_empty()).then(|| self.text.into());
+        tag.add_children(self.children.into_iter().map(Self::view).chain(text));
+        tag.into()
+    }
+}
+
+impl fmt::Display for Node {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "<{}", self.tag)?;
+        self.attributes.iter().try_for_each(|(name, value)| write!(out, " {name}=\"{}\"", escaped(value)))?;
+        out.write_str(">")?;
+        self.children.iter().try_for_each(|child| child.fmt(out))?;
+        write!(out, "{}</{}>", escaped(self.text), self.tag)
+    }
+}
