@@ -125,7 +125,7 @@ fn bar(board: &Board, why: &Why, bar: &Bar) -> Html {
     let marked = why.remedies.get(board.choices.remedy).map_or(&why.node, |remedy| &remedy.node);
     let is_marked = marked.as_ref().is_some_and(|node| bar.nodes.contains(node));
     let name = match &bar.nodes[..] {
-        [one] => tail(host(one)).to_owned(),
+        [one] => tail(host(one)),
         many => format!("×{}", many.len()),
     };
     // It ends in the upper half of the row that rules it out.
@@ -143,9 +143,10 @@ fn bar(board: &Board, why: &Why, bar: &Bar) -> Html {
     }
 }
 
-/// Long names of nodes differ at their ends.
-fn tail(name: &str) -> &str {
-    if name.len() > 6 { name.rsplit(['-', '.']).next().unwrap_or(name) } else { name }
+/// Long names of nodes differ at their ends. The ellipsis keeps a number from reading as a count.
+fn tail(name: &str) -> String {
+    let end = name.rsplit_once(['-', '.']).filter(|_| name.len() > 6);
+    end.map_or_else(|| name.to_owned(), |(_, end)| format!("…{end}"))
 }
 
 #[cfg(test)]
@@ -155,6 +156,6 @@ mod tests {
     #[test]
     fn a_bar_is_named_by_what_tells_its_node_apart() {
         let names = ["a1", "node-3", "ip-10-0-3-17.ec2.internal", "gke-main-pool-1f2e-x7kq", "10.0.3.17"];
-        assert_eq!(names.map(|name| tail(host(name))), ["a1", "node-3", "17", "x7kq", "17"]);
+        assert_eq!(names.map(|name| tail(host(name))), ["a1", "node-3", "…17", "…x7kq", "…17"]);
     }
 }
