@@ -44,7 +44,9 @@ impl PodTerm {
     }
 
     /// Whether pods of `other` are those that this term of `own` means.
-    fn covers(&self, cluster: &Cluster, own: &PodTemplate, other: &PodTemplate) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn covers(&self, cluster: &Cluster, own: &PodTemplate, other: &PodTemplate) -> bool {
         let own_only = self.namespaces.is_empty() && self.namespace_selector.is_none();
         let by_labels = |selector: &Selector| match cluster.namespace(&other.namespace) {
             Some(labels) => selector.matches(labels),

@@ -5,6 +5,7 @@
 
 use super::Invalid;
 use std::collections::BTreeMap;
+use std::fmt;
 
 /// Names with values, of a pod, a node or a namespace.
 pub type Labels = BTreeMap<String, String>;
@@ -126,6 +127,25 @@ impl Selector {
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+}
+
+/// As `kubectl --selector` takes it: `zone in (a,b),!spot`.
+impl fmt::Display for Selector {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for (place, Requirement { key, test }) in self.0.iter().enumerate() {
+            f.write_str(if place == 0 { "" } else { "," })?;
+            match test {
+                Test::In(values) if values.len() == 1 => write!(f, "{key}={}", values[0]),
+                Test::In(values) => write!(f, "{key} in ({})", values.join(",")),
+                Test::NotIn(values) => write!(f, "{key} notin ({})", values.join(",")),
+                Test::Exists => write!(f, "{key}"),
+                Test::DoesNotExist => write!(f, "!{key}"),
+                Test::Above(bound) => write!(f, "{key}>{bound}"),
+                Test::Below(bound) => write!(f, "{key}<{bound}"),
+            }?;
+        }
+        Ok(())
     }
 }
 

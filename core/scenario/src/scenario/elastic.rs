@@ -46,7 +46,8 @@ pub struct Horizontal {
     /// The time between two looks. Default 15 s.
     #[serde(default = "sync_period")]
     pub every: Duration,
-    /// How fast it goes up. Default: at once, by 4 containers or 100 % in 15 s, whichever is more.
+    /// How fast it goes up. Default: at once, by 4 containers or 100 % in 15 s, whichever is more, as in Kubernetes with an
+    /// empty `behavior`. Without that field Kubernetes goes to at most twice as many, or to 4.
     #[serde(default)]
     pub up: Pace,
     /// How fast it goes down. Default: after a window of 5 minutes, by any number.

@@ -4,6 +4,10 @@
 //! default the window is empty on the way up and 5 minutes on the way down. A policy allows a change by some pods, or
 //! by some percent of the pods at the start of its period; what was already added and taken away in the period is
 //! counted.
+//!
+//! This is upstream's rule for an autoscaler that has a `behavior` field, even an empty one. Without the field upstream goes
+//! up to at most max(2n, 4) at each look: 1, 4, 8, 16, where the defaults here give 1, 5, 10, 20. Percentages are exact here
+//! and doubles there, so a step may differ by 1 pod: 10 % more than 50 are 55 here and 56 there.
 
 use crate::clock::{Duration, Time};
 use std::collections::VecDeque;
