@@ -72,6 +72,8 @@ awk -v nodes="${1:-1000}" '
     for (a = 0; a < apps; a++) {
       for (r = 0; r < 18; r++) pod("app-" a "-5d8f7c-" r, "app-" a, a, "ReplicaSet", 100 * (2 + a % 7), host((a * 18 + r) % nodes))
       begin("apps/v1", "Deployment"); put("  name: app-" a "|  namespace: team-" a % 10); end_metadata(); put("spec:|  replicas: 18")
+      put("  selector:|    matchLabels:|      app: app-" a "|  template:|    metadata:|      labels:|        app: app-" a)
+      put("    spec:|      containers:|      - image: registry.example.org/app-" a ":1.0|        name: main")
       begin("policy/v1", "PodDisruptionBudget"); put("  name: app-" a "|  namespace: team-" a % 10); end_metadata()
       put("spec:|  maxUnavailable: 2|  selector:|    matchLabels:|      app: app-" a)
     }

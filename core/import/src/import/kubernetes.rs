@@ -220,8 +220,8 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
             node.containers = Some(PODS);
         }
     }
-    let summary =
-        format!("{} workloads of a Kubernetes manifest. What it does not say is assumed: {words}.", services.len());
+    let count = if services.len() == 1 { "1 workload".to_owned() } else { format!("{} workloads", services.len()) };
+    let summary = format!("{count} of a Kubernetes manifest. What it does not say is assumed: {words}.");
     let assumed = assumed::scenario(services);
     let scenario = Scenario {
         title: name.to_owned(),

@@ -480,6 +480,12 @@ fn a_budget_that_cannot_be_met_blocks_the_drain() {
 }
 
 #[test]
+fn a_budget_without_a_rule_lets_no_pod_go() {
+    let text = "kind: Pod\nmetadata: {name: a}\nspec: {containers: [{image: x}]}\n---\nkind: PodDisruptionBudget\nmetadata: {name: p}\nspec: {selector: {}}\n";
+    assert_eq!(read("k.yaml", text).scenario.services[0].budget.unwrap().max_unavailable, Some(Portion::Count(0)));
+}
+
+#[test]
 fn deep_and_wide_files_end_in_an_error_and_soon() {
     let mut chain = "kind: Pod\na0: &a0 [x]\n".to_owned();
     for level in 1..5_000 {

@@ -185,8 +185,8 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     if min_available.is_some() && max_unavailable.is_some() {
         return Err(ReadError::at(spec.mark, "minAvailable and maxUnavailable: expected one of them"));
     }
-    // Upstream's default of a budget that says neither is to let one go at a time.
-    let max_unavailable = max_unavailable.or(Some(Portion::Count(1)).filter(|_| min_available.is_none()));
+    // Of a budget that says neither the disruption controller expects no pods, and then it lets none go.
+    let max_unavailable = max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
     let labels = read(spec, "selector", selector)?;
     let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
     note_others(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
