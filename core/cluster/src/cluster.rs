@@ -16,6 +16,7 @@
 //! `cluster/README.md` lists what is read and what is simplified.
 
 mod sentence;
+mod detail;
 mod resource;
 mod node;
 mod pod;
@@ -26,12 +27,15 @@ mod read;
 mod share;
 mod overview;
 mod gate;
+mod obstacle;
 mod why;
+mod rollout;
 mod remedy;
 mod what_if;
 mod fits;
 mod repack;
 
+pub use detail::Detail;
 pub use fits::{Fits, Stranded};
 pub use overview::{Group, Overview, Pending, Usage};
 pub use read::{DUMP_LIMIT, File, is_dump, is_manifest_name};

@@ -10,16 +10,19 @@ use std::fs;
 use std::io::{self, Read};
 use std::path::Path;
 use std::process::ExitCode;
-use switchyard::cluster::{self, Change, DUMP_LIMIT, File, LINK_PREFIX, Names, Snapshot};
+use switchyard::cluster::{
+    self, Change, DUMP_LIMIT, File, LINK_PREFIX, Names, Phrase, Sentence, Snapshot, WhatIf, Why,
+};
 
 const HELP: &str = "\
 Examples:
-  kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc -A -o yaml > dump.yaml
+  kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc,runtimeclass -A -o yaml > dump.yaml
   switchyard cluster dump.yaml why
   switchyard cluster dump.yaml drain zone=eu-west-1a
   switchyard cluster example fits checkout --at-least 2
 
-Exit codes: 0 yes, 3 no (a pod cannot run, a drain does not end well, too few fit), 1 a bad file or name, 2 a bad call.";
+Exit codes: 0 yes, 3 no (a pod cannot run, a drain does not end well, too few fit) or not checked in full, 1 a bad file or
+name, 2 a bad call.";
 
 #[derive(Args)]
 #[command(subcommand_precedence_over_arg = true, after_help = HELP)]
@@ -92,14 +95,14 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         input::files(source)?.iter().try_for_each(|source| add(source, &mut files))?;
     }
     let snapshot = Snapshot::read(&files)?;
-    snapshot.notes().iter().for_each(output::note);
+    let evicts = matches!(options.question, None | Some(Question::Drain(_) | Question::Upgrade(_) | Question::Repack));
+    snapshot.notes().iter().filter(|note| evicts || note.phrase != Phrase::NoBudgets).for_each(output::note);
     let format = options.format;
-    let what_if =
-        |change| snapshot.what_if(&change).map(|it| (format.write(&it, tables::what_if), it.setbacks.is_empty()));
+    let what_if = |change| snapshot.what_if(&change).map(|it| (format.write(&it, tables::what_if), ends_well(&it)));
     let (text, is_yes) = match &options.question {
         None => (format.write(&snapshot.overview(), tables::overview), true),
         Some(Question::Why { pod: Some(pod) }) => {
-            snapshot.why(pod).map(|it| (format.write(&it, tables::why), it.schedulable))?
+            snapshot.why(pod).map(|it| (format.write(&it, tables::why), runs(&it)))?
         }
         Some(Question::Why { pod: None }) => {
             let all = snapshot
@@ -108,7 +111,7 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
                 .iter()
                 .map(|group| snapshot.why(&group.pod))
                 .collect::<Result<Vec<_>, _>>()?;
-            (format.write(&all[..], tables::all_whys), all.iter().all(|why| why.schedulable))
+            (format.write(&all[..], tables::all_whys), all.iter().all(runs))
         }
         Some(Question::Drain(Nodes { nodes })) => what_if(Change::Drain(nodes.join(",")))?,
         Some(Question::Lose(Nodes { nodes })) => what_if(Change::Lose(nodes.join(",")))?,
@@ -118,13 +121,24 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
             let is_file =
                 pod == "-" || cluster::is_manifest_name(pod) || fs::metadata(pod).is_ok_and(|it| !it.is_dir());
             let fits = if is_file { snapshot.fits(&file(pod)?) } else { snapshot.fits_like(pod) }?;
-            (format.write(&fits, tables::fits), fits.count >= *at_least)
+            (
+                format.write(&fits, tables::fits),
+                *at_least == 0 || fits.count >= *at_least && !fits.summary.is_unchecked(),
+            )
         }
         Some(Question::Repack) => (format.write(&snapshot.repack(), tables::repack), true),
         Some(Question::Anonymize) => (cluster::shared(&files, Names::Anonymous)?, true),
     };
     output::write(None, &text)?;
     Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(NO) })
+}
+
+fn runs(why: &Why) -> bool {
+    why.schedulable && !why.cause.is_unchecked()
+}
+
+fn ends_well(result: &WhatIf) -> bool {
+    result.setbacks.is_empty() && !result.summary.iter().any(Sentence::is_unchecked)
 }
 
 impl Format {

@@ -63,6 +63,15 @@ fn a_folder_is_read_and_the_answer_is_json() {
 }
 
 #[test]
+fn what_was_not_checked_is_no_yes() {
+    let dump = format!("{NODE}---\n{}", POD.replace("spec: {", "spec: {runtimeClassName: kata, "));
+    for question in ["why", "fits"] {
+        let (code, out, error) = ask(&["-", question, "web"], &dump);
+        assert!(code == 3 && out.contains("Not checked: RuntimeClass kata.") && error.is_empty(), "{out}{error}");
+    }
+}
+
+#[test]
 fn an_anonymous_dump_is_read_again() {
     let (_, dump, _) = ask(&["example", "anonymize"], "");
     assert!(!dump.contains("checkout") && ask(&["-"], &dump).1.starts_with("12 nodes with 47 pods; 2 pending"));

@@ -1,15 +1,16 @@
 //! How many more of a pod fit, and where room is stranded that it cannot use.
 
-use super::gate::{self, Gate, Verdict};
+use super::gate::{Gate, Verdict};
 use super::node;
+use super::obstacle::Obstacles;
 use super::overview::Group;
-use super::pod::Pod;
+use super::pod::{Pod, Workload};
 use super::quota;
 use super::read::File;
 use super::resource::{CPU, MEMORY, is_real, named};
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::{Refusal, Snapshot};
-use crate::kube::{Cluster, NodeId, Scheduler, TemplateId, WhenUnsatisfiable};
+use crate::kube::{Cluster, NodeId, PodId, Scheduler, TemplateId, WhenUnsatisfiable};
 use crate::order;
 use serde::{Deserialize, Serialize};
 
@@ -59,8 +60,8 @@ impl Snapshot {
     /// # Errors
     /// What is wrong with the manifest.
     pub fn fits(&self, manifest: &File) -> Result<Fits, Refusal> {
-        let (scheduler, pod) = self.admit(manifest)?;
-        Ok(self.fill(scheduler, &pod))
+        let (snapshot, pod) = self.admit(manifest)?;
+        Ok(snapshot.seen_by(&pod).fill(&[&pod]))
     }
 
     /// How many more fit of a workload or a pod of the cluster.
@@ -68,32 +69,31 @@ impl Snapshot {
     /// # Errors
     /// When the name means none, or several.
     pub fn fits_like(&self, name: &str) -> Result<Fits, Refusal> {
-        let pod = self.find_workload(name).map(|place| &self.workloads[place].next).or_else(|_| self.find_pod(name))?;
-        Ok(self.fill(self.scheduler.clone(), pod))
+        if let Ok(Workload { next, later, .. }) = self.find_workload(name).map(|place| &self.workloads[place]) {
+            return Ok(self.seen_by(next).fill(&[next].into_iter().chain(later).collect::<Vec<_>>()));
+        }
+        let pod = self.find_pod(name)?.replica();
+        Ok(self.seen_by(&pod).fill(&[&pod]))
     }
 
-    fn fill(&self, mut scheduler: Scheduler, pod: &Pod) -> Fits {
-        place_all(&mut scheduler, pod.template);
+    /// Places one each of some pods, until one gets no node, and of the last as many as fit.
+    fn fill(&self, pods: &[&Pod]) -> Fits {
+        let mut scheduler = self.scheduler.clone();
+        let (last, first) = pods.split_last().expect("there is a pod to ask about");
+        let stuck = first.iter().find(|pod| pod.hold.is_some() || !place_one(&mut scheduler, pod.template));
+        let pod = *stuck.unwrap_or(last);
+        if stuck.is_none() && pod.hold.is_none() {
+            place_all(&mut scheduler, pod.template);
+        }
         let (cluster, verdicts) = (scheduler.cluster(), Verdict::all(&scheduler, pod.template));
         let added = |id: NodeId| cluster.pods_on(id).len() - self.cluster().pods_on(id).len();
         let nodes = cluster.nodes().map(|(id, node)| Group { name: node.name.clone(), count: added(id) });
         let mut nodes: Vec<Group> = nodes.filter(|node| node.count > 0).collect();
         order::sort_by_key(&mut nodes, |node| (!(node.count as u64), 0));
         let room: usize = nodes.iter().map(|node| node.count).sum();
-        let (count, summary, limit) = match quota::tightest(&self.quotas, pod).filter(|(_, left)| *left < room as i64) {
-            Some((quota, left)) => {
-                let mut full = [quota.clone()];
-                quota::charge(&mut full, pod, left);
-                (left as usize, Phrase::FitByQuota.with(&[&left, &room]), Some(full[0].refusal(pod)))
-            }
-            None if verdicts.iter().any(|it| it.rejections.is_empty()) => {
-                (room, Phrase::FitAtLeast.with(&[&room]), None)
-            }
-            None => {
-                let phrase = if room == 0 { Phrase::FitNone } else { Phrase::Fit };
-                (room, phrase.with(&[&room, &nodes.len()]), Some(gate::sentence(cluster, &verdicts)))
-            }
-        };
+        let (count, summary, limit) = self.limit(cluster, pod, &verdicts, (room, nodes.len()));
+        let summary = summary
+            .unless(&pod.unchecked(count + self.replicas(pod).count()).filter(|_| count > 0).collect::<Vec<_>>());
         let requests = cluster
             .requests(pod.template)
             .filter(|(name, _)| is_real(name))
@@ -110,15 +110,38 @@ impl Snapshot {
             stranded: stranded(cluster, pod.template, &verdicts),
         }
     }
+
+    /// How many of the pods that were placed on so many nodes count, in a number and in words, and why the next does not.
+    fn limit(
+        &self,
+        full: &Cluster,
+        pod: &Pod,
+        verdicts: &[Verdict],
+        (room, nodes): (usize, usize),
+    ) -> (usize, Sentence, Option<Sentence>) {
+        if let Some((quota, left)) = quota::tightest(&self.quotas, pod).filter(|(_, left)| *left < room as i64) {
+            let mut spent = [quota.clone()];
+            quota::charge(&mut spent, pod, left);
+            return (left as usize, Phrase::FitByQuota.with(&[&left, &room]), Some(spent[0].refusal(pod)));
+        }
+        if pod.hold.is_none() && verdicts.iter().any(|it| it.rejections.is_empty()) {
+            return (room, Phrase::FitAtLeast.with(&[&room]), None);
+        }
+        let name = |id: PodId| &*self.pods.get(id.0 as usize).filter(|it| it.bound.is_some()).unwrap_or(pod).name;
+        let limit = pod.hold.clone().unwrap_or_else(|| Obstacles { cluster: full, pod, name: &name }.cause(verdicts));
+        (room, if room == 0 { Phrase::FitNone } else { Phrase::Fit }.with(&[&room, &nodes]), Some(limit))
+    }
+}
+
+fn place_one(scheduler: &mut Scheduler, template: TemplateId) -> bool {
+    scheduler.schedule(template).node.is_some_and(|node| scheduler.bind(template, node, 0).is_ok())
 }
 
 fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     let pod = scheduler.cluster().pod_template(template);
     let is_spread = pod.spread.iter().any(|it| it.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
     if is_spread || !pod.affinity.is_empty() || !pod.anti_affinity.is_empty() {
-        let mut place_one =
-            || scheduler.schedule(template).node.and_then(|node| scheduler.bind(template, node, 0).ok());
-        (0..DEPENDENT_MAX).try_for_each(|_| place_one().map(drop));
+        (0..DEPENDENT_MAX).all(|_| place_one(scheduler, template));
         return;
     }
     // A pod on one node changes nothing for the others, so every order of placing ends with each node full.

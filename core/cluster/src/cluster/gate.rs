@@ -30,6 +30,7 @@ impl<'a> Gate<'a> {
             Reason::Untolerated { .. } => Self::Taints,
             Reason::OtherLabel { .. } | Reason::NoTermMet => Self::Labels,
             Reason::OtherNode { .. } => Self::Volume,
+            Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } if key == VOLUME => Self::Volume,
             Reason::TooManyPods { .. } => Self::Pods,
             Reason::Insufficient { resource, .. } => Self::of_resource(resource),
             _ if rejection.filter == Filter::PodTopologySpread => Self::Spread,
@@ -84,12 +85,7 @@ pub(super) fn free(reason: &Reason) -> i64 {
     if let Reason::Insufficient { free, .. } = reason { (*free).max(0) } else { 0 }
 }
 
-/// Why a pod has no node, in one sentence.
-pub(super) fn cause(scheduler: &Scheduler, template: TemplateId) -> Sentence {
-    sentence(scheduler.cluster(), &Verdict::all(scheduler, template))
-}
-
-/// The last gate that any node reaches decides what is said.
+/// Why a pod has no node, in one sentence. The last gate that any node reaches decides what is said.
 pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
     let stops: Vec<_> = verdicts.iter().filter_map(|verdict| Some((verdict.node, verdict.stop()?))).collect();
     let Some(gate) = stops.iter().map(|(_, (gate, _))| *gate).max().filter(|_| stops.len() == verdicts.len()) else {
@@ -109,7 +105,7 @@ pub(super) fn sentence(cluster: &Cluster, verdicts: &[Verdict]) -> Sentence {
             Phrase::AllTainted.with(&[&distinct(keys)])
         }
         Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => confined(verdicts, gate),
-        Reason::Insufficient { .. } if gate == Gate::Volume => confined(verdicts, gate),
+        _ if gate == Gate::Volume => confined(verdicts, gate),
         Reason::Insufficient { resource, .. } if gate == Gate::Ports => {
             Phrase::PortTaken.with(&[&count, &&resource[PORT.len()..]])
         }

@@ -1,10 +1,11 @@
 //! Nodes by what their labels and taints mean: zones, pools, cordons.
 
-use crate::kube::{Cluster, Effect, Node, NodeId, Scheduler, Taint, TemplateId};
+use crate::kube::{Cluster, Effect, Node, NodeId, NodeTerm, PodTemplate, Requirement, Scheduler, Taint, TemplateId};
 
 pub(super) use crate::kube::HOSTNAME;
 
 pub(super) const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
+pub(super) const REGIONS: [&str; 2] = ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];
 /// The labels by which providers name a node's pool. Without one, the nodes of a type count as a pool.
 pub(super) const POOLS: [&str; 8] = [
     "karpenter.sh/nodepool",
@@ -44,6 +45,29 @@ pub(super) fn short_key(key: &str) -> &str {
 
 pub(super) fn taint(key: &str, effect: Effect) -> Taint {
     Taint { key: key.to_owned(), value: String::new(), effect }
+}
+
+/// The taints that keep a pod from a node.
+pub(super) fn untolerated<'a>(node: &'a Node, pod: &'a PodTemplate) -> impl Iterator<Item = &'a Taint> {
+    let hard = node.taints.iter().filter(|taint| taint.effect != Effect::PreferNoSchedule);
+    hard.filter(|taint| !pod.tolerations.iter().any(|own| own.tolerates(taint)))
+}
+
+/// As `kubectl taint` takes it: `gpu=true:NoSchedule`.
+pub(super) fn taint_text(Taint { key, value, effect }: &Taint) -> String {
+    let effect = Effect::ALL.iter().find(|(_, known)| known == effect).map_or("", |(name, _)| name);
+    format!("{key}{}{value}:{effect}", if value.is_empty() { "" } else { "=" })
+}
+
+/// The term that only the node of this name meets.
+pub(super) fn named(name: &str) -> NodeTerm {
+    NodeTerm { fields: [Requirement::equals("metadata.name", name)].into_iter().collect(), ..NodeTerm::default() }
+}
+
+/// Terms in the syntax of selectors, with `|` between those of which one has to be met.
+pub(super) fn terms(terms: &[NodeTerm]) -> String {
+    let one = |term: &NodeTerm| format!("{},{}", term.labels, term.fields).trim_matches(',').to_owned();
+    terms.iter().map(one).collect::<Vec<_>>().join(" | ")
 }
 
 pub(super) fn get(cluster: &Cluster, id: NodeId) -> &Node {

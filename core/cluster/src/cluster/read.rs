@@ -1,16 +1,24 @@
 //! From files to a snapshot. Objects refer to each other across files, so all are parsed first and then read kind by kind.
 
 mod admission;
+mod amounts;
 mod assemble;
+mod draft;
+mod family;
+mod limits;
+mod owner;
 mod placement;
 mod pod;
 mod prune;
 mod rules;
 pub(super) mod shape;
+mod status;
+mod storage;
 mod value;
 
 pub(super) use admission::Admission;
-pub(super) use value::at;
+pub(super) use draft::SECURITY;
+pub(super) use value::{at, list, word};
 
 use super::pod::Pod;
 use super::sentence::Phrase;
@@ -18,9 +26,9 @@ use super::snapshot::{Refusal, Snapshot};
 use crate::import::kubernetes::object::{self, Object};
 use crate::import::kubernetes::source;
 use crate::import::{self, Incoming};
-use crate::kube::Scheduler;
 use crate::scenario::{ScenarioError, mended};
 use crate::yaml::{self, Node, ReadError};
+use owner::Owner;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
@@ -28,9 +36,11 @@ use std::collections::BTreeMap;
 pub const DUMP_LIMIT: usize = 1_000_000_000;
 /// Texts from this length on are pruned before they are parsed.
 const LARGE: usize = 200_000;
+/// An ordinal that has no claims yet, for the pods of a StatefulSet in a manifest.
+const NEW_ORDINAL: u32 = 1_000_000;
 
 /// The kinds that are read, with their API groups.
-pub(super) const KINDS: [(&str, &str); 16] = [
+pub(super) const KINDS: [(&str, &str); 17] = [
     ("Node", ""),
     ("Pod", ""),
     ("Namespace", ""),
@@ -47,6 +57,7 @@ pub(super) const KINDS: [(&str, &str); 16] = [
     ("PodDisruptionBudget", "policy"),
     ("PriorityClass", "scheduling.k8s.io"),
     ("StorageClass", "storage.k8s.io"),
+    ("RuntimeClass", "node.k8s.io"),
 ];
 
 /// A file of objects in YAML or JSON, packed by gzip or not.
@@ -102,19 +113,28 @@ impl Snapshot {
         with_items(files, &mut assemble::snapshot)
     }
 
-    /// The first pod that a manifest describes, as this cluster would admit it, and a scheduler that knows it.
-    pub(super) fn admit(&self, manifest: &File) -> Result<(Scheduler, Pod), Refusal> {
-        let (mut scheduler, mut admission) = (self.scheduler.clone(), self.admission.clone());
+    /// The first pod that a manifest describes, as this cluster would admit it, and a snapshot that knows it. The manifest
+    /// may bring the claims and classes that the pod names.
+    pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), Refusal> {
+        let mut snapshot = self.clone();
         let pod = with_items(std::slice::from_ref(manifest), &mut |items| {
+            items.iter().try_for_each(|item| item.read(|object| snapshot.admission.take(object)))?;
+            let mut described = |object: &Object| {
+                let ordinal = (object.kind == "StatefulSet").then_some(NEW_ORDINAL);
+                let Some(mut spec) = Owner::of(object)?.next(None, ordinal) else { return Ok(None) };
+                // The node of a pod that kubectl printed was the scheduler's choice.
+                spec.node_name.take_if(|_| spec.was_admitted);
+                snapshot.admit_new(&spec).map(Some)
+            };
             for item in items {
-                if let Some(pod) = item.read(|object| pod::described(object, &mut admission, &mut scheduler))? {
+                if let Some(pod) = item.read(&mut described)? {
                     return Ok(pod);
                 }
             }
             Err(Phrase::NoPodInManifest.with(&[&manifest.name]).into())
         })?;
-        admission.equip(&mut scheduler);
-        Ok((scheduler, pod))
+        snapshot.admission.equip_all(&mut snapshot.scheduler);
+        Ok((snapshot, pod))
     }
 }
 

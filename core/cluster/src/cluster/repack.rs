@@ -8,6 +8,7 @@
 use super::budget;
 use super::node;
 use super::pod::{Controller, Phase, Pod};
+use super::quota;
 use super::resource::{CPU, MEMORY, named};
 use super::sentence::{Phrase, Sentence, span};
 use super::snapshot::Snapshot;
@@ -101,7 +102,12 @@ impl Snapshot {
             &moves,
             &span(now),
         ]);
-        Repack { summary, freed, kept }
+        let emptied = freed.iter().filter_map(|freed| self.cluster().node_named(&freed.node));
+        let moved =
+            emptied.flat_map(|id| self.movers(id)).filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
+        let unchecked: Vec<&str> =
+            moved.flat_map(|(next, place)| next.unchecked(self.workloads[place].sharers())).collect();
+        Repack { summary: summary.unless(&unchecked), freed, kept }
     }
 
     /// The larger of the shares of a node's cpu and memory, in millionths.
@@ -128,10 +134,18 @@ impl Snapshot {
                 _ if pod.controller == Controller::None => Phrase::NoController.with(&[]),
                 None if pod.has_local_data => Phrase::HasLocalData.with(&[]),
                 _ if !budget::allow(&self.budgets, pod) => budget::refusal(&self.budgets, pod),
-                _ => return Ok(()),
+                _ => return self.refusal_of_replacement(pod).map_or(Ok(()), |cause| Err((Some(pod), cause))),
             };
             Err((Some(pod), cause))
         })
+    }
+
+    /// Why the pod that follows an evicted one is not created, or not tried.
+    fn refusal_of_replacement(&self, pod: &Pod) -> Option<Sentence> {
+        let next = pod.replica();
+        let mut quotas: Vec<_> = self.quotas.iter().filter(|it| it.namespace == pod.namespace()).cloned().collect();
+        quota::charge(&mut quotas, pod, -1);
+        quota::refusing(&quotas, &next).map(|quota| quota.refusal(&next)).or(next.hold)
     }
 
     /// Moves all pods of a node and leaves it cordoned, or changes nothing.
@@ -147,8 +161,9 @@ impl Snapshot {
         let (mut placed, mut ids) = (Vec::new(), Vec::new());
         for pod in &movers {
             scheduler.unbind(pod.bound.expect("it is on the node"));
+            let next = pod.replica().template;
             // A pod that tolerates every taint is not kept from the node by its cordon.
-            let Some(to) = scheduler.schedule(pod.template).node.filter(|to| *to != id) else {
+            let Some(to) = scheduler.schedule(next).node.filter(|to| *to != id) else {
                 for moved in ids {
                     scheduler.unbind(moved);
                 }
@@ -158,7 +173,7 @@ impl Snapshot {
                 scheduler.update_node(id, self.node(id).clone()).expect("it was so");
                 return Err((Some(pod), Phrase::FitsNowhereElse.with(&[])));
             };
-            ids.push(scheduler.bind(pod.template, to, 0).expect("the node has room for it"));
+            ids.push(scheduler.bind(next, to, 0).expect("the node has room for it"));
             placed.push((*pod, to));
         }
         node::edit(scheduler, id, |node| node.pods_max = Some(0));

@@ -1,6 +1,6 @@
 //! Resources and their amounts.
 //!
-//! The scheduler's filters for host ports and for the zones of volumes are expressed as resources: every node has one of
+//! The scheduler's filters for host ports and for the zones of volumes are expressed as resources: every node has
 //! each port, and the nodes that reach a volume have plenty of it. Their names have a blank, which no real resource has.
 
 pub(super) const CPU: &str = "cpu";
@@ -24,14 +24,17 @@ pub(super) fn is_cpu(resource: &str) -> bool {
 }
 
 pub(super) fn is_bytes(resource: &str) -> bool {
-    !resource.contains('/')
-        && (resource.ends_with(MEMORY) || resource.ends_with("storage") || resource.contains("hugepages-"))
+    resource.ends_with("requests.storage")
+        || !resource.contains('/')
+            && (resource.ends_with(MEMORY) || resource.ends_with("storage") || resource.contains("hugepages-"))
 }
 
-/// An amount as a manifest can say it: `1.6`, `512Mi`, `3.5Gi`. Rounded towards zero, so that what is called free is free.
+/// An amount as a manifest can say it: `1.6`, `183m`, `512Mi`, `3.5Gi`. Rounded towards zero, so that what is called free
+/// is free.
 #[must_use]
 pub fn amount(resource: &str, value: i64) -> String {
     let (unit, suffix, steps) = match value {
+        _ if is_cpu(resource) && value != 0 && (value < 1_000 || value % 10 != 0) => (1, "m", 1),
         _ if is_cpu(resource) => (1_000, "", 1_000),
         _ if !is_bytes(resource) => (1, "", 1),
         ..MEBIBYTE => (1, "", 1),

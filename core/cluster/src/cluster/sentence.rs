@@ -8,7 +8,7 @@ use std::fmt;
 pub struct Sentence {
     /// What is said.
     pub phrase: Phrase,
-    /// Names and amounts.
+    /// Names and amounts, and behind them its [details](Self::details).
     pub values: Vec<String>,
     /// Both together, in English.
     pub text: String,

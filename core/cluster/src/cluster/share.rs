@@ -3,9 +3,10 @@
 //! Anonymous names are numbers in the order of appearance, not hashes, which a list of likely names would undo. Equal words
 //! get equal names wherever they stand, so selectors select what they did.
 
-use super::node::{CONTROL_PLANE, POOLS, ZONES};
-use super::read::shape::{OBJECT, Shape};
-use super::read::{File, Item, KINDS, at, with_items};
+use super::node::{CONTROL_PLANE, POOLS, REGIONS, ZONES};
+use super::pod::OWN_LABELS;
+use super::read::shape::{NO_PROVISIONER, OBJECT, Shape};
+use super::read::{File, Item, KINDS, SECURITY, at, list, with_items, word};
 use super::sentence::Phrase;
 use super::snapshot::Refusal;
 use crate::import::tree::{entries, text};
@@ -36,6 +37,18 @@ const KNOWN: &[&str] = &[
     "system-node-critical",
     "Ready",
     "PodScheduled",
+    "PodResizePending",
+    "Infeasible",
+    "ReplicaFailure",
+    "FailedDelete",
+    "DisruptionAllowed",
+    "0.0.0.0",
+    SECURITY,
+    "privileged",
+    NO_PROVISIONER,
+    "storage",
+    "persistentvolumeclaims",
+    "count/persistentvolumeclaims",
     "metadata.name",
     "pod-template-hash",
     "cpu",
@@ -55,7 +68,6 @@ const KNOWN: &[&str] = &[
     "kubernetes.io/os",
     "kubernetes.io/arch",
     "kubernetes.io/metadata.name",
-    "topology.kubernetes.io/region",
     "node.kubernetes.io/unschedulable",
     "node.kubernetes.io/not-ready",
     "node.kubernetes.io/unreachable",
@@ -127,6 +139,7 @@ impl Aliases {
     fn of(items: &[Item]) -> Self {
         let known =
             KNOWN.iter().copied().chain(KINDS.map(|(kind, _)| kind)).chain(ZONES).chain(POOLS).chain(CONTROL_PLANE);
+        let known = known.chain(REGIONS).chain(OWN_LABELS);
         let mut aliases =
             Self { of: known.map(|word| (word.to_owned(), word.to_owned())).gather(), counts: BTreeMap::new() };
         let label = |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
@@ -139,6 +152,7 @@ impl Aliases {
                 aliases.of.entry(owner.name).or_insert(alias);
             }
         }
+        aliases.keep_derived_names(items);
         for item in items {
             let labels = ZONES.map(|key| (key, "zone")).into_iter().chain(POOLS.map(|key| (key, "pool")));
             for (value, stem) in labels.filter_map(|(key, stem)| Some((label(item, key)?, stem))) {
@@ -152,7 +166,40 @@ impl Aliases {
         aliases
     }
 
+    /// Controllers name pods by their ordinals, and claims after their pods.
+    fn keep_derived_names(&mut self, items: &[Item]) {
+        let names = |kind: &'static str| items.iter().filter(move |it| it.object.kind == kind).map(|it| &it.object);
+        let mut stems: Vec<(String, String)> = Vec::new();
+        for set in names("StatefulSet") {
+            let name = set.name().unwrap_or_default();
+            let templates = list(set.node, &["spec", "volumeClaimTemplates"]);
+            for claim in templates.iter().filter_map(|it| word(it, &["metadata", "name"])) {
+                let alias = format!("{}-{}", self.name(claim, "claim"), self.name(&name, "statefulset"));
+                stems.push((format!("{claim}-{name}"), alias));
+            }
+        }
+        for object in names("PersistentVolumeClaim").chain(names("Pod")) {
+            let name = object.name().unwrap_or_default();
+            let set = object.owner().ok().flatten().filter(|owner| owner.kind == "StatefulSet" && object.kind == "Pod");
+            if let Some((stem, ordinal)) = name.rsplit_once('-').filter(|(_, it)| it.parse::<u32>().is_ok()) {
+                let claim = || stems.iter().find(|(known, _)| known == stem).map(|(_, alias)| alias.clone());
+                if let Some(alias) = set.map(|set| self.name(&set.name, "statefulset")).or_else(claim) {
+                    self.of.entry(name.clone()).or_insert(format!("{alias}-{ordinal}"));
+                }
+            }
+            let ephemeral = list(object.node, &["spec", "volumes"]).iter().filter(|it| it.get("ephemeral").is_some());
+            for volume in ephemeral.filter_map(|it| word(it, &["name"])) {
+                let alias = format!("{}-{}", self.name(&name, "pod"), self.name(volume, "name"));
+                self.of.entry(format!("{name}-{volume}")).or_insert(alias);
+            }
+        }
+    }
+
     fn name(&mut self, word: &str, stem: &str) -> String {
+        // The label of a volume may list several zones.
+        if word.contains("__") {
+            return word.split("__").map(|part| self.name(part, stem)).collect::<Vec<_>>().join("__");
+        }
         if word.len() <= DIGITS && word.bytes().all(|byte| byte.is_ascii_digit()) {
             return word.to_owned();
         }

@@ -2,13 +2,14 @@
 
 use super::budget::Budget;
 use super::node;
-use super::pod::{Pod, Workload};
+use super::pod::{Phase, Pod, Workload};
 use super::quota::Quota;
 use super::read::Admission;
 use super::sentence::{Phrase, Sentence, listed};
 use crate::hint::{cut, hint};
 use crate::kube::{Cluster, Node, NodeId, PodId, Scheduler, TemplateId};
 use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
 use std::fmt;
 
 /// A cluster at one moment.
@@ -98,6 +99,36 @@ impl Snapshot {
 
     pub(super) fn pods_on(&self, node: NodeId) -> impl Iterator<Item = &Pod> {
         self.cluster().pods_on(node).iter().map(|pod| &self.pods[pod.0 as usize])
+    }
+
+    /// True for the next pod of a workload, which goes by the workload's name.
+    pub(super) fn is_uncreated(&self, pod: &Pod) -> bool {
+        pod.workload.is_some_and(|workload| self.workloads[workload].name == pod.name)
+    }
+
+    /// The pods of a pod's workload that exist and are not being deleted.
+    pub(super) fn replicas(&self, pod: &Pod) -> impl Iterator<Item = &Pod> + use<'_> {
+        let workload = pod.workload;
+        let same = self.pods.iter().filter(move |other| workload.is_some() && other.workload == workload);
+        same.filter(|other| other.phase != Phase::Terminating && !self.is_uncreated(other))
+    }
+
+    /// The cluster as the scheduler sees it for a pod: other pods of at least its priority are on the nodes that they are
+    /// nominated for.
+    pub(super) fn seen_by(&self, pod: &Pod) -> Cow<'_, Self> {
+        let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
+        let (mut seen, mut bound) = (Cow::Borrowed(self), self.bound().count());
+        for (place, other) in self.pods.iter().enumerate().skip(bound) {
+            if let Some(node) = other.nominated.filter(|_| other.name != pod.name && priority(other) >= priority(pod))
+                && let Ok(id) = seen.to_mut().scheduler.bind(other.template, node, self.now)
+            {
+                let pods = &mut seen.to_mut().pods;
+                pods[place].bound = Some(id);
+                pods.swap(place, bound);
+                bound += 1;
+            }
+        }
+        seen
     }
 
     /// The pod of this name. A workload's name means its pending pod, or else its next one.

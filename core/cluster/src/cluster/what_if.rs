@@ -4,10 +4,11 @@
 mod queue;
 mod run;
 
+use super::detail::Detail;
 use super::pod::Controller;
-use super::sentence::{Phrase, Sentence, span};
+use super::sentence::{Phrase, Sentence, listed, span};
 use super::snapshot::{Refusal, Snapshot};
-use run::Run;
+use run::{Doubts, Run};
 use serde::{Deserialize, Serialize};
 
 /// The most pods that a change of replicas adds.
@@ -112,16 +113,16 @@ impl Snapshot {
                 if replicas > own.len() + ADDED_MAX as usize {
                     return Err(Phrase::TooManyReplicas.with(&[&ADDED_MAX]).into());
                 }
-                run.scale(&workload.next, &own, replicas);
+                run.scale(workload, &own, replicas);
             }
         }
-        let mut result = run.finish();
-        result.summary = progress.into_iter().chain(summary(&result)).collect();
+        let (mut result, doubts) = run.finish();
+        result.summary = progress.into_iter().chain(summary(&result, &doubts)).collect();
         Ok(result)
     }
 }
 
-fn summary(result: &WhatIf) -> Vec<Sentence> {
+fn summary(result: &WhatIf, doubts: &Doubts) -> Vec<Sentence> {
     let failed = |kind| result.setbacks.iter().filter(|it| it.kind == kind).map(|it| it.pods.len()).sum::<usize>();
     let moved = result.moves.iter().filter(|it| it.from.is_some()).count();
     let counts = [
@@ -137,7 +138,22 @@ fn summary(result: &WhatIf) -> Vec<Sentence> {
         said.push(Phrase::NothingMoves.with(&[]));
     }
     if result.setbacks.is_empty() && result.seconds > 0 {
-        said.push(Phrase::WellAfter.with(&[&span(result.seconds)]));
+        said.push(ending(result, doubts));
     }
     said
+}
+
+/// All is well only if no workload was down, no pod came back to a drained node, and nothing was left unchecked.
+fn ending(result: &WhatIf, Doubts { unchecked, returned }: &Doubts) -> Sentence {
+    let mut said = Phrase::WellAfter.with(&[&span(result.seconds)]);
+    if !(result.outages.is_empty() && unchecked.is_empty() && returned.is_empty()) {
+        said = said.and(Detail::Settled, &[&span(result.seconds)]);
+    }
+    if !result.outages.is_empty() {
+        said = said.and(Detail::Outages, &[&result.outages.len()]);
+    }
+    if !returned.is_empty() {
+        said = said.and(Detail::Returns, &[&listed(returned)]);
+    }
+    said.unless(&unchecked.iter().map(String::as_str).collect::<Vec<_>>())
 }

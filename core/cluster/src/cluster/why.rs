@@ -1,9 +1,11 @@
 //! Why a pod is pending: the funnel over the nodes, in which nodes that fail alike are one bar.
 
+use super::detail::Detail;
 use super::gate::{self, Gate, Verdict, distinct, topology};
 use super::node::{self, short_key};
-use super::pod::{Phase, Pod};
-use super::quota;
+use super::obstacle::Obstacles;
+use super::pod::{Phase, Pod, not_created};
+use super::quota::{self, Quota};
 use super::remedy::{self, Remedy};
 use super::resource::{PORT, amount};
 use super::sentence::{Phrase, Sentence, span};
@@ -22,7 +24,7 @@ const ZONES_MAX: usize = 4;
 pub struct Why {
     /// The pod, as `namespace/name`.
     pub pod: String,
-    /// True when it has a node, or would get one.
+    /// True when it has a node, or would get one apart from what the cause names as unchecked.
     pub schedulable: bool,
     /// The node that it has or would get.
     pub node: Option<String>,
@@ -38,7 +40,7 @@ pub struct Why {
     pub zones: Vec<Zone>,
     /// Changes of which each alone lets it run, that which touches least first.
     pub remedies: Vec<Remedy>,
-    /// What the cluster's own scheduler said.
+    /// What the cluster itself said: its scheduler, or the controller that fails to create the pod.
     pub message: Option<String>,
 }
 
@@ -82,7 +84,7 @@ impl Snapshot {
     /// When the name means no pod, or several.
     pub fn why(&self, name: &str) -> Result<Why, Refusal> {
         let pod = self.find_pod(name)?;
-        let mut why = Why {
+        let why = Why {
             pod: pod.name.clone(),
             schedulable: true,
             node: None,
@@ -98,6 +100,11 @@ impl Snapshot {
             let phrase = if pod.phase == Phase::Pending { Phrase::BoundNotStarted } else { Phrase::Bound };
             return Ok(Why { cause: phrase.with(&[node]), node: Some(node.clone()), ..why });
         }
+        Ok(self.seen_by(pod).explain(pod, why))
+    }
+
+    /// Fills in the answer about a pod without a node.
+    fn explain(&self, pod: &Pod, mut why: Why) -> Why {
         let verdicts = Verdict::all(&self.scheduler, pod.template);
         let requested = self.cluster().requests(pod.template).map(|(resource, _)| Gate::of_resource(resource));
         let stops: Vec<Option<Gate>> = verdicts.iter().map(|verdict| Some(verdict.stop()?.0)).collect();
@@ -108,28 +115,59 @@ impl Snapshot {
         why.rows.truncate(why.rows.partition_point(|row| row.left > 0) + 1);
         why.zones = self.zones(pod, &verdicts, &gates);
 
-        let mut scheduler = self.scheduler.clone();
-        let node = scheduler.schedule(pod.template).node.map(|id| self.node(id).name.clone());
-        let quota = quota::refusing(&self.quotas, pod).filter(|_| self.is_uncreated(pod));
-        let hold = quota.map(|quota| quota.refusal(pod)).or_else(|| pod.hold.clone());
+        let node = self.scheduler.clone().schedule(pod.template).node.map(|id| self.node(id).name.clone());
+        let (hold, quota) = self.hold(pod);
         why.remedies = match (&node, quota) {
             (Some(node), Some(quota)) => remedy::raise_quota(&self.quotas, quota, pod, node).into_iter().collect(),
-            (None, _) if hold.is_none() => remedy::all(self, scheduler, pod, &verdicts),
+            (None, _) if hold.is_none() => remedy::all(self, pod, &verdicts),
             _ => Vec::new(),
         };
+        let obstacles = Obstacles { cluster: self.cluster(), pod, name: &|id| &self.pods[id.0 as usize].name };
+        let all = || gate::sentence(self.cluster(), &verdicts);
         why.node = node.filter(|_| hold.is_none());
         why.schedulable = why.node.is_some();
         why.cause = match (hold, &why.node) {
             (Some(hold), _) => hold,
-            (None, Some(node)) if self.is_uncreated(pod) => Phrase::WouldRun.with(&[node]),
-            _ => gate::sentence(self.cluster(), &verdicts),
+            (None, Some(node)) => {
+                let said = if self.is_uncreated(pod) { Phrase::WouldRun.with(&[node]) } else { all() };
+                let sharers = pod.workload.map_or(1, |place| self.workloads[place].sharers().max(1));
+                said.unless(&pod.unchecked(sharers + usize::from(self.is_uncreated(pod))).collect::<Vec<_>>())
+            }
+            (None, None) if why.remedies.is_empty() => self.promised(obstacles.nearest(all(), &verdicts)),
+            (None, None) => self.promised(obstacles.cause(&verdicts)),
         };
-        Ok(why)
+        why
     }
 
-    /// True for the next pod of a workload, which goes by the workload's name.
-    fn is_uncreated(&self, pod: &Pod) -> bool {
-        pod.workload.is_some_and(|workload| self.workloads[workload].name == pod.name)
+    /// What keeps a pod from getting any node now, and the quota if that is one.
+    fn hold(&self, pod: &Pod) -> (Option<Sentence>, Option<&Quota>) {
+        let Some(workload) = pod.workload.map(|place| &self.workloads[place]).filter(|_| self.is_uncreated(pod)) else {
+            return (pod.hold.clone().or_else(|| self.awaits_victims(pod)), None);
+        };
+        let admission = workload.next.hold.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
+        let quota = quota::refusing(&self.quotas, pod).filter(|_| admission.is_none());
+        let is_ahead = |other: &&Pod| workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready;
+        let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
+        let order = ahead.map(|other| not_created().and(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
+        (quota.map(|quota| quota.refusal(pod)).or_else(|| pod.hold.clone()).or(order), quota)
+    }
+
+    /// A nominated pod preempts no further while pods of lower priority are leaving its node.
+    fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
+        let (node, priority) = (pod.nominated?, |pod: &Pod| self.cluster().pod_template(pod.template).priority);
+        let victims = self.pods_on(node).filter(|it| it.phase == Phase::Terminating && priority(it) < priority(pod));
+        let victims = Some(distinct(victims.map(|it| short_key(&it.name)))).filter(|names| !names.is_empty())?;
+        let said = gate::sentence(self.cluster(), &Verdict::all(&self.scheduler, pod.template));
+        (said.phrase != Phrase::FitsNow).then(|| said.and(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
+    }
+
+    /// Adds the nominated pods that count as bound here.
+    fn promised(&self, said: Sentence) -> Sentence {
+        let nominees = self.pods.iter().filter(|pod| pod.nominated.is_some() && pod.bound.is_some());
+        match distinct(nominees.map(|pod| short_key(&pod.name))) {
+            names if names.is_empty() => said,
+            names => said.and(Detail::Promised, &[&names]),
+        }
     }
 
     fn about(&self, pod: &Pod) -> Vec<Sentence> {
@@ -144,8 +182,7 @@ impl Snapshot {
 
     /// The node of each pod of the same workload.
     fn siblings(&self, pod: &Pod) -> impl Iterator<Item = NodeId> {
-        let same = self.pods.iter().filter(|other| other.workload.is_some() && other.workload == pod.workload);
-        same.filter(|other| other.phase != Phase::Terminating).filter_map(|other| self.node_of(other))
+        self.replicas(pod).filter_map(|other| self.node_of(other))
     }
 
     fn row(&self, pod: &Pod, gate: Gate, left: usize) -> Row {
@@ -158,9 +195,12 @@ impl Snapshot {
             Gate::Labels => {
                 let labels: Vec<_> =
                     template.node_selector.iter().map(|(key, value)| format!("{}={value}", short_key(key))).collect();
-                (Phrase::RowLabels.with(&[]), asks(labels.join(", ")))
+                let terms = template.node_affinity.required.as_deref().map(node::terms);
+                (Phrase::RowLabels.with(&[]), asks(labels.into_iter().chain(terms).collect::<Vec<_>>().join(", ")))
             }
-            Gate::Volume => (Phrase::RowVolume.with(&[]), None),
+            Gate::Volume => {
+                (Phrase::RowVolume.with(&[]), asks(distinct(pod.traits.mounts.iter().map(|it| &*it.claim))))
+            }
             Gate::Ports => {
                 (Phrase::RowPorts.with(&[]), asks(distinct(requests.filter_map(|(name, _)| name.strip_prefix(PORT)))))
             }

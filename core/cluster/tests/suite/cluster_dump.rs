@@ -5,6 +5,10 @@
 mod reading;
 mod rules;
 mod why;
+mod volumes;
+mod admission;
+mod status;
+mod rollouts;
 mod what_if;
 mod room;
 mod sharing;
@@ -30,6 +34,11 @@ trait Edit: Sized {
 
     fn owned_by(self, kind: &str, name: &str) -> Self {
         self.at(&["metadata", "ownerReferences"], json!([{"kind": kind, "name": name, "controller": true}]))
+    }
+
+    /// Makes the pod one of the Deployment `web`.
+    fn deployed(self) -> Self {
+        self.label("pod-template-hash", "5d8f").owned_by("ReplicaSet", "web-5d8f")
     }
 
     /// Keeps the pod from the nodes that have a pod of `app`.
@@ -68,6 +77,13 @@ fn pod(name: &str, on: &str, millicores: u64, mebibytes: u64) -> Value {
     if on.is_empty() { pod } else { pod.spec("nodeName", json!(on)) }
 }
 
+/// A workload whose template is a pod without its node, named after the pod's app.
+fn workload(kind: &str, pod: &Value, replicas: u32) -> Value {
+    let app = pod["metadata"]["labels"]["app"].as_str().unwrap();
+    let template = json!({"spec": pod["spec"]}).label("app", app).spec("nodeName", Value::Null);
+    object(kind, app).spec("replicas", json!(replicas)).spec("template", template)
+}
+
 fn budget(app: &str, rule: &str, count: Value) -> Value {
     object("PodDisruptionBudget", app).spec("selector", json!({"matchLabels": {"app": app}})).spec(rule, count)
 }
@@ -83,6 +99,11 @@ fn list(items: &[Value]) -> File {
 #[track_caller]
 fn cluster(items: &[Value]) -> Snapshot {
     Snapshot::read(&[list(items)]).unwrap()
+}
+
+#[track_caller]
+fn cause(items: &[Value], name: &str) -> String {
+    cluster(items).why(name).unwrap().cause.text
 }
 
 fn example() -> Snapshot {

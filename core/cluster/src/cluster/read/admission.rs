@@ -1,132 +1,175 @@
-//! What a pod's `spec` refers to by name or gets by default: priority classes, limit ranges, claims and their volumes.
+//! Admission: from a pod as it is written to the pod that the scheduler sees, or to the reason why it is not created.
+//!
+//! Priority classes, runtime classes and limit ranges apply to new pods; an existing pod keeps what it was given. A class is
+//! known to be missing only when the files have others of its kind. Otherwise it is noted as unchecked.
 
-use super::placement::node_terms;
+use super::draft::{Draft, Stage};
+use super::limits::{self, Limit};
+use super::placement::tolerations;
+use super::pod::{PORT_SHARES, Spec, controller};
+use super::storage::Storage;
 use super::value::{invalid, quantities, word};
+use crate::cluster::detail::Detail;
 use crate::cluster::node;
-use crate::cluster::resource::{PLENTY, PORT, VOLUME};
+use crate::cluster::pod::{Phase, Pod, Traits, not_created};
+use crate::cluster::quota::Charge;
+use crate::cluster::resource::PORT;
 use crate::cluster::sentence::{Phrase, Sentence};
 use crate::import::kubernetes::object::Object;
-use crate::import::kubernetes::{objects, priority};
-use crate::import::tree::{need, read};
-use crate::kube::{Cluster, Container, NodeId, NodeTerm, PodTemplate, Scheduler, TemplateId};
+use crate::import::kubernetes::priority;
+use crate::import::tree::{labels, read};
+use crate::kube::{Node, NodeId, PodTemplate, Scheduler};
 use crate::yaml::ReadError;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// The most resources, host ports and topologies of volumes together: the scheduler keeps each for every node.
 const RESOURCES_MAX: usize = 2_000;
 
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Class {
-    pub priority: i32,
-    pub never_preempts: bool,
-}
-
+/// A PriorityClass or a RuntimeClass, with what it puts into a pod.
 #[derive(Clone, Debug)]
-enum Claim {
-    Bound { volume: String },
-    Unbound { class: String },
+struct Class {
+    /// The global default has the empty name.
+    name: String,
+    gives: PodTemplate,
 }
 
 #[derive(Clone, Debug, Default)]
 pub struct Admission {
-    /// The global default has the empty name.
-    classes: BTreeMap<String, Class>,
-    /// What containers of a namespace get that do not say.
-    pub defaults: BTreeMap<String, Container>,
-    /// By `namespace/name`.
-    claims: BTreeMap<String, Claim>,
-    /// The nodes that reach each volume; `None` for all.
-    volumes: BTreeMap<String, Option<Vec<NodeTerm>>>,
-    /// Storage classes that bind a claim before its pod is scheduled.
-    immediate: BTreeSet<String>,
-    /// The topologies that are resources, each named by its place.
-    topologies: Vec<Vec<NodeTerm>>,
+    priorities: Vec<Class>,
+    runtimes: Vec<Class>,
+    /// Runtime classes that are known only by the overhead of their pods.
+    seen_runtimes: Vec<Class>,
+    limits: Vec<Limit>,
+    pub storage: Storage,
     resources: BTreeSet<String>,
-    /// Claims that pods name, whose volumes are not in the files.
-    pub unknown_claims: BTreeSet<String>,
 }
 
 impl Admission {
-    /// Takes note of an object of one of these kinds.
+    /// Takes note of an object that pods refer to.
     pub fn take(&mut self, object: &Object) -> Result<(), ReadError> {
-        let node = object.node;
+        let (node, mut gives) = (object.node, PodTemplate::default());
         match object.kind.as_str() {
             "PriorityClass" => {
-                let never_preempts = word(node, &["preemptionPolicy"]) == Some("Never");
-                let class = Class { priority: read(node, "value", priority)?.unwrap_or(0), never_preempts };
+                gives.never_preempts = word(node, &["preemptionPolicy"]) == Some("Never");
+                gives.priority = read(node, "value", priority)?.unwrap_or(0);
                 if word(node, &["globalDefault"]) == Some("true") {
-                    self.classes.insert(String::new(), class);
+                    self.priorities.push(Class { name: String::new(), gives: gives.clone() });
                 }
-                self.classes.insert(object.name()?, class);
+                self.priorities.push(Class { name: object.name()?, gives });
             }
-            "LimitRange" => {
-                let limits = need(node, "spec", |spec| {
-                    objects(spec, "limits", |it| Ok((quantities(it, "defaultRequest")?, quantities(it, "default")?)))
+            "RuntimeClass" => {
+                gives.overhead = read(node, "overhead", |it| quantities(it, "podFixed"))?.unwrap_or_default();
+                read(node, "scheduling", |scheduling| {
+                    gives.node_selector = read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
+                    tolerations(scheduling).map(|all| gives.tolerations = all)
                 })?;
-                let defaults = self.defaults.entry(object.namespace()?).or_default();
-                for (requests, limits) in limits {
-                    defaults.requests.extend(limits.clone().into_iter().chain(requests));
-                    defaults.limits.extend(limits);
-                }
+                self.runtimes.push(Class { name: object.name()?, gives });
             }
-            "PersistentVolumeClaim" => {
-                let said = |key| word(node, &["spec", key]).unwrap_or_default().to_owned();
-                let claim = match said("volumeName") {
-                    volume if volume.is_empty() => Claim::Unbound { class: said("storageClassName") },
-                    volume => Claim::Bound { volume },
-                };
-                self.claims.insert(format!("{}/{}", object.namespace()?, object.name()?), claim);
-            }
-            "PersistentVolume" => {
-                let terms =
-                    read(node, "spec", |spec| read(spec, "nodeAffinity", |it| read(it, "required", node_terms)))?;
-                self.volumes.insert(object.name()?, terms.flatten().flatten());
-            }
-            "StorageClass" if word(node, &["volumeBindingMode"]) != Some("WaitForFirstConsumer") => {
-                self.immediate.insert(object.name()?);
-            }
-            _ => {}
+            "LimitRange" => self.limits.extend(Limit::all(object)?),
+            _ => self.storage.take(object)?,
         }
         Ok(())
     }
 
-    pub fn class(&self, name: &str) -> Class {
-        match name {
-            "system-cluster-critical" => Class { priority: 2_000_000_000, never_preempts: false },
-            "system-node-critical" => Class { priority: 2_000_001_000, never_preempts: false },
-            name => self.classes.get(name).copied().unwrap_or_default(),
+    /// The pod of a spec, not yet bound.
+    pub fn admit(&mut self, scheduler: &mut Scheduler, spec: &Spec, stage: Stage) -> Result<Pod, ReadError> {
+        let traits =
+            Traits { containers: spec.amounts.names(), unchecked: spec.unchecked.clone(), ..Traits::default() };
+        let mut pod = Draft { spec, stage, template: spec.template.clone(), traits, charge: Charge::default() };
+        pod.spread_by_default();
+        let refusals = [self.rank(&mut pod), self.sandbox(&mut pod), self.limit(&mut pod)];
+        let refusal = refusals.into_iter().flatten().next().filter(|_| stage == Stage::New);
+        let mut hold = refusal.or(pod.leave_to_others(scheduler.cluster()));
+        for claim in &spec.claims {
+            hold = hold.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
         }
+        let Draft { mut template, traits, charge, .. } = pod;
+        template.overhead.extend(spec.ports.clone());
+        let containers = template.containers.iter().chain(&template.init_containers);
+        self.register(containers.flat_map(|container| container.requests.keys()).chain(template.overhead.keys()))?;
+        Ok(Pod {
+            name: format!("{}/{}", template.namespace, spec.name),
+            workload: None,
+            controller: controller(&spec.owner),
+            ordinal: None,
+            template: scheduler.template(template).map_err(invalid)?,
+            bound: None,
+            nominated: None,
+            phase: Phase::Pending,
+            created: None,
+            startup: spec.startup,
+            grace: spec.grace,
+            tolerates_loss: spec.tolerates_loss,
+            has_local_data: spec.has_local_data,
+            safe_to_evict: spec.safe_to_evict,
+            charge: Arc::new(charge),
+            traits: Arc::new(traits),
+            budgets: Vec::new(),
+            hold,
+            message: None,
+            replacement: None,
+        })
     }
 
-    /// Confines a pod to the nodes that reach the volume of a claim, or says why the claim holds the pod back.
-    pub fn mount(&mut self, cluster: &Cluster, pod: &mut PodTemplate, claim: &str) -> Option<Sentence> {
-        let name = format!("{}/{claim}", pod.namespace);
-        let volume = match self.claims.get(&name) {
-            Some(Claim::Bound { volume }) => self.volumes.get(volume),
-            Some(Claim::Unbound { class }) => {
-                return (class.is_empty() || self.immediate.contains(class))
-                    .then(|| Phrase::ClaimUnbound.with(&[&claim]));
-            }
-            None => None,
+    fn rank(&self, pod: &mut Draft) -> Option<Sentence> {
+        let (spec, name) = (pod.spec, pod.spec.priority_class.as_str());
+        let class = match name {
+            "system-cluster-critical" => Some((2_000_000_000, false)),
+            "system-node-critical" => Some((2_000_001_000, false)),
+            _ => find(&self.priorities, name).map(|class| (class.priority, class.never_preempts)),
         };
-        if volume.is_none() {
-            self.unknown_claims.insert(name);
-        }
-        let terms = volume?.as_ref()?;
-        let known = self.topologies.iter().position(|known| known == terms);
-        let mut nodes = cluster.nodes().filter(|(_, node)| terms.iter().any(|term| term.matches(node)));
-        // Local volumes would make a resource for every node. Unlike an affinity, a name leaves the domains of spreads alone.
-        if known.is_none()
-            && let (Some((_, only)), None) = (nodes.next(), nodes.next())
-            && pod.node_name.as_ref().is_none_or(|name| *name == only.name)
-            && !terms.iter().any(|term| term.matches(&node::twin(only)))
-        {
-            pod.node_name = Some(only.name.clone());
+        let (priority, never_preempts) = class.unwrap_or_default();
+        let is_anew = pod.stage == Stage::New && spec.was_admitted && class.is_some();
+        pod.template.priority = spec.priority.filter(|_| !is_anew).unwrap_or(priority);
+        pod.template.never_preempts = spec.never_preempts.filter(|_| !is_anew).unwrap_or(never_preempts);
+        if class.is_some() || name.is_empty() {
             return None;
         }
-        pod.overhead.insert(format!("{VOLUME}{}", known.unwrap_or(self.topologies.len())), 1);
-        self.topologies.extend(known.is_none().then(|| terms.clone()));
+        if self.priorities.is_empty() && spec.priority.is_none() {
+            pod.lacks("PriorityClass", name);
+        }
+        (!self.priorities.is_empty()).then(|| not_created().and(Detail::NoSuchClass, &[&"PriorityClass", &name]))
+    }
+
+    fn sandbox(&mut self, pod: &mut Draft) -> Option<Sentence> {
+        let (spec, name) = (pod.spec, &pod.spec.runtime_class);
+        let seen = find(&self.seen_runtimes, name);
+        match find(&self.runtimes, name) {
+            _ if name.is_empty() => {}
+            _ if spec.was_admitted && pod.stage == Stage::Existing => {
+                let gives = PodTemplate { overhead: spec.template.overhead.clone(), ..PodTemplate::default() };
+                self.seen_runtimes.extend(seen.is_none().then(|| Class { name: name.clone(), gives }));
+            }
+            Some(class) => {
+                pod.template.overhead.clone_from(&class.overhead);
+                pod.template.node_selector.extend(class.node_selector.clone());
+                let more = class.tolerations.iter().filter(|it| !spec.template.tolerations.contains(it));
+                pod.template.tolerations.extend(more.cloned());
+            }
+            None if !self.runtimes.is_empty() => {
+                return Some(not_created().and(Detail::NoSuchClass, &[&"RuntimeClass", name]));
+            }
+            None if spec.was_admitted => {}
+            None => {
+                pod.template.overhead.extend(seen.map(|class| class.overhead.clone()).unwrap_or_default());
+                pod.lacks("RuntimeClass", name);
+            }
+        }
         None
+    }
+
+    fn limit(&self, pod: &mut Draft) -> Option<Sentence> {
+        let (spec, mut amounts) = (pod.spec, pod.spec.amounts.clone());
+        let limits = || self.limits.iter().filter(|limit| limit.namespace == spec.template.namespace);
+        // A pod of a cluster has been admitted, perhaps before there was a limit range.
+        if pod.stage == Stage::New || !spec.was_admitted {
+            limits().for_each(|limit| limit.give_defaults(&mut amounts));
+        }
+        let total = amounts.fill(&mut pod.template);
+        let refusal = limits().find_map(|limit| limit.refusal(&amounts, &total));
+        pod.charge(&amounts, total);
+        refusal.or_else(|| limits::above_limit(&amounts))
     }
 
     /// Counts the names of resources against their bound.
@@ -142,28 +185,25 @@ impl Admission {
         }
     }
 
-    /// Makes a template known to the scheduler.
-    pub fn template(&mut self, scheduler: &mut Scheduler, pod: PodTemplate) -> Result<TemplateId, ReadError> {
-        let containers = pod.containers.iter().chain(&pod.init_containers);
-        self.register(containers.flat_map(|container| container.requests.keys()).chain(pod.overhead.keys()))?;
-        scheduler.template(pod).map_err(invalid)
+    /// Gives a node the ports and volumes that pods have asked for.
+    pub fn equip(&self, node: &mut Node) {
+        let ports = self.resources.iter().filter(|name| name.starts_with(PORT));
+        node.allocatable.extend(ports.map(|port| (port.clone(), PORT_SHARES)));
+        self.storage.equip(node);
     }
 
-    /// Gives every node the ports and volumes that pods have asked for.
-    pub fn equip(&self, scheduler: &mut Scheduler) {
+    pub fn equip_all(&self, scheduler: &mut Scheduler) {
         let ids: Vec<NodeId> = scheduler.cluster().nodes().map(|(id, _)| id).collect();
         for id in ids {
-            let node = node::get(scheduler.cluster(), id);
-            let ports = self.resources.iter().filter(|name| name.starts_with(PORT)).map(|port| (port.clone(), 1));
-            let reached =
-                self.topologies.iter().enumerate().filter(|(_, terms)| terms.iter().any(|term| term.matches(node)));
-            let all = ports.chain(reached.map(|(place, _)| (format!("{VOLUME}{place}"), PLENTY)));
-            let new: Vec<_> = all.filter(|(name, _)| !node.allocatable.contains_key(name)).collect();
-            if !new.is_empty() {
-                let mut node = node.clone();
-                node.allocatable.extend(new);
+            let mut node = node::get(scheduler.cluster(), id).clone();
+            self.equip(&mut node);
+            if node != *node::get(scheduler.cluster(), id) {
                 scheduler.update_node(id, node).expect("its name is the same, and the amounts are small");
             }
         }
     }
+}
+
+fn find<'a>(classes: &'a [Class], name: &str) -> Option<&'a PodTemplate> {
+    classes.iter().rfind(|class| class.name == name).map(|class| &class.gives)
 }

@@ -3,7 +3,7 @@
 //! Expressions and taints are the importer's. The rest is read here because a scenario cannot hold it: namespaces, absent
 //! selectors, fields of nodes, tolerations that compare numbers, and the API server's wider bounds.
 
-use super::value::{invalid, word};
+use super::value::{invalid, list, word};
 use crate::import::kubernetes::objects;
 use crate::import::kubernetes::placement::{self, PREFERRED, REQUIRED};
 use crate::import::tree::{labels, need, one_of, read, text, whole};
@@ -18,7 +18,7 @@ use crate::yaml::{Node, ReadError};
 pub fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     let mut pod = PodTemplate {
         node_selector: read(spec, "nodeSelector", labels)?.unwrap_or_default(),
-        tolerations: objects(spec, "tolerations", toleration)?,
+        tolerations: tolerations(spec)?,
         spread: objects(spec, "topologySpreadConstraints", spread)?,
         ..PodTemplate::default()
     };
@@ -37,9 +37,21 @@ pub fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
 }
 
 pub fn selector(node: &Node) -> Result<Selector, ReadError> {
+    selector_without(node, &|_| false)
+}
+
+/// The API server merges a pod's own values of `matchLabelKeys` into its selectors. They are left out here, as the keys say the
+/// same, and say it of the next revision too.
+fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
+    let is_merged = |it: &Node| list(term, &["matchLabelKeys"]).iter().any(|key| word(key, &[]) == word(it, &["key"]));
+    read(term, "labelSelector", |node| selector_without(node, &is_merged))
+}
+
+fn selector_without(node: &Node, is_dropped: &dyn Fn(&Node) -> bool) -> Result<Selector, ReadError> {
     let exact = read(node, "matchLabels", labels)?.unwrap_or_default();
     let exact = exact.into_iter().map(|(key, value)| Requirement::equals(key, value));
-    Ok(exact.chain(objects(node, "matchExpressions", requirement)?).collect())
+    let others = objects(node, "matchExpressions", |it| Ok(Some(requirement(it)?).filter(|_| !is_dropped(it))))?;
+    Ok(exact.chain(others.into_iter().flatten()).collect())
 }
 
 fn requirement(node: &Node) -> Result<Requirement, ReadError> {
@@ -56,7 +68,7 @@ fn node_term(node: &Node) -> Result<NodeTerm, ReadError> {
 
 fn pod_term(node: &Node) -> Result<PodTerm, ReadError> {
     Ok(PodTerm {
-        selector: read(node, "labelSelector", selector)?,
+        selector: pod_selector(node)?,
         topology_key: need(node, "topologyKey", text)?,
         namespaces: objects(node, "namespaces", text)?,
         namespace_selector: read(node, "namespaceSelector", selector)?,
@@ -84,13 +96,17 @@ fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
         max_skew: need(node, "maxSkew", |it| whole(it, u32::MAX))?,
         topology_key: need(node, "topologyKey", text)?,
         when_unsatisfiable: read(node, "whenUnsatisfiable", |it| one_of(it, &whens))?.unwrap_or_default(),
-        selector: read(node, "labelSelector", selector)?,
+        selector: pod_selector(node)?,
         min_domains: read(node, "minDomains", |it| whole(it, u32::MAX))?,
         node_affinity_policy: policy("nodeAffinityPolicy")?.unwrap_or(NodePolicy::Honor),
         node_taints_policy: policy("nodeTaintsPolicy")?.unwrap_or(NodePolicy::Ignore),
         match_label_keys: objects(node, "matchLabelKeys", text)?,
         optional: false,
     })
+}
+
+pub fn tolerations(node: &Node) -> Result<Vec<Toleration>, ReadError> {
+    objects(node, "tolerations", toleration)
 }
 
 fn toleration(node: &Node) -> Result<Toleration, ReadError> {

@@ -1,33 +1,130 @@
-//! Pods: what they request, how long they take to start and to stop, and what holds them back.
+//! Pods as they are written, before admission, and what the status of a pod adds.
 
-use super::admission::Admission;
+use super::amounts::Amounts;
 use super::placement::constraints;
 use super::shape::{DO_NOT_DISRUPT, SAFE_TO_EVICT};
+use super::storage::Wanted;
 use super::value::{annotation, at, condition, holds, list, moment, own_labels, quantities, seconds, word};
 use crate::cluster::node::{self, UNREACHABLE};
-use crate::cluster::pod::{Controller, Phase, Pod};
-use crate::cluster::resource::PORT;
-use crate::cluster::sentence::{Phrase, Sentence};
+use crate::cluster::pod::{Controller, Phase};
+use crate::cluster::resource::{PLENTY, PORT};
 use crate::import::kubernetes::object::Object;
 use crate::import::kubernetes::{objects, priority};
-use crate::import::tree::{each, field, need, read, text};
-use crate::kube::{Container, Effect, NodeAffinity, PodTemplate, Quantities, Scheduler};
-use crate::order::Gather as _;
+use crate::import::tree::{field, need, read, text};
+use crate::kube::{Effect, NodeAffinity, PodTemplate, Quantities};
 use crate::yaml::{Node, ReadError};
-use std::sync::Arc;
 
 /// The seconds from binding to readiness where the files do not show them, besides the delay of a readiness probe.
 const STARTUP: u32 = 10;
 /// A pod that became ready later than so many seconds after its start has been ready before.
 const STARTUP_MAX: i64 = 900;
+/// A pod on every address takes all of a host port; a pod on one address takes 1 of these, and all of that address's.
+pub const PORT_SHARES: i64 = PLENTY >> 20;
 
-/// Where the description of a pod comes from.
-struct Origin<'a> {
-    namespace: String,
-    name: String,
-    controller: Controller,
-    /// The pod, or the template of a workload.
-    node: &'a Node<'a>,
+/// A Pod, or the template of a workload.
+#[derive(Clone, Debug)]
+pub struct Spec {
+    pub name: String,
+    /// The kind of its owner; `Pod` without one.
+    pub owner: String,
+    /// Its namespace, labels, constraints and overhead.
+    pub template: PodTemplate,
+    pub amounts: Amounts,
+    pub ports: Quantities,
+    pub claims: Vec<Wanted>,
+    pub priority_class: String,
+    pub priority: Option<i32>,
+    pub never_preempts: Option<bool>,
+    pub runtime_class: String,
+    pub node_name: Option<String>,
+    pub gate: Option<String>,
+    /// A scheduler other than the default one.
+    pub scheduler: Option<String>,
+    pub has_deadline: bool,
+    /// The fields and kinds that matter for it and are not looked at.
+    pub unchecked: Vec<String>,
+    /// True when it was read from a pod that admission has let in.
+    pub was_admitted: bool,
+    /// True when it was read from a pod that has a node, so that its claims exist.
+    pub was_bound: bool,
+    pub startup: u32,
+    pub grace: u32,
+    pub tolerates_loss: Option<u32>,
+    pub has_local_data: bool,
+    pub safe_to_evict: Option<bool>,
+}
+
+impl Spec {
+    /// The pod that a Pod is or a workload creates; `None` for other objects.
+    pub fn of(object: &Object) -> Result<Option<Self>, ReadError> {
+        if object.kind == "Pod" {
+            let owner = object.owner()?.map_or_else(|| object.kind.clone(), |owner| owner.kind);
+            return Self::read(object, object.node, owner).map(Some);
+        }
+        let Some(node) = at(object.node, &["spec", "template"]) else { return Ok(None) };
+        Self::read(object, node, object.kind.clone()).map(Some).map_err(|error| error.within("template").within("spec"))
+    }
+
+    fn read(object: &Object, node: &Node, owner: String) -> Result<Self, ReadError> {
+        let (namespace, name, labels) = (object.namespace()?, object.name()?, own_labels(node)?);
+        need(node, "spec", |spec| {
+            let said = |key| Ok::<_, ReadError>(read(spec, key, text)?.filter(|name| !name.is_empty()));
+            let overhead = quantities(spec, "overhead")?;
+            let mut template = PodTemplate { namespace, labels, overhead, ..constraints(spec)? };
+            let node_name = said("nodeName")?;
+            if controller(&owner) == Controller::Daemon && node_name.is_some() {
+                // Each names its own node, which would make a template of every pod.
+                template.node_affinity = NodeAffinity::default();
+            }
+            let has_devices = !list(spec, &["resourceClaims"]).is_empty();
+            Ok(Self {
+                amounts: Amounts::of(spec)?,
+                ports: host_ports(spec),
+                claims: objects(spec, "volumes", |it| Wanted::of(&name, it))?.into_iter().flatten().collect(),
+                priority_class: said("priorityClassName")?.unwrap_or_default(),
+                priority: read(spec, "priority", priority)?,
+                never_preempts: word(spec, &["preemptionPolicy"]).map(|policy| policy == "Never"),
+                runtime_class: said("runtimeClassName")?.unwrap_or_default(),
+                gate: list(spec, &["schedulingGates"]).iter().find_map(|it| word(it, &["name"])).map(str::to_owned),
+                scheduler: said("schedulerName")?.filter(|name| name != "default-scheduler"),
+                has_deadline: field(spec, "activeDeadlineSeconds").is_some(),
+                unchecked: has_devices.then(|| "resourceClaims".to_owned()).into_iter().collect(),
+                was_admitted: at(node, &["status", "phase"]).is_some(),
+                was_bound: object.kind == "Pod" && node_name.is_some(),
+                startup: startup(node),
+                grace: read(spec, "terminationGracePeriodSeconds", seconds)?.unwrap_or(30),
+                tolerates_loss: tolerates_loss(spec, &template)?,
+                has_local_data: list(spec, &["volumes"]).iter().any(is_local),
+                safe_to_evict: safe_to_evict(node),
+                name,
+                owner,
+                template,
+                node_name,
+            })
+        })
+    }
+
+    /// Whether a pod has all that a template states. Admission and webhooks may have added more.
+    pub fn covers(&self, template: &Self) -> bool {
+        let (own, stated) = (&self.template, &template.template);
+        fn has<T: PartialEq>(own: &[T], stated: &[T]) -> bool {
+            stated.iter().all(|it| own.contains(it))
+        }
+        let labels = [(&own.labels, &stated.labels), (&own.node_selector, &stated.node_selector)];
+        let classes =
+            [(&self.priority_class, &template.priority_class), (&self.runtime_class, &template.runtime_class)];
+        let is_mounted = |claim: &Wanted| claim.is_ephemeral || self.claims.iter().any(|own| own.name == claim.name);
+        self.amounts.covers(&template.amounts)
+            && labels.iter().all(|(own, stated)| stated.iter().all(|(key, value)| own.get(key) == Some(value)))
+            && classes.iter().all(|(own, stated)| stated.is_empty() || own == stated)
+            && (stated.node_affinity == NodeAffinity::default() || own.node_affinity == stated.node_affinity)
+            && has(&own.tolerations, &stated.tolerations)
+            && has(&own.spread, &stated.spread)
+            && has(&own.affinity, &stated.affinity)
+            && has(&own.anti_affinity, &stated.anti_affinity)
+            && template.ports.keys().all(|port| self.ports.contains_key(port))
+            && template.claims.iter().all(is_mounted)
+    }
 }
 
 pub fn controller(kind: &str) -> Controller {
@@ -39,138 +136,33 @@ pub fn controller(kind: &str) -> Controller {
     }
 }
 
-/// The pod that a Pod is or a workload creates, not yet bound; `None` for other objects.
-pub fn described(
-    object: &Object,
-    admission: &mut Admission,
-    scheduler: &mut Scheduler,
-) -> Result<Option<Pod>, ReadError> {
-    let (namespace, name) = (object.namespace()?, object.name()?);
-    if object.kind == "Pod" {
-        let controller = object.owner()?.map_or(Controller::None, |owner| controller(&owner.kind));
-        return pod(&Origin { namespace, name, controller, node: object.node }, admission, scheduler).map(Some);
-    }
-    let Some(node) = at(object.node, &["spec", "template"]) else { return Ok(None) };
-    let origin = Origin { namespace, name, controller: controller(&object.kind), node };
-    pod(&origin, admission, scheduler).map(Some).map_err(|error| error.within("template").within("spec"))
-}
-
-fn pod(origin: &Origin, admission: &mut Admission, scheduler: &mut Scheduler) -> Result<Pod, ReadError> {
-    let (node, labels) = (origin.node, own_labels(origin.node)?);
-    need(node, "spec", |spec| {
-        let class = admission.class(word(spec, &["priorityClassName"]).unwrap_or_default());
-        let mut template = PodTemplate {
-            namespace: origin.namespace.clone(),
-            labels,
-            priority: read(spec, "priority", priority)?.unwrap_or(class.priority),
-            never_preempts: word(spec, &["preemptionPolicy"]).map_or(class.never_preempts, |policy| policy == "Never"),
-            overhead: quantities(spec, "overhead")?,
-            ..constraints(spec)?
-        };
-        // A pod of a cluster has been admitted, perhaps before there was a limit range.
-        let defaults = admission.defaults.get(&origin.namespace).filter(|_| at(node, &["status", "phase"]).is_none());
-        let charge = Arc::new(containers(spec, defaults, &mut template)?);
-        template.overhead.extend(host_ports(spec).map(|port| (port, 1)));
-        if origin.controller == Controller::Daemon && field(spec, "nodeName").is_some() {
-            // Each names its own node, which would make a template of every pod.
-            template.node_affinity = NodeAffinity::default();
-        }
-        let (volumes, mut hold) = (list(spec, &["volumes"]), hold(spec));
-        for claim in volumes.iter().filter_map(|volume| word(volume, &["persistentVolumeClaim", "claimName"])) {
-            hold = hold.or(admission.mount(scheduler.cluster(), &mut template, claim));
-        }
-        Ok(Pod {
-            name: format!("{}/{}", origin.namespace, origin.name),
-            workload: None,
-            controller: origin.controller,
-            tolerates_loss: tolerates_loss(spec, &template)?,
-            template: admission.template(scheduler, template)?,
-            bound: None,
-            phase: phase(node),
-            created: moment(node, &["metadata", "creationTimestamp"]),
-            startup: startup(node),
-            grace: read(spec, "terminationGracePeriodSeconds", seconds)?.unwrap_or(30),
-            has_local_data: volumes.iter().any(is_local),
-            safe_to_evict: match annotation(node, DO_NOT_DISRUPT) {
-                Some("true") => Some(false),
-                _ => annotation(node, SAFE_TO_EVICT).and_then(|said| said.parse().ok()),
-            },
-            charge,
-            budgets: Vec::new(),
-            hold,
-            message: condition(node, "PodScheduled").and_then(|it| word(it, &["message"])).map(str::to_owned),
-        })
-    })
-}
-
-/// Reads the containers into a template, and gives what they count for in quotas. A sidecar runs beside the containers,
-/// and beside the init containers that follow it.
-fn containers(spec: &Node, defaults: Option<&Container>, pod: &mut PodTemplate) -> Result<Quantities, ReadError> {
-    pod.containers = need(spec, "containers", |list| each(list, |it| container(it, defaults)))?;
-    let mut sidecars = Container::default();
-    let inits = objects(spec, "initContainers", |it| container(it, defaults))?;
-    for (mut init, node) in inits.into_iter().zip(list(spec, &["initContainers"])) {
-        if word(node, &["restartPolicy"]) == Some("Always") {
-            merge(&mut sidecars, &init, i64::saturating_add);
-            pod.containers.push(init);
-        } else {
-            merge(&mut init, &sidecars, i64::saturating_add);
-            pod.init_containers.push(init);
-        }
-    }
-    let mut total = Container::default();
-    pod.containers.iter().for_each(|container| merge(&mut total, container, i64::saturating_add));
-    pod.init_containers.iter().for_each(|container| merge(&mut total, container, i64::max));
-    // Resources of the pod as a whole are at least those of its containers, so they count like an init container's.
-    if let Some(whole) = read(spec, "resources", resources)? {
-        merge(&mut total, &whole, i64::max);
-        pod.init_containers.push(whole);
-    }
-    merge(&mut total, &Container { requests: pod.overhead.clone(), ..Container::default() }, i64::saturating_add);
-    pod.containers.iter_mut().chain(&mut pod.init_containers).for_each(|container| container.limits.clear());
-    let requests = total.requests.into_iter().map(|(name, amount)| (format!("requests.{name}"), amount));
-    let limits = total.limits.into_iter().map(|(name, amount)| (format!("limits.{name}"), amount));
-    Ok(requests.chain(limits).chain([("pods".to_owned(), 1)]).gather())
-}
-
-fn container(node: &Node, defaults: Option<&Container>) -> Result<Container, ReadError> {
-    let mut container = read(node, "resources", resources)?.unwrap_or_default();
-    container.image = read(node, "image", text)?.unwrap_or_default();
-    let implied = Container { requests: container.limits.clone(), ..Container::default() };
-    [&implied].into_iter().chain(defaults).for_each(|other| merge(&mut container, other, |own, _| own));
-    Ok(container)
-}
-
-fn resources(node: &Node) -> Result<Container, ReadError> {
-    Ok(Container { image: String::new(), requests: quantities(node, "requests")?, limits: quantities(node, "limits")? })
-}
-
-fn merge(into: &mut Container, other: &Container, both: fn(i64, i64) -> i64) {
-    for (own, more) in [(&mut into.requests, &other.requests), (&mut into.limits, &other.limits)] {
-        for (name, amount) in more {
-            own.entry(name.clone()).and_modify(|own| *own = both(*own, *amount)).or_insert(*amount);
-        }
-    }
-}
-
-fn host_ports<'n>(spec: &'n Node) -> impl Iterator<Item = String> + 'n {
+fn host_ports(spec: &Node) -> Quantities {
     let key = if word(spec, &["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
     let sidecars = list(spec, &["initContainers"]).iter().filter(|it| word(it, &["restartPolicy"]) == Some("Always"));
-    let ports = list(spec, &["containers"]).iter().chain(sidecars).flat_map(|container| list(container, &["ports"]));
-    ports.filter_map(move |port| {
-        let number = text(field(port, key)?).ok().filter(|number| number != "0")?;
-        Some(format!("{PORT}{number}/{}", word(port, &["protocol"]).unwrap_or("TCP")))
-    })
+    let mut taken = Quantities::new();
+    for port in list(spec, &["containers"]).iter().chain(sidecars).flat_map(|container| list(container, &["ports"])) {
+        let Some(number) = field(port, key).and_then(|it| text(it).ok()).filter(|it| it != "0") else { continue };
+        let name = format!("{number}/{}", word(port, &["protocol"]).unwrap_or("TCP"));
+        match word(port, &["hostIP"]).filter(|address| !["", "0.0.0.0"].contains(address)) {
+            Some(address) => {
+                taken.entry(format!("{PORT}{name}")).or_insert(1);
+                taken.insert(format!("{PORT}{address}:{name}"), PORT_SHARES)
+            }
+            None => taken.insert(format!("{PORT}{name}"), PORT_SHARES),
+        };
+    }
+    taken
 }
 
 fn is_local(volume: &Node) -> bool {
     volume.get("hostPath").is_some() || volume.get("emptyDir").is_some_and(|it| word(it, &["medium"]) != Some("Memory"))
 }
 
-fn hold(spec: &Node) -> Option<Sentence> {
-    let gate = list(spec, &["schedulingGates"]).iter().find_map(|gate| word(gate, &["name"]));
-    let scheduler = word(spec, &["schedulerName"]).filter(|name| !["", "default-scheduler"].contains(name));
-    gate.map(|gate| Phrase::Gated.with(&[&gate])).or_else(|| Some(Phrase::OtherScheduler.with(&[&scheduler?])))
+fn safe_to_evict(pod: &Node) -> Option<bool> {
+    match annotation(pod, DO_NOT_DISRUPT) {
+        Some("true") => Some(false),
+        _ => annotation(pod, SAFE_TO_EVICT).and_then(|said| said.parse().ok()),
+    }
 }
 
 /// The first toleration that matches counts. Admission gives 300 s to a pod without one.
@@ -184,7 +176,7 @@ fn tolerates_loss(spec: &Node, pod: &PodTemplate) -> Result<Option<u32>, ReadErr
         .map_or(Some(300), |place| times[place]))
 }
 
-fn phase(pod: &Node) -> Phase {
+pub fn phase(pod: &Node) -> Phase {
     if at(pod, &["metadata", "deletionTimestamp"]).is_some() {
         Phase::Terminating
     } else if word(pod, &["status", "phase"]) == Some("Pending") || at(pod, &["spec", "nodeName"]).is_none() {

@@ -1,14 +1,14 @@
 //! Nodes, disruption budgets and quotas.
 
 use super::placement::{selector, taint};
-use super::value::{at, condition, holds, list, own_labels, quantities, word};
+use super::value::{at, condition, holds, invalid, list, number, own_labels, quantities, word};
 use crate::cluster::budget::{Budget, Count, Rule};
 use crate::cluster::node::{self, HOSTNAME, UNREACHABLE};
 use crate::cluster::quota::Quota;
 use crate::import::kubernetes::object::Object;
 use crate::import::kubernetes::objects;
-use crate::import::tree::{field, flag, need, read, whole};
-use crate::kube::{self, Effect};
+use crate::import::tree::{field, flag, need, one_of, read, text, whole};
+use crate::kube::{self, Effect, Operator, Requirement, Selector};
 use crate::yaml::{Node, ReadError, Value};
 
 const NOT_READY: &str = "node.kubernetes.io/not-ready";
@@ -44,8 +44,13 @@ pub fn node(object: &Object) -> Result<kube::Node, ReadError> {
 
 pub fn budget(object: &Object) -> Result<Budget, ReadError> {
     let (namespace, name) = (object.namespace()?, object.name()?);
+    let reported = number(object.node, &["status", "disruptionsAllowed"]).map(|allowed| {
+        let message = condition(object.node, "DisruptionAllowed").and_then(|it| word(it, &["message"]));
+        let message = message.filter(|it| !it.is_empty()).map(|it| format!(", {it}")).unwrap_or_default();
+        (i64::from(allowed), format!("PodDisruptionBudget {name}: disruptionsAllowed={allowed}{message}"))
+    });
     need(object.node, "spec", |spec| {
-        let least = Rule::MinAvailable(read(spec, "minAvailable", count)?.unwrap_or(Count::Pods(0)));
+        let least = read(spec, "minAvailable", count)?.map_or(Rule::Neither, Rule::MinAvailable);
         Ok(Budget {
             namespace,
             name,
@@ -53,21 +58,34 @@ pub fn budget(object: &Object) -> Result<Budget, ReadError> {
             rule: read(spec, "maxUnavailable", count)?.map_or(least, Rule::MaxUnavailable),
             frees_unready: word(spec, &["unhealthyPodEvictionPolicy"]) == Some("AlwaysAllow"),
             expected: 0,
+            unscaled: None,
             healthy: 0,
+            reported,
+            withheld: 0,
         })
     })
 }
 
-fn count(node: &Node) -> Result<Count, ReadError> {
+pub fn count(node: &Node) -> Result<Count, ReadError> {
     match word(node, &[]).and_then(|text| text.strip_suffix('%')?.parse().ok()) {
         Some(percent @ 0..=100) => Ok(Count::Percent(percent)),
         _ => whole(node, u32::MAX).map(Count::Pods),
     }
 }
 
-pub fn has_scopes(quota: &Node) -> bool {
-    !list(quota, &["spec", "scopes"]).is_empty()
-        || at(quota, &["spec"]).is_some_and(|spec| spec.get("scopeSelector").is_some())
+/// Links of the second release hold a `scopeSelector` without its content.
+pub fn has_unknown_scopes(quota: &Node) -> bool {
+    at(quota, &["spec", "scopeSelector"]).is_some_and(|selector| list(selector, &["matchExpressions"]).is_empty())
+}
+
+fn scopes(spec: &Node) -> Result<Selector, ReadError> {
+    let named = |it: &Node| Requirement::new(text(it)?, Operator::Exists, Vec::new()).map_err(invalid);
+    let expression = |it: &Node| {
+        let operator = need(it, "operator", |it| one_of(it, &Operator::ALL))?;
+        Requirement::new(need(it, "scopeName", text)?, operator, objects(it, "values", text)?).map_err(invalid)
+    };
+    let selected = read(spec, "scopeSelector", |it| objects(it, "matchExpressions", expression))?;
+    Ok(objects(spec, "scopes", named)?.into_iter().chain(selected.into_iter().flatten()).collect())
 }
 
 /// The lines of a quota, each with the usage that its status reports.
@@ -75,14 +93,17 @@ pub fn quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
     let (namespace, name) = (object.namespace()?, object.name()?);
     let hard = read(object.node, "spec", |spec| quantities(spec, "hard"))?.unwrap_or_default();
     let used = read(object.node, "status", |status| quantities(status, "used"))?.unwrap_or_default();
+    let scopes = read(object.node, "spec", scopes)?.unwrap_or_default();
     let line = |(key, hard): (String, i64)| Quota {
         namespace: namespace.clone(),
         name: name.clone(),
         hard,
+        scopes: scopes.clone(),
         used: used.get(&key).copied().unwrap_or(0),
         resource: match key.as_str() {
-            "count/pods" => "pods".to_owned(),
+            "count/pods" | "count/persistentvolumeclaims" => key["count/".len()..].to_owned(),
             "cpu" | "memory" | "ephemeral-storage" => format!("requests.{key}"),
+            _ if key.starts_with("hugepages-") => format!("requests.{key}"),
             _ => key,
         },
     };

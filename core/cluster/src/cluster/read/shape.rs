@@ -36,6 +36,10 @@ impl Shape {
 pub const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 pub const NO_SCALE_DOWN: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 pub const DO_NOT_DISRUPT: &str = "karpenter.sh/do-not-disrupt";
+pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
+pub const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
+pub const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 /// An object of any kind, or a list of objects: the kind may be the last field of a text.
 pub static OBJECT: Shape = Fields(&[
@@ -49,6 +53,10 @@ pub static OBJECT: Shape = Fields(&[
     ("globalDefault", &Plain),
     ("preemptionPolicy", &Plain),
     ("volumeBindingMode", &Plain),
+    ("provisioner", &Name),
+    ("allowedTopologies", &Fields(&[("matchLabelExpressions", &EXPRESSION)])),
+    ("overhead", &Fields(&[("podFixed", &Quantities)])),
+    ("scheduling", &Fields(&[("nodeSelector", &Labels), ("tolerations", &TAINT)])),
 ]);
 
 static METADATA: Shape = Fields(&[
@@ -58,8 +66,18 @@ static METADATA: Shape = Fields(&[
     ("labels", &Labels),
     ("creationTimestamp", &Plain),
     ("deletionTimestamp", &Plain),
-    ("annotations", &Fields(&[(SAFE_TO_EVICT, &Name), (NO_SCALE_DOWN, &Name), (DO_NOT_DISRUPT, &Name)])),
+    ("generation", &Plain),
+    ("annotations", &ANNOTATIONS),
     ("ownerReferences", &Fields(&[("kind", &Name), ("name", &Name), ("controller", &Plain)])),
+]);
+
+static ANNOTATIONS: Shape = Fields(&[
+    (SAFE_TO_EVICT, &Name),
+    (NO_SCALE_DOWN, &Name),
+    (DO_NOT_DISRUPT, &Name),
+    (SELECTED_NODE, &Name),
+    (BETA_CLASS, &Name),
+    (DEFAULT_CLASS, &Name),
 ]);
 
 static SPEC: Shape = Fields(&[
@@ -79,6 +97,9 @@ static SPEC: Shape = Fields(&[
     ("schedulerName", &Name),
     ("schedulingGates", &Fields(&[("name", &Name)])),
     ("terminationGracePeriodSeconds", &Plain),
+    ("runtimeClassName", &Name),
+    ("resourceClaims", &Fields(&[("name", &Name)])),
+    ("activeDeadlineSeconds", &Plain),
     ("hostNetwork", &Plain),
     ("volumes", &VOLUME),
     // Nodes.
@@ -87,6 +108,11 @@ static SPEC: Shape = Fields(&[
     // Workloads.
     ("replicas", &Plain),
     ("template", &OBJECT),
+    ("strategy", &STRATEGY),
+    ("updateStrategy", &STRATEGY),
+    ("podManagementPolicy", &Plain),
+    ("ordinals", &Fields(&[("start", &Plain)])),
+    ("volumeClaimTemplates", &OBJECT),
     // Disruption budgets.
     ("selector", &SELECTOR),
     ("minAvailable", &Plain),
@@ -95,12 +121,30 @@ static SPEC: Shape = Fields(&[
     // Quotas and limit ranges.
     ("hard", &Quantities),
     ("scopes", &Plain),
-    ("scopeSelector", &Fields(&[])),
-    ("limits", &Fields(&[("type", &Plain), ("default", &Quantities), ("defaultRequest", &Quantities)])),
+    ("scopeSelector", &SELECTOR),
+    ("limits", &LIMIT),
     // Volumes and their claims.
     ("nodeAffinity", &Fields(&[("required", &TERM)])),
     ("volumeName", &Name),
     ("storageClassName", &Name),
+    ("accessModes", &Plain),
+    ("volumeMode", &Plain),
+    ("capacity", &Quantities),
+    ("claimRef", &Fields(&[("namespace", &Name), ("name", &Name)])),
+]);
+
+static STRATEGY: Shape = Fields(&[
+    ("type", &Plain),
+    ("rollingUpdate", &Fields(&[("maxSurge", &Plain), ("maxUnavailable", &Plain), ("partition", &Plain)])),
+]);
+
+static LIMIT: Shape = Fields(&[
+    ("type", &Plain),
+    ("default", &Quantities),
+    ("defaultRequest", &Quantities),
+    ("min", &Quantities),
+    ("max", &Quantities),
+    ("maxLimitRequestRatio", &Quantities),
 ]);
 
 static STATUS: Shape = Fields(&[
@@ -111,27 +155,46 @@ static STATUS: Shape = Fields(&[
     ("capacity", &Quantities),
     ("images", &Fields(&[("names", &Image), ("sizeBytes", &Plain)])),
     ("used", &Quantities),
+    ("nominatedNodeName", &Name),
+    ("resize", &Plain),
+    ("containerStatuses", &CONTAINER_STATUS),
+    ("initContainerStatuses", &CONTAINER_STATUS),
+    ("observedGeneration", &Plain),
+    ("replicas", &Plain),
+    ("updatedReplicas", &Plain),
+    ("updateRevision", &Name),
+    ("disruptionsAllowed", &Plain),
+]);
+
+static CONTAINER_STATUS: Shape = Fields(&[
+    ("name", &Name),
+    ("resources", &Fields(&[("requests", &Quantities)])),
+    ("allocatedResources", &Quantities),
 ]);
 
 static CONDITION: Shape = Fields(&[
     ("type", &Name),
     ("status", &Plain),
+    ("reason", &Name),
     ("message", &Text),
     ("lastTransitionTime", &Plain),
     ("lastHeartbeatTime", &Plain),
 ]);
 
 static CONTAINER: Shape = Fields(&[
+    ("name", &Name),
     ("image", &Image),
     ("resources", &RESOURCES),
     ("restartPolicy", &Plain),
-    ("ports", &Fields(&[("hostPort", &Plain), ("containerPort", &Plain), ("protocol", &Plain)])),
+    ("ports", &Fields(&[("hostPort", &Plain), ("containerPort", &Plain), ("protocol", &Plain), ("hostIP", &Name)])),
     ("readinessProbe", &Fields(&[("initialDelaySeconds", &Plain)])),
 ]);
 
 static RESOURCES: Shape = Fields(&[("requests", &Quantities), ("limits", &Quantities)]);
 
 static VOLUME: Shape = Fields(&[
+    ("name", &Name),
+    ("ephemeral", &Fields(&[("volumeClaimTemplate", &OBJECT)])),
     ("emptyDir", &Fields(&[("medium", &Plain)])),
     ("hostPath", &Fields(&[])),
     ("persistentVolumeClaim", &Fields(&[("claimName", &Name)])),
@@ -174,4 +237,4 @@ static SPREAD: Shape = Fields(&[
 static SELECTOR: Shape =
     Fields(&[("matchLabels", &Labels), ("matchExpressions", &EXPRESSION), ("matchFields", &EXPRESSION)]);
 
-static EXPRESSION: Shape = Fields(&[("key", &Name), ("operator", &Plain), ("values", &Name)]);
+static EXPRESSION: Shape = Fields(&[("key", &Name), ("scopeName", &Plain), ("operator", &Plain), ("values", &Name)]);

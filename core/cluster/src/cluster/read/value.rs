@@ -2,7 +2,7 @@
 
 use crate::cluster::resource::is_cpu;
 use crate::import::quantity::quantity;
-use crate::import::tree::{entries, field, items, labels, misfit, read};
+use crate::import::tree::{entries, field, items, labels, misfit, read, whole};
 use crate::kube::{Invalid, Labels, Quantities};
 use crate::order::Gather as _;
 use crate::yaml::{Node, Pair, ReadError, Value};
@@ -19,6 +19,11 @@ pub fn word<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
         Value::Bool(value) => Some(if *value { "true" } else { "false" }),
         _ => None,
     }
+}
+
+/// The whole number at the end of some keys.
+pub fn number(node: &Node, path: &[&str]) -> Option<u32> {
+    whole(at(node, path)?, i32::MAX as u32).ok()
 }
 
 /// The items at the end of some keys.

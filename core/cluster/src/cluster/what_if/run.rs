@@ -7,17 +7,20 @@
 mod changes;
 mod report;
 
+pub use report::Doubts;
+
 use super::queue::Queue;
 use super::{Move, SetbackKind};
 use crate::cluster::budget::{self, Budget};
+use crate::cluster::node;
 use crate::cluster::pod::{Controller, Phase, Pod};
 use crate::cluster::quota::{self, Quota};
 use crate::cluster::sentence::{Phrase, Sentence};
 use crate::cluster::snapshot::Snapshot;
-use crate::kube::{NodeId, NodeTerm, Requirement, Scheduler, TemplateId};
+use crate::kube::{NodeId, Scheduler, TemplateId};
 use report::Availability;
 use std::cmp::Reverse;
-use std::collections::BinaryHeap;
+use std::collections::{BTreeMap, BinaryHeap};
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Event {
@@ -58,8 +61,13 @@ pub struct Run<'a> {
     events: BinaryHeap<Reverse<(u64, Event)>>,
     /// Pods that a drain has yet to evict.
     evicting: Vec<usize>,
-    /// Pods that their quotas have yet to admit.
+    /// Pods that wait for admission, for their claims, or for their turn in a StatefulSet.
     uncreated: Vec<usize>,
+    /// For each workload that is `OrderedReady`, the ordinals without a ready pod, each with its last pod.
+    unready: Vec<BTreeMap<u32, usize>>,
+    /// The nodes that are being drained.
+    draining: Vec<NodeId>,
+    doubts: Doubts,
     queue: Queue,
     moves: Vec<Move>,
     setbacks: Vec<(SetbackKind, usize, Sentence)>,
@@ -69,6 +77,7 @@ pub struct Run<'a> {
 impl<'a> Run<'a> {
     pub fn new(snapshot: &'a Snapshot) -> Self {
         let cluster = snapshot.cluster();
+        let priorities = snapshot.pods.iter().map(|pod| cluster.pod_template(pod.template).priority);
         let mut run = Self {
             snapshot,
             scheduler: snapshot.scheduler.clone(),
@@ -76,16 +85,14 @@ impl<'a> Run<'a> {
             places: (0..snapshot.bound().count()).collect(),
             budgets: snapshot.budgets.clone(),
             quotas: snapshot.quotas.clone(),
-            lowest: snapshot
-                .pods
-                .iter()
-                .map(|pod| cluster.pod_template(pod.template).priority)
-                .min()
-                .unwrap_or(i32::MAX),
+            lowest: priorities.min().unwrap_or(i32::MAX),
             now: 0,
             events: BinaryHeap::new(),
             evicting: Vec::new(),
             uncreated: Vec::new(),
+            unready: vec![BTreeMap::new(); snapshot.workloads.len()],
+            draining: Vec::new(),
+            doubts: Doubts::default(),
             queue: Queue::default(),
             moves: Vec::new(),
             setbacks: Vec::new(),
@@ -104,7 +111,28 @@ impl<'a> Run<'a> {
 
     fn track(&mut self, pod: Pod) -> usize {
         self.pods.push(Tracked { pod, from: None, note: None, gone: 0, successor: None, is_cut_off: false });
-        self.pods.len() - 1
+        let place = self.pods.len() - 1;
+        if self.pods[place].pod.phase != Phase::Terminating {
+            self.note_readiness(place);
+        }
+        place
+    }
+
+    fn note_readiness(&mut self, place: usize) {
+        let pod = &self.pods[place].pod;
+        let workload = pod.workload.filter(|workload| self.snapshot.workloads[*workload].is_ordered);
+        if let Some((workload, ordinal)) = workload.zip(pod.ordinal) {
+            match pod.phase {
+                Phase::Ready => self.unready[workload].remove(&ordinal),
+                _ => self.unready[workload].insert(ordinal, place),
+            };
+        }
+    }
+
+    /// The pod that has to be ready before this one is created.
+    fn ahead_of(&self, pod: &Pod) -> Option<&Pod> {
+        let (ordinal, place) = self.unready[pod.workload?].first_key_value()?;
+        (Some(*ordinal) < pod.ordinal).then(|| &self.pods[*place].pod)
     }
 
     /// Lets time pass until `is_done`; false when nothing is left to happen before.
@@ -151,6 +179,7 @@ impl<'a> Run<'a> {
         pod.phase = phase;
         pod.budgets.iter().for_each(|budget| self.budgets[*budget].healthy += change as i64);
         self.availability.count(self.now, pod, change);
+        self.note_readiness(place);
     }
 
     fn evict(&mut self) {
@@ -208,21 +237,20 @@ impl<'a> Run<'a> {
     /// The template of a daemon on one node.
     fn pinned(&mut self, template: TemplateId, node: NodeId) -> TemplateId {
         let mut pod = self.scheduler.cluster().pod_template(template).clone();
-        let fields = [Requirement::equals("metadata.name", &self.snapshot.node(node).name)].into_iter().collect();
-        pod.node_affinity.required = Some(vec![NodeTerm { fields, ..NodeTerm::default() }]);
+        pod.node_affinity.required = Some(vec![node::named(&self.snapshot.node(node).name)]);
         self.scheduler.template(pod).expect("a name makes no template invalid")
     }
 
     fn create(&mut self) {
-        self.uncreated.retain(|place| {
-            let pod = &self.pods[*place].pod;
-            let is_refused = quota::refusing(&self.quotas, pod).is_some();
-            if !is_refused {
+        for place in std::mem::take(&mut self.uncreated) {
+            let pod = &self.pods[place].pod;
+            if self.ahead_of(pod).is_some() || pod.hold.is_some() || quota::refusing(&self.quotas, pod).is_some() {
+                self.uncreated.push(place);
+            } else {
                 quota::charge(&mut self.quotas, pod, 1);
-                self.queue.push(self.scheduler.cluster(), pod.template, *place);
+                self.queue.push(self.scheduler.cluster(), pod.template, place);
             }
-            is_refused
-        });
+        }
     }
 
     fn schedule(&mut self) {
@@ -269,6 +297,13 @@ impl<'a> Run<'a> {
         let id =
             self.scheduler.bind(pod.template, node, self.snapshot.now + at as i64).expect("the node has room for it");
         pod.bound = Some(id);
+        let sharers = match pod.workload {
+            scaled if scaled.is_some() && scaled == self.availability.scaled => usize::MAX,
+            workload => workload.map_or(1, |place| self.snapshot.workloads[place].sharers()),
+        };
+        self.doubts.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
+        let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
+        self.doubts.returned.extend(has_returned.then(|| pod.name.clone()));
         self.places.resize(self.places.len().max(id.0 as usize + 1), 0);
         self.places[id.0 as usize] = place;
         self.queue.on_pod(self.scheduler.cluster(), pod.template);

@@ -3,7 +3,7 @@
 
 use super::{Edit, cluster, node, object, pod};
 use serde_json::{Value, json};
-use switchyard::cluster::Change;
+use switchyard::cluster::{Change, Phrase};
 use switchyard::kube::Plugin;
 use switchyard::rng::Rng;
 #[cfg(target_arch = "wasm32")]
@@ -140,9 +140,18 @@ fn preemption_agrees_with_the_vectors() {
             items.extend(each(pods).iter().map(|it| ranked(it["name"].as_str().unwrap(), name, it)));
         }
         let why = cluster(&items).why("new").unwrap();
-        let remedy = why.remedies.iter().find(|it| it.change.text.starts_with("Let it preempt")).unwrap();
+        let remedy = why.remedies.iter().find(|it| it.change.phrase == Phrase::Preempt).unwrap();
         assert!(each(&case["expect_any_of"]).contains(&json!(remedy.node)), "{} {remedy:?}", case["id"]);
     }
+}
+
+#[test]
+fn replicas_are_spread_by_default() {
+    let next = |kind| {
+        let own = pod("web-1", "n1", 100, 64).owned_by(kind, "web");
+        cluster(&[node("n1", 16, 32), node("n2", 2, 4), own]).why("web").unwrap().node.unwrap()
+    };
+    assert_eq!(["ReplicaSet", "StatefulSet", "Job"].map(next), ["n2", "n2", "n1"]);
 }
 
 /// `LeastAllocated` plus `BalancedAllocation` of a node with the pod on it; `None` when it does not fit.
@@ -163,7 +172,10 @@ fn a_drain_among_a_thousand_nodes_places_by_the_formulas() {
         items.push(node(&format!("n{n}"), size[0] / 1_000, size[1] / 1_024).label("rack", &(n / 20).to_string()));
     }
     for (n, ask) in asks.iter().enumerate() {
-        items.push(pod(&format!("app{}-{n}", n / 20), &format!("n{}", n % 1_000), ask[0], ask[1]));
+        // The pods of a Job are not spread by default.
+        items.push(
+            pod(&format!("app{}-{n}", n / 20), &format!("n{}", n % 1_000), ask[0], ask[1]).owned_by("Job", "all"),
+        );
         (0..2).for_each(|at| used[n % 1_000][at] += ask[at]);
     }
     let result = cluster(&items).what_if(&Change::Drain("rack=0".into())).unwrap();

@@ -28,7 +28,7 @@ fn private() -> File {
         )
         .at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms)
         .at(&["metadata", "annotations", "acme.com/owner"], json!("acme"))
-        .at(&["status", "conditions"], json!([{"type": "PodScheduled", "status": "False", "message": "no acme"}]));
+        .at(&["status", "conditions"], json!([{"type": "Ready", "status": "False", "message": "no acme"}]));
     let inside = |object: Value| object.at(&["metadata", "namespace"], json!("acme-prod"));
     list(&[
         host("acme-1").at(&["status", "addresses"], json!([{"address": "acme.internal"}])),
@@ -43,12 +43,12 @@ fn private() -> File {
     ])
 }
 
-fn anonymous(original: &File) -> File {
+pub fn anonymous(original: &File) -> File {
     file(shared(std::slice::from_ref(original), Names::Anonymous).unwrap())
 }
 
 /// The answers about every pod, node and workload, with nodes by their places and sentences by their phrases.
-fn answers(dump: &File) -> Vec<String> {
+pub fn answers(dump: &File) -> Vec<String> {
     let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
     let (overview, mut all) = (snapshot.overview(), Vec::new());
     let place = |name: &String| overview.nodes.iter().position(|node| node.name == *name);
@@ -65,7 +65,9 @@ fn answers(dump: &File) -> Vec<String> {
             result.setbacks.iter().map(|it| (it.cause.phrase, it.pods.len())).collect();
         all.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
     }
-    all.extend(overview.workloads.iter().map(|it| snapshot.fits_like(&it.name).unwrap().summary.text));
+    for fits in overview.workloads.iter().map(|it| snapshot.fits_like(&it.name).unwrap()) {
+        all.push(format!("{:?} {} {} {}", fits.summary.phrase, fits.count, fits.room, fits.summary.is_unchecked()));
+    }
     all.push(snapshot.repack().summary.text);
     all
 }

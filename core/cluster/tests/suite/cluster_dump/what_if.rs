@@ -26,7 +26,7 @@ fn moves(result: &WhatIf) -> Vec<(&str, u64, u64)> {
 fn a_drain_without_a_budget_evicts_all_at_once() {
     let result = three(&[], &drain("n1"));
     assert_eq!(moves(&result), [("n2", 0, 10), ("n3", 0, 10), ("n2", 0, 10)]);
-    assert_eq!(said(&result.summary), "3 pods move. All is well after 30 s.");
+    assert_eq!(said(&result.summary), "3 pods move. The last step ends after 30 s. 1 workload has an outage.");
     assert_eq!(said(&result.outages), "default/replicaset/web has no ready pod for 10 s.");
     assert_eq!(result.ready, [(0, 3), (0, 0), (10, 3)]);
 }

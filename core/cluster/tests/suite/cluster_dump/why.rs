@@ -1,6 +1,6 @@
 //! Why a pod is pending, and what would let it run.
 
-use super::{Edit, ZONE, cluster, example, node, object, pod, said};
+use super::{Edit, REQUIRED, ZONE, cause, cluster, example, node, object, pod, said};
 use serde_json::{Value, json};
 use switchyard::cluster::Why;
 #[cfg(target_arch = "wasm32")]
@@ -64,7 +64,7 @@ fn the_only_node_with_the_label_has_a_taint() {
     explains(
         &[node("n1", 4, 8), fast, pod("web-1", "", 100, 64).spec("nodeSelector", json!({"disk": "ssd"}))],
         "web-1",
-        "Only 1 node has the labels that it asks for, and it does not tolerate db there.",
+        "Only 1 node has the labels that it asks for, and it does not tolerate db there. n2 has the taint db:NoSchedule.",
         &["Tolerate the taint db → n2", "Drop the node selector disk=ssd → n1"],
     );
 }
@@ -74,9 +74,12 @@ fn three_replicas_that_avoid_each_other_need_three_nodes() {
     let pods =
         [("web-1", "n1"), ("web-2", "n2"), ("web-3", "")].map(|(name, on)| pod(name, on, 100, 64).avoiding("web"));
     let why = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..]].concat()).why("web").unwrap();
-    assert_eq!(why.cause.text, "It fits on 2 nodes, but would share a node with a pod that its anti-affinity avoids.");
+    assert_eq!(
+        why.cause.text,
+        "It fits on 2 nodes, but would share a node with a pod that its anti-affinity avoids. On n1 it collides with web-1."
+    );
     let changes = remedies(&why);
-    assert_eq!(changes[0], "Drop the required anti-affinity from all replicas → n1");
+    assert_eq!(changes[0], "Drop the required anti-affinity from all replicas, and delete all its pods → n1");
     assert_eq!(changes.last().unwrap(), "Add a node like n1 → new");
 }
 
@@ -90,7 +93,8 @@ fn a_volume_ties_a_pod_to_its_zone() {
         object("PersistentVolumeClaim", "data").spec("volumeName", json!("disk")),
         pod("db-0", "", 100, 64).spec("volumes", json!([{"persistentVolumeClaim": {"claimName": "data"}}])),
     ];
-    let cause = "Its volume ties it to 1 node, where a cordon, a taint or a label keeps it out.";
+    let cause = "Its claim data ties it to 1 node. The volume disk of the claim data needs topology.kubernetes.io/zone=b, \
+                 which a1 does not match. b1 is cordoned.";
     explains(&items, "db-0", cause, &["Uncordon b1 → b1", "Add a node like b1 (b) → new"]);
 }
 
@@ -98,7 +102,36 @@ fn a_volume_ties_a_pod_to_its_zone() {
 fn a_host_port_is_taken_once_on_a_node() {
     let listening = |name, on| pod(name, on, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 443}]}]));
     let why = cluster(&[node("n1", 4, 8), listening("edge-1", "n1"), listening("edge-2", "")]).why("edge-2").unwrap();
-    assert_eq!(why.cause.text, "It may go to 1 node, but the host port 443/TCP is taken there.");
+    assert_eq!(
+        why.cause.text,
+        "It may go to 1 node, but the host port 443/TCP is taken there. On n1, edge-1 holds the port 443/TCP."
+    );
+}
+
+#[test]
+fn a_host_port_is_taken_once_on_each_address() {
+    let on = |name, node, address| {
+        pod(name, node, 0, 0).spec("containers", json!([{"ports": [{"hostPort": 53, "hostIP": address}]}]))
+    };
+    let runs = |old, new| {
+        cluster(&[node("n1", 4, 8), on("a-1", "n1", old), on("b-1", "", new)]).why("b-1").unwrap().schedulable
+    };
+    let (one, other, all) = ("10.0.0.1", "10.0.0.2", "0.0.0.0");
+    assert_eq!([runs(one, other), runs(one, one), runs(one, all), runs(all, one)], [true, false, false, false]);
+}
+
+#[test]
+fn a_pod_without_a_single_remedy_gets_its_nearest_node() {
+    let terms = json!([{"matchExpressions": [{"key": "disk", "operator": "In", "values": ["ssd", "nvme"]}]}]);
+    let web =
+        pod("web-1", "", 3_000, 64).at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms);
+    let tainted =
+        |name| node(name, 2, 8).spec("taints", json!([{"key": "db", "value": "main", "effect": "NoExecute"}]));
+    assert_eq!(
+        cause(&[tainted("n1").spec("unschedulable", json!(true)), tainted("n2"), web], "web-1"),
+        "Every open node has a taint that it does not tolerate: db. No single change was found that helps; n2 comes nearest. \
+         n2 has the taint db=main:NoExecute. n2 does not match disk in (nvme,ssd). n2 lacks 1 cpu."
+    );
 }
 
 #[test]
@@ -123,7 +156,12 @@ fn a_priority_class_lets_a_pod_preempt_the_lowest() {
         pod("pay-1", "", 2_000, 64).spec("priorityClassName", json!("high")),
     ];
     let cause = "It asks for 2 cpu, but the 1 node that it may use has at most 0 free (n1).";
-    explains(&items, "pay-1", cause, &["Let it preempt batch-1 → n1", "Add a node like n1 → new"]);
+    explains(
+        &items,
+        "pay-1",
+        cause,
+        &["Wait: the scheduler preempts batch-1 by itself → n1", "Add a node like n1 → new"],
+    );
 }
 
 #[test]

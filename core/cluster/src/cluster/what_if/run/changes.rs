@@ -2,7 +2,7 @@
 
 use super::{Event, Run};
 use crate::cluster::node::{self, UNREACHABLE};
-use crate::cluster::pod::{Controller, Phase, Pod};
+use crate::cluster::pod::{Controller, Phase, Pod, Workload};
 use crate::cluster::sentence::Phrase;
 use crate::cluster::what_if::SetbackKind;
 use crate::kube::{Effect, NodeId};
@@ -21,6 +21,7 @@ impl Run<'_> {
     /// Drains nodes; false when that never ends.
     pub fn drain(&mut self, nodes: &[NodeId]) -> bool {
         nodes.iter().for_each(|id| node::edit(&mut self.scheduler, *id, node::cordon));
+        self.draining = nodes.to_vec();
         self.queue.on_taints(self.scheduler.cluster());
         let leaving: Vec<usize> = nodes.iter().flat_map(|id| self.movers(*id)).collect();
         self.evicting.extend(&leaving);
@@ -39,6 +40,7 @@ impl Run<'_> {
     /// A node that was cordoned before its upgrade stays so.
     pub(super) fn on_back(&mut self, id: NodeId) {
         self.scheduler.update_node(id, self.snapshot.node(id).clone()).expect("it was so");
+        self.draining.clear();
         self.queue.on_taints(self.scheduler.cluster());
         self.queue.on_room(self.scheduler.cluster(), id);
     }
@@ -66,24 +68,29 @@ impl Run<'_> {
         }
     }
 
-    /// The pods of a workload, those last that scaling down deletes first: without a node, not ready, new.
+    /// The pods of a workload, those last that scaling down deletes first: without a node, not ready, new; in a
+    /// StatefulSet the highest ordinals.
     pub fn replicas(&self, workload: usize) -> Vec<usize> {
         let (pods, name) = (&self.snapshot.pods, &self.snapshot.workloads[workload].name);
         let is_own = |pod: &Pod| pod.workload == Some(workload) && pod.phase != Phase::Terminating && pod.name != *name;
         let mut own: Vec<usize> = (0..pods.len()).filter(|place| is_own(&pods[*place])).collect();
         order::sort_by_key(&mut own, |place| {
             let pod = &pods[*place];
-            (u64::from(pod.bound.is_none()) + u64::from(pod.phase != Phase::Ready), pod.created.unwrap_or(0) as u32)
+            let unfit = u64::from(pod.bound.is_none()) + u64::from(pod.phase != Phase::Ready);
+            pod.ordinal.map_or((unfit, pod.created.unwrap_or(0) as u32), |ordinal| (0, ordinal))
         });
         own
     }
 
-    pub fn scale(&mut self, next: &Pod, own: &[usize], replicas: usize) {
+    pub fn scale(&mut self, workload: &Workload, own: &[usize], replicas: usize) {
+        let (next, pods) = (&workload.next, &self.snapshot.pods);
         self.availability.scaled = next.workload;
         own.iter().skip(replicas).for_each(|place| self.delete(*place));
-        for number in own.len()..replicas {
+        let is_free = |ordinal: &u32| own.binary_search_by_key(&Some(*ordinal), |place| pods[*place].ordinal).is_err();
+        let mut ordinals = next.ordinal.into_iter().flat_map(|first| first..).filter(is_free);
+        for (number, pod) in (own.len()..replicas).zip(workload.coming()) {
             let name = format!("{}/{} #{}", next.namespace(), node::short_key(&next.name), number + 1);
-            let place = self.track(Pod { name, ..next.clone() });
+            let place = self.track(Pod { name, ordinal: ordinals.next(), ..pod.clone() });
             self.uncreated.push(place);
         }
     }

@@ -1,12 +1,26 @@
 //! What a run came to: ready pods over time, outages of workloads, and the causes of what is left.
 
 use super::Run;
-use crate::cluster::pod::{Controller, Phase, Pod};
+use crate::cluster::detail::Detail;
+use crate::cluster::gate::Verdict;
+use crate::cluster::node::short_key;
+use crate::cluster::obstacle::Obstacles;
+use crate::cluster::pod::{Controller, Phase, Pod, not_created};
 use crate::cluster::sentence::{Phrase, Sentence, span};
 use crate::cluster::snapshot::Snapshot;
 use crate::cluster::what_if::{Setback, SetbackKind, WhatIf};
-use crate::cluster::{budget, gate, quota};
+use crate::cluster::{budget, quota};
+use crate::kube::PodId;
 use std::collections::BTreeMap;
+
+/// What keeps a run without setbacks from ending well.
+#[derive(Default)]
+pub struct Doubts {
+    /// What was not checked for the pods that got nodes.
+    pub unchecked: Vec<String>,
+    /// The pods that came back to a node during its drain.
+    pub returned: Vec<String>,
+}
 
 /// The ready pods, daemons aside.
 pub struct Availability {
@@ -64,17 +78,24 @@ impl Availability {
 
 impl Run<'_> {
     /// Runs to the end.
-    pub fn finish(mut self) -> WhatIf {
+    pub fn finish(mut self) -> (WhatIf, Doubts) {
         let changed = self.now;
         self.advance(&|_| false);
-        WhatIf {
+        let result = WhatIf {
             summary: Vec::new(),
             seconds: self.moves.iter().map(|it| it.ready).fold(changed, u64::max),
             setbacks: self.setbacks(),
             outages: self.availability.outages(self.snapshot),
             moves: self.moves,
             ready: self.availability.curve,
-        }
+        };
+        (result, self.doubts)
+    }
+
+    /// Why a pod does not reach the scheduler.
+    fn hold(&self, pod: &Pod) -> Option<Sentence> {
+        let order = self.ahead_of(pod).map(|it| not_created().and(Detail::AwaitsOrdinal, &[&short_key(&it.name)]));
+        order.or_else(|| pod.hold.clone()).or_else(|| Some(quota::refusing(&self.quotas, pod)?.refusal(pod)))
     }
 
     fn setbacks(&self) -> Vec<Setback> {
@@ -84,15 +105,18 @@ impl Run<'_> {
             .iter()
             .map(|place| (SetbackKind::Blocked, *place, budget::refusal(&self.budgets, pod(place))))
             .collect();
-        let refused = |place| Some(quota::refusing(&self.quotas, pod(place))?.refusal(pod(place)));
-        all.extend(self.uncreated.iter().filter_map(|place| Some((SetbackKind::Pending, *place, refused(place)?))));
+        all.extend(self.uncreated.iter().filter_map(|it| Some((SetbackKind::Pending, *it, self.hold(pod(it))?))));
         // A pod that was pending before is no setback, unless the change asks for it.
         let is_wanted = |place: &&usize| {
             let is_scaled = self.availability.scaled.is_some() && pod(place).workload == self.availability.scaled;
             pod(place).is_unscheduled() && (**place >= self.snapshot.pods.len() || is_scaled)
         };
+        let held = (0..self.snapshot.pods.len()).filter(|it| is_wanted(&it) && !self.snapshot.is_uncreated(pod(it)));
+        all.extend(held.filter_map(|place| Some((SetbackKind::Pending, place, pod(&place).hold.clone()?))));
+        let name = |id: PodId| pod(&self.places[id.0 as usize]).name.as_str();
         for (template, line) in self.queue.lines().filter(|(_, line)| line.iter().any(|place| is_wanted(&place))) {
-            let cause = gate::cause(&self.scheduler, *template);
+            let obstacles = Obstacles { cluster: self.scheduler.cluster(), pod: pod(&line[0]), name: &name };
+            let cause = obstacles.cause(&Verdict::all(&self.scheduler, *template));
             all.extend(line.iter().filter(is_wanted).map(|place| (SetbackKind::Pending, *place, cause.clone())));
         }
         let (mut setbacks, mut known) = (Vec::<Setback>::new(), BTreeMap::new());

@@ -1,0 +1,145 @@
+//! Details: what a sentence says beyond its phrase.
+//!
+//! The phrases are a closed set, which scripts and translations match. A detail adds to a phrase or words it more exactly. It
+//! stands in the sentence's values behind those of the phrase: its key, such as `+claim_missing`, and then its own values.
+
+use super::sentence::{Sentence, fill};
+use std::fmt;
+
+macro_rules! details {
+    ($($key:ident: $english:literal;)*) => {
+        /// Something that a sentence can say beyond its phrase. In its template `{0}` is what was said before it.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[non_exhaustive]
+        pub enum Detail { $(#[doc = $english] $key,)* }
+
+        impl Detail {
+            /// Every detail.
+            pub const ALL: &'static [Self] = &[$(Self::$key,)*];
+
+            /// Its template in English, for [`fill`].
+            #[must_use]
+            pub fn english(self) -> &'static str {
+                [$($english,)*][self as usize]
+            }
+
+            fn name(self) -> &'static str {
+                [$(stringify!($key),)*][self as usize]
+            }
+        }
+    };
+}
+
+details! {
+    // What the answer cannot vouch for.
+    ClusterSays: "The cluster says \"{1}\". These files do not show why.";
+    Unchecked: "Not checked: {1}. Apart from that: {0}";
+    AttachLimits: "Limits on attached volumes (CSINode) and storage capacity (CSIStorageCapacity) are not read.";
+    // Pods that are not created.
+    NoSuchClass: "It is not created: the {1} {2} does not exist.";
+    BelowMinimum: "It is not created: the LimitRange {1} makes {2} ask for at least {3}.";
+    AboveMaximum: "It is not created: the LimitRange {1} makes {2} state a limit of at most {3}.";
+    AboveRatio: "It is not created: under the LimitRange {1} the {3} limit of {2} is missing, or too far above its request.";
+    AboveLimit: "It is not created: {1} asks for {2}, and its limit is {3}.";
+    Unstated: "{0} The container {1} does not.";
+    AwaitsOrdinal: "It is not created before {1} is ready, as its StatefulSet is OrderedReady.";
+    // Claims.
+    ClaimMissing: "Its claim {1} does not exist.";
+    ClaimDeleted: "Its claim {1} is being deleted.";
+    VolumeNotBound: "{0} It names the volume {1}, which is missing or not bound to it.";
+    ClassMissing: "{0} Its StorageClass {1} does not exist.";
+    ClaimTies: "Its claim {1} ties it to {2} {2|node|nodes}.";
+    // What is in the way on one node.
+    Nearest: "{0} No single change was found that helps; {1} comes nearest.";
+    Cordoned: "{0} {1} is cordoned.";
+    Tainted: "{0} {1} has the taint {2}.";
+    Unlabelled: "{0} {1} does not match {2}.";
+    OutOfReach: "{0} The volume {3} of the claim {2} needs {4}, which {1} does not match.";
+    NoVolume: "{0} On {1} the claim {2} gets no volume of the class {3}: none is free, and none can be provisioned there.";
+    NodeSelected: "{0} The claim {1} is being provisioned for {2}.";
+    ClaimInUse: "Its claim {1} is ReadWriteOncePod, and {2} uses it.";
+    PortHeld: "{0} On {1}, {3} holds the port {2}.";
+    Full: "{0} {1} takes no more pods.";
+    Short: "{0} {1} lacks {2}.";
+    Uneven: "{0} On {1} it would break its spread by {2}.";
+    Unaccompanied: "{0} Near {1} is no pod with {2}.";
+    Collides: "{0} On {1} it collides with {2}.";
+    AwaitsVictims: "It is nominated for {1}, and waits there for {2} to stop.";
+    Promised: "{0} Room is kept for the nominated {1}.";
+    // Remedies.
+    ByItself: "Wait: the scheduler preempts {1} by itself";
+    MayNotPreempt: "{0}, by a class whose preemptionPolicy is not Never";
+    WithUnavailable: "{0}, and roll out with maxUnavailable {1}";
+    DeletePending: "{0}, and delete the pending pod";
+    DeleteAll: "{0}, and delete all its pods";
+    Partly: "{0}; only {1} of {2} replicas then run, and the rollout stalls";
+    Untried: "{0}; its rollout was not tried";
+    OnlyRolls: "replaces all {1} replicas";
+    Rolls: "{0}; replaces all {1} replicas";
+    RolloutPreempts: "{0}, which preempts {1} {1|pod|pods} in all";
+    Shares: "{0}; its containers ask for {1}";
+    BesidesOverhead: "{0}; the overhead of {1} comes on top";
+    // Disruption budgets.
+    NoRule: "The disruption budget {1} has neither minAvailable nor maxUnavailable, so it allows no eviction.";
+    NoScale: "The disruption budget {1} allows no eviction: it counts replicas, and {2} has none. Only a whole minAvailable works there.";
+    // What follows from a change.
+    Settled: "The last step ends after {1}.";
+    Outages: "{0} {1} {1|workload has|workloads have} an outage.";
+    Returns: "{0} The drained nodes are not empty: {1} came back.";
+}
+
+impl Detail {
+    /// `+claim_missing`.
+    fn key(self) -> String {
+        let mut key = String::from("+");
+        for letter in self.name().chars() {
+            key.extend((letter.is_ascii_uppercase() && key.len() > 1).then_some('_'));
+            key.push(letter.to_ascii_lowercase());
+        }
+        key
+    }
+
+    fn of(value: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|detail| value.starts_with('+') && detail.key() == value)
+    }
+
+    fn after(said: String, template: &str, values: &[String]) -> String {
+        fill(template, &[&[said], values].concat())
+    }
+}
+
+impl Sentence {
+    /// Its details in their order, each with its values.
+    pub fn details(&self) -> impl Iterator<Item = (Detail, &[String])> {
+        let parts = self.values.chunk_by(|_, next| Detail::of(next).is_none());
+        parts.filter_map(|part| Some((Detail::of(&part[0])?, &part[1..])))
+    }
+
+    /// The sentence in another language, from what its phrase says there and the templates of details.
+    #[must_use]
+    pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
+        self.details().fold(phrase, |said, (detail, values)| Detail::after(said, template(detail), values))
+    }
+
+    /// True when it depends on something that the files lack or that is not simulated, which it names.
+    #[must_use]
+    pub fn is_unchecked(&self) -> bool {
+        self.details().any(|(detail, _)| detail == Detail::Unchecked)
+    }
+
+    pub(super) fn and(mut self, detail: Detail, values: &[&dyn fmt::Display]) -> Self {
+        let values: Vec<String> = values.iter().map(ToString::to_string).collect();
+        self.text = Detail::after(self.text, detail.english(), &values);
+        self.values.push(detail.key());
+        self.values.extend(values);
+        self
+    }
+
+    /// The sentence with what was not checked for it, if there is any.
+    pub(super) fn unless(self, unchecked: &[&str]) -> Self {
+        if unchecked.is_empty() {
+            return self;
+        }
+        self.and(Detail::Unchecked, &[&super::gate::distinct(unchecked.iter().copied())])
+    }
+}

@@ -1,0 +1,88 @@
+//! What the statuses in a dump add: the cluster's own objections, nominations, resizes.
+
+use super::sharing::{anonymous, answers};
+use super::{Edit, budget, cause, cluster, list, node, pod, workload};
+use serde_json::{Value, json};
+use switchyard::cluster::{Change, Detail, WhatIf};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn reporting(object: Value, kind: &str, status: &str) -> Value {
+    object.at(&["status", "conditions"], json!([{"type": kind, "status": status, "message": "no way"}]))
+}
+
+fn drained(more: &[Value]) -> WhatIf {
+    let items = [&[node("n1", 4, 8), node("n2", 4, 8)], more].concat();
+    cluster(&items).what_if(&Change::Drain("n1".into())).unwrap()
+}
+
+#[test]
+fn the_cluster_is_right_where_the_files_show_no_obstacle() {
+    let running = pod("web-1", "n1", 100, 64).deployed();
+    let rejected = reporting(pod("web-2", "", 100, 64).deployed(), "PodScheduled", "False");
+    for objection in [rejected, reporting(workload("Deployment", &running, 2), "ReplicaFailure", "True")] {
+        let items = [node("n1", 4, 8), running.clone(), objection];
+        let (snapshot, words) = (cluster(&items), "The cluster says \"no way\". These files do not show why.");
+        let why = snapshot.why(&snapshot.overview().pending[0].pod).unwrap();
+        assert_eq!((why.schedulable, why.cause.text.as_str()), (false, words));
+        assert_eq!(why.cause.details().collect::<Vec<_>>(), [(Detail::ClusterSays, &["no way".to_owned()][..])]);
+        assert_eq!(snapshot.fits_like("web").unwrap().count, 0);
+        assert_eq!(drained(&items[1..]).setbacks[0].cause.text, words);
+        assert_eq!(answers(&anonymous(&list(&items))), answers(&list(&items)));
+    }
+}
+
+#[test]
+fn a_budget_that_expects_no_pods_or_reports_no_slack_blocks() {
+    let (web, one) = (|| pod("web-1", "n1", 100, 64), || budget("web", "maxUnavailable", json!(1)));
+    for (own, rule, words) in [
+        (web(), budget("web", "minAvailable", Value::Null), "has neither minAvailable nor maxUnavailable"),
+        (web().owned_by("Job", "web"), one(), "default/job/web has none"),
+        (web().at(&["metadata", "ownerReferences"], json!([])), one(), "default/web-1 has none"),
+        (
+            web(),
+            one().at(&["status", "disruptionsAllowed"], json!(0)),
+            "says \"PodDisruptionBudget web: disruptionsAllowed=0",
+        ),
+    ] {
+        let result = drained(&[own, rule]);
+        assert!(result.moves.is_empty() && result.setbacks[0].cause.text.contains(words), "{result:?}");
+    }
+    assert_eq!(drained(&[web().owned_by("Job", "web"), budget("web", "minAvailable", json!(0))]).setbacks, []);
+}
+
+#[test]
+fn an_ordered_stateful_set_creates_no_pod_behind_an_unready_one() {
+    let own = |name, on| pod(name, on, 100, 64).owned_by("StatefulSet", "db");
+    let pods = [reporting(own("db-0", "n2"), "Ready", "False"), own("db-1", "n1")];
+    assert!(drained(&pods).setbacks[0].cause.text.starts_with("It is not created before db-0 is ready"));
+    let parallel = workload("StatefulSet", &pods[1], 2).spec("podManagementPolicy", json!("Parallel"));
+    assert_eq!(drained(&[&pods[..], &[parallel]].concat()).setbacks, []);
+    let ready: Vec<u64> = drained(&[own("db-0", "n1"), own("db-1", "n1")]).moves.iter().map(|it| it.ready).collect();
+    assert_eq!(ready, [40, 50]);
+}
+
+#[test]
+fn a_nominated_pod_holds_its_room_and_waits_for_its_victim() {
+    let items = [
+        node("n1", 4, 8),
+        pod("old-1", "n1", 2_000, 64).at(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z")),
+        pod("web-1", "", 1_000, 64),
+        pod("pay-1", "", 4_000, 64).spec("priority", json!(9)).at(&["status", "nominatedNodeName"], json!("n1")),
+    ];
+    assert!(cause(&items, "web-1").ends_with("at most 0 free (n1). Room is kept for the nominated pay-1."));
+    assert_eq!(cause(&items, "pay-1"), "It is nominated for n1, and waits there for old-1 to stop.");
+    assert_eq!(cluster(&items).fits_like("web").unwrap().count, 0);
+}
+
+#[test]
+fn a_resized_pod_holds_the_larger_amount_unless_that_is_infeasible() {
+    let held = |asked: u64, has: u64, reason: &str| {
+        let main = |cores| json!([{"name": "main", "resources": {"requests": {"cpu": cores}}}]);
+        let status =
+            json!({"containerStatuses": main(has), "conditions": [{"type": "PodResizePending", "reason": reason}]});
+        let resized = pod("db-1", "n1", 0, 0).spec("containers", main(asked)).at(&["status"], status);
+        cluster(&[node("n1", 4, 8), resized]).overview().usage[0].requested
+    };
+    assert_eq!([held(1, 3, ""), held(3, 1, "Deferred"), held(9, 1, "Infeasible")], [3_000, 3_000, 1_000]);
+}

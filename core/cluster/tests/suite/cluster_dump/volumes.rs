@@ -1,0 +1,104 @@
+//! Claims, volumes and storage classes.
+
+use super::sharing::{anonymous, answers};
+use super::{Edit, HOSTNAME, ZONE, cause, cluster, list, node, object, pod, workload};
+use serde_json::{Value, json};
+use switchyard::cluster::Change;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// `a1` in zone `a` has room, `b1` in zone `b` is cordoned.
+fn zones() -> [Value; 2] {
+    [node("a1", 4, 8).label(ZONE, "a"), node("b1", 4, 8).label(ZONE, "b").spec("unschedulable", json!(true))]
+}
+
+fn mounting(pod: Value, claim: &str) -> Value {
+    pod.spec("volumes", json!([{"persistentVolumeClaim": {"claimName": claim}}]))
+}
+
+fn claim(name: &str, volume: &str) -> Value {
+    object("PersistentVolumeClaim", name).spec("volumeName", json!(volume))
+}
+
+fn volume(name: &str, key: &str, value: &str) -> Value {
+    let terms = json!([{"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}]);
+    object("PersistentVolume", name).spec("nodeAffinity", json!({"required": {"nodeSelectorTerms": terms}}))
+}
+
+fn class(provisioner: &str) -> Value {
+    let class = object("StorageClass", "disk").at(&["provisioner"], json!(provisioner));
+    class.at(&["volumeBindingMode"], json!("WaitForFirstConsumer"))
+}
+
+fn of_class(object: Value) -> Value {
+    object.spec("storageClassName", json!("disk"))
+}
+
+fn in_zone_b() -> Value {
+    class("csi").at(&["allowedTopologies"], json!([{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]))
+}
+
+#[test]
+fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
+    let (waiting, local) = (|| of_class(claim("data", "")), || class("kubernetes.io/no-provisioner"));
+    let large = waiting().spec("resources", json!({"requests": {"storage": "2Gi"}}));
+    let small = of_class(volume("pv", HOSTNAME, "a1")).spec("capacity", json!({"storage": "1Gi"}));
+    let selected = waiting().at(&["metadata", "annotations", "volume.kubernetes.io/selected-node"], json!("b1"));
+    let deleted = claim("data", "pv").at(&["metadata", "deletionTimestamp"], json!("2026-01-01T00:00:00Z"));
+    for (more, runs, words) in [
+        (vec![claim("date", "pv")], false, "Its claim data does not exist."),
+        (vec![deleted], false, "Its claim data is being deleted."),
+        (vec![claim("data", "pv").at(&["status", "phase"], json!("Pending"))], false, "It names the volume pv,"),
+        (vec![waiting(), object("StorageClass", "other")], false, "Its StorageClass disk does not exist."),
+        (vec![waiting(), local()], false, "On a1 the claim data gets no volume of the class disk"),
+        (vec![large, local(), small.clone()], false, "gets no volume"),
+        (vec![waiting(), local(), small], true, "It fits on 1 node."),
+        (vec![waiting(), in_zone_b()], false, "Its claim data ties it to 1 node."),
+        (vec![selected, class("csi")], false, "is being provisioned for b1. b1 is cordoned."),
+        (vec![claim("data", "pv"), object("PersistentVolume", "pv").label(ZONE, "b__c")], false, "zone in (b,c)"),
+        (vec![], true, "Not checked: PersistentVolumeClaim data."),
+        (vec![waiting()], true, "Not checked: StorageClass disk."),
+        (vec![claim("data", "pv")], true, "Not checked: PersistentVolume pv."),
+    ] {
+        let items = [&zones()[..], &more, &[mounting(pod("db-0", "", 100, 64), "data")]].concat();
+        let why = cluster(&items).why("db-0").unwrap();
+        assert!(why.schedulable == runs && why.cause.text.contains(words), "{words}: {}", why.cause);
+    }
+}
+
+#[test]
+fn an_ephemeral_volume_is_a_new_claim() {
+    let volumes = json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": of_class(json!({}))}}]);
+    let items = [&zones()[..], &[in_zone_b(), pod("web-1", "", 100, 64).spec("volumes", volumes)]].concat();
+    assert!(cause(&items, "web-1").starts_with("Its claim web-1-tmp ties it to 1 node."));
+}
+
+#[test]
+fn a_claim_of_one_pod_is_free_when_that_is_gone() {
+    let mut items = vec![node("n1", 4, 8), node("n2", 4, 8), object("PersistentVolume", "pv")];
+    items.push(claim("data", "pv").spec("accessModes", json!(["ReadWriteOncePod"])));
+    items.push(mounting(pod("db-1", "n1", 100, 64), "data"));
+    assert_eq!(cause(&items, "db"), "Its claim data is ReadWriteOncePod, and db-1 uses it.");
+    assert_eq!(cluster(&items).what_if(&Change::Drain("n1".into())).unwrap().moves[0].bound, 30);
+}
+
+#[test]
+fn a_stateful_set_takes_its_kept_claims_and_then_free_volumes() {
+    let templates = json!([of_class(json!({"metadata": {"name": "data"}}))]);
+    let set = workload("StatefulSet", &pod("db", "", 100, 64), 0).spec("volumeClaimTemplates", templates);
+    let free = ["pv1", "pv2"].map(|name| of_class(volume(name, HOSTNAME, "a1")));
+    let mut items = [&zones()[..], &free, &[set, class("kubernetes.io/no-provisioner")]].concat();
+    assert_eq!(cluster(&items).fits_like("db").unwrap().count, 2);
+    items.extend([claim("data-db-0", "old0"), volume("old0", ZONE, "a")]);
+    assert_eq!(cluster(&items).fits_like("db").unwrap().count, 3);
+    items.extend([claim("data-db-1", "old1"), volume("old1", ZONE, "b")]);
+    assert_eq!(cluster(&items).fits_like("db").unwrap().count, 1);
+    assert_eq!(answers(&anonymous(&list(&items))), answers(&list(&items)));
+}
+
+#[test]
+fn the_next_pod_of_a_stateful_set_keeps_a_shared_claim() {
+    let own = mounting(pod("db-0", "b1", 100, 64), "shared").owned_by("StatefulSet", "db");
+    let more = [workload("StatefulSet", &own, 1), own, claim("shared", "pv"), volume("pv", ZONE, "b")];
+    assert!(cause(&[&zones()[..], &more].concat(), "db").starts_with("Its claim shared ties it to 1 node."));
+}
