@@ -1,6 +1,6 @@
 //! What answers about a cluster say, in Chinese.
 
-use switchyard::cluster::{Phrase, Sentence, fill};
+use switchyard::cluster::{Detail, Phrase, Sentence, fill};
 
 /// The phrases that name a topology, each with the place of that value.
 const TOPOLOGIES: [(Phrase, usize); 8] = [
@@ -26,7 +26,7 @@ pub fn said(sentence: &Sentence) -> String {
             own => format!(" {own} "),
         };
     }
-    fill(template(sentence.phrase), &values)
+    sentence.detailed(fill(template(sentence.phrase), &values), detail)
 }
 
 fn template(phrase: Phrase) -> &'static str {
@@ -148,6 +148,62 @@ fn template(phrase: Phrase) -> &'static str {
     }
 }
 
+fn detail(detail: Detail) -> &'static str {
+    match detail {
+        Detail::ClusterSays => "集群的说法是“{1}”。从这些文件看不出原因。",
+        Detail::Unchecked => "未检查：{1}。除此之外：{0}",
+        Detail::AttachLimits => "未读取存储卷挂载数上限（CSINode）和存储容量（CSIStorageCapacity）。",
+        Detail::NoSuchClass => "它无法创建：{1} {2} 不存在。",
+        Detail::BelowMinimum => "它无法创建：LimitRange {1} 要求 {2} 至少请求 {3}。",
+        Detail::AboveMaximum => "它无法创建：LimitRange {1} 要求 {2} 声明不超过 {3} 的上限。",
+        Detail::AboveRatio => "它无法创建：按 LimitRange {1}，{2} 的 {3} 上限缺失，或比请求高出太多。",
+        Detail::AboveLimit => "它无法创建：{1} 请求 {2}，而上限只有 {3}。",
+        Detail::Unstated => "{0}容器 {1} 没有声明。",
+        Detail::AwaitsOrdinal => "它的 StatefulSet 按序创建（OrderedReady），要等 {1} 就绪。",
+        Detail::ClaimMissing => "PVC {1} 不存在。",
+        Detail::ClaimDeleted => "PVC {1} 正在删除。",
+        Detail::VolumeNotBound => "{0}它指定的存储卷 {1} 不存在，或没有与它绑定。",
+        Detail::ClassMissing => "{0}它的 StorageClass {1} 不存在。",
+        Detail::ClaimTies => "PVC {1} 把它限制在 {2} 个节点上。",
+        Detail::Nearest => "{0}没有找到只改一处就能解决的办法，最接近的是 {1}。",
+        Detail::Cordoned => "{0}{1} 已封锁。",
+        Detail::Tainted => "{0}{1} 带有污点 {2}。",
+        Detail::Unlabelled => "{0}{1} 不符合 {2}。",
+        Detail::OutOfReach => "{0}PVC {2} 的存储卷 {3} 要求 {4}，{1} 不符合。",
+        Detail::NoVolume => "{0}在 {1} 上，PVC {2} 得不到 {3} 类的存储卷：既没有空闲的，也无法新建。",
+        Detail::NodeSelected => "{0}PVC {1} 正在为 {2} 制备存储卷。",
+        Detail::ClaimInUse => "PVC {1} 是 ReadWriteOncePod，正被 {2} 使用。",
+        Detail::PortHeld => "{0}在 {1} 上，端口 {2} 被 {3} 占用。",
+        Detail::Full => "{0}{1} 的 Pod 数已满。",
+        Detail::Short => "{0}{1} 还差 {2}。",
+        Detail::Uneven => "{0}放到 {1} 会违反按 {2} 的分布约束。",
+        Detail::Unaccompanied => "{0}{1} 附近没有符合 {2} 的 Pod。",
+        Detail::Collides => "{0}在 {1} 上，它与 {2} 冲突。",
+        Detail::AwaitsVictims => "它已被提名到 {1}，正在等那里的 {2} 停止。",
+        Detail::Promised => "{0}已为被提名的 {1} 预留了资源。",
+        Detail::ByItself => "等待即可：调度器会自行抢占 {1}",
+        Detail::MayNotPreempt => "{0}，须换用 preemptionPolicy 不是 Never 的优先级类",
+        Detail::WithUnavailable => "{0}，并以 maxUnavailable {1} 滚动更新",
+        Detail::DeletePending => "{0}，并删除等待中的 Pod",
+        Detail::DeleteAll => "{0}，并删除它的所有 Pod",
+        Detail::Partly => "{0}；届时 {2} 个副本只有 {1} 个运行，滚动更新会卡住",
+        Detail::Untried => "{0}；未验证其滚动更新",
+        Detail::OnlyRolls => "会替换全部 {1} 个副本",
+        Detail::Rolls => "{0}；会替换全部 {1} 个副本",
+        Detail::RolloutPreempts => "{0}，共抢占 {1} 个 Pod",
+        Detail::Shares => "{0}；各容器分别请求 {1}",
+        Detail::BesidesOverhead => "{0}；另有 {1} 的开销",
+        Detail::NoRule => "中断预算 {1} 既没有 minAvailable 也没有 maxUnavailable，因此不允许任何驱逐。",
+        Detail::NoScale => {
+            "中断预算 {1} 不允许任何驱逐：它按副本数计算，而 {2} 没有副本数。这里只能用整数的 minAvailable。"
+        }
+        Detail::Settled => "最后一步在 {1} 后结束。",
+        Detail::Outages => "{0}有 {1} 个工作负载会中断服务。",
+        Detail::Returns => "{0}排空的节点并没有空：{1} 又回来了。",
+        newer => newer.english(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -159,6 +215,12 @@ mod tests {
         for phrase in Phrase::ALL.iter().filter(|phrase| !hinted.contains(phrase)) {
             for hole in (0..8).map(|place| format!("{{{place}}}")) {
                 assert_eq!(template(*phrase).contains(&hole), phrase.english().contains(&hole), "{phrase:?} {hole}");
+            }
+        }
+        for own in Detail::ALL {
+            assert_ne!(detail(*own), own.english());
+            for hole in (0..8).map(|place| format!("{{{place}}}")) {
+                assert_eq!(detail(*own).contains(&hole), own.english().contains(&hole), "{own:?} {hole}");
             }
         }
     }

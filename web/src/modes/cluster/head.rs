@@ -12,7 +12,8 @@ use switchyard_picture::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
 
 /// What prints all that is read.
-const KUBECTL: &str = "kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc -A -o yaml > dump.yaml";
+const KUBECTL: &str =
+    "kubectl get nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc,runtimeclass -A -o yaml > dump.yaml";
 
 pub fn tabs(board: &Board) -> Html {
     let tab = |place: usize| {
