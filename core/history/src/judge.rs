@@ -5,12 +5,15 @@ use crate::session::{self, Guarantee};
 use crate::staleness::{self, Bound};
 use crate::transactions::{self, Isolation};
 use crate::verdict::Caveat;
-use crate::{Access, Action, Error, History, Holds, Operation, Verdict, Work, fencing, order};
+use crate::{Access, Action, Error, History, Holds, Model, Operation, Value, Verdict, Work, fencing, order};
+
+/// Up to so many transactions, a search adds an order or a misfit to what cycles say, or decides what they leave open.
+const SEARCHED_MAX: usize = 200;
 
 /// A promise about histories.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consistency {
-    /// One order that keeps real time.
+    /// One order that keeps real time. Of transactions, that is strict serializability.
     Linearizable,
     /// One order that keeps each client's.
     Sequential,
@@ -46,15 +49,27 @@ impl Consistency {
         ("serializable", Self::Isolation(Isolation::Serializable), "serializable"),
     ];
 
-    /// The promise of a name in [`Self::ALL`].
+    /// No session guarantee at all: any answer keeps it. It is a claim about replicas, which a history does not show, so who
+    /// asks for it vouches for them, and asks with no [`Work`] if it cannot.
+    pub const EVENTUAL: Self = Self::Session(&[]);
+
+    /// The promise of a name in [`Self::ALL`], or of Elle's name for it. Without predicates, repeatable read is serializable.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
+        let name = match name {
+            "strict-serializable" | "strong-serializable" => "linearizable",
+            "repeatable-read" => "serializable",
+            name => name,
+        };
         Self::ALL.iter().find(|(known, ..)| *known == name).map(|(_, consistency, _)| *consistency)
     }
 
     /// Its name, and what a history that keeps it is called.
     #[must_use]
     pub fn words(self) -> (&'static str, &'static str) {
+        if self == Self::EVENTUAL {
+            return ("eventual", "eventually consistent");
+        }
         let found = Self::ALL.iter().find(|(_, known, _)| *known == self);
         found.map_or(("session", "true to these session guarantees"), |(name, _, called)| (name, called))
     }
@@ -76,7 +91,7 @@ impl Question {
     #[must_use]
     pub fn about(history: &History) -> Self {
         let has = |test: fn(&Operation) -> bool| history.operations.iter().any(test);
-        let consistency = if has(|it| it.accesses().iter().any(|access| matches!(access, Access::Append(..)))) {
+        let consistency = if has_lists(history) {
             Consistency::Isolation(Isolation::Serializable)
         } else if has(|it| it.action == Action::Acquire) && has(|it| matches!(it.action, Action::Write(_))) {
             Consistency::Fencing
@@ -94,6 +109,8 @@ impl Question {
 pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     let work = question.work;
     let verdict = match question.consistency {
+        Consistency::Linearizable if history.model == Model::Transactions => return strict(history, work),
+        Consistency::Session([]) => return Ok(Verdict::plain(if work.0 > 0 { Holds::Yes } else { Holds::Unknown })),
         Consistency::Linearizable => return order::linearizable(history, work),
         Consistency::Sequential => return order::sequential(history, work),
         Consistency::BoundedStaleness => return staleness::check(history, question.bound, work),
@@ -111,6 +128,61 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     if verdict.as_ref().is_ok_and(|verdict| verdict.caveat.is_none()) {
         return verdict;
     }
+    let is_open = verdict.as_ref().is_ok_and(|verdict| verdict.holds == Holds::Unknown);
+    if let Consistency::Isolation(level) = question.consistency
+        && is_open
+        && history.operations.len() <= SEARCHED_MAX
+        && let Ok(serial) = in_any_order(history, work)
+        && (serial.holds == Holds::Yes || (serial.holds == Holds::No && level == Isolation::Serializable))
+    {
+        return Ok(serial);
+    }
     // A sequential order keeps every weaker promise, and needs neither values that are written once nor the store's order.
     order::sequential(history, work).ok().filter(|stronger| stronger.holds == Holds::Yes).map_or(verdict, Ok)
+}
+
+pub(crate) fn has_lists(history: &History) -> bool {
+    history.operations.iter().flat_map(Operation::accesses).any(|access| matches!(access, Access::Append(..)))
+}
+
+/// Strict serializability. Cycles decide lists of any length. The search knows no bounds on what is written, and explains
+/// a short history better.
+fn strict(history: &History, work: Work) -> Result<Verdict, Error> {
+    let is_short = history.operations.len() <= SEARCHED_MAX;
+    let by_cycles = || transactions::strictly_serializable(history, work).ok().filter(|it| it.holds != Holds::Unknown);
+    let is_plain = shows_initial_versions(history);
+    let cycles = if is_plain && (!is_short || has_lists(history)) { by_cycles() } else { None };
+    let searched = match cycles {
+        Some(cycles) if !is_short => return Ok(cycles),
+        Some(_) => order::linearizable(history, Work(work.0 / 10))?,
+        None => order::linearizable(history, work)?,
+    };
+    Ok(match (searched.holds, cycles) {
+        (Holds::Unknown, cycles) => cycles.or_else(|| (is_plain && is_short).then(by_cycles)?).unwrap_or(searched),
+        (Holds::No, Some(cycles)) => Verdict { findings: cycles.findings, ..searched },
+        _ => searched,
+    })
+}
+
+/// True when a read tells the initial version from every other, as cycles need it.
+fn shows_initial_versions(history: &History) -> bool {
+    history.operations.iter().flat_map(Operation::accesses).all(|access| {
+        let initial = history.initial_of(access.key());
+        match access {
+            Access::Write(_, value) => value != initial && !value.is_empty(),
+            Access::Append(..) => initial.is_empty(),
+            Access::Read(_, value) => initial.is_empty() || !value.is_empty(),
+        }
+    })
+}
+
+/// Serializability by search: sequential consistency where each transaction has a client of its own.
+fn in_any_order(history: &History, work: Work) -> Result<Verdict, Error> {
+    let mut apart = history.clone();
+    apart.clients = vec![Value::Nil; apart.operations.len()];
+    apart.operations.iter_mut().enumerate().for_each(|(client, operation)| operation.client = client);
+    let mut verdict = order::sequential(&apart, Work(work.0 / 4))?;
+    // Its alternatives argue with the order of clients.
+    verdict.misfit.iter_mut().for_each(|misfit| (misfit.needs, misfit.alternatives) = (None, Vec::new()));
+    Ok(verdict)
 }

@@ -11,12 +11,37 @@ mod edn;
 pub(crate) mod events;
 mod jepsen;
 mod table;
+mod drain;
 
 use crate::{Access, Action, Error, History, Model, Operation, Place, Value};
 
-/// The longest text that is read. Its values take some twenty times as much memory.
-const BYTES_MAX: usize = 64_000_000;
+/// The longest text that is read. Its values take up to twenty times as much memory.
+const BYTES_MAX: usize = if usize::BITS < 64 { 64_000_000 } else { 256_000_000 };
 const START: Place = Place { line: 1, column: 1 };
+
+/// A history, and what its file has besides.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Reading {
+    /// What the clients did.
+    pub history: History,
+    /// The lines that are no part of it: the nemesis, other messages of a log, titles and totals of a table. Ascending.
+    pub left_out: Vec<usize>,
+}
+
+impl Reading {
+    /// A sentence about [`Self::left_out`], unless that is empty.
+    #[must_use]
+    pub fn note(&self) -> Option<String> {
+        let lines: Vec<_> = self.left_out.iter().take(5).map(usize::to_string).collect();
+        let (lines, more) = (lines.join(", "), if self.left_out.len() > 5 { ", …" } else { "" });
+        match self.left_out.len() {
+            0 => None,
+            1 => Some(format!("Line {lines} has something that is no operation of a client; that is left out.")),
+            count => Some(format!("{count} lines have no operation of a client, and are left out: {lines}{more}.")),
+        }
+    }
+}
 
 /// Reads a history. Its model and its initial value are guesses, which a caller who knows better replaces.
 ///
@@ -24,21 +49,49 @@ const START: Place = Place { line: 1, column: 1 };
 /// With line and column, when the text is no history or has no operation. Events of Jepsen's nemesis alone are a
 /// history without operations.
 pub fn read(text: &str) -> Result<History, Error> {
+    read_all(text).map(|reading| reading.history)
+}
+
+/// Reads a history, and says which lines are no part of it.
+///
+/// # Errors
+/// As [`read()`].
+pub fn read_all(text: &str) -> Result<Reading, Error> {
     if text.len() > BYTES_MAX {
         return Err(START.error(format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000)));
     }
     let text = text.trim_start_matches('\u{feff}');
     let text = if text.contains('\n') { text } else { &text.replace('\r', "\n") };
+    let mut left_out = Vec::new();
     let mut history = if edn::has_maps(text) {
-        jepsen::maps(text)?
+        jepsen::maps(text, &mut left_out)?
     } else if jepsen::is_log(text) {
-        with_operations(jepsen::log(text)?)?
+        with_operations(jepsen::log(text, &mut left_out)?)?
     } else {
-        with_operations(table::read(text)?)?
+        let history = with_operations(table::read(text)?)?;
+        left_out = other_rows(text, &history);
+        history
     };
+    drain::expand(&mut history)?;
     history.model = model_of(&history.operations);
     history.initial = initial_of(&history);
-    Ok(history)
+    left_out.sort_unstable();
+    left_out.dedup();
+    Ok(Reading { history, left_out })
+}
+
+/// The lines of a table that have words and no operation, but for comments and the last above the operations, its header.
+fn other_rows(text: &str, history: &History) -> Vec<usize> {
+    let mut rows: Vec<_> = history.operations.iter().map(|operation| operation.place.line).collect();
+    rows.sort_unstable();
+    let has_words = |line: &str| line.contains(char::is_alphanumeric) && !line.starts_with('#');
+    let others =
+        (1..).zip(text.lines()).filter(|(number, line)| has_words(line) && rows.binary_search(number).is_err());
+    let mut others: Vec<_> = others.map(|(number, _)| number).collect();
+    if let Some(header) = others.partition_point(|number| Some(number) < rows.first()).checked_sub(1) {
+        others.remove(header);
+    }
+    others
 }
 
 impl Value {
@@ -66,7 +119,7 @@ fn model_of(operations: &[Operation]) -> Model {
         (Action::Acquire | Action::Release, _) => Some(Model::Lock),
         (Action::Append(_), _) | (_, "get" | "put") => Some(Model::KeyValue),
         (_, "push" | "pop") => Some(Model::Stack),
-        (_, "enqueue" | "dequeue" | "enq" | "deq") => Some(Model::Queue),
+        (_, "enqueue" | "dequeue" | "enq" | "deq" | "drain") => Some(Model::Queue),
         (Action::Add(_) | Action::Remove(_) | Action::Contains(_), _) => Some(Model::Set),
         _ => None,
     });

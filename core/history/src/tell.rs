@@ -2,8 +2,9 @@
 
 mod findings;
 
+use crate::judge::has_lists;
 use crate::verdict::{Alternative, Caveat, Misfit, Obstacle, Point};
-use crate::{Access, Action, Consistency, History, Holds, Model, Outcome, Value, Verdict};
+use crate::{Access, Action, Consistency, History, Holds, Model, Outcome, Place, Value, Verdict};
 use std::collections::BTreeMap;
 
 /// An order is shown whole up to this length; of a longer one before a misfit, so many last operations.
@@ -15,9 +16,17 @@ const ACCESSES_MAX: usize = 6;
 /// Lines for a reader: the answer first, then what it rests on.
 #[must_use]
 pub fn tell(history: &History, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
-    let (teller, (_, called)) = (Teller { history }, consistency.words());
+    tell_as(history, consistency, consistency.words().1, verdict)
+}
+
+/// The same with another word for a history that keeps the promise, such as "strictly serializable".
+#[must_use]
+pub fn tell_as(history: &History, consistency: Consistency, called: &str, verdict: &Verdict) -> Vec<String> {
+    let mut pairs = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
+    let teller = Teller { history, shares_lines: pairs.any(|(one, next)| one.line == next.line && one != next) };
+    let capital: String = called.chars().take(1).flat_map(char::to_uppercase).chain(called.chars().skip(1)).collect();
     let mut lines = vec![match (verdict.holds, &verdict.misfit) {
-        (Holds::Yes, _) => format!("{}{}.", called[..1].to_uppercase(), &called[1..]),
+        (Holds::Yes, _) => format!("{capital}."),
         (Holds::Unknown, _) => format!("Unknown whether the history is {called}."),
         (Holds::No, None) => format!("Not {called}."),
         (Holds::No, Some(misfit)) if consistency == Consistency::Linearizable => {
@@ -28,7 +37,7 @@ pub fn tell(history: &History, consistency: Consistency, verdict: &Verdict) -> V
         }
     }];
     lines.push(teller.summary());
-    lines.extend(verdict.caveat.map(|caveat| self::caveat(caveat).to_owned()));
+    lines.extend(verdict.caveat.map(|caveat| self::caveat(history, caveat).to_owned()));
     let mut paragraph = |more: Vec<String>| lines.extend((!more.is_empty()).then(String::new).into_iter().chain(more));
     paragraph(teller.order(verdict));
     paragraph(verdict.misfit.iter().flat_map(|misfit| teller.misfit(misfit)).collect());
@@ -36,9 +45,12 @@ pub fn tell(history: &History, consistency: Consistency, verdict: &Verdict) -> V
     lines
 }
 
-fn caveat(caveat: Caveat) -> &'static str {
+fn caveat(history: &History, caveat: Caveat) -> &'static str {
     match caveat {
         Caveat::OutOfWork => "The search reached its bound before it had tried everything.",
+        Caveat::VersionsOpen if has_lists(history) => {
+            "No anomaly was found, but registers, or reads of a list that disagree, leave the order of versions open."
+        }
         Caveat::VersionsOpen => {
             "No anomaly was found, but registers leave the order of their versions open: lists show it."
         }
@@ -52,6 +64,8 @@ fn count(number: usize, what: &str) -> String {
 
 struct Teller<'h> {
     history: &'h History,
+    /// True where a line does not tell operations apart, as in JSON on one line.
+    shares_lines: bool,
 }
 
 impl Teller<'_> {
@@ -153,7 +167,12 @@ impl Teller<'_> {
             text += &format!(" → {answer}");
         }
         let open = if operation.answered.is_none() { ", no answer" } else { "" };
-        format!("{text} (line {}{open})", operation.place.line)
+        format!("{text} ({}{open})", self.place(index))
+    }
+
+    fn place(&self, index: usize) -> String {
+        let Place { line, column } = self.history.operations[index].place;
+        if self.shares_lines { format!("line {line}, column {column}") } else { format!("line {line}") }
     }
 }
 

@@ -2,10 +2,14 @@
 //!
 //! Committed transactions depend on each other: ww from the writer of a version to the writer of the next, wr from the
 //! writer to a reader, rw from a reader to the writer of the next. A cycle has no serial order, and its kinds of edges
-//! say which levels of isolation allow it. Predicates, each client's order and real time are left out.
+//! say which levels of isolation allow it. Predicates and each client's order are left out; real time
+//! counts only for [`strictly_serializable`].
 
 mod versions;
 mod dependencies;
+mod real_time;
+
+pub use real_time::strictly_serializable;
 
 use crate::graph::Graph;
 use crate::verdict::{Anomaly, Caveat, Dependency, Edge, Finding};
@@ -48,26 +52,48 @@ impl Anomaly {
 ///
 /// # Errors
 /// At an operation that is no transaction, a value that is written twice, or a write that `order` lacks.
-pub fn check(
-    history: &History,
-    order: Option<&VersionOrder>,
-    level: Isolation,
-    mut work: Work,
-) -> Result<Verdict, Error> {
+pub fn check(history: &History, order: Option<&VersionOrder>, level: Isolation, work: Work) -> Result<Verdict, Error> {
     let versions = Versions::new(history, order)?;
-    let mut found = Dependencies::default();
-    let searched = found.collect(history, &versions, &mut work).and_then(|()| cycles(history, &mut found, &mut work));
-    let anomalies = found.anomalies.into_iter().filter(|(anomaly, _)| anomaly.forbidden_from() <= level);
-    let anomalies = anomalies.map(|(anomaly, edges)| Finding::Anomaly { anomaly, edges });
-    let mut verdict = Verdict::of(Ok(found.thin_air.into_iter().chain(anomalies)));
+    let (found, searched) = search(history, &versions, work);
+    Ok(verdict(found.findings(|anomaly| anomaly.forbidden_from() <= level), searched, versions.is_open))
+}
+
+/// Judges read uncommitted, Adya's PL-1: writes do not interleave (G0), and reads show only what was written, once.
+///
+/// # Errors
+/// As [`check`].
+pub fn read_uncommitted(history: &History, work: Work) -> Result<Verdict, Error> {
+    let versions = Versions::new(history, None)?;
+    let (found, searched) = search(history, &versions, work);
+    // Reads of a list that disagree are allowed here, and hide the order of its versions.
+    let is_open = versions.is_open || found.anomalies.contains_key(&Anomaly::IncompatibleOrder);
+    Ok(verdict(found.findings(|anomaly| matches!(anomaly, Anomaly::G0 | Anomaly::Duplicate)), searched, is_open))
+}
+
+fn search(history: &History, versions: &Versions, work: Work) -> (Dependencies, Result<(), Exhausted>) {
+    let (mut found, mut work) = (Dependencies::default(), with_passes(history, work));
+    let searched = found.collect(history, versions, &mut work).and_then(|()| cycles(history, &mut found, &mut work));
+    (found, searched)
+}
+
+/// The bound is on searching. What takes a fixed number of passes over the history comes on top of it.
+fn with_passes(history: &History, work: Work) -> Work {
+    /// What an access costs at most in the graphs, where it has few edges.
+    const ACCESS: u64 = 256;
+    let accesses: usize = history.operations.iter().map(|operation| operation.accesses().len()).sum();
+    Work(work.0.saturating_add(ACCESS * accesses as u64))
+}
+
+fn verdict(findings: Vec<Finding>, searched: Result<(), Exhausted>, is_open: bool) -> Verdict {
+    let mut verdict = Verdict::of(Ok(findings));
     verdict.caveat = match searched {
         Err(Exhausted) => Some(Caveat::OutOfWork),
-        Ok(()) => (versions.is_open && verdict.holds == Holds::Yes).then_some(Caveat::VersionsOpen),
+        Ok(()) => (is_open && verdict.holds == Holds::Yes).then_some(Caveat::VersionsOpen),
     };
     if verdict.holds == Holds::Yes && verdict.caveat.is_some() {
         verdict.holds = Holds::Unknown;
     }
-    Ok(verdict)
+    verdict
 }
 
 fn cycles(history: &History, found: &mut Dependencies, work: &mut Work) -> Result<(), Exhausted> {

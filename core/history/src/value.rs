@@ -49,6 +49,13 @@ impl Value {
         fields.iter().find(|(key, _)| key.as_text() == Some(name)).map(|(_, value)| value)
     }
 
+    /// A field of a map, which is left with nil in its place.
+    pub(crate) fn take_field(&mut self, name: &str) -> Self {
+        let Self::Map(fields) = self else { return Self::Nil };
+        let field = fields.iter_mut().find(|(key, _)| key.as_text() == Some(name));
+        field.map(|(_, value)| std::mem::take(value)).unwrap_or_default()
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         match self {
             Self::Nil => true,

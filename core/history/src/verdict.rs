@@ -40,7 +40,7 @@ pub enum Holds {
 pub enum Caveat {
     /// The bound on the work was reached.
     OutOfWork,
-    /// Registers do not show in which order the store keeps their versions.
+    /// Registers do not show in which order the store keeps their versions, and neither do reads of a list that disagree.
     VersionsOpen,
     /// The store's order of writes was taken to be that of their calls.
     WritesByCall,
@@ -110,7 +110,8 @@ pub enum Finding {
     TokenNotHigher { earlier: usize, later: usize },
     /// `write` was taken with `token` after `newer` had been with `highest`.
     NotFenced { write: usize, token: i64, newer: usize, highest: i64 },
-    /// Transactions show `anomaly` by `edges`: a cycle, or the one dependency that must not be.
+    /// Transactions show `anomaly` by `edges`: a cycle, or the one dependency that must not be. Where an edge of a cycle ends
+    /// at another transaction than the next begins with, real time leads from the one to the other.
     Anomaly { anomaly: Anomaly, edges: Vec<Edge> },
 }
 
@@ -168,6 +169,38 @@ pub enum Dependency {
     Rw,
     /// Both read; it orders nothing, and only names two reads that disagree.
     Rr,
+}
+
+impl Finding {
+    /// The steps of a cycle that are real time: the first of each pair was answered before the second was called.
+    #[must_use]
+    pub fn real_time(&self) -> Vec<(usize, usize)> {
+        let Self::Anomaly { anomaly: Anomaly::G0 | Anomaly::G1c | Anomaly::GSingle | Anomaly::G2, edges } = self else {
+            return Vec::new();
+        };
+        let steps = edges.iter().zip(edges.iter().cycle().skip(1)).map(|(edge, next)| (edge.to, next.from));
+        steps.filter(|(earlier, later)| earlier != later).collect()
+    }
+
+    /// What Elle calls this anomaly, such as `G-single-realtime`; none for a finding that is not about transactions.
+    #[must_use]
+    pub fn elle_name(&self) -> Option<String> {
+        let Self::Anomaly { anomaly, .. } = self else { return None };
+        let name = match anomaly {
+            Anomaly::G0 => "G0",
+            Anomaly::G1a => "G1a",
+            Anomaly::G1b => "G1b",
+            Anomaly::G1c => "G1c",
+            Anomaly::IncompatibleOrder => "incompatible-order",
+            Anomaly::Duplicate => "duplicate-elements",
+            Anomaly::Internal => "internal",
+            Anomaly::LostUpdate => "lost-update",
+            Anomaly::GSingle => "G-single",
+            Anomaly::GNonadjacent => "G-nonadjacent",
+            Anomaly::WriteSkew | Anomaly::G2 => "G2-item",
+        };
+        Some(name.to_owned() + if self.real_time().is_empty() { "" } else { "-realtime" })
+    }
 }
 
 impl Verdict {

@@ -3,7 +3,7 @@
 //! `:ok` happened, `:fail` did not, `:info` may have. The order of the events is the order of time, as it is for
 //! Knossos: `:time` is taken only where it agrees with that, since threads stamp it before they write.
 
-use super::edn::Reader;
+use super::edn::{Reader, atom};
 use super::events::{Call, Events};
 use super::words::{self, Verb};
 use super::{START, with_operations};
@@ -31,32 +31,44 @@ struct Event {
 }
 
 /// Maps, one after the other or in a list.
-pub(super) fn maps(text: &str) -> Result<History, Error> {
+pub(super) fn maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
     let (mut reader, mut events) = (Reader::new(text, START), Vec::new());
     let closer = reader.open_list();
     while reader.has_more(closer, 0)? {
         let place = reader.place();
-        events.push(event_of_map(&reader.value(0)?, place).map_err(|message| place.error(message))?);
+        match event_of_map(reader.value(0)?, place).map_err(|message| place.error(message))? {
+            Some(event) => events.push(event),
+            None => left_out.push(place.line),
+        }
     }
     if reader.has_more(None, 0)? {
         return Err(reader.place().error("expected nothing after the list of events"));
     }
     // A run in which only the nemesis acted is a history, and keeps every promise. Knossos's test data has one.
-    let has_only_faults = !events.is_empty() && events.iter().all(Option::is_none);
-    let history = pair(events.into_iter().flatten().collect())?;
+    let has_only_faults = events.is_empty() && !left_out.is_empty();
+    name_anonymous_clients(&mut events)?;
+    let history = pair(events, left_out)?;
     if has_only_faults { Ok(history) } else { with_operations(history) }
 }
 
 pub(super) fn is_log(text: &str) -> bool {
-    text.lines().any(|line| fields(line).is_some())
+    text.lines().filter_map(fields).any(|(process, ..)| process.parse::<i64>().is_ok())
 }
 
 /// The lines of clients in a log; all others are left out.
-pub(super) fn log(text: &str) -> Result<History, Error> {
+pub(super) fn log(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
     let mut events = Vec::new();
-    for (number, line) in text.lines().enumerate() {
-        let Some((process, kind, word, rest)) = fields(line) else { continue };
-        let place = Place { line: number + 1, column: 1 };
+    for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
+        // A keyword in the place of the process is the nemesis, or a key of a map that an analysis quotes.
+        let of_client = fields(line).filter(|(process, ..)| !process.starts_with(':') && *process != "nemesis");
+        let Some((process, kind, word, rest)) = of_client else {
+            left_out.push(number);
+            continue;
+        };
+        let place = Place { line: number, column: 1 };
+        if !process.ends_with(char::is_alphanumeric) {
+            return Err(place.error("this event has no process: expected its client before its type"));
+        }
         let verb = words::verb(word).map_err(|message| place.error(message))?;
         // An error may follow the value, or stand in its place.
         let value = match kind {
@@ -66,21 +78,20 @@ pub(super) fn log(text: &str) -> Result<History, Error> {
             }
             _ => Value::Nil,
         };
-        events.push(Event { process: Value::Int(process), kind, verb, key: Value::Nil, value, time: None, place });
+        events.push(Event { process: atom(process), kind, verb, key: Value::Nil, value, time: None, place });
     }
-    pair(events)
+    pair(events, left_out)
 }
 
-/// Process, kind, function and the rest of a line such as `INFO jepsen.util - 3 :ok :read 4`.
-fn fields(line: &str) -> Option<(i64, Kind, &str, &str)> {
-    let (colon, _) = line.match_indices(':').find(|(at, _)| line[..*at].ends_with([' ', '\t']))?;
-    let before = line[..colon].trim_end();
-    let (prefix, process) = before.rsplit_once([' ', '\t']).unwrap_or(("", before));
-    let (kind, rest) = line[colon + 1..].split_once([' ', '\t'])?;
-    let rest = rest.trim_start().strip_prefix(':')?;
-    let (word, rest) = rest.split_at(rest.find([' ', '\t']).unwrap_or(rest.len()));
-    let prefix = prefix.trim_end();
-    (prefix.is_empty() || prefix.ends_with(['-', ':'])).then_some((process.parse().ok()?, kind_of(kind)?, word, rest))
+/// Process, kind, function and the rest of a line that has `3 :ok :read 4` after whatever its logger puts first.
+fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
+    const BLANKS: [char; 2] = [' ', '\t'];
+    line.match_indices(':').filter(|(colon, _)| line[..*colon].ends_with(BLANKS)).find_map(|(colon, _)| {
+        let (kind, rest) = line[colon + 1..].split_once(BLANKS)?;
+        let (kind, rest) = (kind_of(kind)?, rest.trim_start().strip_prefix(':')?);
+        let (word, rest) = rest.split_at(rest.find(BLANKS).unwrap_or(rest.len()));
+        Some((line[..colon].split_whitespace().next_back().unwrap_or_default(), kind, word, rest))
+    })
 }
 
 fn kind_of(word: &str) -> Option<Kind> {
@@ -89,32 +100,51 @@ fn kind_of(word: &str) -> Option<Kind> {
 }
 
 /// None for what the nemesis does.
-fn event_of_map(map: &Value, place: Place) -> Result<Option<Event>, String> {
-    let field = |name| map.field(name).cloned().unwrap_or_default();
+fn event_of_map(mut map: Value, place: Place) -> Result<Option<Event>, String> {
     let Some(kind) = map.field("type").and_then(Value::as_text).and_then(kind_of) else {
         return Err(format!("expected an event with a :type of :invoke, :ok, :fail or :info, not {map}"));
     };
-    let process = map.field("process").ok_or("this event has no :process: expected its client")?.clone();
+    let [process, key, value, time] = ["process", "key", "value", "time"].map(|name| map.take_field(name));
     if process.as_text() == Some("nemesis") {
         return Ok(None);
     }
-    let value = field("value");
     let word = match map.field("f") {
         Some(Value::Text(word)) => word,
         // Elle does not look at the function.
         _ if words::accesses(&value).is_ok() => "txn",
         _ => return Err("this event has no :f: expected its operation, such as :read".to_owned()),
     };
-    let time = if let Value::Int(time) = field("time") { Some(time).filter(|time| *time < i64::MAX) } else { None };
-    Ok(Some(Event { process, kind, verb: words::verb(word)?, key: field("key"), value, time, place }))
+    let time = if let Value::Int(time) = time { Some(time).filter(|time| *time < i64::MAX) } else { None };
+    Ok(Some(Event { process, kind, verb: words::verb(word)?, key, value, time, place }))
 }
 
-fn pair(mut events: Vec<Event>) -> Result<History, Error> {
+/// Cycles need no clients, so Elle's examples name none. Each such operation gets one of its own.
+fn name_anonymous_clients(events: &mut [Event]) -> Result<(), Error> {
+    let (mut count, mut is_open) = (0, false);
+    for event in events.iter_mut().filter(|event| event.process == Value::Nil) {
+        if is_open && event.kind == Kind::Invoke {
+            return Err(event
+                .place
+                .error("this call overlaps another, and neither has a :process: expected their clients"));
+        }
+        count += usize::from(!is_open);
+        (event.process, is_open) = (Value::Text(format!("T{count}")), event.kind == Kind::Invoke);
+    }
+    Ok(())
+}
+
+fn pair(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<History, Error> {
     split_independent_keys(&mut events);
     let has_times = events.iter().all(|event| event.time.is_some()) && events.is_sorted_by(|a, b| a.time < b.time);
     let mut paired = Events::default();
     for (number, event) in events.into_iter().enumerate() {
         let (place, at) = (event.place, event.time.filter(|_| has_times).unwrap_or(number as i64));
+        // An operation that was never called and did not succeed says nothing.
+        let is_void = matches!(event.kind, Kind::Fail | Kind::Info) && event.verb.0 != Verb::Transaction;
+        if is_void && paired.open_call(&event.process).is_none() {
+            left_out.push(place.line);
+            continue;
+        }
         add(&mut paired, event, at).map_err(|message| place.error(message))?;
     }
     Ok(History { decimals: if has_times { DECIMALS } else { 0 }, ..paired.finish(Model::Register) })
@@ -135,7 +165,6 @@ fn add(events: &mut Events, event: Event, at: i64) -> Result<(), String> {
         }
         // Cycles need no times, so histories for Elle often leave the calls out.
         None if verb == Verb::Transaction => events.call(&process, call(value.clone()), at)?,
-        None if kind != Kind::Ok => return Ok(()),
         Some(_) | None => {}
     }
     // Other answers only repeat the argument.

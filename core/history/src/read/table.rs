@@ -175,7 +175,8 @@ impl Row {
         }
         let spaced = text.replace("->", " ");
         let items = spaced.split([' ', ',', ';', '→', '[', ']']).filter(|item| !item.is_empty()).map(single);
-        let is_list = verb == Verb::Cas || (verb == Verb::Read && style.has_items && single(text) != Value::Nil);
+        let is_list = verb == Verb::Cas
+            || ((verb == Verb::Read || self.verb.1 == "drain") && style.has_items && single(text) != Value::Nil);
         Ok(if is_list { Value::List(items.collect()) } else { single(text) })
     }
 }

@@ -27,7 +27,7 @@ const WORDS: &[(Verb, &[&str])] = &[
     (Verb::Cas, &["cas", "compare-and-set"]),
     (Verb::Append, &["append"]),
     (Verb::Add, &["add", "enqueue", "enq", "push", "insert"]),
-    (Verb::Take, &["dequeue", "deq", "pop"]),
+    (Verb::Take, &["dequeue", "deq", "pop", "drain"]),
     (Verb::Remove, &["remove"]),
     (Verb::Contains, &["contains"]),
     (Verb::Len, &["len", "size"]),
@@ -40,8 +40,8 @@ const WORDS: &[(Verb, &[&str])] = &[
 pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
     let mut all = WORDS.iter().flat_map(|(verb, words)| words.iter().map(|word| (*verb, *word)));
     all.find(|(_, known)| known.eq_ignore_ascii_case(word)).ok_or_else(|| {
-        let known = "read, write, cas, get, put, append, delete, enqueue, dequeue, push, pop, add, remove, contains, \
-                     len, acquire, release or txn";
+        let known = "read, write, cas, get, put, append, delete, enqueue, dequeue, drain, push, pop, add, remove, \
+                     contains, len, acquire, release or txn";
         format!("there is no operation {}: expected {known}", Value::from(word))
     })
 }

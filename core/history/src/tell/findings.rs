@@ -34,26 +34,34 @@ impl Teller<'_> {
                 let head = "Each of these has to come before the next, and the last before the first:";
                 return steps(head, operations.iter().map(name));
             }
-            Finding::Anomaly { anomaly, edges } => {
-                return steps(meaning(*anomaly), edges.iter().map(|edge| self.edge(edge)));
-            }
+            Finding::Anomaly { anomaly, edges } => return self.anomaly(finding, *anomaly, edges),
         };
         vec![line]
+    }
+
+    fn anomaly(&self, finding: &Finding, anomaly: Anomaly, edges: &[Edge]) -> Vec<String> {
+        let real_time = finding.real_time();
+        let head = finding.elle_name().filter(|_| !real_time.is_empty()).map(|name| timed(&name, anomaly));
+        let mut gaps = real_time.iter().peekable();
+        let mut lines = Vec::new();
+        for edge in edges {
+            lines.push(self.edge(edge));
+            lines.extend(gaps.next_if(|(earlier, _)| *earlier == edge.to).map(|(earlier, later)| {
+                format!("{} was answered before {} was called (real time)", self.name(*earlier), self.place(*later))
+            }));
+        }
+        steps(head.as_deref().unwrap_or(meaning(anomaly)), lines.into_iter())
     }
 
     fn edge(&self, edge: &Edge) -> String {
         let (from, to, key) = (self.name(edge.from), self.name(edge.to), key_name(&edge.key));
         match edge.dependency {
             _ if edge.from == edge.to => format!("{from}, on {key}"),
-            Dependency::Ww => format!("{from} wrote {key}, and line {} wrote it later (ww)", self.line(edge.to)),
-            Dependency::Wr => format!("{from} wrote {key}, and line {} read that (wr)", self.line(edge.to)),
-            Dependency::Rw => format!("{from} read {key} before line {} wrote it (rw)", self.line(edge.to)),
+            Dependency::Ww => format!("{from} wrote {key}, and {} wrote it later (ww)", self.place(edge.to)),
+            Dependency::Wr => format!("{from} wrote {key}, and {} read that (wr)", self.place(edge.to)),
+            Dependency::Rw => format!("{from} read {key} before {} wrote it (rw)", self.place(edge.to)),
             Dependency::Rr => format!("{from} and {to}, on {key}"),
         }
-    }
-
-    fn line(&self, operation: usize) -> usize {
-        self.history.operations[operation].place.line
     }
 }
 
@@ -61,6 +69,16 @@ fn steps(head: &str, steps: impl ExactSizeIterator<Item = String>) -> Vec<String
     let more = steps.len().checked_sub(STEPS_MAX).filter(|more| *more > 0).map(|more| format!("and {more} more"));
     let steps = steps.take(STEPS_MAX).chain(more).map(|step| format!("  {step}"));
     [head.to_owned()].into_iter().chain(steps).collect()
+}
+
+fn timed(name: &str, anomaly: Anomaly) -> String {
+    let what = match anomaly {
+        Anomaly::G0 => "a write comes before that of a transaction which had ended",
+        Anomaly::G1c => "a transaction sees the effect of one that was called after its end",
+        Anomaly::GSingle => "a stale read misses a write that real time puts before it",
+        _ => "each transaction has to come before the next, in a circle",
+    };
+    format!("{name}: {what}.")
 }
 
 fn meaning(anomaly: Anomaly) -> &'static str {

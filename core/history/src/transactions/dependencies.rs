@@ -22,6 +22,8 @@ struct Read<'a, 'h> {
     name: &'h Value,
     key: &'a Key<'h>,
     seen: &'h [Value],
+    /// True when only the last of `seen` needs a look.
+    is_sound: bool,
     /// What its transaction writes to the key, and how much of that before this read.
     own: &'a [&'h Value],
     written: usize,
@@ -37,6 +39,7 @@ impl Dependencies {
         // For a version of unknown successor, the first transaction that read it and wrote its key.
         let mut updaters = BTreeMap::new();
         for (by, operation) in history.operations.iter().enumerate().filter(|(_, it)| it.answer().is_some()) {
+            let mut first_reads = BTreeMap::new();
             let mut own: BTreeMap<&Value, (Vec<&Value>, usize)> = BTreeMap::new();
             for access in operation.accesses() {
                 if let Access::Write(name, value) | Access::Append(name, value) = access {
@@ -52,16 +55,23 @@ impl Dependencies {
                 };
                 let is_initial = value == history.initial_of(name) && !key.writes.contains_key(value);
                 let seen = if is_initial { &[] } else { key.seen(value) };
-                let read = Read { by, name, key, seen, own, written: *written };
-                work.spend(8 * seen.len() + own.len())?;
+                let read = Read { by, name, key, seen, is_sound: key.is_sound(seen), own, written: *written };
+                work.spend(own.len() + if read.is_sound { 0 } else { 8 * seen.len() })?;
                 self.check_shape(&read);
                 if self.is_of_a_version(&read, versions) {
                     self.add_edges(&read, work)?;
                     self.check_update(&read, &mut updaters);
+                    self.check_repeat(&read, &mut first_reads);
                 }
             }
         }
         Ok(())
+    }
+
+    /// Those of the anomalies that a level forbids.
+    pub(super) fn findings(self, is_forbidden: impl Fn(Anomaly) -> bool) -> Vec<Finding> {
+        let anomalies = self.anomalies.into_iter().filter(|(anomaly, _)| is_forbidden(*anomaly));
+        self.thin_air.into_iter().chain(anomalies.map(|(anomaly, edges)| Finding::Anomaly { anomaly, edges })).collect()
     }
 
     fn check_shape(&mut self, read: &Read) {
@@ -72,6 +82,9 @@ impl Dependencies {
             seen.len() >= shown.len() && seen.iter().rev().zip(shown.iter().rev()).all(|(a, b)| a == *b);
         if !ends_with_own || seen.last().is_some_and(|last| after.contains(&last)) {
             self.note(Anomaly::Internal, vec![edge(by, Wr, by, name)]);
+        }
+        if read.is_sound {
+            return;
         }
         if let Some((other, _)) = key.longest.filter(|(_, longest)| !longest.starts_with(seen)) {
             self.note(Anomaly::IncompatibleOrder, vec![edge(other, Rr, by, name)]);
@@ -84,7 +97,8 @@ impl Dependencies {
     /// False for a read of what never was a committed version: it has no edges.
     fn is_of_a_version(&mut self, read: &Read, versions: &Versions) -> bool {
         let mut is_version = true;
-        for (place, value) in read.seen.iter().enumerate() {
+        let known = if read.is_sound { read.seen.len().saturating_sub(1) } else { 0 };
+        for (place, value) in read.seen.iter().enumerate().skip(known) {
             let Some(write) = read.key.writes.get(value) else {
                 self.thin_air.get_or_insert(Finding::ThinAir { read: read.by });
                 return false;
@@ -130,6 +144,17 @@ impl Dependencies {
         };
         if let Some(rival) = rival.filter(|&rival| rival != by) {
             self.note(Anomaly::LostUpdate, vec![edge(by, Rw, rival, name), edge(rival, Ww, by, name)]);
+        }
+    }
+
+    /// A fuzzy read: two versions of a register in one transaction. Whichever is the later, the transaction both read it and
+    /// missed it, so their order need not be known.
+    fn check_repeat<'h>(&mut self, read: &Read<'_, 'h>, first_reads: &mut BTreeMap<&'h Value, &'h Value>) {
+        let Read { by, name, key, seen, written, .. } = *read;
+        let Some(version) = seen.last().filter(|_| !key.is_list && written == 0) else { return };
+        let writer = key.writes[version].by;
+        if *first_reads.entry(name).or_insert(version) != version && writer != by {
+            self.note(Anomaly::GSingle, vec![edge(by, Rw, writer, name), edge(writer, Wr, by, name)]);
         }
     }
 

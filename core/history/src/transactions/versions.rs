@@ -21,6 +21,9 @@ pub(super) struct Key<'h> {
     pub(super) writes: BTreeMap<&'h Value, Write>,
     /// The longest read of a list, and whose it is.
     pub(super) longest: Option<(usize, &'h [Value])>,
+    /// How many items at the start of `longest` are committed, and each there once. Most reads are such a prefix, and need
+    /// no look at their items.
+    sound: usize,
     /// The versions that are known to follow each; none is the initial one.
     pub(super) next: BTreeMap<Option<&'h Value>, Vec<&'h Value>>,
 }
@@ -57,6 +60,29 @@ impl<'h> Versions<'h> {
         Ok(versions)
     }
 
+    /// Under strict serializability, a version of a register comes before those whose writers were called after the answer
+    /// to its own. The one that was answered first stands for them all: real time leads on from there.
+    pub(super) fn follow_real_time(&mut self, history: &History) {
+        for key in self.keys.values_mut().filter(|key| !key.is_list) {
+            let operation = |write: &Write| &history.operations[write.by];
+            let mut versions: Vec<_> = key.unranked(&self.committed).collect();
+            versions.sort_by_cached_key(|(_, write)| write.by);
+            let mut soonest = versions.clone();
+            for place in (1..soonest.len()).rev() {
+                let answered = |place: usize| operation(&soonest[place].1).answered.unwrap_or(i64::MAX);
+                if answered(place) < answered(place - 1) {
+                    soonest[place - 1] = soonest[place];
+                }
+            }
+            for (value, write) in &versions {
+                let first = versions.partition_point(|(_, later)| !operation(write).precedes(operation(later)));
+                if let Some((later, _)) = soonest.get(first) {
+                    key.next.entry(Some(*value)).or_default().push(*later);
+                }
+            }
+        }
+    }
+
     fn note_writes(&mut self, history: &'h History) -> Result<(), Error> {
         for (by, operation) in history.operations.iter().enumerate() {
             let error = |message| Err(operation.place.error(message));
@@ -84,10 +110,12 @@ impl<'h> Versions<'h> {
             for access in operation.accesses() {
                 let (Access::Read(_, value), Some(key)) = (access, self.keys.get_mut(access.key())) else { continue };
                 let seen = key.seen(value);
+                let known =
+                    key.longest.map_or(0, |(_, longest)| longest.iter().zip(seen).take_while(|(a, b)| a == b).count());
                 if key.is_list && key.longest.is_none_or(|(_, longest)| longest.len() < seen.len()) {
                     key.longest = Some((reader, seen));
                 }
-                for write in seen.iter().filter_map(|value| key.writes.get(value)) {
+                for write in seen[known..].iter().filter_map(|value| key.writes.get(value)) {
                     self.committed[write.by] |= history.operations[write.by].answered.is_none();
                 }
             }
@@ -103,6 +131,11 @@ impl<'h> Key<'h> {
             Value::Nil => &[],
             single => std::slice::from_ref(single),
         }
+    }
+
+    /// True when a read of a list shows committed items in their order, each once.
+    pub(super) fn is_sound(&self, seen: &[Value]) -> bool {
+        self.longest.is_some_and(|(_, longest)| longest[..self.sound].starts_with(seen))
     }
 
     /// Puts the committed among `values` in a row, and gives the last.
@@ -125,7 +158,11 @@ impl<'h> Key<'h> {
     }
 
     fn order_list(&mut self, committed: &[bool]) {
-        let last = self.chain(self.longest.map_or(&[], |(_, longest)| longest), committed);
+        let longest = self.longest.map_or(&[][..], |(_, longest)| longest);
+        let last = self.chain(longest, committed);
+        let is_ranked =
+            |(place, item): &(usize, &Value)| self.writes.get(item).is_some_and(|it| it.rank == Some(*place));
+        self.sound = longest.iter().enumerate().take_while(is_ranked).count();
         let unread = self.unranked(committed).map(|(value, _)| value).collect();
         self.next.insert(last, unread);
     }

@@ -1,7 +1,7 @@
 //! Every format says the same, and what is none of them is an error with its place.
 
 use crate::chance::Rng;
-use switchyard_history::{Consistency, Holds, Model, Question, Value, judge, read, tell};
+use switchyard_history::{Consistency, Holds, Model, Question, Value, judge, read, read_all, tell};
 
 /// A write of 1, a compare-and-set to 2 without an answer, a failed write of 3, and a read of 2.
 const SPELLINGS: [&str; 8] = [
@@ -112,6 +112,9 @@ fn an_error_names_line_and_column() {
         ("{:process 1 :type}", "line 1, column 18: expected a value, not }"),
         ("\n  {:process 1 :type :ok :f :read}", "line 2, column 3: client 1 gets an answer, and has no call open"),
         ("1 :invoke :read nil\n1 :ok :write 1", "line 2, column 1: expected the answer to the read of line 1"),
+        ("1 :invoke :read nil\nINFO - :ok :read 1", "line 2, column 1: this event has no process"),
+        ("{:type :invoke :f :read}\n{:type :invoke :f :read}", "line 2, column 1: this call overlaps another"),
+        ("1 :invoke :drain nil", "line 1, column 1: this drain may have taken any items"),
         ("1 :invoke :cas [1 2", "line 1, column 20: the text ends here: expected ]"),
         (&deep, "line 1, column 73: this is nested too deeply"),
         (&tags, "line 1, column 137: this is nested too deeply"),
@@ -141,4 +144,47 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
         assert!(!told.contains(char::is_control), "{told:?}");
     }
     assert!(judged > 500, "{judged}");
+}
+
+fn told(text: &str) -> String {
+    let history = read(text).unwrap();
+    let question = Question::about(&history);
+    tell(&history, question.consistency, &judge(&history, &question).unwrap()).remove(0)
+}
+
+#[test]
+fn a_line_of_a_log_is_read_whatever_its_logger_puts_first_or_is_listed_as_left_out() {
+    let log = "INFO [2024-01-02 10:00:00,001] jepsen worker 0 - jepsen.util 0\t:invoke\t:write\t1
+INFO  jepsen.util - 0 :ok :write 1
+INFO [2024-01-02 10:00:00,002] jepsen nemesis - jepsen.util :nemesis\t:info\t:start\tnil
+
+WARN n1 :closed - jepsen.util final :invoke :read nil
+7 :fail :read nil
+final :ok :read 2
+ {:process 1 :type :ok :f :read :value 2}";
+    assert_eq!(read_all(log).unwrap().left_out, [3, 6, 8]);
+    assert_eq!(told(log), "Not linearizable: final's read → 2 (line 5) fits nowhere.");
+    assert_eq!(read_all("Run 3\nclient,op,value,called,answered\nA,write,1,0,1\nTotal,,1,,").unwrap().left_out, [1, 4]);
+}
+
+#[test]
+fn operations_on_one_line_are_told_apart_by_their_columns() {
+    let text =
+        "[{:type :invoke :f :write :value 1} {:type :ok :f :write} {:type :invoke :f :read} {:type :ok :f :read}]";
+    assert_eq!(told(text), "Not linearizable: T2's read → nil (line 1, column 59) fits nowhere.");
+}
+
+#[test]
+fn a_drain_takes_every_item_in_order() {
+    let filled =
+        "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n0 :invoke :enqueue 2\n0 :ok :enqueue 2\n1 :invoke :drain nil\n";
+    for (end, holds) in [
+        ("1 :ok :drain [1 2]", true),
+        ("1 :ok :drain [2 1]", false),
+        ("1 :ok :drain [1]", false),
+        ("0 :invoke :drain nil\n0 :ok :drain [1]\n1 :ok :drain [2]", true),
+        ("0 :invoke :drain nil\n0 :ok :drain [2]\n1 :ok :drain [1 2]", false),
+    ] {
+        assert_eq!(told(&format!("{filled}{end}")) == "Linearizable.", holds, "{end}");
+    }
 }

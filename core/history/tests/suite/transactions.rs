@@ -3,7 +3,9 @@
 use crate::chance::{Rng, Seen, close, history, operation, permutations};
 use switchyard_history::transactions::{self, Isolation};
 use switchyard_history::verdict::{Anomaly, Finding};
-use switchyard_history::{Access, Action, History, Holds, Model, Question, Value, Work, judge, read};
+use switchyard_history::{
+    Access, Action, Consistency, History, Holds, Model, Question, Value, Verdict, Work, judge, order, read, tell,
+};
 
 const COUNT: usize = 4;
 
@@ -92,4 +94,66 @@ fn lists_show_what_no_cycle_does() {
             |finding: &Finding| if let Finding::Anomaly { anomaly, .. } = finding { Some(*anomaly) } else { None };
         assert_eq!(findings.iter().map(kind).collect::<Option<Vec<_>>>().unwrap(), expected, "{events:?}");
     }
+}
+
+#[test]
+fn cycles_with_real_time_agree_with_the_search() {
+    let (mut rng, mut seen, mut names) = (Rng(7), Seen::default(), std::collections::BTreeSet::new());
+    for _ in 0..2_000 {
+        let (mut history, _) = random(&mut rng);
+        for (called, operation) in (0..).zip(&mut history.operations) {
+            (operation.called, operation.answered) = (called, Some(called + rng.below(4) as i64));
+        }
+        let verdict = transactions::strictly_serializable(&history, Work::DEFAULT).unwrap();
+        assert_eq!(verdict.holds, order::linearizable(&history, Work::DEFAULT).unwrap().holds, "{history:?}");
+        seen.note(verdict.holds == Holds::Yes);
+        let mut steps = verdict.findings.iter().flat_map(Finding::real_time);
+        assert!(steps.all(|(earlier, later)| history.operations[earlier].precedes(&history.operations[later])));
+        names.extend(verdict.findings.iter().filter_map(Finding::elle_name).filter(|it| it.ends_with("-realtime")));
+    }
+    assert!(seen.has_both(50) && names.len() >= 3, "{seen:?} {names:?}");
+}
+
+/// Transactions without a process, each answered before the next is called.
+fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
+    let events = |it| format!("{{:type :invoke :value [{it}]}}\n{{:type :ok :value [{it}]}}\n");
+    read(&transactions.into_iter().map(events).collect::<String>()).unwrap()
+}
+
+fn judged(history: &History, name: &str) -> Verdict {
+    judge(history, &Question { consistency: Consistency::named(name).unwrap(), ..Question::about(history) }).unwrap()
+}
+
+#[test]
+fn a_stale_read_in_a_long_history_is_named_with_the_write_that_it_misses() {
+    for (write, stale, fresh) in [("append", "[1]", "[1 2]"), ("w", "1", "2")] {
+        let with = |last: &str| {
+            let round = |key| [1, 2].map(|item| format!("[:{write} {key} {item}]"));
+            serial((0..500).flat_map(round).chain([format!("[:r 3 {last}]")]))
+        };
+        assert_ne!(judged(&with(fresh), "strict-serializable").holds, Holds::No);
+        let verdict = judged(&with(stale), "strict-serializable");
+        assert_eq!(verdict.findings[0].elle_name().unwrap(), "G-single-realtime");
+        assert_eq!(verdict.findings[0].real_time(), [(7, 1_000)]);
+        let told = tell(&with(stale), Consistency::Linearizable, &verdict).concat();
+        assert!(told.contains("(line 15) was answered before line 2001 was called"), "{told}");
+    }
+}
+
+#[test]
+fn a_short_history_of_registers_is_decided() {
+    let fuzzy = serial(["[:w :x 1]", "[:w :x 2]", "[:r :x 1] [:r :x 2]"]);
+    assert_eq!(["serializable", "snapshot-isolation"].map(|name| judged(&fuzzy, name).holds), [Holds::No; 2]);
+    let fractured = serial(["[:w :x 1] [:w :y 1]", "[:w :x 2] [:w :y 2]", "[:r :x 1] [:r :y 2]"]);
+    assert_eq!(judged(&fractured, "serializable").holds, Holds::No);
+    let late = read("A,txn,,[[:w :x 1]],0,1\nA,txn,,[[:w :x 2]],2,3\nA,txn,,[[:r :x 1]],4,5").unwrap();
+    assert_eq!(judged(&late, "serializable").holds, Holds::Yes);
+}
+
+#[test]
+fn read_uncommitted_forbids_only_dirty_writes() {
+    let holds = |history: &History| transactions::read_uncommitted(history, Work::DEFAULT).unwrap().holds;
+    assert_eq!(holds(&serial(["[:append :x 1] [:append :x 2]", "[:r :x [1]]"])), Holds::Yes);
+    let dirty = ["[:append :x 1] [:append :y 1]", "[:append :x 2] [:append :y 2]", "[:r :x [1 2]] [:r :y [2 1]]"];
+    assert_eq!(holds(&serial(dirty)), Holds::No);
 }
