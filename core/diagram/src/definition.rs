@@ -89,6 +89,13 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
 
 fn session(guarantees: &[Guarantee]) -> (Text, Text) {
     match guarantees {
+        [] => (
+            text!("Eventual consistency", "最终一致性"),
+            text!(
+                "Once the writes have ended and every fault is mended, all replicas become equal. Nothing is promised of single answers.",
+                "写入结束且故障全部恢复之后，所有副本终将一致；对单次应答不作任何承诺。"
+            ),
+        ),
         [Guarantee::ReadYourWrites] => (
             text!("Read your writes", "读己之写"),
             text!(

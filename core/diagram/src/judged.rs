@@ -5,7 +5,7 @@ use crate::frame::{self, Picture};
 use crate::operations::{self, Case, Index};
 use crate::text::say;
 use crate::words::{self, Words};
-use crate::{Drawing, Language, Options, Recording, Story, View, messages, story};
+use crate::{Drawing, Language, Options, Recording, Story, View, messages, story, window};
 use switchyard_history::{Consistency, Error, Holds, Question, Verdict, judge};
 
 /// A recording with its verdict. It is judged once, and drawn as often as needed.
@@ -43,7 +43,9 @@ impl Judged {
     /// The verdict in sentences.
     #[must_use]
     pub fn story(&self, language: Language) -> Story {
-        let judged = self.case(language).map(|case| {
+        // Replicas that differ are the whole verdict on eventual consistency.
+        let is_told = self.recording.broken.is_none() || self.consistency != Some(Consistency::EVENTUAL);
+        let judged = self.case(language).filter(|_| is_told).map(|case| {
             let words = Words { keyed: self.index.keys.len() > 1, ..case.words };
             story::of_verdict(&words, case.consistency, case.verdict)
         });
@@ -90,6 +92,25 @@ impl Judged {
             }
         };
         frame::finish(picture, &self.story(language), options)
+    }
+
+    /// Windows for [`Options::window`] that show all of a view, one after the other, each about as full as a picture can be.
+    #[must_use]
+    pub fn pages(&self, options: &Options) -> Vec<(i64, i64)> {
+        let Recording { marks, messages, spans, history, .. } = &self.recording;
+        let (starts, size): (Vec<_>, _) = match options.view {
+            View::Operations => {
+                let key = self.case(options.language).and_then(|case| case.key(options));
+                let all = history.iter().flat_map(|history| &history.operations);
+                let shown = all.filter(|operation| key.is_none_or(|key| operation.key == *key));
+                (shown.map(|operation| operation.called).collect(), operations::page(f64::from(options.width)))
+            }
+            View::Messages => {
+                let starts = messages.iter().map(|it| it.sent).chain(marks.iter().map(|it| it.at));
+                (starts.chain(spans.iter().map(|it| it.from)).collect(), messages::PAGE)
+            }
+        };
+        window::pages(starts, size, self.draw(options).whole)
     }
 
     fn case(&self, language: Language) -> Option<Case<'_>> {

@@ -16,7 +16,7 @@
 //! | module | what it is |
 //! | --- | --- |
 //! | [`Text`], [`Recording`], [`Drawing`], [`Exploration`] | words in both languages; what goes in; what comes out; the result of a model check |
-//! | [`read()`] | histories, ShiViz logs and OpenTelemetry traces |
+//! | [`read()`] | histories, ShiViz logs, and traces of OpenTelemetry and Jaeger |
 //! | `clock`, `words`, [`definition()`], [`Story`] | times, operations, promises and verdicts in words |
 //! | `svg`, `canvas`, `frame`, `axis`, `window` | the pen; places for labels; what surrounds a picture; time in pixels; how much is shown |
 //! | `operations`, `messages`, [`chances()`] | the three pictures |
@@ -49,7 +49,7 @@ pub use definition::definition;
 pub use drawing::{Drawing, Options, Stop, Theme, View};
 pub use exploration::{Exploration, Outcome};
 pub use judged::Judged;
-pub use read::read;
+pub use read::{Selection, read, read_with};
 pub use recording::{Broken, Chance, Mark, Message, Recording, Scale, Span, Tone};
 pub use story::Story;
 pub use svg::escaped;

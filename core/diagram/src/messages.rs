@@ -17,6 +17,8 @@ use arrows::Arrow;
 use layout::{Event, Layout};
 use scene::{Columns, Scene};
 
+/// How many events of a long recording a picture shows.
+pub(crate) const PAGE: usize = 80;
 const NAME_FONT: Font = Font::bold(12.5);
 const TIME_FONT: Font = Font::plain(10.5);
 /// A taller picture has the names of the lanes at its foot too.

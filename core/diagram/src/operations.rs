@@ -19,7 +19,7 @@ use crate::canvas::Canvas;
 use crate::frame::{self, Picture};
 use crate::svg::{Area, Font, Ink, Look};
 use crate::text::say;
-use crate::words::{Words, key_name};
+use crate::words::{Words, key_name, spans_keys};
 use crate::{Mark, Options, Recording, Stop, Text, Tone};
 use bars::Kind;
 use order::NUMBER_HEIGHT;
@@ -37,7 +37,19 @@ pub(crate) struct Case<'h> {
     pub index: &'h Index,
 }
 
-impl Case<'_> {
+/// How many operations of a long history a picture of this width shows.
+pub(crate) fn page(width: f64) -> usize {
+    ((width / 24.0) as usize).clamp(16, 60)
+}
+
+impl<'h> Case<'h> {
+    /// The key that is shown; none when all are.
+    pub fn key(&self, options: &Options) -> Option<&'h Value> {
+        let keys = &self.index.keys;
+        let asked = options.key.as_ref().and_then(|name| keys.iter().find(|key| key_name(key) == *name));
+        asked.or(keys.first()).filter(|_| keys.len() == 1 || !spans_keys(self.consistency))
+    }
+
     /// The calls of the operations that the story names, and last the answer that breaks the promise.
     pub fn focus(&self) -> Vec<i64> {
         let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };

@@ -3,14 +3,17 @@
 //! | has | is |
 //! | --- | --- |
 //! | a JSON object with `resourceSpans` | an OpenTelemetry trace |
+//! | one with `operationName` and `spanID` | a trace of Jaeger |
 //! | an expression with `(?<clock>` in its first line, or a host before its vector clock | a ShiViz log |
 //! | anything else | a history |
 
 mod clocks;
+mod expression;
 mod shiviz;
 mod otlp;
+mod jaeger;
 
-use crate::Recording;
+use crate::{Recording, Text, text};
 use switchyard_history::{Error, Place};
 
 /// The longest trace or log that is read.
@@ -19,23 +22,54 @@ const BYTES_MAX: usize = 32_000_000;
 const TEXT_MAX: usize = 300;
 const START: Place = Place { line: 1, column: 1 };
 
-/// Reads a history, a ShiViz log or an OpenTelemetry trace.
+/// How a ShiViz log is read. The default is its first execution, by the expression or the layout that it has itself.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Selection {
+    /// Which execution, from 0.
+    pub execution: usize,
+    /// A regular expression with the groups `host`, `clock` and `event`.
+    pub pattern: Option<String>,
+}
+
+/// Reads a history, a ShiViz log, or a trace of OpenTelemetry or Jaeger.
 ///
 /// # Errors
 /// With line and column, when the text is none of them.
 pub fn read(text: &str) -> Result<Recording, Error> {
-    let text = text.trim_start_matches('\u{feff}');
-    let reader = if otlp::is_trace(text) {
-        otlp::read
-    } else if shiviz::is_log(text) {
-        shiviz::read
+    read_with(text, &Selection::default())
+}
+
+/// The same with a choice of what is read of a ShiViz log.
+///
+/// # Errors
+/// As [`read()`], and when the text has no such execution.
+pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> {
+    let (text, is_plain) = (text.trim_start_matches('\u{feff}'), *selection == Selection::default());
+    let reader: &dyn Fn(&str) -> Result<Recording, Error> = if is_plain && otlp::is_trace(text) {
+        &otlp::read
+    } else if is_plain && jaeger::is_trace(text) {
+        &jaeger::read
+    } else if !is_plain || shiviz::is_log(text) {
+        &|text| shiviz::read(text, selection)
     } else {
-        return Ok(Recording { history: Some(switchyard_history::read(text)?), ..Recording::default() });
+        let reading = switchyard_history::read_all(text)?;
+        let facts = left_out(&reading.left_out).into_iter().collect();
+        return Ok(Recording { history: Some(reading.history), facts, ..Recording::default() });
     };
     if text.len() > BYTES_MAX {
         return Err(error(START, format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000)));
     }
     reader(text)
+}
+
+/// A fact about the lines of a file that are no part of what is shown.
+fn left_out(lines: &[usize]) -> Option<Text> {
+    let (count, first) = (lines.len(), lines.first()?);
+    Some(text!(
+        "Lines of the file that are left out: {count}, of which line {first} is the first.",
+        "文件中有 {count} 行未被采用，最早的是第 {first} 行。"
+    ))
 }
 
 fn error(place: Place, message: impl Into<String>) -> Error {
@@ -61,5 +95,5 @@ fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
 
 /// A file's words, short and without control characters.
 fn tidy(text: &str) -> String {
-    crate::text::shortened(text.trim(), TEXT_MAX).replace(char::is_control, " ")
+    text::shortened(text.trim(), TEXT_MAX).replace(char::is_control, " ")
 }

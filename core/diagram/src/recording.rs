@@ -22,7 +22,8 @@ pub struct Recording {
     pub spans: Vec<Span>,
     /// What clients asked and were answered, on the same scale.
     pub history: Option<History>,
-    /// The promise that the history is held against; without one, the history's own default.
+    /// The promise that the history is held against; without one, the history's own default. A recording with neither
+    /// was not checked at all.
     #[serde(skip)]
     pub question: Option<Question>,
     /// A broken promise that the history does not show, such as two leaders in one term.

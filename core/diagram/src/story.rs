@@ -46,7 +46,14 @@ pub(crate) fn tell(recording: &Recording, judged: Option<Story>, language: Langu
             Story { headline: say!(language, "Nothing was recorded.", "没有任何记录。"), ..Story::default() }
         }
         (None, None) => {
-            let summary = say!(language, "No broken promise is recorded.", "记录中没有被打破的承诺。");
+            let summary = match recording.question {
+                Some(_) => say!(language, "No broken promise is recorded.", "记录中没有被打破的承诺。"),
+                None => say!(
+                    language,
+                    "Nothing was checked: a trace states no promise.",
+                    "未做任何检查：追踪记录本身不含承诺。"
+                ),
+            };
             Story { headline: traffic(recording, language), summary, ..Story::default() }
         }
     };
@@ -60,7 +67,7 @@ pub(crate) fn of_verdict(words: &Words, consistency: Consistency, verdict: &Verd
     let (name, sentence) = definition(consistency);
     let (name, called) = (name.of(language), consistency.words().1);
     // Most promises have an adjective in English; the others are kept or broken.
-    let has_adjective = !matches!(consistency, Consistency::Session(_)) && !called.ends_with("memory");
+    let has_adjective = !matches!(consistency, Consistency::Session([_, ..])) && !called.ends_with("memory");
     let not = match has_adjective {
         true => say!(language, "Not {called}", "不满足{name}"),
         false => say!(language, "{name} is broken", "不满足{name}"),
@@ -93,8 +100,21 @@ pub(crate) fn of_verdict(words: &Words, consistency: Consistency, verdict: &Verd
             "{length} 个操作可排成一个顺序，解释所有应答。"
         );
     }
-    story.facts = [census(words)].into_iter().chain(verdict.caveat.map(|it| caveat(it, language))).collect();
+    story.facts = facts(words, consistency, verdict);
     story
+}
+
+fn facts(words: &Words, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
+    let language = words.language;
+    let is_timeless = matches!(consistency, Consistency::Isolation(_)) && verdict.holds == Holds::Yes;
+    let timeless = is_timeless.then(|| {
+        say!(
+            language,
+            "Real time is left out, so a read may be stale. Linearizability, here strict serializability, includes it.",
+            "这里不考虑真实时间，因此读到的值可能已经过期；线性一致性（即严格可串行化）则会考虑。"
+        )
+    });
+    [census(words)].into_iter().chain(verdict.caveat.map(|it| caveat(it, language))).chain(timeless).collect()
 }
 
 fn traffic(recording: &Recording, language: Language) -> String {

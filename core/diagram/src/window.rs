@@ -50,6 +50,15 @@ impl Budget {
     }
 }
 
+/// Windows that cover `whole`, each with `size` of `starts`. What begins at one instant is not parted.
+pub(crate) fn pages(mut starts: Vec<i64>, size: usize, whole: (i64, i64)) -> Vec<(i64, i64)> {
+    starts.sort_unstable();
+    let mut bounds: Vec<_> = [whole.0].into_iter().chain(starts.into_iter().step_by(size).skip(1)).collect();
+    bounds.dedup();
+    bounds.retain(|bound| *bound == whole.0 || *bound < whole.1);
+    bounds.iter().copied().zip(bounds.iter().copied().skip(1).chain([whole.1])).collect()
+}
+
 /// A sentence for the legend; empty when all is shown.
 pub(crate) fn told(clock: Clock, window: (i64, i64), whole: (i64, i64)) -> String {
     let (from, to, end) = (clock.moment(window.0), clock.moment(window.1), clock.moment(whole.1));

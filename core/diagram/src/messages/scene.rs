@@ -5,7 +5,7 @@ use crate::{Mark, Message, Options, Recording, Span, Tone};
 use std::collections::BTreeSet;
 use std::ptr;
 
-const BUDGET: Budget = Budget { whole: 240, part: 80, most: 400 };
+const BUDGET: Budget = Budget { whole: 240, part: super::PAGE, most: 400 };
 const LANES_MAX: usize = 40;
 const LANE_WIDTH_MIN: f64 = 30.0;
 /// More messages that never arrive would hide those that do.

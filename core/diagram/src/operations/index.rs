@@ -90,6 +90,7 @@ impl Index {
                         dependency: Some((edge.dependency, edge.key.clone())),
                     });
                 }
+                finding.real_time().into_iter().for_each(|(from, to)| self.link(Link { from, to, dependency: None }));
             }
         }
     }

@@ -5,7 +5,6 @@ use crate::Options;
 use crate::axis::Axis;
 use crate::svg::{Area, Font};
 use crate::window::Budget;
-use crate::words::{key_name, spans_keys};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::{Consistency, Model, Operation, Value};
 
@@ -42,15 +41,14 @@ pub(super) struct Bar {
 impl<'h> Scene<'h> {
     pub fn new(case: &Case<'h>, options: &Options, width: f64) -> Self {
         let (operations, index) = (&case.words.history.operations, case.index);
-        let asked = options.key.as_ref().and_then(|name| index.keys.iter().find(|key| key_name(key) == *name));
-        let key = asked.or(index.keys.first()).filter(|_| index.keys.len() == 1 || !spans_keys(case.consistency));
+        let key = case.key(options);
         let is_shown = |&operation: &usize| key.is_none_or(|key| operations[operation].key == *key);
         let all: Vec<_> = (0..operations.len()).filter(is_shown).collect();
         let mut starts: Vec<_> = all.iter().map(|&operation| operations[operation].called).collect();
         starts.sort_unstable();
         let ends = all.iter().map(|&operation| end(&operations[operation]));
         let whole = (starts[0], ends.fold(starts[0], i64::max));
-        let budget = Budget { whole: 120, part: ((width / 24.0) as usize).clamp(16, 60), most: BARS_MAX };
+        let budget = Budget { whole: 120, part: super::page(width), most: BARS_MAX };
         let focus = if index.culprits.iter().any(is_shown) { case.focus() } else { Vec::new() };
         let window = budget.window(&starts, whole, &focus, options.window);
 

@@ -42,10 +42,6 @@ impl Event {
 }
 
 impl Log {
-    pub fn has_host(&self, name: &str) -> bool {
-        self.numbers.contains_key(name)
-    }
-
     pub fn push(&mut self, name: &str, clock: Clock, text: String, place: Place) -> Result<(), Error> {
         let Some(&own) = clock.get(name) else {
             return Err(error(place, format!("the clock lacks its own host: expected a count for {}", tidy(name))));
@@ -67,10 +63,6 @@ impl Log {
         let weight = clock.iter().map(|(_, count)| u128::from(*count)).sum();
         self.events.push(Event { host, clock, weight, text, place });
         Ok(())
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.events.is_empty()
     }
 
     pub fn into_recording(self) -> Result<Recording, Error> {

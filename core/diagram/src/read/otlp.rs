@@ -16,6 +16,9 @@ use switchyard_history::Error;
 struct Export {
     #[serde(default, rename = "resourceSpans", alias = "resource_spans", alias = "batches")]
     resources: Vec<ResourceSpans>,
+    /// Jaeger's API v3 wraps its answer.
+    #[serde(default)]
+    result: Option<Box<Export>>,
 }
 
 #[derive(Deserialize)]
@@ -33,39 +36,40 @@ struct ScopeSpans {
 }
 
 #[derive(Deserialize)]
-struct Record {
+pub(super) struct Record {
     #[serde(default, rename = "traceId", alias = "trace_id")]
-    trace: String,
+    pub trace: String,
     #[serde(default, rename = "spanId", alias = "span_id")]
-    id: String,
+    pub id: String,
     #[serde(default, rename = "parentSpanId", alias = "parent_span_id")]
-    parent: Option<String>,
+    pub parent: Option<String>,
     #[serde(default)]
-    name: String,
+    pub name: String,
     #[serde(default)]
-    kind: Value,
+    pub kind: Value,
     #[serde(rename = "startTimeUnixNano", alias = "start_time_unix_nano")]
-    start: Time,
-    #[serde(rename = "endTimeUnixNano", alias = "end_time_unix_nano")]
-    end: Time,
+    pub start: Time,
+    /// None for a span that was still open. Protobuf's JSON leaves a zero out.
+    #[serde(default, rename = "endTimeUnixNano", alias = "end_time_unix_nano")]
+    pub end: Option<Time>,
     #[serde(default)]
-    status: Value,
+    pub status: Value,
     #[serde(default)]
-    events: Vec<Event>,
+    pub events: Vec<Event>,
 }
 
 #[derive(Deserialize)]
-struct Event {
+pub(super) struct Event {
     #[serde(rename = "timeUnixNano", alias = "time_unix_nano")]
-    time: Time,
+    pub time: Time,
     #[serde(default)]
-    name: String,
+    pub name: String,
 }
 
 /// Nanoseconds since 1970, as a number or as a string. Invariant: not negative.
 #[derive(Clone, Copy, Deserialize)]
 #[serde(try_from = "Value")]
-struct Time(i64);
+pub(super) struct Time(pub i64);
 
 impl TryFrom<Value> for Time {
     type Error = &'static str;
@@ -89,12 +93,20 @@ pub(super) fn is_trace(text: &str) -> bool {
 pub(super) fn read(text: &str) -> Result<Recording, Error> {
     let (mut services, mut records) = (Vec::new(), Vec::new());
     for export in serde_json::Deserializer::from_str(text).into_iter::<Export>() {
-        for resource in export.map_err(|cause| json_error(text, START, &cause))?.resources {
+        let Export { resources, result } = export.map_err(|cause| json_error(text, START, &cause))?;
+        for resource in resources.into_iter().chain(result.into_iter().flat_map(|result| result.resources)) {
             records.extend(resource.scopes.into_iter().flat_map(|scope| scope.spans).map(|it| (services.len(), it)));
             services.push(service(&resource.resource));
         }
     }
-    records.sort_by_key(|(_, record)| (record.start.0, Reverse(record.end.0)));
+    recording(&services, records)
+}
+
+/// Each record has its place in `services`.
+pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) -> Result<Recording, Error> {
+    let last = records.iter().map(|(_, record)| record.end.map_or(0, |end| end.0).max(record.start.0)).max();
+    let end = |record: &Record| record.end.map(|end| end.0).or(last).unwrap_or_default().max(record.start.0);
+    records.sort_by_key(|(_, record)| (record.start.0, Reverse(end(record))));
     let zero = records.first().ok_or_else(|| error(START, "there is no span here: expected a trace"))?.1.start.0;
     let (mut recording, mut lanes) = (Recording { scale: Scale::Nanoseconds, ..Recording::default() }, BTreeMap::new());
     for (service, record) in &records {
@@ -104,9 +116,12 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
         });
         let tone = if is(&record.status["code"], 2, "STATUS_CODE_ERROR") { Tone::Fault } else { Tone::Plain };
         let name = tidy(&record.name);
-        let text = if tone == Tone::Fault { text!("{name} (error)", "{name}（出错）") } else { Text::same(name) };
-        let (from, to) = (record.start.0 - zero, record.end.0.max(record.start.0) - zero);
-        recording.spans.push(Span { lane, from, to, text, tone });
+        let text = match (tone, record.end) {
+            (Tone::Fault, _) => text!("{name} (error)", "{name}（出错）"),
+            (_, None) => text!("{name} (no end)", "{name}（未结束）"),
+            _ => Text::same(name),
+        };
+        recording.spans.push(Span { lane, from: record.start.0 - zero, to: end(record) - zero, text, tone });
         recording.marks.extend(record.events.iter().map(|event| {
             let tone = if event.name == "exception" { Tone::Fault } else { Tone::Plain };
             Mark { lane, at: event.time.0 - zero, text: Text::same(tidy(&event.name)), tone }
@@ -152,7 +167,7 @@ fn messages(records: &[Record], spans: &[Span]) -> Vec<Message> {
             arrived: Some(child.from),
             label: String::new(),
         });
-        if is_client && child.to <= parent.to {
+        if is_client && record.end.is_some() && child.to <= parent.to {
             messages.push(Message {
                 from: child.lane,
                 to: parent.lane,

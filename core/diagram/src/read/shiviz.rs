@@ -1,125 +1,188 @@
 //! Logs for ShiViz: each event has a host, a vector clock in JSON, and a text.
 //!
 //! The first line may be a regular expression with the groups `host`, `clock` and `event`, and the second then one that
-//! parts executions, of which the first is read. Without them, the host is the word before the clock, and the text
-//! stands behind the clock, in the line above, or, if the log begins with a clock as GoVector's does, in the line below.
+//! parts executions. Without them, the host is the word before the clock, and the text stands behind the clock, in the line
+//! above, or, if the log begins with a clock as GoVector's does, in the line below.
+//!
+//! A banner such as `=== Execution #2 ===` parts executions only where a host counts anew after it: GoVector writes one into
+//! the file of each host, and those files are joined.
 
 use super::clocks::{Clock, Log};
-use super::{START, error, json_error, place_in, tidy};
+use super::expression::{Expression, WORK_MAX};
+use super::{START, Selection, error, json_error, left_out, place_in, tidy};
 use crate::{Recording, text};
-use regex_lite::{Regex, RegexBuilder};
+use regex_lite::Regex;
 use serde_json::Value;
+use std::collections::BTreeSet;
+use std::ops::Range;
 use switchyard_history::{Error, Place};
 
 /// A log has its first clock within so many lines.
 const HEAD: usize = 200;
-/// Matching takes at worst the product of the bytes of the compiled expression and of the text, for each group.
-const WORK_MAX: u64 = 8_000_000_000;
-const EXPRESSION_BYTES_MAX: u64 = 64_000;
-const GROUPS_MAX: usize = 24;
-const EVENT_LINES_MAX: usize = 4;
+const EVENT_LINES_MAX: usize = 16;
+
+struct Event {
+    host: String,
+    clock: Clock,
+    text: String,
+    place: Place,
+    /// The lines that it stands in, from 0.
+    lines: Range<usize>,
+}
+
+/// A log in its parts. Lines count from 0.
+#[derive(Default)]
+struct Parsed {
+    events: Vec<Event>,
+    /// The lines at its top that say how it is read.
+    head: usize,
+    /// The lines that match the log's own expression for the start of an execution.
+    delimiters: Vec<usize>,
+}
 
 pub(super) fn is_log(text: &str) -> bool {
     let has_clock =
         |line| split(line).is_some_and(|(host, json)| clock(json).is_ok_and(|(clock, _)| clock.contains_key(host)));
-    has_expression(text) || text.lines().take(HEAD).any(has_clock)
+    text.lines().next().is_some_and(is_expression) || text.lines().take(HEAD).any(has_clock)
 }
 
-pub(super) fn read(text: &str) -> Result<Recording, Error> {
-    let (log, has_more) = if has_expression(text) { by_expression(text)? } else { (by_layout(text)?, false) };
-    if log.is_empty() {
+pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error> {
+    let lines: Vec<_> = text.lines().collect();
+    let parsed = match selection.pattern.as_deref().or(lines.first().copied().filter(|line| is_expression(line))) {
+        Some(pattern) => by_expression(&lines, pattern)?,
+        None => Parsed { events: by_layout(&lines)?, ..Parsed::default() },
+    };
+    if parsed.events.is_empty() {
         return Err(error(START, "no event matches: expected an expression that fits the lines below it"));
     }
+    let (unused, mut executions) = (unused(&lines, &parsed), executions(&lines, parsed));
+    let (count, number) = (executions.len(), selection.execution.saturating_add(1));
+    if number > count {
+        return Err(error(START, format!("there is no execution {number}: expected 1 to {count}")));
+    }
+    let mut log = Log::default();
+    for Event { host, clock, text, place, .. } in executions.swap_remove(selection.execution) {
+        log.push(&host, clock, text, place)?;
+    }
     let mut recording = log.into_recording()?;
-    let first = text!("The log has several executions; this is the first.", "日志中有多次执行，这里是第一次。");
-    recording.facts.extend(has_more.then_some(first));
+    let which =
+        text!("This is execution {number} of the log's {count}.", "日志中有 {count} 次执行，这里是第 {number} 次。");
+    recording.facts.extend((count > 1).then_some(which).into_iter().chain(left_out(&unused)));
     Ok(recording)
 }
 
-fn has_expression(text: &str) -> bool {
-    text.lines().next().is_some_and(|line| line.contains("(?<clock>") || line.contains("(?<host>"))
+fn is_expression(line: &str) -> bool {
+    line.contains("(?<clock>") || line.contains("(?<host>")
 }
 
-fn by_layout(text: &str) -> Result<Log, Error> {
-    let lines: Vec<_> = text.lines().collect();
-    let (mut log, mut text_is_below) = (Log::default(), None);
-    let first = lines.iter().position(|line| !line.trim().is_empty());
+fn is_banner(line: &str) -> bool {
+    line.trim_end().strip_suffix("===").is_some_and(|before| before.contains("==="))
+}
+
+/// The lines with words that belong to no event, from 1.
+fn unused(lines: &[&str], parsed: &Parsed) -> Vec<usize> {
+    let mut is_used: Vec<_> = lines.iter().map(|line| line.trim().is_empty() || is_banner(line)).collect();
+    let of_events = parsed.events.iter().flat_map(|event| event.lines.clone());
+    (0..parsed.head).chain(parsed.delimiters.iter().copied()).chain(of_events).for_each(|line| is_used[line] = true);
+    (1..).zip(is_used).filter(|(_, is_used)| !is_used).map(|(number, _)| number).collect()
+}
+
+fn executions(lines: &[&str], Parsed { events, mut delimiters, .. }: Parsed) -> Vec<Vec<Event>> {
+    let are_certain = !delimiters.is_empty();
+    if !are_certain {
+        delimiters.extend((0..lines.len()).filter(|&line| is_banner(lines[line])));
+    }
+    let section_of = |event: &Event| delimiters.partition_point(|&line| line + 1 < event.place.line);
+    let count = |event: &Event| (event.host.clone(), event.clock.get(&event.host).copied());
+    let (mut executions, mut counted) = (Vec::<Vec<Event>>::new(), BTreeSet::new());
+    let mut events = events.into_iter().peekable();
+    while let Some(number) = events.peek().map(section_of) {
+        let section: Vec<_> = std::iter::from_fn(|| events.next_if(|event| section_of(event) == number)).collect();
+        let is_new = are_certain || section.iter().any(|event| counted.contains(&count(event)));
+        if is_new {
+            counted.clear();
+        }
+        counted.extend(section.iter().map(count));
+        match executions.last_mut().filter(|_| !is_new) {
+            Some(execution) => execution.extend(section),
+            None => executions.push(section),
+        }
+    }
+    executions
+}
+
+fn by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
+    let (mut events, mut hosts, mut text_is_below) = (Vec::new(), BTreeSet::<String>::new(), None);
+    let first = lines.iter().position(|line| !line.trim().is_empty() && !is_banner(line));
     for (number, line) in lines.iter().enumerate() {
         let Some((host, json)) = split(line) else { continue };
         let place = place_in(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
         // An event's text may have JSON too.
         let is_clock = json.contains(&format!("\"{host}\":")) || json.contains(&format!("\"{host}\" :"));
         let (clock, rest) = match clock(json) {
-            Ok((clock, rest)) if clock.contains_key(host) || log.has_host(host) => (clock, rest),
-            Err(cause) if is_clock && log.has_host(host) => return Err(json_error(json, place, &cause)),
+            Ok((clock, rest)) if clock.contains_key(host) || hosts.contains(host) => (clock, rest),
+            Err(cause) if is_clock && hosts.contains(host) => return Err(json_error(json, place, &cause)),
             _ => continue,
         };
+        hosts.extend(clock.keys().cloned());
         let beside = match *text_is_below.get_or_insert(first == Some(number)) {
-            true => lines.get(number + 1),
-            false => lines.get(number.wrapping_sub(1)),
+            _ if !rest.trim().is_empty() => number,
+            true => (number + 1).min(lines.len() - 1),
+            false => number.saturating_sub(1),
         };
-        let words = if rest.trim().is_empty() { beside.unwrap_or(&"") } else { rest };
-        log.push(host, clock, event_text(words), place)?;
+        let (text, lines) =
+            (if beside == number { rest } else { lines[beside] }, beside.min(number)..beside.max(number) + 1);
+        events.push(Event { host: host.to_owned(), clock, text: event_text(text), place, lines });
     }
-    Ok(log)
+    Ok(events)
 }
 
-/// The log, and whether more executions follow.
-fn by_expression(text: &str) -> Result<(Log, bool), Error> {
-    let lines: Vec<_> = text.lines().collect();
-    let height = (lines[0].matches("\\n").count() + 1).min(EVENT_LINES_MAX);
-    let size = (WORK_MAX / (text.len() as u64 * height as u64)).min(EXPRESSION_BYTES_MAX) as usize;
-    let expression = compile(lines[0], START, size)?;
-    let is_missing = |group: &&str| !expression.capture_names().any(|name| name == Some(group));
+fn by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
+    let height = (pattern.matches("\\n").count() + 1).min(EVENT_LINES_MAX);
+    let (expression, mut work) = (Expression::new(pattern, START)?, WORK_MAX);
+    let is_missing = |group: &&str| !expression.regex.capture_names().any(|name| name == Some(group));
     if let Some(group) = ["host", "clock", "event"].into_iter().find(is_missing) {
         return Err(error(START, format!("the expression lacks a group: expected (?<{group}>…)")));
     }
     let lines_from = |number: usize| lines[number..lines.len().min(number + height)].join("\n");
-    // A file that was put together by hand may lack the second line.
-    let second = lines.get(1).filter(|line| !line.trim().is_empty() && !expression.is_match(&lines_from(1)));
-    let delimiter = second.map(|line| compile(line, Place { line: 2, column: 1 }, size)).transpose()?;
-    let (mut log, mut number) = (Log::default(), 1 + usize::from(delimiter.is_some()));
-    while number < lines.len() {
-        if !log.is_empty() && delimiter.as_ref().is_some_and(|delimiter| delimiter.is_match(lines[number])) {
-            return Ok((log, true));
+    let mut parsed = Parsed { head: lines.first().map_or(0, |line| is_expression(line).into()), ..Parsed::default() };
+    let mut delimiter = None;
+    if let Some(second) = lines.get(1).filter(|_| parsed.head == 1) {
+        // A file that was put together by hand may lack the second line.
+        let (is_blank, part) = (second.trim().is_empty(), lines_from(1));
+        if is_blank || !expression.paid(&part, &mut work)?.is_match(&part) {
+            delimiter = (!is_blank).then(|| Expression::new(second, Place { line: 2, column: 1 })).transpose()?;
+            parsed.head = 2;
         }
-        let part = lines_from(number);
-        let found = expression
-            .captures(&part)
-            .filter(|found| found.get(0).is_some_and(|all| all.start() <= lines[number].len()));
-        let Some((found, json)) = found.and_then(|found| found.name("clock").map(|json| (found, json))) else {
-            number += 1;
-            continue;
-        };
-        let place = place_in(&part, Place { line: number + 1, column: 1 }, json.start());
-        // TLA+ traces have their clocks within strings.
-        let json = json.as_str().replace("\\\"", "\"");
-        let clock = serde_json::from_str(&json).map_err(|cause| json_error(&json, place, &cause))?;
-        let group = |name| found.name(name).map_or("", |group| group.as_str());
-        log.push(group("host"), clock, event_text(group("event")), place)?;
-        number += found[0].trim_end_matches('\n').matches('\n').count() + 1;
     }
-    Ok((log, false))
+    let mut number = parsed.head;
+    while let Some(line) = lines.get(number) {
+        let part = lines_from(number);
+        if delimiter.as_ref().map_or(Ok(false), |it| it.paid(line, &mut work).map(|regex| regex.is_match(line)))? {
+            parsed.delimiters.push(number);
+        } else if let Some(event) = event_at(expression.paid(&part, &mut work)?, &part, number)? {
+            number = event.lines.end - 1;
+            parsed.events.push(event);
+        }
+        number += 1;
+    }
+    Ok(parsed)
 }
 
-/// ShiViz's expressions are JavaScript's, in which a brace that counts nothing stands for itself.
-fn compile(source: &str, place: Place, size: usize) -> Result<Regex, Error> {
-    let (mut pattern, mut is_escaped, mut is_counting) = (String::new(), false, false);
-    for (offset, letter) in source.trim().char_indices() {
-        if !is_escaped && matches!(letter, '{' | '}') {
-            let opens = letter == '{' && source.trim()[offset + 1..].starts_with(|next: char| next.is_ascii_digit());
-            pattern.extend((!opens && !is_counting).then_some('\\'));
-            is_counting = opens;
-        }
-        is_escaped = letter == '\\' && !is_escaped;
-        pattern.push(letter);
-    }
-    let build = |size| RegexBuilder::new(&pattern).multi_line(true).size_limit(size).build();
-    build(EXPRESSION_BYTES_MAX as usize)
-        .map_err(|cause| error(place, format!("expected a regular expression: {cause}")))?;
-    let affordable = build(size).ok().filter(|expression| expression.captures_len() <= GROUPS_MAX);
-    affordable
-        .ok_or_else(|| error(place, "matching would take too long: expected a simpler expression or a shorter log"))
+/// The event that begins in the first line of `part`, which is the log's line `number`.
+fn event_at(expression: &Regex, part: &str, number: usize) -> Result<Option<Event>, Error> {
+    let first = part.find('\n').unwrap_or(part.len());
+    let found = expression.captures(part).filter(|found| found.get(0).is_some_and(|all| all.start() <= first));
+    let Some((found, json)) = found.and_then(|found| found.name("clock").map(|json| (found, json))) else {
+        return Ok(None);
+    };
+    let place = place_in(part, Place { line: number + 1, column: 1 }, json.start());
+    // TLA+ traces have their clocks within strings.
+    let json = json.as_str().replace("\\\"", "\"");
+    let clock = serde_json::from_str(&json).map_err(|cause| json_error(&json, place, &cause))?;
+    let group = |name| found.name(name).map_or("", |group| group.as_str());
+    let lines = number..number + found[0].trim_end_matches('\n').matches('\n').count() + 1;
+    Ok(Some(Event { host: group("host").to_owned(), clock, text: event_text(group("event")), place, lines }))
 }
 
 /// The host before the first brace, and the line from that brace on. Loggers put brackets and a path around a host.

@@ -64,7 +64,7 @@ pub(super) fn headline(words: &Words, finding: &Finding) -> String {
                 "{newer} 已用令牌 {highest} 写入，{late} 随后仍用令牌 {token} 写入"
             )
         }
-        Finding::Anomaly { anomaly, .. } => meaning(anomaly, language).0,
+        Finding::Anomaly { anomaly, .. } => timed(finding, language).unwrap_or_else(|| meaning(anomaly, language)).0,
     }
 }
 
@@ -134,10 +134,11 @@ pub(super) fn reasons(words: &Words, finding: &Finding) -> Vec<(String, String)>
             (say!(language, "What should have happened?", "本应如何？"), answer)
         }
         Finding::Anomaly { anomaly, ref edges } => {
-            let (name, sentence) = meaning(anomaly, language);
+            let (name, sentence) = timed(finding, language).unwrap_or_else(|| meaning(anomaly, language));
             let head = (say!(language, "Why {name}?", "为何是{name}？"), sentence);
             let edges = &edges[..edges.len().min(STEPS_MAX)];
-            return [head].into_iter().chain(edges.iter().map(|it| edge(words, it, edges))).collect();
+            let in_time = finding.real_time().into_iter().take(STEPS_MAX).map(|step| real_time(words, step));
+            return [head].into_iter().chain(edges.iter().map(|it| edge(words, it, edges))).chain(in_time).collect();
         }
     };
     vec![reason]
@@ -156,7 +157,10 @@ fn edge(words: &Words, edge: &Edge, cycle: &[Edge]) -> (String, String) {
         }
     };
     let (from, to) = (name(edge.from), name(edge.to));
-    let (first, second) = (words.client(edge.from), words.client(edge.to));
+    let (first, second) = match (words.client(edge.from), words.client(edge.to)) {
+        (first, second) if first == second => (from.clone(), to.clone()),
+        clients => clients,
+    };
     let order = say!(language, "Why {first} before {second}?", "为何 {first} 先于 {second}？");
     let place = say!(language, "Where?", "发生在哪里？");
     match edge.dependency {
@@ -179,6 +183,27 @@ fn edge(words: &Words, edge: &Edge, cycle: &[Edge]) -> (String, String) {
             ),
         ),
     }
+}
+
+fn real_time(words: &Words, (earlier, later): (usize, usize)) -> (String, String) {
+    let (language, earlier, later) = (words.language, words.name(earlier), words.name(later));
+    let answer = say!(
+        language,
+        "Real time: it is answered before the other is called.",
+        "真实时间：前者得到应答之后，后者才被调用。"
+    );
+    (say!(language, "Why {earlier} before {later}?", "为何 {earlier}先于 {later}？"), answer)
+}
+
+/// The name and the sentence of a cycle that needs real time.
+fn timed(finding: &Finding, language: Language) -> Option<(String, String)> {
+    let name = finding.elle_name().filter(|_| !finding.real_time().is_empty())?;
+    let sentence = say!(
+        language,
+        "Dependencies and real time together put the transactions in a cycle.",
+        "依赖关系与真实时间的先后合在一起，使这些事务构成环。"
+    );
+    Some((say!(language, "a cycle with real time ({name})", "含真实时间的环（{name}）"), sentence))
 }
 
 /// An anomaly's name, and a sentence.

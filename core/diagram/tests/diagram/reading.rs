@@ -1,7 +1,7 @@
 //! Logs and traces from files.
 
 use crate::samples::{GOVECTOR, OTLP, STALE, WRITE_SKEW};
-use switchyard_diagram::{Recording, Tone, read};
+use switchyard_diagram::{Judged, Language, Options, Recording, Selection, Tone, View, read, read_with};
 
 /// Each message as `from@sent>to@arrived`.
 fn messages(recording: &Recording) -> Vec<String> {
@@ -25,6 +25,12 @@ fn every_layout_of_a_log_gives_the_same_events() {
         format!("asks\na {a}\nhears\nb {b}"),
         format!("\n\nasks\r\na {a}\r\nhears\r\nb {b}\r\n"),
         format!("b {b}\nhears\n\na {a}\nasks\n"),
+        format!(" \n=== Execution #1 ===\na {a}\nasks\n \n=== Execution #1 ===\nb {b}\nhears"),
+        format!("=== one ===\nasks\na {a}\nhears\nb {b}\n=== two ===\nagain\na {a}"),
+        format!("(?<event>.*)\\n(?<host>\\S*) (?<clock>{{.*}})\n\nc {{\"c\":1}}\nasks\na {a}\nhears\nb {b}"),
+        format!(
+            "(?<host>.)\\n-\\n-\\n-\\n(?<clock>.*)\\n(?<event>.*)\n\na\n-\n-\n-\n{a}\nasks\nb\n-\n-\n-\n{b}\nhears"
+        ),
         format!("1700 a {a}\nasks\n1701 b {b}\nhears"),
         format!("[INFO] [akka://app/user/a] {a} asks\n[INFO] [akka://app/user/b] {b} hears"),
         format!("(?<host>\\S*) (?<clock>{{.*}})\\n(?<event>.*)\n\na {a}\nasks\nb {b}\nhears"),
@@ -86,7 +92,7 @@ fn an_error_has_its_line_and_column() {
             format!("(?<host>.{{400}})(?<clock>b)(?<event>c)\n\n{}", "x".repeat(2_000_000)),
             "line 1, column 1: matching would take too long",
         ),
-        (spans(r#"{"name":"结账","startTimeUnixNano":"1"}"#), "line 2, column 37: missing field `endTimeUnixNano`"),
+        (spans(r#"{"name":"结账","endTimeUnixNano":"1"}"#), "line 2, column 35: missing field `startTimeUnixNano`"),
         (spans(r#"{"startTimeUnixNano":"soon"}"#), "line 2, column 28: expected a whole number of nanoseconds"),
         (spans(""), "line 1, column 1: there is no span here"),
     ];
@@ -103,5 +109,54 @@ fn every_beginning_of_a_file_gives_a_recording_or_an_error_within_it() {
             let line = read(&text[..end]).err().map_or(1, |error| error.place.line);
             assert!((1..=text[..end].lines().count() + 1).contains(&line), "{}", &text[..end]);
         }
+    }
+}
+
+#[test]
+fn an_execution_and_an_expression_can_be_chosen_and_what_is_left_out_is_said() {
+    let log = "=== one ===\nfirst@a@{\"a\":1}\nnoise\n=== two ===\nsecond@a@{\"a\":1}";
+    let mut selection = Selection::default();
+    (selection.execution, selection.pattern) = (1, Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned()));
+    let story = Judged::new(read_with(log, &selection).unwrap(), None).unwrap().story(Language::En);
+    assert_eq!(read_with(log, &selection).unwrap().marks[0].text.en, "second");
+    assert_eq!(story.summary, "Nothing was checked: a trace states no promise.");
+    let facts = [
+        "This is execution 2 of the log's 2.",
+        "Lines of the file that are left out: 1, of which line 3 is the first.",
+    ];
+    assert_eq!(story.facts[1..], facts);
+    selection.execution = 2;
+    assert!(read_with(log, &selection).unwrap_err().to_string().ends_with("there is no execution 3: expected 1 to 2"));
+}
+
+#[test]
+fn jaegers_two_forms_are_read() {
+    let download = r#"{"data": [{"processes": {"p1": {"serviceName": "shop"}, "p2": {"serviceName": "bank"}}, "spans": [
+        {"traceID": "t", "spanID": "2", "operationName": "pay", "processID": "p2", "startTime": 1002, "duration": 5,
+         "references": [{"refType": "CHILD_OF", "spanID": "1"}], "tags": [{"key": "error", "value": true}],
+         "logs": [{"timestamp": 1003, "fields": [{"key": "event", "value": "declined"}]}]},
+        {"traceID": "t", "spanID": "1", "operationName": "buy", "processID": "p1", "startTime": 1000, "duration": 9,
+         "tags": [{"key": "span.kind", "value": "client"}]}]}]}"#;
+    let recording = read(download).unwrap();
+    assert_eq!(messages(&recording), ["shop@0>bank@2000", "bank@7000>shop@9000"]);
+    assert_eq!((&*recording.spans[1].text.en, &*recording.marks[0].text.en), ("pay (error)", "declined"));
+    let spans = r#"[{"name": "open", "startTimeUnixNano": 1}, {"startTimeUnixNano": 2, "endTimeUnixNano": 8}]"#;
+    let answer = read(&format!(r#"{{"result": {{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}}}"#));
+    let open = answer.unwrap().spans.remove(0);
+    assert_eq!((&*open.text.en, open.to), ("open (no end)", 7));
+}
+
+#[test]
+fn the_pages_of_a_long_recording_show_all_of_it() {
+    let log: String = (1..=300).map(|count| format!("event{count}.\na {{\"a\":{count}}}\n")).collect();
+    let table: String = (1..=100).map(|it| format!("A,write,x,{it},{},{}\n", 2 * it, 2 * it + 1)).collect();
+    for (text, view, all) in [(log, View::Messages, 300), (table, View::Operations, 100)] {
+        let (judged, options) =
+            (Judged::new(read(&text).unwrap(), None).unwrap(), Options { view, ..Options::default() });
+        let pages = judged.pages(&options);
+        let stops =
+            pages.iter().flat_map(|page| judged.draw(&Options { window: Some(*page), ..options.clone() }).stops);
+        let shown: std::collections::BTreeSet<_> = stops.map(|stop| stop.at).collect();
+        assert_eq!((pages.len(), shown.len()), (4, all));
     }
 }

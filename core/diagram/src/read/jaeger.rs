@@ -1,0 +1,74 @@
+//! Traces as Jaeger's UI downloads them and its `/api/traces` answers: `{"data": [TRACE]}`, a list of traces, or one.
+//!
+//! They become the records of [`otlp`]. Times count microseconds. Of the tags, only `span.kind` and those of an error are read.
+
+use super::otlp::{self, Event, Record, Time};
+use super::{START, error, json_error, tidy};
+use crate::Recording;
+use serde_json::{Value, json};
+use switchyard_history::Error;
+
+pub(super) fn is_trace(text: &str) -> bool {
+    text.trim_start().starts_with(['{', '[']) && text.contains("\"operationName\"") && text.contains("\"spanID\"")
+}
+
+pub(super) fn read(text: &str) -> Result<Recording, Error> {
+    let (mut services, mut records) = (Vec::new(), Vec::new());
+    for document in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
+        let document = document.map_err(|cause| json_error(text, START, &cause))?;
+        let traces = document.get("data").unwrap_or(&document);
+        for trace in traces.as_array().map_or(std::slice::from_ref(traces), Vec::as_slice) {
+            for span in items(&trace["spans"]) {
+                let process = span.get("process").filter(|process| process.is_object());
+                let process = process.unwrap_or(&trace["processes"][words(&span["processID"])]);
+                records.push((services.len(), record(span)?));
+                services.push(tidy(process["serviceName"].as_str().unwrap_or("unknown_service")));
+            }
+        }
+    }
+    otlp::recording(&services, records)
+}
+
+fn record(span: &Value) -> Result<Record, Error> {
+    let id = words(&span["spanID"]).to_owned();
+    let Some(start) = nanoseconds(&span["startTime"]) else {
+        return Err(error(START, format!("span {} has no startTime: expected microseconds since 1970", tidy(&id))));
+    };
+    let references = items(&span["references"]);
+    let parent = references.iter().find(|it| it["refType"] == "CHILD_OF").or(references.first());
+    let tag = |key| field(&span["tags"], key);
+    let is_error = tag("error") == true || tag("error") == "true" || tag("otel.status_code") == "ERROR";
+    let event = |log: &Value| {
+        let name = ["event", "message"].into_iter().find_map(|key| field(&log["fields"], key).as_str());
+        Some(Event { time: Time(nanoseconds(&log["timestamp"])?), name: name.unwrap_or("log").to_owned() })
+    };
+    Ok(Record {
+        trace: words(&span["traceID"]).to_owned(),
+        id,
+        parent: Some(words(parent.map_or(&span["parentSpanID"], |parent| &parent["spanID"])).to_owned()),
+        name: words(&span["operationName"]).to_owned(),
+        kind: format!("SPAN_KIND_{}", words(tag("span.kind")).to_ascii_uppercase()).into(),
+        start: Time(start),
+        end: nanoseconds(&span["duration"]).map(|duration| Time(start.saturating_add(duration))),
+        status: json!({"code": if is_error { 2 } else { 0 }}),
+        events: items(&span["logs"]).iter().filter_map(event).collect(),
+    })
+}
+
+fn items(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
+fn words(text: &Value) -> &str {
+    text.as_str().unwrap_or_default()
+}
+
+/// The value of a key in a list of tags.
+fn field<'v>(tags: &'v Value, key: &str) -> &'v Value {
+    static NULL: Value = Value::Null;
+    items(tags).iter().find(|tag| tag["key"] == key).map_or(&NULL, |tag| &tag["value"])
+}
+
+fn nanoseconds(microseconds: &Value) -> Option<i64> {
+    microseconds.as_i64().filter(|number| *number >= 0)?.checked_mul(1_000)
+}
