@@ -134,6 +134,24 @@ fn a_refusal_that_hints_below_the_snapshot_leads_to_the_snapshot() {
     }
 }
 
+#[test]
+fn a_hint_counts_under_any_of_its_names_and_after_an_earlier_refusal() {
+    let refusal =
+        |hint: &str| format!(r#"{{"type": "AppendEntriesReply", "from": 1, "term": 4, "success": false{hint}}}"#);
+    let hints = [
+        r#", "rejectHint": 2"#,
+        r#", "hint": {"index": 2}"#,
+        r#", "hintIndex": 2, "hintTerm": 1"#,
+        r#", "conflictIndex": 5"#,
+        r#", "matchIndex": 2"#,
+        r#", "last_log_index": 4"#,
+    ];
+    for when in hints.iter().flat_map(|hint| [refusal(hint), format!("{}, {}", refusal(""), refusal(hint))]) {
+        assert_eq!(leader("", &when)["sends"][0]["type"], "InstallSnapshot", "{when}");
+    }
+    assert_eq!(leader("", &refusal(r#", "hint": 6"#))["sends"][0]["prevLogIndex"], 6);
+}
+
 /// Dissertation, section 3.10: "If leadership transfer does not complete after about an election timeout, the prior leader
 /// aborts the transfer and resumes accepting client requests."
 #[test]

@@ -105,7 +105,10 @@ impl Bench {
                 round: 0,
             },
             "AppendEntriesReply" => {
-                Message::AppendEntriesReply { term: term()?, round: 0, outcome: self.outcome(from, event)? }
+                // A leader ignores refusals of the rounds before it last stepped back.
+                let outcome = self.outcome(from, event)?;
+                let round = if matches!(outcome, Appended::Rejected { .. }) { self.rounds[from.index()] } else { 0 };
+                Message::AppendEntriesReply { term: term()?, round, outcome }
             }
             "InstallSnapshot" => self.install_snapshot(term()?, event)?,
             "InstallSnapshotReply" => {
@@ -135,11 +138,31 @@ impl Bench {
             return Ok(Appended::Accepted { match_index });
         }
         let prev_log_index = event.optional("prevLogIndex")?.map_or(Ok(sent), |given| index(&given))?;
-        let hint = event.optional("rejectHint")?.map(|hint| {
-            let place = index(&hint.field("index", "an index")?)?;
-            Ok((place, term(&hint.field("term", "a term")?)?))
-        });
-        Ok(Appended::Rejected { prev_log_index, hint: hint.transpose()? })
+        Ok(Appended::Rejected { prev_log_index, hint: self.hint(event)? })
+    }
+
+    /// Where a refusal says that the logs may meet. Implementations have many names for that: the field is an index or has
+    /// one, and its term may stand beside it. A hint without a term rules out no entry up to its index.
+    fn hint(&self, event: &Given) -> Result<Option<(Index, Term)>, Problem> {
+        let mut fields = event.fields()?;
+        fields.retain(|(_, given)| !given.value().is_null());
+        let plain = |name: &str| name.to_lowercase().replace('_', "");
+        let is_term = |name: &str| name.ends_with("term") && !matches!(name, "term" | "prevlogterm");
+        // The first index that the follower lacks is one after the last that it may share.
+        let is_after = |name: &str| ["conflict", "next", "firstindex"].iter().any(|word| name.contains(word));
+        let is_last = |name: &str| ["hint", "match", "last", "loglength"].iter().any(|word| name.contains(word));
+        let find = |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&plain(name)));
+        let named = find(&|name| name.contains("hint") && !is_term(name));
+        let Some((name, hint)) = named.or_else(|| find(&|name| (is_after(name) || is_last(name)) && !is_term(name)))
+        else {
+            return Ok(None);
+        };
+        let (place, of_place) = match hint.value().is_object() {
+            true => (index(&hint.field("index", "an index")?)?, hint.optional("term")?.as_ref().map(term)),
+            false => (index(hint)?, find(&is_term).map(|(_, given)| term(given))),
+        };
+        let place = Index(place.0.saturating_sub(is_after(&plain(name)).into()));
+        Ok(Some((place, of_place.transpose()?.unwrap_or(self.current_term()))))
     }
 
     /// A snapshot in one piece, unless `offset` and `done` say that it is only a part.
