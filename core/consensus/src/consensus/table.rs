@@ -1,6 +1,6 @@
 //! The table of control planes: none, or replicas that run a protocol.
 
-use super::{Abilities, AnyParams, ENTRIES, NUMBERINGS, Numbering, PROFILES, Profile, Settings};
+use super::{Abilities, AnyParams, ENTRIES, MESSAGES, NUMBERINGS, Numbering, PROFILES, Profile, Reads, Settings};
 use crate::clock::Duration;
 use crate::policy::{Entry, Family, Measure, Param, ParamKind, Policy, Protocols, Value};
 
@@ -45,6 +45,12 @@ pub const MISTAKE: &str = "mistake";
 #[must_use]
 pub fn profile(key: &str) -> Option<&'static Profile> {
     PROFILES.get(ENTRIES.iter().skip(1).position(|entry| entry.key == key)?)
+}
+
+/// The kinds of the messages between a protocol's replicas; none without a protocol.
+pub fn messages(control: &ControlPolicy) -> impl Iterator<Item = &'static str> {
+    let kinds = control.index().checked_sub(1).map_or(&[][..], |place| MESSAGES[place]);
+    kinds.iter().map(|(name, _)| *name)
 }
 
 impl Protocols for Consensus {
@@ -155,6 +161,21 @@ impl Plan {
         match self {
             Self::None => 0,
             Self::Replicas { nodes, .. } => usize::from(*nodes),
+        }
+    }
+
+    /// How wrong each clock may be, in millionths, before a lease can outlast the wait of those who gave it. `None` where
+    /// safety does not rest on clocks.
+    #[must_use]
+    pub fn drift_allowed_ppm(&self) -> Option<u32> {
+        match self.params()? {
+            AnyParams::PrimaryBackup(params) => Some(params.drift_ppm),
+            // The lease on a clock at 1 − d is as long as the shortest election timeout on one at 1 + d.
+            AnyParams::Raft(params) if params.reads == Reads::Lease && params.leader_stickiness => {
+                let (wait, lease) = (params.election_timeout_min.0, params.lease.0);
+                Some((wait.saturating_sub(lease) * 1_000_000 / (wait + lease).max(1)) as u32)
+            }
+            _ => None,
         }
     }
 
