@@ -25,6 +25,8 @@ pub mod sweep;
 pub mod tasks;
 
 pub use cell::text_cell;
+#[doc(hidden)]
+pub use control::drifts_too_far;
 
 use crate::clock::Time;
 use crate::expect::{Claim, claims};
