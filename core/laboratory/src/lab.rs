@@ -17,6 +17,7 @@
 //! | `promise`, `condition` | what can be broken; what a search looks for |
 //! | `report` | what searches give |
 //! | `shrink` | a shorter list that still does it |
+//! | `setting` | other parameters for a protocol, and what a verdict says about them |
 //! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
 //! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as the textbooks have them |
@@ -24,12 +25,14 @@
 //! | [`store`] | a replicated store with clients, locks and recipes, in time |
 //! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
+//! | `hunt` | which run each seed of a hunt stands for |
 //! | `subject` | any of it behind one set of questions |
 
 mod promise;
 mod condition;
 mod report;
 mod shrink;
+mod setting;
 pub mod storm;
 mod script;
 mod replicas;
@@ -41,6 +44,7 @@ pub mod store;
 pub mod threat;
 mod experiment;
 mod builtin;
+mod hunt;
 mod subject;
 
 pub use builtin::{Builtin, Group, builtins};

@@ -1,6 +1,7 @@
 //! What a search looks for.
 
 use super::promise::Promise;
+use super::setting::joined;
 use crate::hint::hint;
 use crate::predicate::{Names, Predicate};
 use switchyard_diagram::{Text, text};
@@ -8,6 +9,8 @@ use switchyard_diagram::{Text, text};
 #[derive(Clone, Debug)]
 pub(super) enum Condition {
     AnyBreach,
+    /// The same where one promise is not made.
+    AnyBut(Promise),
     Breach(Promise),
     Sentence(Predicate),
 }
@@ -41,6 +44,7 @@ impl Condition {
     pub fn holds(&self, broken: Option<Promise>, sentence: impl FnOnce(&Predicate) -> bool) -> bool {
         match self {
             Self::AnyBreach => broken.is_some(),
+            Self::AnyBut(promise) => broken.is_some_and(|broken| broken != *promise),
             Self::Breach(promise) => broken == Some(*promise),
             Self::Sentence(predicate) => sentence(predicate),
         }
@@ -53,6 +57,10 @@ impl Condition {
             (_, Some(promise)) => promise.breach(),
             (_, None) => Self::any_breach(),
         };
-        text!("The condition holds: {en}.", "条件成立：{zh}。")
+        let promise = broken.filter(|_| !matches!(self, Self::Sentence(_))).map(|promise| {
+            let Text { en, zh } = promise.name();
+            text!("That breaks {en}.", "这违反了{zh}。")
+        });
+        joined([text!("The condition holds: {en}.", "条件成立：{zh}。")].into_iter().chain(promise))
     }
 }

@@ -10,14 +10,14 @@ mod record;
 mod etcd;
 
 pub(super) use etcd::etcd_trace;
-pub(super) use record::record;
+pub(super) use record::{record, storyboard};
 pub use step::Step;
 
 use super::promise::Promise;
 use crate::check::LogChecker;
 use crate::consensus::{
     Alarm, AnyMessage, AnyParams, AnyTimer, Index, Membership, Named as _, Proposal, Protocol as _, ReplicaSet,
-    Request, RequestId, Role, Settings as _, Stamp,
+    Request, RequestId, Role, Settings as _, Stamp, raft,
 };
 use crate::ids::ReplicaId;
 use crate::predicate::{Happened, Happening};
@@ -247,7 +247,7 @@ impl Replicas {
     }
 
     fn fire(&mut self, id: ReplicaId, timer: AnyTimer) {
-        if !matches!(timer.alarm(), Alarm::Heartbeat | Alarm::Expiry) {
+        if timer.alarm() != Alarm::Heartbeat && !ends_a_lease(timer) {
             self.end_leases();
         }
         Arc::make_mut(&mut self.nodes[id.index()]).timers.retain(|set| *set != timer);
@@ -256,7 +256,7 @@ impl Replicas {
 
     fn end_leases(&mut self) {
         for id in self.all().iter() {
-            let leases: Vec<_> = self.nodes[id.index()].timers(Alarm::Expiry).collect();
+            let leases: Vec<_> = self.nodes[id.index()].timers.iter().copied().filter(|it| ends_a_lease(*it)).collect();
             leases.into_iter().for_each(|lease| self.fire(id, lease));
         }
     }
@@ -266,4 +266,9 @@ impl Replicas {
             events.push(event);
         }
     }
+}
+
+/// Raft's is no [`Alarm::Expiry`]: in the scheduler's world it waits its turn with the replica's other timers.
+fn ends_a_lease(timer: AnyTimer) -> bool {
+    timer.alarm() == Alarm::Expiry || matches!(timer, AnyTimer::Raft(raft::Timer::Lease(_)))
 }

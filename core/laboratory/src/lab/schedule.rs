@@ -2,14 +2,15 @@
 
 use super::condition::Condition;
 use super::promise::Promise;
-use super::replicas::{Replicas, Step, etcd_trace, record};
+use super::replicas::{Replicas, Step, etcd_trace, record, storyboard};
+use super::setting;
 use super::walk::{replay, shorten, walk};
-use crate::consensus::{CONTROL_NODES, ControlPolicy, Invariant, profile};
+use crate::consensus::{CONTROL_NODES, ControlPolicy, Invariant, messages, profile};
+use crate::hint::{hint, short};
 use crate::rng::Rng;
 use crate::scenario::Problem;
 use crate::scenario::is_default;
 use serde::{Deserialize, Serialize};
-use std::ops::Range;
 use switchyard_diagram::{Chance, Recording, Text, text};
 use switchyard_explore::{Expect, Model, Property, fingerprint};
 
@@ -77,15 +78,19 @@ impl Budget {
     }
 }
 
-/// The first walk of a hunt that meets its condition, shortened.
+/// A walk that meets a hunt's condition, shortened.
 pub(super) struct Walked {
-    pub seed: u64,
+    pub schedule: Schedule,
     pub steps_before: usize,
-    pub steps: Vec<Step>,
     pub storyboard: Vec<Text>,
 }
 
 impl Schedule {
+    pub(super) fn of(control: ControlPolicy) -> Self {
+        let (always, sometimes, eventually) = Default::default();
+        Self { control, learners: 0, steps: Vec::new(), at_most: Budget::default(), always, sometimes, eventually }
+    }
+
     pub(super) fn check(&self) -> Result<(), Problem> {
         let wrong = |path: &str, message: String| Err(Problem { path: format!("schedule.{path}"), message });
         let plan = self.control.build();
@@ -104,6 +109,7 @@ impl Schedule {
         if self.steps.len() > STEPS_MAX {
             return wrong("steps", format!("expected at most {STEPS_MAX}"));
         }
+        self.check_messages()?;
         let names = self.start(false).names();
         for (key, _, sentences) in self.sentences() {
             if sentences.len() > PROPERTIES_MAX {
@@ -113,6 +119,21 @@ impl Schedule {
                 if let Err(message) = Condition::parse(sentence, &names) {
                     return wrong(&format!("{key}.{place}"), message);
                 }
+            }
+        }
+        Ok(())
+    }
+
+    fn check_messages(&self) -> Result<(), Problem> {
+        let known: Vec<_> = messages(&self.control).collect();
+        for (place, step) in self.steps.iter().enumerate() {
+            if let Step::Deliver(pick) | Step::Exchange(pick) | Step::Duplicate(pick) = step
+                && !known.contains(&&*pick.kind)
+            {
+                let (key, kind, all) = (self.control.key(), short(&pick.kind), known.join(", "));
+                let message =
+                    format!("{key} has no message {kind:?}: expected one of {all}{}", hint(&pick.kind, &known));
+                return Err(Problem { path: format!("schedule.steps.{place}"), message });
             }
         }
         Ok(())
@@ -159,22 +180,31 @@ impl Schedule {
         (self.control.key() == "raft").then(|| etcd_trace(self.start(true), &self.steps))
     }
 
-    pub(super) fn hunt(
-        &self,
-        condition: &str,
-        seeds: Range<u64>,
-        progress: &mut dyn FnMut(u64) -> bool,
-    ) -> Result<Option<Walked>, String> {
-        let start = self.start(false);
-        let condition = Condition::parse(condition, &start.names())?;
-        let mut seeds = (0..).zip(seeds).take_while(|(tried, _)| progress(*tried)).map(|(_, seed)| seed);
-        let walked = |seed| Some((seed, walk(start.clone(), &condition, WALK, &mut Rng::stream(seed, "walk"))?));
-        Ok(seeds.find_map(walked).map(|(seed, steps)| {
-            let (steps_before, steps) = (steps.len(), shorten(&start, steps, &condition));
-            let broken = replay(&start, &steps, &condition).and_then(|(end, _)| end.broken).map(|(promise, _)| promise);
-            let storyboard = steps.iter().map(Step::told).chain([condition.met(broken)]).collect();
-            Walked { seed, steps_before, steps, storyboard }
-        }))
+    pub(super) fn condition(&self, text: &str) -> Result<Condition, String> {
+        Condition::parse(text, &self.start(false).names())
+    }
+
+    /// The walk of a seed, if it meets `condition`: shortened, and with the parameters of `given` wherever those do.
+    pub(super) fn catch(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<Walked> {
+        let promised = Condition::AnyBut(Promise::Linearizability);
+        let is_lax = matches!(condition, Condition::AnyBreach) && setting::reads_locally(&self.control);
+        let condition = if is_lax { &promised } else { condition };
+        let steps = walk(self.start(false), condition, WALK, &mut Rng::stream(seed, "walk"))?;
+        let (steps_before, steps) = (steps.len(), shorten(&self.start(false), steps, condition));
+        let end = |schedule: &Self| replay(&schedule.start(false), &steps, condition);
+        if end(&Self { learners: given.learners, ..self.clone() }).is_some() {
+            self.learners = given.learners;
+        }
+        let mut holds = |control: &ControlPolicy| end(&Self { control: control.clone(), ..self.clone() }).is_some();
+        self.control = setting::needed(&given.control, self.control.clone(), &mut holds);
+        self.steps = shorten(&self.start(false), steps, condition);
+        let broken = replay(&self.start(false), &self.steps, condition)?.0.broken.map(|(promise, _)| promise);
+        let learners = (self.learners != given.learners).then(|| format!("learners: {}", self.learners));
+        let changes = setting::changes(&given.control, &self.control, learners);
+        let verdict = [condition.met(broken)].into_iter().chain(setting::causes(&self.control, broken)).chain(changes);
+        let mut storyboard = storyboard(self.start(false), &self.control, &self.steps);
+        storyboard.push(setting::joined(verdict));
+        Some(Walked { schedule: self, steps_before, storyboard })
     }
 
     /// After each step, random walks that are a little longer than what is left of the run.

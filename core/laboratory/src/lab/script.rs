@@ -1,22 +1,26 @@
 //! Searches through a scenario of the scheduler: other seeds, and storms on top of its own script.
 
+mod told;
+
 use super::condition::Condition;
 use super::promise::Promise;
 use super::report::Catch;
+use super::setting::{self, joined};
 use super::shrink::shrink;
-use super::storm::{AGAINST_CLIENTS, AGAINST_SAFETY, AGAINST_WORKERS, Storm};
+use super::storm::{AGAINST_CLIENTS, AGAINST_MEMBERS, AGAINST_SAFETY, AGAINST_WORKERS, Storm};
 use crate::clock::{Duration, Time};
 use crate::consensus::{ControlPolicy, Invariant};
+use crate::export::drifts_too_far;
 use crate::order::sort_by_key;
 use crate::predicate::{Facts as _, Happened, Predicate};
 use crate::rng::Rng;
-use crate::scenario::{Impair, Input, Scenario, Slow, Step, Way};
+use crate::scenario::{Input, Scenario, Step};
 use crate::trace::{Candidate, Event, EventKind, Sink};
 use crate::world::World;
 use crate::{link, swarm};
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::Range;
 use switchyard_diagram::{Chance, Text, text};
+use told::{storyboard, timed, told};
 
 /// Where a run of a search ends at the latest.
 const STEPS_MAX: u64 = 2_000_000;
@@ -38,47 +42,70 @@ pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
     of_replicas.chain(of_tasks.filter(|_| !scenario.nodes.is_empty())).collect()
 }
 
-pub(super) fn hunt(
+/// The run of a seed under `faults`, if it meets `condition`: shrunk, and with the parameters of `given` wherever those do.
+pub(super) fn catch(
     scenario: &Scenario,
-    condition: &str,
-    seeds: Range<u64>,
-    progress: &mut dyn FnMut(u64) -> bool,
+    given: Option<&ControlPolicy>,
+    mut faults: Vec<Step>,
+    condition: &Condition,
+    seed: u64,
 ) -> Result<Option<Catch>, String> {
-    let condition = Condition::parse(condition, &scenario.names())?;
-    for (tried, seed) in (0..).zip(seeds) {
-        if !progress(tried) {
-            break;
-        }
-        let under =
-            |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
-        let faults = storm(scenario, seed);
-        let Some(hit) = first_hit(&under(&faults), &condition)? else { continue };
-        let faults: Vec<_> = faults.into_iter().filter(|step| step.at <= hit.at).collect();
-        let steps_before = faults.len();
-        let mut last = hit;
-        let mut holds =
-            |faults: &[Step]| first_hit(&under(faults), &condition).ok().flatten().map(|hit| last = hit).is_some();
-        let faults = shrink(faults, &mut holds);
-        let found = under(&faults);
-        // Claims and lanes belong to the run that the scenario's author meant.
-        let found = Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..found };
-        let storyboard = faults.iter().map(told).chain([timed(last.at, &condition.met(last.broken))]).collect();
-        let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));
-        return Ok(Some(Catch {
-            seed,
-            steps_before,
-            steps: faults.len(),
-            text,
-            link,
-            on_playground: true,
-            storyboard,
-        }));
+    let under = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
+    let Some(mut last) = first_hit(&under(&faults), condition)? else { return Ok(None) };
+    faults.retain(|step| step.at <= last.at);
+    let steps_before = faults.len();
+    let mut holds = |run: &Scenario| first_hit(run, condition).ok().flatten().map(|hit| last = hit).is_some();
+    let faults = shrink(faults, &mut |faults| holds(&under(faults)));
+    // Claims and lanes belong to the run that the scenario's author meant.
+    let mut found = Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..under(&faults) };
+    if let Some((given, varied)) = given.zip(found.control.clone()) {
+        let mut holds = |control: &ControlPolicy| holds(&Scenario { control: Some(control.clone()), ..found.clone() });
+        found.control = Some(setting::needed(given, varied, &mut holds));
     }
-    Ok(None)
+    let causes = found.control.iter().flat_map(|control| setting::causes(control, last.broken));
+    let changes = given.zip(found.control.as_ref()).and_then(|(given, found)| setting::changes(given, found, None));
+    let drift = (last.broken.is_some() && drifts_too_far(&found)).then(|| {
+        text!(
+            "The run leaves the protocol's assumptions: a clock drifts further than the lease allows for.",
+            "这次运行超出了协议的假设：时钟的漂移大于租约所容许的范围。"
+        )
+    });
+    let verdict = [timed(last.at, &condition.met(last.broken))].into_iter().chain(causes).chain(changes).chain(drift);
+    let storyboard = storyboard(&found, faults.iter().map(|it| (it.at, told(it))).chain([(last.at, joined(verdict))]))?;
+    let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));
+    Ok(Some(Catch { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
+}
+
+/// The control plane alone, with the faults of a seed. They come as often as messages from the start.
+pub(super) fn alone(control: ControlPolicy, seed: u64) -> Result<(Scenario, Vec<Step>), String> {
+    const BARE: &str = "{version: 1, until: 1s, control: raft, nodes: [], network: {latency: {fixed: 5ms}}}";
+    let abilities = control.abilities().unwrap_or_default();
+    let scenario = Scenario { control: Some(control), ..Scenario::parse(BARE).map_err(|error| error.to_string())? };
+    let mut rng = Rng::stream(seed, "storm");
+    let kinds = if abilities.membership && rng.below(4) == 0 { &AGAINST_MEMBERS[..] } else { &AGAINST_SAFETY };
+    let storm = Storm::new(rng, scenario.names().control, Time::ZERO, Duration::from_millis(5));
+    let (mut steps, end) = storm.blow(kinds, Storm::write, 40);
+    steps.retain(|step| step.input.is_supported(abilities).is_ok());
+    keep_clocks_within_allowance(&scenario, &mut steps);
+    Ok((Scenario { until: Some(end + Duration::from_millis(400)), ..scenario }, steps))
+}
+
+/// A lease is safe only among clocks that are about right, so a run with others shows nothing about the protocol.
+fn keep_clocks_within_allowance(scenario: &Scenario, steps: &mut [Step]) {
+    let Some(allowed) = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm()) else {
+        return;
+    };
+    // At the very edge, rounding to microseconds would decide.
+    let permille = f64::from((allowed / 1_000).saturating_sub(1));
+    for step in steps {
+        if let Input::Drift { rate, .. } = &mut step.input {
+            *rate = rate.max((1_000.0 - permille) / 1_000.0).min((1_000.0 + permille) / 1_000.0);
+        }
+    }
 }
 
 /// The faults of a seed. They lie in the first half of the run, so that what still goes wrong later is the system's doing.
-fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
+pub(super) fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "hunt");
     let mut names = scenario.names();
     // A fault of a worker that has yet to join, or has left, is an error.
@@ -106,6 +133,7 @@ fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
         }
     };
     steps.retain(|step| step.at < end);
+    keep_clocks_within_allowance(scenario, &mut steps);
     sort_by_key(&mut steps, |step| (step.at.0, 0));
     steps
 }
@@ -191,45 +219,4 @@ pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Res
         Ok(Chance { at: at.0 as i64, hits, samples, causes })
     };
     moments.into_iter().map(chance).collect()
-}
-
-fn timed(at: Time, Text { en, zh }: &Text) -> Text {
-    text!("{at}: {en}", "{at}：{zh}")
-}
-
-fn told(step: &Step) -> Text {
-    let what = match &step.input {
-        Input::Crash(node) => text!("{node} crashes.", "{node} 崩溃。"),
-        Input::Restart(node) => text!("{node} restarts.", "{node} 重启。"),
-        Input::Pause(node) => text!("{node} freezes.", "{node} 冻结。"),
-        Input::Resume(node) => text!("{node} goes on.", "{node} 恢复运行。"),
-        Input::Isolate(node) => text!("{node} is cut off.", "{node} 被隔离。"),
-        Input::Timeout(node) => text!("{node} times out and campaigns.", "{node} 超时，发起竞选。"),
-        Input::Read(node) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),
-        Input::Write(letter) => text!("A client writes {letter}.", "客户端写入 {letter}。"),
-        Input::Heal(_) => text!("The network heals.", "网络恢复。"),
-        Input::Drift { node, rate } => {
-            text!("The clock of {node} runs at {rate}×.", "{node} 的时钟以 {rate} 倍速运行。")
-        }
-        Input::Cut(Way { from, to }) => text!("{to} stops hearing {from}.", "{to} 收不到 {from} 的消息了。"),
-        Input::Impair(Impair { from, to, loss: 1.0.., .. }) => {
-            text!("Messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
-        }
-        Input::Impair(Impair { from, to, delay, .. }) => {
-            text!("Messages from {from} to {to} are up to {delay} late.", "{from} 发往 {to} 的消息最多延迟 {delay}。")
-        }
-        Input::Slow(Slow { node, factor: Some(factor), .. }) => {
-            text!("{node} works at {factor}× its speed.", "{node} 以 {factor} 倍速工作。")
-        }
-        Input::Partition(groups) => {
-            let groups = groups.iter().map(|group| group.join(" ")).collect::<Vec<_>>().join(" | ");
-            text!("The network splits: {groups}.", "网络分区：{groups}。")
-        }
-        Input::SetReplicas { voters, .. } => {
-            let voters = voters.join(" ");
-            text!("The voters become {voters}.", "投票成员改为 {voters}。")
-        }
-        other => Text::same(serde_json::to_string(other).unwrap_or_default()),
-    };
-    timed(step.at, &what)
 }

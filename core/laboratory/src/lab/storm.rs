@@ -45,6 +45,17 @@ pub const AGAINST_CLIENTS: [Kind; 7] = [
     |storm| storm.spell(Input::Crash, Input::Restart),
 ];
 
+/// Turns that change the members one at a time, each while the change before may still be open.
+pub(super) const AGAINST_MEMBERS: [Kind; 4] = [
+    |storm| {
+        storm.write_unheard();
+        storm.on_node(Input::RemoveMember);
+    },
+    Storm::lead_and_remove,
+    Storm::lead_a_majority,
+    |storm| storm.add(Input::Heal(All::All)),
+];
+
 /// Turns for workers.
 pub const AGAINST_WORKERS: [Kind; 4] = [
     |storm| storm.spell(Input::Crash, Input::Restart),
@@ -135,6 +146,18 @@ impl Storm {
             let reached = rest.drain(..company).chain([node.clone()]).collect();
             self.add(Input::Partition(vec![reached, rest]));
         }
+    }
+
+    /// A new leader is asked at once to remove a voter, which has not heard of it since its request for the vote.
+    fn lead_and_remove(&mut self) {
+        let node = self.split();
+        let Some(other) = self.shuffled().into_iter().find(|other| *other != node) else { return };
+        self.add(Input::Timeout(node.clone()));
+        self.now = self.now + self.hop + Duration::from_millis(1);
+        self.add(Input::Cut(Way { from: node, to: other.clone() }));
+        self.now = self.now + self.hop;
+        self.add(Input::RemoveMember(other));
+        self.wait(8);
     }
 
     /// A client writes a letter.

@@ -3,17 +3,19 @@
 use super::Exploration;
 use super::builtin::{Builtin, builtins};
 use super::experiment::{self, Experiment, SYSTEMS, System, to_link};
+use super::hunt::{Ground, Hunt};
 use super::report::{About, Catch, exploration};
-use super::schedule::Walked;
-use super::script;
 use super::store::Caught;
+use super::{script, setting};
 use crate::clock::Time;
 use crate::scenario::Scenario;
 use crate::yaml::top_keys;
 use crate::{builtin, link};
 use std::ops::Range;
-use switchyard_diagram::{Chance, Recording, Scale, Text};
+use switchyard_diagram::{Chance, Recording, Scale, Selection, Text, text};
 use switchyard_explore::{Limits, Progress, explore};
+use switchyard_history::staleness::Bound;
+use switchyard_history::{Consistency, Question, Work};
 
 /// The most futures from one moment.
 const SAMPLES_MAX: u32 = 10_000;
@@ -26,6 +28,8 @@ pub struct Subject {
     text: String,
     kind: Kind,
     builtin: Option<&'static Builtin>,
+    /// The text and the values that replace some of it. A hunt varies only parameters that this does not name.
+    named: Option<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -44,7 +48,7 @@ impl Subject {
         Self::open_with(text, &[])
     }
 
-    /// The same with some values of a scenario replaced.
+    /// The same with some values of a scenario replaced. For a ShiViz log, `execution` (from 1) and `pattern` can be set.
     ///
     /// # Errors
     /// As for [`Subject::open`].
@@ -66,13 +70,19 @@ impl Subject {
         let keys = top_keys(&text);
         let has = |known: &[&str]| keys.iter().any(|key| known.contains(&key.as_ref()));
         let kind = if has(&SYSTEMS) {
-            Kind::Experiment(Experiment::parse_with(&text, sets).map_err(|error| error.to_string())?.into())
+            let sets = sets.iter().map(|&(path, value)| Ok((path_in_experiment(path, &keys)?, value)));
+            let sets = sets.collect::<Result<Vec<_>, String>>()?;
+            Kind::Experiment(Experiment::parse_with(&text, &sets).map_err(|error| error.to_string())?.into())
         } else if has(&["version", "nodes"]) {
             Kind::Scenario(Scenario::parse_with(&text, sets).map_err(|error| error.to_string())?.into())
         } else {
-            Kind::Recorded(switchyard_diagram::read(&text).map_err(|error| error.to_string())?.into())
+            Kind::Recorded(
+                switchyard_diagram::read_with(&text, &selection(sets)?).map_err(|error| error.to_string())?.into(),
+            )
         };
-        Ok(Self { builtin: builtins().find(|builtin| builtin.text == text), text, kind })
+        let replaced = sets.iter().flat_map(|&(path, value)| ["\n", path, ": ", value]);
+        let named = (!matches!(kind, Kind::Recorded(_))).then(|| [&*text].into_iter().chain(replaced).collect());
+        Ok(Self { builtin: builtins().find(|builtin| builtin.text == text), text, kind, named })
     }
 
     /// True for the name of a built-in of the laboratory, one of its links, and the text of an experiment.
@@ -125,19 +135,19 @@ impl Subject {
     /// What is wrong with an experiment.
     pub fn recording(&self) -> Result<Option<Recording>, String> {
         Ok(match &self.kind {
-            Kind::Experiment(it) => Some(match it.system().map_err(|problem| problem.message)? {
+            Kind::Experiment(it) => Some(as_checked(match it.system().map_err(|problem| problem.message)? {
                 System::Store(store) => store.run(it.seed),
                 System::Schedule(schedule) => schedule.recording(),
                 System::Model(model) => model.recording(),
                 System::Threat(threat) => threat.run(it.seed),
-            }),
+            })),
             Kind::Scenario(_) => None,
             Kind::Recorded(recording) => Some((**recording).clone()),
         })
     }
 
     /// Tries `seeds` in their order until `condition` holds in a run, and shrinks that run. `progress` hears how many were
-    /// tried, and cancels by answering false.
+    /// tried, and cancels by answering false. Later seeds vary the parameters of a protocol that the text does not name.
     ///
     /// # Errors
     /// What is wrong with the condition, or that there is nothing to hunt in.
@@ -147,30 +157,41 @@ impl Subject {
         seeds: Range<u64>,
         progress: &mut dyn FnMut(u64) -> bool,
     ) -> Result<Option<Catch>, String> {
-        let catch = |found: Experiment, seed, [steps_before, steps]: [usize; 2], storyboard| {
-            let text = found.to_yaml();
-            let link = to_link(&text).unwrap_or_default();
-            Catch { seed, steps_before, steps, text, link, on_playground: false, storyboard }
-        };
-        match (&self.kind, self.system()) {
-            (Kind::Scenario(scenario), _) => script::hunt(scenario, condition, seeds, progress),
-            (_, Some((it, System::Store(store)))) => Ok(store.hunt(condition, seeds, progress)?.map(|caught| {
-                let Caught { found_at, seed, store, steps_before, steps, storyboard } = caught;
-                catch(
-                    Experiment { seed, store: Some(store), ..it.another() },
-                    found_at,
-                    [steps_before, steps],
-                    storyboard,
-                )
-            })),
-            (_, Some((it, System::Schedule(schedule)))) => {
-                Ok(schedule.hunt(condition, seeds, progress)?.map(|walked| {
-                    let Walked { seed, steps_before, steps, storyboard } = walked;
-                    let counts = [steps_before, steps.len()];
-                    catch(it.with_steps(steps), seed, counts, storyboard)
-                }))
+        let ground = match (&self.kind, self.system()) {
+            (Kind::Scenario(scenario), _) => Ground::World(scenario),
+            (_, Some((it, System::Schedule(schedule)))) => Ground::Schedule(it, schedule),
+            (_, Some((it, System::Store(store)))) => {
+                return Ok(store.hunt(condition, seeds, progress)?.map(|caught| {
+                    let Caught { found_at, seed, store, steps_before, steps, storyboard } = caught;
+                    let text = Experiment { seed, store: Some(store), ..it.another() }.to_yaml();
+                    let link = to_link(&text).unwrap_or_default();
+                    Catch { seed: found_at, steps_before, steps, text, link, on_playground: false, storyboard }
+                }));
             }
-            _ => Err(NO_CHANCE.to_owned()),
+            _ => return Err(NO_CHANCE.to_owned()),
+        };
+        Hunt::new(ground, condition, self.named.as_deref())?.run(seeds, progress)
+    }
+
+    /// The same, for a hunt that changes none of the protocol's parameters.
+    #[must_use]
+    pub fn as_given(self) -> Self {
+        Self { named: None, ..self }
+    }
+
+    /// What a hunt that finds nothing has not looked at.
+    #[must_use]
+    pub fn blind_spots(&self) -> Vec<Text> {
+        match (&self.kind, self.system()) {
+            (Kind::Scenario(scenario), _) => {
+                let clocks = scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm());
+                let clocks = clocks.map(|_| {
+                    text!("Clocks drifted only as far as the lease allows for.", "时钟的漂移均在租约容许的范围之内。")
+                });
+                clocks.into_iter().collect()
+            }
+            (_, Some((_, System::Schedule(it)))) if setting::reads_locally(&it.control) => vec![setting::local_reads()],
+            _ => Vec::new(),
         }
     }
 
@@ -218,6 +239,35 @@ impl Subject {
         let Kind::Experiment(experiment) = &self.kind else { return None };
         Some((experiment, experiment.system().ok()?))
     }
+}
+
+/// An experiment has its `until` within its system.
+fn path_in_experiment<'p>(path: &'p str, keys: &[String]) -> Result<&'p str, String> {
+    let has = |system: &str| keys.iter().any(|key| key == system);
+    match path {
+        "until" if has("store") => Ok("store.until"),
+        "until" if has("threat") => Ok("threat.until"),
+        "until" => Err("until: a schedule and a model have steps, and no time at which they end".to_owned()),
+        path => Ok(path),
+    }
+}
+
+fn selection(sets: &[(&str, &str)]) -> Result<Selection, String> {
+    let (mut selection, value) = (Selection::default(), |key| sets.iter().rfind(|set| set.0 == key).map(|set| set.1));
+    selection.pattern = value("pattern").map(str::to_owned);
+    let number = value("execution").map_or(Some(0), |number| number.parse::<usize>().ok()?.checked_sub(1));
+    selection.execution = number.ok_or("execution: expected a number from 1")?;
+    Ok(selection)
+}
+
+/// An experiment is held to its promises even where it has no history. A question tells it from a trace, which is not.
+fn as_checked(mut recording: Recording) -> Recording {
+    if recording.history.is_none() {
+        let question =
+            Question { consistency: Consistency::Linearizable, bound: Bound::default(), work: Work::DEFAULT };
+        recording.question.get_or_insert(question);
+    }
+    recording
 }
 
 const NO_CHANCE: &str = "it cannot be searched: expected a store, a schedule or a scenario of the scheduler";

@@ -77,6 +77,52 @@ fn sound_protocols_keep_their_promises_in_any_order() {
 fn zookeepers_local_reads_are_stale() {
     let catch = hunt(&open("{version: 1, schedule: {control: zab}}"), "a read was stale", 2_000).unwrap();
     assert_eq!(breach(&catch.text), Some("linearizability"));
+    assert!(catch.storyboard.last().unwrap().en.contains("does not promise a fresh value"), "{catch:?}");
+    assert_eq!(hunt(&open("{version: 1, schedule: {control: zab}}"), "", catch.seed + 1), None);
+}
+
+#[test]
+fn rafts_lease_ends_before_another_replica_campaigns() {
+    let steps = "[campaign n1, talk n1 n2, campaign n2, talk n2 n3, write n2, exchange append n2 n3, read n1]";
+    assert_eq!(
+        breach(&format!("{{version: 1, schedule: {{control: {{raft: {{reads: lease}}}}, steps: {steps}}}}}")),
+        None
+    );
+}
+
+#[test]
+fn later_seeds_vary_the_parameters_that_are_not_named_and_the_storyboard_says_which() {
+    let with = |sets: &[(&str, &str)]| {
+        Subject::open_with("{version: 1, schedule: {control: {raft: {mistake: vote_counted_twice}}}}", sets).unwrap()
+    };
+    let later = |subject: Subject, end| subject.hunt("", 3_000..end, &mut |_| true).unwrap();
+    let catch = later(with(&[]), 4_000).unwrap();
+    let verdict = &catch.storyboard.last().unwrap().en;
+    assert!(verdict.contains("vote_counted_twice (What if") && verdict.contains("has set nodes: "), "{catch:?}");
+    assert!(catch.storyboard.iter().any(|line| line.en.contains(": leader, term 1, log ")), "{catch:?}");
+    assert_eq!(later(with(&[]).as_given(), catch.seed + 1), None);
+    assert_eq!(later(with(&[("schedule.control.raft.nodes", "3")]), catch.seed + 1), None);
+}
+
+#[test]
+fn a_storm_keeps_clocks_within_the_allowance_and_a_script_that_does_not_is_told() {
+    let with = |script: &str| {
+        open(&format!("{{version: 1, until: 2s, control: primary_backup, nodes: [], script: [{script}]}}"))
+    };
+    let drift = "{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2, n3]]}";
+    let verdict = hunt(&with(drift), "", 20).unwrap().storyboard.pop().unwrap().en;
+    assert!(verdict.contains("two leaders hold a lease") && verdict.contains("leaves the protocol's"), "{verdict}");
+    assert_eq!(hunt(&with("{at: 1s, partition: [[n1], [n2, n3]]}"), "", 40), None);
+}
+
+#[test]
+fn eventual_consistency_is_judged_on_replicas_that_have_settled() {
+    let story = |sets| {
+        let recording = Subject::open_with("eventual", sets).unwrap().recording().unwrap().unwrap();
+        Judged::new(recording, None).unwrap().story(Language::En)
+    };
+    assert_eq!((story(&[]).holds, &*story(&[]).headline), (Some(true), "Eventually consistent."));
+    assert_eq!(story(&[("store.script", "[{at: 60ms, isolate: n3}]"), ("until", "1s")]).holds, None);
 }
 
 #[test]
@@ -208,6 +254,8 @@ fn what_is_wrong_is_said_with_its_place() {
     for (text, said) in [
         (schedule("steps: [campain n1]"), "line 4"),
         (schedule("steps: [campaign n0]"), "expected a replica such as n1"),
+        (schedule("steps: [campaign n1, deliver Vote n1 n2]"), "schedule.steps.1"),
+        (schedule("steps: [duplicate Vote n1 n2]"), "request_vote"),
         (schedule("always: [n7 leads]"), "schedule.always.0"),
         (schedule("learners: 200"), "at most 9 replicas"),
         (schedule("\nmodel: {paxos: {clients: 1}}"), "exactly one of"),
@@ -221,8 +269,8 @@ fn what_is_wrong_is_said_with_its_place() {
     }
     let error = open("raft-two-campaigns").hunt("two leaders in one trem", 0..1, &mut |_| true).unwrap_err();
     assert!(error.contains("two leaders in one term"), "{error}");
-    let skipped = recording(&schedule("steps: [write n9, deliver vote n1 n2]"));
-    assert_eq!(skipped.facts[1].en, "Step 2 cannot be taken: deliver vote n1 n2.");
+    let skipped = recording(&schedule("steps: [write n9, deliver append n1 n2]"));
+    assert_eq!(skipped.facts[1].en, "Step 2 cannot be taken: deliver append n1 n2.");
 }
 
 #[test]

@@ -1,11 +1,12 @@
 //! From the steps of a schedule to what is drawn.
 
-use super::node::Register;
+use super::node::{Node, Register};
 use super::step::name;
 use super::{Replicas, Step};
-use crate::consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status, profile};
+use crate::consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status};
 use crate::ids::ReplicaId;
 use crate::lab::promise::Promise;
+use crate::lab::setting::{causes, joined, period};
 use std::sync::Arc;
 use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
 use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
@@ -59,6 +60,45 @@ pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, st
     recorder.finish(&replicas)
 }
 
+/// Each step in words, with the term and the log of every replica that it changes.
+pub(in crate::lab) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Vec<Text> {
+    let state = |(id, node): (ReplicaId, &Arc<Node>)| {
+        let (status, id, log) = (node.replica.status(), name(id), log(control, node));
+        let (Text { en, zh }, commit) = (period(control, status.term), status.commit);
+        let (role, zh_role) = match status.role {
+            Role::Leader => ("leader", "领导者"),
+            Role::Candidate | Role::PreCandidate => ("candidate", "候选者"),
+            Role::Follower => ("follower", "跟随者"),
+        };
+        text!(
+            "{id}: {role}, {en}, log [{log}], {commit} committed.",
+            "{id}：{zh_role}，{zh}，日志 [{log}]，已提交 {commit} 条。"
+        )
+    };
+    let states = |replicas: &Replicas| replicas.all().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>();
+    let told = |step: &Step| {
+        let before = states(&replicas);
+        replicas.take(step);
+        joined([step.told()].into_iter().chain(states(&replicas).into_iter().filter(|it| !before.contains(it))))
+    };
+    steps.iter().map(told).collect()
+}
+
+/// The periods of a replica's entries, and what they write.
+fn log(control: &ControlPolicy, node: &Node) -> String {
+    let entry = |index| {
+        let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
+        let term = control.numbering().label(entry.term);
+        match entry.payload {
+            Payload::Command { command, .. } => format!("{term}:x={command}"),
+            _ => term,
+        }
+    };
+    let Status { base, last, .. } = node.replica.status();
+    let snapshot = (base > Index::ZERO).then(|| format!("≤{base}"));
+    snapshot.into_iter().chain((base.0 + 1..=last.0).map(entry)).collect::<Vec<_>>().join(", ")
+}
+
 impl Recorder<'_> {
     fn take_in(&mut self, replicas: &mut Replicas) {
         let at = self.at;
@@ -96,7 +136,7 @@ impl Recorder<'_> {
     }
 
     fn changed(&mut self, id: ReplicaId, before: Status, now: Status) {
-        let Text { en, zh } = self.period(now);
+        let Text { en, zh } = period(self.control, now.term);
         match now.role {
             role if (role, now.term) == (before.role, before.term) => {}
             Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Tone::Good),
@@ -108,15 +148,6 @@ impl Recorder<'_> {
         if commit > before.commit {
             self.mark(id, text!("commits entry {commit}", "提交条目 {commit}"), Tone::Good);
         }
-    }
-
-    /// A replica's period in its protocol's word.
-    fn period(&self, status: Status) -> Text {
-        let en = profile(self.control.key()).map_or("term", |profile| profile.rosetta[0]);
-        let words = [("ballot", "提案号"), ("lock", "锁"), ("view", "视图"), ("epoch", "纪元")];
-        let zh = words.iter().find(|(known, _)| *known == en).map_or("任期", |(_, zh)| zh);
-        let number = self.control.numbering().label(status.term);
-        text!("{en} {number}", "{zh} {number}")
     }
 
     fn mark(&mut self, id: ReplicaId, text: Text, tone: Tone) {
@@ -141,21 +172,16 @@ impl Recorder<'_> {
     fn finish(mut self, replicas: &Replicas) -> Recording {
         for (id, node) in replicas.all().iter().zip(&replicas.nodes) {
             let status = node.replica.status();
-            let entry = |index| {
-                let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
-                let term = self.control.numbering().label(entry.term);
-                match entry.payload {
-                    Payload::Command { command, .. } => format!("{term}:x={command}"),
-                    _ => term,
-                }
-            };
-            let log = (status.base.0 + 1..=status.last.0).map(entry).collect::<Vec<_>>().join(", ");
-            let (Text { en, zh }, commit, id) = (self.period(status), status.commit, name(id));
+            let log = log(self.control, node);
+            let (Text { en, zh }, commit, id) = (period(self.control, status.term), status.commit, name(id));
             let fact = text!(
                 "{id} ends in {en} with the log [{log}], {commit} committed.",
                 "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。"
             );
             self.recording.facts.push(fact);
+        }
+        if let Some((broken, _)) = replicas.broken {
+            self.recording.facts.extend(causes(self.control, Some(broken)));
         }
         let operations: Vec<_> = self.operations.into_iter().map(|(.., operation)| operation).collect();
         let clients = (1..=operations.len()).map(|number| Value::Text(format!("c{number}"))).collect();

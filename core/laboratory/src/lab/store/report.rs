@@ -11,18 +11,18 @@ use crate::clock::Duration;
 use crate::order::Sort as _;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_diagram::{Broken, Recording, Scale, Text, text};
-use switchyard_history::{Access, Action, Operation, Value, Work, staleness};
+use switchyard_history::{Access, Action, Consistency, Operation, Question, Value, Work, staleness};
 
 impl Sim<'_> {
     pub fn recording(mut self) -> Recording {
-        let (facts, broken) = (self.facts(), self.unshown_breach());
+        let (facts, broken, eventual) = (self.facts(), self.unshown_breach(), self.eventual());
         // Idle timers may have run long after the last thing that is drawn.
         let arrivals = self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
         (0..self.members.len()).for_each(|client| self.end_holding(client));
         self.now.0 = last as u64;
         (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
-        let (history, question) = (self.history(), self.question(Work::DEFAULT));
+        let (history, question) = (self.history(), self.question(Work::DEFAULT).or(eventual));
         let (mut messages, mut spans) = (self.journal.messages, self.journal.spans);
         messages.order_by_key(|message| message.sent);
         spans.retain(|span| span.from <= span.to);
@@ -40,6 +40,13 @@ impl Sim<'_> {
             broken,
             facts,
         }
+    }
+
+    /// The question of a store that promises only eventual consistency. Its answer is yes where the replicas end equal.
+    fn eventual(&self) -> Option<Question> {
+        let work = if self.converged() == Some(true) { Work::DEFAULT } else { Work(0) };
+        let question = Question { consistency: Consistency::EVENTUAL, bound: staleness::Bound::default(), work };
+        (self.store.promised() == Level::Eventual).then_some(question)
     }
 
     /// Whether all replicas of each key are equal. None unless the run has settled with every fault mended: eventual
@@ -168,6 +175,12 @@ impl Sim<'_> {
                 let values = shown(siblings);
                 facts.push(text!("{key} ends with the siblings {values}.", "{key} 最终保留了并存版本 {values}。"));
             }
+        }
+        if self.store.promised() == Level::Eventual && self.converged().is_none() {
+            facts.push(text!(
+                "The replicas were not compared: the run ends before every fault is mended and they have settled.",
+                "未比较各副本：运行结束时故障尚未全部恢复，或副本尚未稳定。",
+            ));
         }
         if self.store.nodes() > 1 {
             facts.extend(self.converged().map(|are_equal| match are_equal {

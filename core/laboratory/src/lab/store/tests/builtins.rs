@@ -123,8 +123,6 @@ fn each_is_drawn_with_the_expected_verdict() {
         assert!(judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3, "{name}");
         judged.story(Language::En).holds == Some(false)
     });
-    // Without a question of its own, a history of an eventually consistent store is judged as a register's.
-    let expected = "eventual last-writer-wins version-vectors sloppy-quorum busy-register lock-without-fencing \
-        election-two-leaders";
+    let expected = "last-writer-wins sloppy-quorum busy-register lock-without-fencing election-two-leaders";
     assert_eq!(broken.collect::<Vec<_>>().join(" "), expected);
 }
