@@ -6,6 +6,7 @@ mod backlog;
 mod check;
 mod cluster;
 mod input;
+mod json;
 mod lab;
 mod list;
 mod made_by;
@@ -35,7 +36,7 @@ const UNKNOWN: u8 = 4;
 
 #[derive(Parser)]
 #[command(name = "switchyard", version, about = "A deterministic simulator of a distributed scheduler")]
-#[command(after_help = manual::EXAMPLES)]
+#[command(after_help = manual::EXAMPLES, mut_subcommands = json::in_both_spellings)]
 struct Cli {
     #[command(subcommand)]
     command: Command,

@@ -9,8 +9,9 @@ use super::memory;
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
 use std::fs::{self, File};
-use std::io::{self, BufReader};
+use std::io::{self, BufReader, Read as _};
 use std::path::Path;
+use std::sync::OnceLock;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::import::{self, Format, Imported, Incoming};
@@ -23,10 +24,25 @@ pub fn name(file: &str) -> String {
     if file == "-" { "standard input".to_owned() } else { file.to_owned() }
 }
 
+/// The start of standard input where that was looked at, and whether it is all of it.
+static AHEAD: OnceLock<(Vec<u8>, bool)> = OnceLock::new();
+
+/// True when standard input has at most `most` bytes. It can then be read any number of times, and else once.
+pub fn is_stdin_within(most: u64) -> bool {
+    let read = || {
+        let mut start = Vec::new();
+        let length = io::stdin().take(most + 1).read_to_end(&mut start);
+        (start, length.is_ok_and(|length| length as u64 <= most))
+    };
+    AHEAD.get_or_init(read).1
+}
+
 /// A file or standard input, as it comes.
-fn open(file: &str) -> Result<Incoming<'static>> {
+pub fn open(file: &str) -> Result<Incoming<'static>> {
     if file == "-" {
-        return Incoming::new(io::stdin().lock()).context("standard input");
+        let (start, is_all) = AHEAD.get().map_or((&[][..], false), |(start, is_all)| (start, *is_all));
+        let rest = io::stdin().lock().take(if is_all { 0 } else { u64::MAX });
+        return Incoming::new(start.chain(rest)).context("standard input");
     }
     if Path::new(file).is_dir() {
         bail!("{file} is a directory: expected a file");

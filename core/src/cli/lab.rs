@@ -12,9 +12,10 @@ pub use hunt::Hunt;
 
 use super::input::{self, Overrides};
 use super::{memory, output};
-use anyhow::{Context as _, Error, Result, bail};
+use anyhow::{Context as _, Error, Result, bail, ensure};
 use clap::Args;
 use serde::Serialize;
+use std::borrow::Cow;
 use std::num::NonZero;
 use std::path::Path;
 use switchyard::lab::{Subject, builtins};
@@ -39,11 +40,22 @@ fn is_file(source: &str) -> bool {
     source == "-" || Path::new(source).exists()
 }
 
+/// All bytes of a history or a trace.
+pub fn long_bytes(source: &str) -> Result<Vec<u8>> {
+    const LONGEST: usize = 256_000_000;
+    let name = || input::name(source);
+    let bytes = input::open(source)?.bytes(LONGEST + 1).with_context(|| format!("{} cannot be read", name()))?;
+    ensure!(bytes.len() <= LONGEST, "{} is too long: expected at most {} MB", name(), LONGEST / 1_000_000);
+    Ok(bytes)
+}
+
 /// A file goes before a built-in of the same name.
 pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<Subject> {
     if is_file(source) {
-        let bytes = input::bytes(source)?;
-        let text = import::text(&bytes).with_context(|| input::name(source))?;
+        let bytes = long_bytes(source)?;
+        // The text of an event may have any character. An escape is a terminal's colour, and would pass for part of a value.
+        let raw = || str::from_utf8(&bytes).ok().filter(|text| !text.contains(['\0', '\x1b'])).map(Cow::Borrowed);
+        let text = import::decoded(&bytes).or_else(|error| raw().ok_or(error)).with_context(|| input::name(source))?;
         return Subject::open_with(&text, sets).map_err(Error::msg).with_context(|| input::name(source));
     }
     let names: Vec<_> = builtins().map(|it| it.name).chain(builtin::SCENARIOS.iter().map(|(key, _)| *key)).collect();
@@ -54,14 +66,17 @@ pub fn open(source: &str, sets: &[(&str, &str)]) -> Result<Subject> {
     Subject::open_with(source, sets).map_err(Error::msg)
 }
 
-/// True for what `run` leaves to the laboratory. Standard input can be read only once, and is the scheduler's.
+/// True for what `run` leaves to the laboratory.
 pub fn is_experiment(source: &str) -> bool {
     /// Longer files are logs.
     const LONGEST: u64 = 1_000_000;
     if !is_file(source) {
         return Subject::is_experiment(source);
     }
-    let is_short = std::fs::metadata(source).is_ok_and(|file| file.is_file() && file.len() <= LONGEST);
+    let is_short = match source {
+        "-" => input::is_stdin_within(LONGEST),
+        _ => std::fs::metadata(source).is_ok_and(|file| file.is_file() && file.len() <= LONGEST),
+    };
     let bytes = is_short.then(|| input::bytes(source).ok()).flatten().unwrap_or_default();
     import::text(&bytes).is_ok_and(|text| Subject::is_experiment(&text))
 }
