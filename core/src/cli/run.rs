@@ -124,7 +124,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
     let made_by = MadeBy::new(source, &options.overrides, Some(&found.scenario));
     let fingerprint = Fingerprint::default();
-    let is_only_output = found.scenario.expect.is_empty() && options.has_only_output();
+    let has_mistake = found.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
+    let is_only_output = found.scenario.expect.is_empty() && options.has_only_output() && !has_mistake;
     let shared = found.shared;
     let mut run = Run { world, fingerprint, progress, shared, stop, stopped: false, is_only_output, keeper, watch };
     match options.format {
@@ -187,7 +188,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         }
     }
     if run.is_abandoned() {
-        return Ok(ExitCode::SUCCESS);
+        return Ok(if run.world.broken().is_some() { ExitCode::from(super::NO) } else { ExitCode::SUCCESS });
     }
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
@@ -225,7 +226,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         // Claims are about the end of a run.
         return Ok(ExitCode::SUCCESS);
     }
-    Ok(verdict(options, &report))
+    Ok(verdict(options, &report, undone.unfinished.as_ref().is_some_and(|unfinished| unfinished.broken)))
 }
 
 impl Options {
@@ -252,12 +253,22 @@ fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
     })
 }
 
-/// Whether every claim was met; those that were not are told where the text does not tell them.
-fn verdict(options: &Options, report: &Report) -> ExitCode {
+/// Whether every claim was met and every promise kept, unless a claim expects its breach. What was not is told where the text
+/// does not tell it.
+fn verdict(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
+    let is_expected = report.claims.iter().any(|claim| claim.name == "control.broken" && claim.bounds.min > Some(0.0));
+    let is_broken = (report.broken.is_some() || is_stalled) && !is_expected;
     if options.format != Format::Text || options.output.is_some() {
         for claim in report.claims.iter().filter(|claim| !claim.is_met()) {
             output::say(format_args!("unmet: {claim}"));
         }
+        if is_broken {
+            output::say(format_args!("a promise is broken"));
+        }
     }
-    if report.is_met() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+    match (report.is_met(), is_broken) {
+        (false, _) => ExitCode::FAILURE,
+        (true, true) => ExitCode::from(super::NO),
+        (true, false) => ExitCode::SUCCESS,
+    }
 }
