@@ -1,14 +1,22 @@
 //! `switchyard check`: judges a recorded history.
 
-use super::{NO, UNKNOWN, input, output};
+use super::{NO, UNKNOWN, input, lab, output};
 use anyhow::{Context as _, Result};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
+use std::collections::BTreeSet;
 use std::process::ExitCode;
 use switchyard::hint::hint;
 use switchyard::import;
 use switchyard_history::staleness::Bound;
-use switchyard_history::{Consistency, History, Holds, Model, Question, Value, Verdict, Work, judge, read, tell};
+use switchyard_history::transactions::{self, Isolation};
+use switchyard_history::verdict::Finding;
+use switchyard_history::{
+    Consistency, History, Holds, Model, Question, Value, Verdict, Work, judge, read_all, tell_as,
+};
+
+const STRICT: &str = "strict-serializable";
+const UNCOMMITTED: &str = "read-uncommitted";
 
 const HELP: &str = "\
 A table has a row for each operation; an empty `answered` is one that never came back:
@@ -33,11 +41,11 @@ pub struct Options {
     #[arg(long, value_parser = model)]
     model: Option<Model>,
     /// The promise: linearizable, sequential, causal, causal-convergence, causal-memory, read-your-writes,
-    /// monotonic-reads, monotonic-writes, writes-follow-reads, session, bounded-staleness, fencing, read-committed,
-    /// snapshot-isolation or serializable [default: linearizable; serializable for Elle's lists; fencing for writes
-    /// under a lock]
-    #[arg(long, value_parser = consistency)]
-    consistency: Option<Consistency>,
+    /// monotonic-reads, monotonic-writes, writes-follow-reads, session, bounded-staleness, fencing, read-uncommitted,
+    /// read-committed, snapshot-isolation, serializable or strict-serializable [default: linearizable; serializable for Elle's
+    /// lists; fencing for writes under a lock]
+    #[arg(long, value_parser = promise)]
+    consistency: Option<Promise>,
     /// What each key holds at first, such as nil, 0 or '{:x 1 :y 2}' [default: 0 if that is read and nil is not, else
     /// nil]
     #[arg(long, value_name = "VALUE", value_parser = Value::read, allow_negative_numbers = true)]
@@ -64,30 +72,78 @@ enum Format {
     Json,
 }
 
+/// What `--consistency` names.
+#[derive(Clone, Copy)]
+enum Promise {
+    Known(Consistency),
+    /// Linearizability, by its name for transactions.
+    Strict,
+    ReadUncommitted,
+}
+
+impl Promise {
+    /// Its name, and what a history that keeps it is called.
+    fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Known(consistency) => consistency.words(),
+            Self::Strict => (STRICT, "strictly serializable"),
+            Self::ReadUncommitted => (UNCOMMITTED, "read uncommitted"),
+        }
+    }
+
+    /// The nearest promise that the library has a name for.
+    fn consistency(self) -> Consistency {
+        match self {
+            Self::Known(consistency) => consistency,
+            Self::Strict => Consistency::Linearizable,
+            Self::ReadUncommitted => Consistency::Isolation(Isolation::ReadCommitted),
+        }
+    }
+}
+
 #[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
 struct Report<'a> {
     consistency: &'a str,
     #[serde(flatten)]
     verdict: &'a Verdict,
+    /// Elle's names of the findings.
+    anomalies: BTreeSet<String>,
+    /// For each finding, the steps of its cycle that are real time.
+    real_time: Vec<Vec<(usize, usize)>>,
+    left_out: &'a [usize],
     sentences: &'a [String],
     history: &'a History,
 }
 
 pub fn check(options: &Options) -> Result<ExitCode> {
     let name = || input::name(&options.file);
-    let bytes = input::bytes(&options.file)?;
-    let mut history = read(&import::text(&bytes).with_context(name)?).with_context(name)?;
-    history.model = options.model.unwrap_or(history.model);
-    history.initial = options.initial.clone().unwrap_or(history.initial);
-    let question = options.question(&history);
-    let verdict = judge(&history, &question).with_context(name)?;
-    let sentences = tell(&history, question.consistency, &verdict);
+    let mut reading =
+        read_all(&import::decoded(&lab::long_bytes(&options.file)?).with_context(name)?).with_context(name)?;
+    reading.history.model = options.model.unwrap_or(reading.history.model);
+    reading.history.initial = options.initial.clone().unwrap_or(reading.history.initial);
+    let (history, question) = (&reading.history, options.question(&reading.history));
+    let promise = options.consistency.unwrap_or(Promise::Known(question.consistency));
+    let verdict = match promise {
+        Promise::ReadUncommitted => transactions::read_uncommitted(history, question.work),
+        _ => judge(history, &question),
+    };
+    let (verdict, (consistency, called)) = (verdict.with_context(name)?, promise.words());
+    let mut sentences = tell_as(history, question.consistency, called, &verdict);
+    let is_timeless = verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
+    // They follow the verdict and the count of operations.
+    sentences.splice(2..2, reading.note().into_iter().chain(is_timeless.then(|| options.real_time(history, question))));
     let text = match options.format {
         Format::Text => sentences.join("\n"),
-        Format::Json => {
-            let (consistency, _) = question.consistency.words();
-            output::json(&Report { consistency, verdict: &verdict, sentences: &sentences, history: &history })?
-        }
+        Format::Json => output::json(&Report {
+            consistency,
+            verdict: &verdict,
+            anomalies: verdict.findings.iter().filter_map(Finding::elle_name).collect(),
+            real_time: verdict.findings.iter().map(Finding::real_time).collect(),
+            left_out: &reading.left_out,
+            sentences: &sentences,
+            history,
+        })?,
     };
     output::write(None, &(text + "\n"))?;
     Ok(match verdict.holds {
@@ -107,7 +163,18 @@ impl Options {
             question.bound = Bound { versions: self.max_versions, behind: self.max_behind.map(units) };
             question.consistency = Consistency::BoundedStaleness;
         }
-        Question { consistency: self.consistency.unwrap_or(question.consistency), ..question }
+        Question { consistency: self.consistency.map_or(question.consistency, Promise::consistency), ..question }
+    }
+
+    /// Isolation allows stale reads. Who has named no promise is told whether there is one.
+    fn real_time(&self, history: &History, question: Question) -> String {
+        let strict =
+            self.consistency.is_none().then(|| transactions::strictly_serializable(history, question.work).ok());
+        match strict.flatten().map(|verdict| (verdict.holds, verdict.findings.first().and_then(Finding::elle_name))) {
+            Some((Holds::Yes, _)) => "It keeps real time as well: it is strictly serializable.".to_owned(),
+            Some((_, Some(name))) => format!("It does not keep real time ({name}): see --consistency {STRICT}."),
+            _ => format!("Real time is left out: --consistency {STRICT} includes it."),
+        }
     }
 }
 
@@ -116,7 +183,19 @@ fn model(name: &str) -> Result<Model, String> {
 }
 
 pub fn consistency(name: &str) -> Result<Consistency, String> {
-    Consistency::named(name).ok_or_else(|| expected(name, &Consistency::ALL.map(|(name, ..)| name)))
+    Consistency::named(name).ok_or_else(|| expected(name, &names(&[STRICT])))
+}
+
+fn promise(name: &str) -> Result<Promise, String> {
+    match name {
+        STRICT | "strong-serializable" => Ok(Promise::Strict),
+        UNCOMMITTED => Ok(Promise::ReadUncommitted),
+        _ => Consistency::named(name).map(Promise::Known).ok_or_else(|| expected(name, &names(&[STRICT, UNCOMMITTED]))),
+    }
+}
+
+fn names(more: &[&'static str]) -> Vec<&'static str> {
+    [&Consistency::ALL.map(|(name, ..)| name), more].concat()
 }
 
 fn expected(name: &str, known: &[&str]) -> String {

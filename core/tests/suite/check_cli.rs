@@ -26,7 +26,14 @@ fn the_exit_code_is_the_verdict() {
     let open =
         "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]} {:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}
                 {:process 2 :type :ok :value [[:w :x 2]]}";
+    let lists = "{:type :invoke :value [[:append :x 1]]} {:type :ok :value [[:append :x 1]]}
+                 {:type :invoke :value [[:r :x nil]]} {:type :ok :value [[:r :x []]]}";
     for (words, text, code, said) in [
+        ("check -", lists, 0, "It does not keep real time (G-single-realtime)"),
+        ("check - --consistency strict-serializable", lists, 3, "Not strictly serializable"),
+        ("check - --consistency strict-serializable --json", lists, 3, r#""anomalies":["G-single-realtime"]"#),
+        ("check - --consistency read-uncommitted", lists, 0, "Read uncommitted."),
+        ("check -", "0 :invoke :read nil\nnoise\n0 :ok :read nil", 0, "Line 2 has"),
         ("check -", STALE, 3, "Not linearizable: B's read x → 1 (line 3) fits nowhere."),
         ("check - --consistency sequential", STALE, 0, "Sequentially consistent."),
         ("check - --max-versions 1", STALE, 0, "Within the bound"),

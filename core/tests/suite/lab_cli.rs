@@ -17,6 +17,13 @@ fn the_exit_code_says_whether_a_promise_is_broken() {
         ("run leader-crash --format etcd-trace", 1, "a schedule of Raft"),
         ("hunt zab-no-trunc", 3, "Found with seed 64"),
         ("hunt zab-no-trunc --seeds 64", 0, "Not found in 64 seeds"),
+        ("hunt raft-two-campaigns --time-limit 50ms", 0, "at the limit of time. No run met"),
+        ("hunt zab-no-trunc --format json", 3, "\"storyboard\""),
+        ("run eventual --json", 0, "\"Eventually consistent.\""),
+        ("run dynamo --until 20ms", 0, "The time was over"),
+        ("run zab-no-trunc --until 1s", 1, "no time at which they end"),
+        ("cluster example why --json", 3, "{\n"),
+        ("draw busy-register --page 99", 1, "there is no page 99"),
         ("hunt zab-no-trunk", 1, "zab-no-trunc"),
         ("hunt dynamo linearisable", 1, "not linearizable"),
         ("hunt two-phase-commit", 1, "cannot be searched"),
@@ -47,4 +54,22 @@ fn a_catch_is_the_same_on_any_number_of_threads_and_runs_from_its_link() {
 fn a_history_from_standard_input_is_drawn_with_its_names_as_text() {
     let (code, svg, _) = call("draw -", "<b>,write,x,1,0,10\nB,read,x,2,20,30\n");
     assert!(code == 0 && svg.contains("&lt;b&gt;") && !svg.contains("<b>"), "{svg}");
+}
+
+#[test]
+fn run_reads_either_kind_from_standard_input_and_a_breach_that_is_not_expected_ends_with_3() {
+    assert_eq!(call("run -", "{version: 1, schedule: {control: raft, steps: [timeout n1]}}").0, 0);
+    let broken = "version: 1\nuntil: 2s\ncontrol: primary_backup\nnodes: []
+script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2, n3]]}]\n";
+    let (code, out, _) = call("run -", broken);
+    assert!(code == 3 && out.contains("leaves the protocol's assumptions"), "{out}");
+    assert_eq!(call("run -", &format!("{broken}expect: {{control.broken: {{min: 1}}}}")).0, 0);
+}
+
+#[test]
+fn a_ballot_is_neither_a_time_nor_a_period() {
+    let text = "{version: 1, until: 100ms, control: multi_paxos, nodes: [], script: [{at: 10ms, timeout: n3}]}";
+    let trace = call("run - --format ndjson", text).1;
+    assert!(trace.contains(r#""ballot":"1.3""#) && trace.contains("at_us") && !trace.contains("ballot_us"));
+    assert!(call("run -", text).1.contains("up to period 1.3,"));
 }

@@ -1,11 +1,12 @@
 //! What happens in an experiment, a history or a trace: in sentences for `run`, and as a picture for `draw`.
 
-use super::{Source, told};
+use super::{Source, open, told};
 use crate::cli::made_by::MadeBy;
 use crate::cli::{NO, check, output};
 use anyhow::{Context as _, Error, Result};
 use clap::Args;
 use serde::de::DeserializeOwned;
+use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::lab::Subject;
@@ -25,6 +26,15 @@ pub struct Draw {
     /// The key whose operations are shown [default: that of the violation]
     #[arg(long)]
     key: Option<String>,
+    /// Which part of a long recording is shown, from 1 [default: that of the violation, or the first]
+    #[arg(long)]
+    page: Option<NonZero<usize>>,
+    /// Which execution of a ShiViz log is shown, from 1
+    #[arg(long, value_name = "NUMBER")]
+    execution: Option<String>,
+    /// The regular expression that reads a ShiViz log, with the groups host, clock and event
+    #[arg(long, value_name = "REGEX")]
+    pattern: Option<String>,
     /// light, dark or print
     #[arg(long, default_value = "light", value_parser = word::<Theme>)]
     theme: Theme,
@@ -51,10 +61,25 @@ fn judged(subject: &Subject, consistency: Option<Consistency>) -> Result<Judged>
 
 impl Draw {
     pub fn run(&self) -> Result<ExitCode> {
-        let judged = judged(&self.source.open()?, self.consistency)?;
+        let mut sets = self.source.overrides.pairs();
+        let own = [("execution", &self.execution), ("pattern", &self.pattern)];
+        sets.extend(own.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))));
+        let judged = judged(&open(&self.source.subject, &sets)?, self.consistency)?;
         let view = self.view.or_else(|| judged.views().first().copied()).context("nothing happens in it")?;
         let (width, language, theme, key) = (self.width, self.language, self.theme, self.key.clone());
-        let drawing = judged.draw(&Options { view, width, language, theme, key, window: None });
+        let options = Options { view, width, language, theme, key, window: None };
+        let pages = judged.pages(&options);
+        let count = pages.len();
+        let page = |page: NonZero<usize>| {
+            pages
+                .get(page.get() - 1)
+                .copied()
+                .with_context(|| format!("there is no page {page}: expected 1 to {count}"))
+        };
+        let drawing = judged.draw(&Options { window: self.page.map(page).transpose()?, ..options });
+        if drawing.window != drawing.whole && count > 1 {
+            output::note(format_args!("this is a part of the recording: --page 1 to {count} show all of it"));
+        }
         output::write(self.output.as_deref(), &(drawing.svg + "\n"))?;
         Ok(ExitCode::SUCCESS)
     }

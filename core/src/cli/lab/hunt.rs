@@ -2,23 +2,27 @@
 
 use super::{Source, condition, print, save, threads};
 use crate::cli::wall::Stopwatch;
-use crate::cli::{NO, progress};
+use crate::cli::{NO, output, progress};
 use anyhow::{Error, Result};
 use clap::Args;
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
+use switchyard::clock::Duration;
 use switchyard::lab::{Catch, Subject};
 
 /// How many seeds a thread takes at a time.
 const BATCH: u64 = 16;
 
+/// How many seeds are tried where no limit is given.
+const SEEDS: u64 = 100_000;
+
 const HELP: &str = "\
 Examples:
   switchyard hunt raft-commit-old-term
   switchyard hunt dynamo 'not linearizable' -o found.yaml
-  switchyard hunt leader-crash 'p99 above 2 s'
+  switchyard hunt leader-crash 'p99 above 2 s' --time-limit 30s
 
 Exit codes: 3 a run was found, 0 none was, 1 a bad file or condition, 2 a bad call.";
 
@@ -29,9 +33,15 @@ pub struct Hunt {
     source: Source,
     /// What to look for, such as 'two leaders in one term' or 'a read was stale' [default: a promise is broken]
     condition: Option<String>,
-    /// How many seeds are tried at most
-    #[arg(long, default_value_t = 100_000)]
-    seeds: u64,
+    /// How many seeds are tried at most [default: 100000; any number with --time-limit]
+    #[arg(long)]
+    seeds: Option<u64>,
+    /// No seed is begun after so much real time, such as 60s or 5m
+    #[arg(long, value_name = "TIME", aliases = ["time", "timeout", "max-time", "seconds"], value_parser = time)]
+    time_limit: Option<Duration>,
+    /// Leave the protocol's parameters alone; without this, later seeds vary those that are not set
+    #[arg(long)]
+    as_given: bool,
     /// How many threads search; the result is the same [default: one a core]
     #[arg(long)]
     threads: Option<NonZero<usize>>,
@@ -43,16 +53,27 @@ pub struct Hunt {
     json: bool,
 }
 
+fn time(text: &str) -> Result<Duration, String> {
+    text.parse::<Duration>().map_err(|error| error.to_string())
+}
+
 impl Hunt {
     pub fn run(&self) -> Result<ExitCode> {
         let subject = self.source.open()?;
+        let subject = if self.as_given { subject.as_given() } else { subject };
         let condition = condition(self.condition.as_deref(), &subject);
         let began = Stopwatch::start();
-        let catch = self.search(&subject, &condition).map_err(Error::msg)?;
+        let (catch, tried) = self.search(&subject, &condition, &began).map_err(Error::msg)?;
         let seconds = began.elapsed().as_secs_f64();
         let Some(found) = &catch else {
+            let limit = if tried < self.seeds() { ", at the limit of time" } else { "" };
+            let head =
+                format!("Not found in {tried} seeds, {seconds:.2} s{limit}. No run met the condition {condition:?}.");
+            if self.json {
+                output::note(&head);
+            }
             print(self.json, &catch, || {
-                vec![format!("Not found in {} seeds, {seconds:.2} s: {condition}.", self.seeds)]
+                [head].into_iter().chain(subject.blind_spots().into_iter().map(|it| it.en)).collect()
             })?;
             return Ok(ExitCode::SUCCESS);
         };
@@ -68,21 +89,32 @@ impl Hunt {
         Ok(ExitCode::from(NO))
     }
 
-    /// The catch of the lowest seed: a thread gives up only seeds above one that has caught.
-    fn search(&self, subject: &Subject, condition: &str) -> Result<Option<Catch>, String> {
-        let (next, lowest) = (AtomicU64::new(0), AtomicU64::new(self.seeds));
-        let bar = progress::bar(self.seeds);
+    fn seeds(&self) -> u64 {
+        self.seeds.unwrap_or(if self.time_limit.is_some() { u64::MAX / 2 } else { SEEDS })
+    }
+
+    /// The catch of the lowest seed, and how many were tried. Until the time is over, a thread gives up only seeds above one
+    /// that has caught.
+    fn search(&self, subject: &Subject, condition: &str, began: &Stopwatch) -> Result<(Option<Catch>, u64), String> {
+        let (next, lowest, tried) = (AtomicU64::new(0), AtomicU64::new(self.seeds()), AtomicU64::new(0));
+        let bar = if self.time_limit.is_some() { progress::spinner() } else { progress::bar(self.seeds()) };
+        let has_time = || self.time_limit.is_none_or(|limit| began.elapsed().as_micros() < limit.0.into());
         let work = || loop {
             let first = next.fetch_add(BATCH, Relaxed);
-            progress::show(&bar, first, String::new);
-            let seeds = first..first.saturating_add(BATCH).min(self.seeds);
-            match subject.hunt(condition, seeds, &mut |tried| first + tried < lowest.load(Relaxed))? {
-                Some(catch) => {
-                    lowest.fetch_min(catch.seed, Relaxed);
-                    return Ok(Some(catch));
-                }
-                None if first.saturating_add(BATCH) >= lowest.load(Relaxed) => return Ok(None),
-                None => {}
+            progress::show(&bar, first, || format!("seed {first}"));
+            let seeds = first..first.saturating_add(BATCH).min(self.seeds());
+            let mut done = seeds.end.saturating_sub(first);
+            let mut goes_on = |count| {
+                done = if has_time() { done } else { done.min(count) };
+                count < done && first + count < lowest.load(Relaxed)
+            };
+            if let Some(catch) = subject.hunt(condition, seeds, &mut goes_on)? {
+                lowest.fetch_min(catch.seed, Relaxed);
+                return Ok(Some(catch));
+            }
+            tried.fetch_add(done, Relaxed);
+            if first.saturating_add(BATCH) >= lowest.load(Relaxed) || !has_time() {
+                return Ok(None);
             }
         };
         let caught: Result<Vec<_>, String> = std::thread::scope(|scope| {
@@ -90,6 +122,6 @@ impl Hunt {
             running.into_iter().map(|it| it.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))).collect()
         });
         bar.finish_and_clear();
-        Ok(caught?.into_iter().flatten().min_by_key(|catch| catch.seed))
+        Ok((caught?.into_iter().flatten().min_by_key(|catch| catch.seed), tried.into_inner()))
     }
 }
