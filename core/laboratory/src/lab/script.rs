@@ -59,7 +59,10 @@ pub(super) fn catch(
     // Claims and lanes belong to the run that the scenario's author meant.
     let mut found = Scenario { expect: BTreeMap::new(), lanes: Vec::new(), summary: String::new(), ..under(&faults) };
     if let Some((given, varied)) = given.zip(found.control.clone()) {
-        let mut holds = |control: &ControlPolicy| holds(&Scenario { control: Some(control.clone()), ..found.clone() });
+        let mut holds = |control: &ControlPolicy| {
+            let run = Scenario { control: Some(control.clone()), ..found.clone() };
+            (!drifts_too_far(&run) || drifts_too_far(&found)) && holds(&run)
+        };
         found.control = Some(setting::needed(given, varied, &mut holds));
     }
     let causes = found.control.iter().flat_map(|control| setting::causes(control, last.broken));

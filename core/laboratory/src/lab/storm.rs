@@ -45,16 +45,9 @@ pub const AGAINST_CLIENTS: [Kind; 7] = [
     |storm| storm.spell(Input::Crash, Input::Restart),
 ];
 
-/// Turns that change the members one at a time, each while the change before may still be open.
-pub(super) const AGAINST_MEMBERS: [Kind; 4] = [
-    |storm| {
-        storm.write_unheard();
-        storm.on_node(Input::RemoveMember);
-    },
-    Storm::lead_and_remove,
-    Storm::lead_a_majority,
-    |storm| storm.add(Input::Heal(All::All)),
-];
+/// Turns that change the members one at a time.
+pub(super) const AGAINST_MEMBERS: [Kind; 3] =
+    [Storm::remove_under_two_leaders, |storm| storm.on_node(Input::RemoveMember), Storm::lead_a_majority];
 
 /// Turns for workers.
 pub const AGAINST_WORKERS: [Kind; 4] = [
@@ -148,15 +141,27 @@ impl Storm {
         }
     }
 
-    /// A new leader is asked at once to remove a voter, which has not heard of it since its request for the vote.
-    fn lead_and_remove(&mut self) {
-        let node = self.split();
-        let Some(other) = self.shuffled().into_iter().find(|other| *other != node) else { return };
-        self.add(Input::Timeout(node.clone()));
+    /// A leader is cut off as it removes a voter, and its successor removes another as soon as it is elected. Then the first
+    /// meets the voter that the second has given up.
+    fn remove_under_two_leaders(&mut self) {
+        let nodes = self.shuffled();
+        let [first, second, removed, rest @ ..] = &nodes[..] else { return };
+        self.add(Input::Heal(All::All));
+        self.add(Input::Timeout(first.clone()));
+        self.now = self.now + Duration(5 * self.hop.0);
+        self.add(Input::Partition(vec![vec![first.clone()], nodes[1..].to_vec()]));
+        self.on_node(Input::RemoveMember);
+        self.add(Input::Timeout(second.clone()));
         self.now = self.now + self.hop + Duration::from_millis(1);
-        self.add(Input::Cut(Way { from: node, to: other.clone() }));
+        self.add(Input::Cut(Way { from: second.clone(), to: removed.clone() }));
         self.now = self.now + self.hop;
-        self.add(Input::RemoveMember(other));
+        self.add(Input::RemoveMember(removed.clone()));
+        self.wait(8);
+        self.add(Input::Heal(All::All));
+        let others = [second].into_iter().chain(rest).cloned().collect();
+        self.add(Input::Partition(vec![vec![first.clone(), removed.clone()], others]));
+        self.wait(40);
+        self.add(Input::Timeout(first.clone()));
         self.wait(8);
     }
 
