@@ -161,8 +161,13 @@ macro_rules! reasons {
 }
 
 /// Makes a protocol's `Mistake`, the parameter that chooses one, and `MISTAKES`. Examples are in `mistakes/KEY.yaml`.
+///
+/// A released `Mistake` takes no more variants, so those in braces at the end have only their keys.
 macro_rules! mistakes {
-    ($($Name:ident $key:literal [$($breaks:ident),*] $question:literal;)+) => {
+    (
+        $($Name:ident $key:literal [$($breaks:ident),*] $question:literal;)+
+        $({ $($later:literal [$($also:ident),*] $asks:literal;)+ })?
+    ) => {
         /// A rule that is broken on purpose.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
         pub enum Mistake {
@@ -173,20 +178,27 @@ macro_rules! mistakes {
             pub(super) const PARAM: $crate::policy::Param = $crate::policy::Param {
                 key: $crate::consensus::MISTAKE,
                 help: "Breaks one rule on purpose, to show what it is needed for.",
-                kind: $crate::policy::ParamKind::Choice { options: &["none", $($key),+], default: 0 },
+                kind: $crate::policy::ParamKind::Choice { options: &["none", $($key,)+ $($($later,)+)?], default: 0 },
             };
 
             pub(super) fn of(values: $crate::consensus::common::Keyed<'_>) -> Option<Self> {
-                [None, $(Some(Self::$Name)),+][values.get(Self::PARAM.key, $crate::policy::Values::choice)]
+                let place = values.get(Self::PARAM.key, $crate::policy::Values::choice);
+                [$(Self::$Name),+].get(place.checked_sub(1)?).copied()
             }
         }
 
-        const MISTAKES: &[$crate::consensus::BrokenRule] = &[$($crate::consensus::BrokenRule {
+        const MISTAKES: &[$crate::consensus::BrokenRule] = &[
+            $(mistakes!(@rule $key [$($breaks),*] $question),)+
+            $($(mistakes!(@rule $later [$($also),*] $asks),)+)?
+        ];
+    };
+    (@rule $key:literal [$($breaks:ident),*] $question:literal) => {
+        $crate::consensus::BrokenRule {
             key: $key,
             question: $question,
             example: include_str!(concat!("mistakes/", $key, ".yaml")),
             breaks: &[$($crate::consensus::Invariant::$breaks),*],
-        }),+];
+        }
     };
 }
 

@@ -31,7 +31,10 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.follow(from, out);
         let outcome = match self.store(from, previous, entries, out) {
             Ok(match_index) => {
-                self.learn_commit(leader_commit, match_index, out);
+                let (rules, last) = (&self.params.rules, self.storage.log.last_index());
+                let known = if rules.only_matched_commit { match_index } else { last };
+                let match_index = if rules.only_matched_acknowledged { match_index } else { last };
+                self.learn_commit(leader_commit, known, out);
                 Appended::Accepted { match_index }
             }
             Err(rule) => {
@@ -51,6 +54,14 @@ impl<C: Value, S: Value> Raft<C, S> {
             }
         };
         out.send_with(from, || Message::AppendEntriesReply { term, round, outcome });
+    }
+
+    /// Cuts the log after an append that had nothing new. What is committed stays, since the host has applied it.
+    #[cold]
+    fn cut_after(&mut self, index: Index, out: &mut RaftOutbox<C, S>) -> Option<Index> {
+        let end = Some(index.max(self.commit_index)).filter(|end| *end < self.storage.log.last_index())?;
+        self.persist_entries(end, Entries::empty(), out);
+        Some(end)
     }
 
     /// The last entry that the leader's log may share, going by its term at `previous`.
@@ -107,6 +118,8 @@ impl<C: Value, S: Value> Raft<C, S> {
             cut_after = (previous < log.last_index()).then_some(previous);
             entries.advance(fresh);
             self.persist_entries(previous, entries, out);
+        } else if !self.params.rules.only_conflicts_cut {
+            cut_after = self.cut_after(match_index, out);
         }
         out.note(Why::AppendAccepted { leader: from, prev_log_index, match_index, cut_after });
         Ok(match_index)

@@ -44,7 +44,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             return Err(Refusal::ChangeInProgress);
         }
         // Else a change left over by an earlier leader could commit beside this one, each by a majority of its own.
-        if !self.committed_in_term() {
+        if !self.committed_in_term() && self.params.rules.change_after_commit {
             return Err(Refusal::NothingCommittedInTerm);
         }
         let Membership { voters, learners, .. } = self.membership;

@@ -126,6 +126,14 @@ pub struct Rules {
     pub read_after_commit: bool,
     /// An append of an old term is answered with the current term (figure 2).
     pub stale_answered: bool,
+    /// Only a conflict cuts a follower's log (figure 2, AppendEntries rule 3).
+    pub only_conflicts_cut: bool,
+    /// A follower commits no further than the last entry of the append (figure 2, AppendEntries rule 5).
+    pub only_matched_commit: bool,
+    /// A follower acknowledges the last entry of the append, whatever it has beyond that (figure 2, `matchIndex`).
+    pub only_matched_acknowledged: bool,
+    /// A leader changes the members only after it has committed in its term (raft-dev, July 2015).
+    pub change_after_commit: bool,
 }
 
 impl Rules {
@@ -141,6 +149,10 @@ impl Rules {
         only_voters_commit: true,
         read_after_commit: true,
         stale_answered: true,
+        only_conflicts_cut: true,
+        only_matched_commit: true,
+        only_matched_acknowledged: true,
+        change_after_commit: true,
     };
 }
 

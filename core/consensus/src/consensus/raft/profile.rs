@@ -1,8 +1,10 @@
 //! Raft for readers: its words and its classic mistakes.
 
 use super::Rules;
+use crate::consensus::common::Keyed;
 use crate::consensus::profile::mistakes;
-use crate::consensus::{Invariant, Numbering, Profile};
+use crate::consensus::{Invariant, MISTAKE, Numbering, Profile};
+use crate::policy::{ParamKind, Values};
 
 /// Raft for readers. Its reasons have several sentences each, which the page has.
 pub const PROFILE: Profile = Profile {
@@ -40,10 +42,18 @@ mistakes! {
     LearnerCounted "learner_counted" [LeaderCompleteness, StateMachineSafety] "What if learners counted towards a commit?";
     EarlyRead "early_read" [] "What if a new leader answered reads before it has committed in its term?";
     StaleIgnored "stale_ignored" [] "What if a leader of an old term got no answer?";
+    {
+        "stale_append_cuts" [LeaderCompleteness, StateMachineSafety] "What if a late append cut off the entries after it?";
+        "commit_unmatched" [LeaderCompleteness, StateMachineSafety] "What if a follower committed beyond what it has matched?";
+        "ack_last_index" [LeaderCompleteness, StateMachineSafety] "What if a follower acknowledged its last index, not the matched one?";
+        "early_change" [LeaderCompleteness, StateMachineSafety] "What if a new leader changed the members before it has committed in its term?";
+    }
 }
 
 impl Rules {
-    pub(super) fn but(mistake: Option<Mistake>) -> Self {
+    pub(super) fn of(values: Keyed<'_>) -> Self {
+        let (mistake, place) = (Mistake::of(values), values.get(MISTAKE, Values::choice));
+        let is_kept = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[place] == key);
         Self {
             vote_persisted: mistake != Some(Mistake::VoteForgotten),
             log_up_to_date: mistake != Some(Mistake::AnyLog),
@@ -55,6 +65,10 @@ impl Rules {
             only_voters_commit: mistake != Some(Mistake::LearnerCounted),
             read_after_commit: mistake != Some(Mistake::EarlyRead),
             stale_answered: mistake != Some(Mistake::StaleIgnored),
+            only_conflicts_cut: is_kept("stale_append_cuts"),
+            only_matched_commit: is_kept("commit_unmatched"),
+            only_matched_acknowledged: is_kept("ack_last_index"),
+            change_after_commit: is_kept("early_change"),
         }
     }
 }

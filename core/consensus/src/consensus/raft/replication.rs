@@ -193,8 +193,15 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Makes itself heard by a peer, in the form that gets the peer on if an earlier message was lost.
     pub(super) fn send_heartbeat(&mut self, place: usize, out: &mut RaftOutbox<C, S>) {
         let peer = &mut self.lead.peers[place];
-        let base = self.storage.log.base_index();
+        let (base, rules) = (self.storage.log.base_index(), &self.params.rules);
         match &mut peer.progress {
+            // A probe replaces whatever follows the match. These two mistakes do their harm where a heartbeat stops at it.
+            Progress::Probe { .. }
+                if !(rules.only_matched_commit && rules.only_matched_acknowledged) && peer.match_index >= base =>
+            {
+                let matched = peer.match_index;
+                self.send_append(place, matched, Entries::empty(), out);
+            }
             Progress::Snapshot { .. } => self.send_snapshot(place, out),
             _ if peer.next_index <= base => self.send_snapshot(place, out),
             Progress::Probe { sent } if peer.next_index <= self.storage.log.last_index() => {

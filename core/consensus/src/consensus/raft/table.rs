@@ -84,7 +84,7 @@ fn plan(values: &Values) -> Plan {
         lease: values.duration(16),
         catch_up_entries: number(17),
         transfer_timeout,
-        rules: Rules::but(Mistake::of(Keyed(PARAMS, values))),
+        rules: Rules::of(Keyed(PARAMS, values)),
     };
     let sessions = u32::try_from(number(20)).unwrap_or(u32::MAX);
     Plan::Replicas { nodes: number(0) as u8, sync: values.duration(19), sessions, params: AnyParams::Raft(params) }
