@@ -1104,7 +1104,7 @@ export type ConsensusPolicy =
       /** How long a lease lasts; shorter than the shortest election timeout. */
       lease?: Duration;
       /** Breaks one rule on purpose, to show what it is needed for. */
-      mistake?: "none" | "vote_forgotten" | "any_log" | "commit_old_term" | "vote_twice" | "one_majority" | "no_consistency_check" | "vote_counted_twice" | "learner_counted" | "early_read" | "stale_ignored";
+      mistake?: "none" | "vote_forgotten" | "any_log" | "commit_old_term" | "vote_twice" | "one_majority" | "no_consistency_check" | "vote_counted_twice" | "learner_counted" | "early_read" | "stale_ignored" | "stale_append_cuts" | "commit_unmatched" | "ack_last_index" | "early_change";
       /** How many control nodes; a majority of them has to work. */
       nodes?: number;
       /** Send entries without waiting for the answer to those before. */

@@ -98,6 +98,16 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
         "如果新领导者在本任期还没提交就答复读请求呢？",
     ),
     ("What if a leader of an old term got no answer?", "如果不答复旧任期的领导者呢？"),
+    ("What if a late append cut off the entries after it?", "如果迟到的追加把它之后的条目截掉呢？"),
+    ("What if a follower committed beyond what it has matched?", "如果跟随者提交了尚未核对一致的条目呢？"),
+    (
+        "What if a follower acknowledged its last index, not the matched one?",
+        "如果跟随者确认的是自己最后的位置，而不是核对一致的位置呢？",
+    ),
+    (
+        "What if a new leader changed the members before it has committed in its term?",
+        "如果新领导者在本任期还没提交就变更成员呢？",
+    ),
     ("What if two proposers could use the same ballot?", "如果两个提议者可以用同一个提案号呢？"),
     ("What if a returning follower only appended what it lacks?", "如果归队的跟随者只补缺、不截断呢？"),
     (
