@@ -45,6 +45,10 @@ pub const AGAINST_CLIENTS: [Kind; 7] = [
     |storm| storm.spell(Input::Crash, Input::Restart),
 ];
 
+/// Turns that change the members one at a time.
+pub(super) const AGAINST_MEMBERS: [Kind; 3] =
+    [Storm::remove_under_two_leaders, |storm| storm.on_node(Input::RemoveMember), Storm::lead_a_majority];
+
 /// Turns for workers.
 pub const AGAINST_WORKERS: [Kind; 4] = [
     |storm| storm.spell(Input::Crash, Input::Restart),
@@ -135,6 +139,30 @@ impl Storm {
             let reached = rest.drain(..company).chain([node.clone()]).collect();
             self.add(Input::Partition(vec![reached, rest]));
         }
+    }
+
+    /// A leader is cut off as it removes a voter, and its successor removes another as soon as it is elected. Then the first
+    /// meets the voter that the second has given up.
+    fn remove_under_two_leaders(&mut self) {
+        let nodes = self.shuffled();
+        let [first, second, removed, rest @ ..] = &nodes[..] else { return };
+        self.add(Input::Heal(All::All));
+        self.add(Input::Timeout(first.clone()));
+        self.now = self.now + Duration(5 * self.hop.0);
+        self.add(Input::Partition(vec![vec![first.clone()], nodes[1..].to_vec()]));
+        self.on_node(Input::RemoveMember);
+        self.add(Input::Timeout(second.clone()));
+        self.now = self.now + self.hop + Duration::from_millis(1);
+        self.add(Input::Cut(Way { from: second.clone(), to: removed.clone() }));
+        self.now = self.now + self.hop;
+        self.add(Input::RemoveMember(removed.clone()));
+        self.wait(8);
+        self.add(Input::Heal(All::All));
+        let others = [second].into_iter().chain(rest).cloned().collect();
+        self.add(Input::Partition(vec![vec![first.clone(), removed.clone()], others]));
+        self.wait(40);
+        self.add(Input::Timeout(first.clone()));
+        self.wait(8);
     }
 
     /// A client writes a letter.
