@@ -18,6 +18,8 @@ const WORK_MAX: u64 = 8_000_000_000;
 const EXPRESSION_BYTES_MAX: u64 = 64_000;
 const GROUPS_MAX: usize = 24;
 const EVENT_LINES_MAX: usize = 4;
+/// The head of Switchyard's own logs. It states the layout that is read without matching, and so at any length.
+const OWN_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
 
 pub(super) fn is_log(text: &str) -> bool {
     let has_clock =
@@ -26,7 +28,8 @@ pub(super) fn is_log(text: &str) -> bool {
 }
 
 pub(super) fn read(text: &str) -> Result<Recording, Error> {
-    let (log, has_more) = if has_expression(text) { by_expression(text)? } else { (by_layout(text)?, false) };
+    let is_matched = has_expression(text) && text.lines().take(2).ne([OWN_EXPRESSION, ""]);
+    let (log, has_more) = if is_matched { by_expression(text)? } else { (by_layout(text)?, false) };
     if log.is_empty() {
         return Err(error(START, "no event matches: expected an expression that fits the lines below it"));
     }
