@@ -4,7 +4,7 @@
 #![cfg(feature = "cli")]
 
 use super::store_cli::{Folder, Running, eventually};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -126,6 +126,31 @@ fn prometheus_takes_a_backfilled_run_and_its_rules() {
     promtool(&folder, "tsdb create-blocks-from openmetrics run.om data", "run.om");
     let time = last_timestamp(&folder.read("run.om")).to_string();
     Prometheus { time, ..Prometheus::start(&folder, "{}") }.agrees_with(&folder);
+}
+
+#[test]
+fn a_burn_rate_fires_when_all_requests_fail_and_only_then_at_any_usual_scrape_interval() {
+    if !has_prometheus() {
+        return;
+    }
+    let folder = Folder::new("burning");
+    folder.ok("run alarms --format alert-rules -o rules.yml");
+    let test = |seconds: u32| {
+        // Requests fail from minute 4 to minute 8.
+        let steps = 240 / seconds;
+        let series = [
+            ("failed", format!("0+0x{} 0+9x{} {}+0x{steps}", steps - 1, steps - 1, 9 * steps)),
+            ("answered", format!("0+9x{} {1}+0x{0} {1}+9x{steps}", steps - 1, 9 * steps)),
+        ];
+        let series = series.map(|(outcome, values)| {
+            json!({"series": format!("switchyard_requests_total{{outcome='{outcome}'}}"), "values": values})
+        });
+        let at = |time, alerts| json!({"eval_time": time, "alertname": "ErrorBudgetBurn", "exp_alerts": alerts});
+        let alerts = [at("3m", json!([])), at("7m", json!([{}])), at("11m", json!([]))];
+        json!({"interval": format!("{seconds}s"), "input_series": series, "alert_rule_test": alerts})
+    };
+    folder.write("test.yml", &json!({"rule_files": ["rules.yml"], "tests": ([1, 15, 60, 120].map(test))}).to_string());
+    promtool(&folder, "test rules test.yml", "test.yml");
 }
 
 fn last_timestamp(openmetrics: &str) -> f64 {

@@ -8,6 +8,14 @@ use crate::clock::Duration;
 use crate::scenario::{AlarmMetric, AlarmRule};
 use serde_json::Value;
 
+/// How far back Prometheus looks for the latest sample of a series.
+const LOOKBACK: Duration = Duration::from_secs(300);
+
+const HEAD: &str = "\
+# A rate needs 2 samples. Where its window has fewer, the latest 2 of 5 minutes stand in, so scrape at least every 2 minutes.
+# An alert keeps to the time of its simulated alarm only as closely as the scrape interval allows.
+";
+
 /// The file, with a group for each alarm: they are evaluated at intervals of their own.
 #[must_use]
 pub fn text(alarms: &[AlarmRule]) -> String {
@@ -19,11 +27,10 @@ pub fn text(alarms: &[AlarmRule]) -> String {
         )
     };
     let groups: String = (1..).zip(alarms).map(group).collect();
-    if groups.is_empty() { "groups: []\n".to_owned() } else { format!("groups:\n{groups}") }
+    if groups.is_empty() { "groups: []\n".to_owned() } else { format!("{HEAD}groups:\n{groups}") }
 }
 
 fn expression(alarm: &AlarmRule) -> String {
-    let rate_over = |series: &str, window| format!("sum(rate(switchyard_{series}[{}]))", length(window));
     let errors = |window| {
         format!("{} / {}", rate_over("requests_total{outcome='failed'}", window), rate_over("requests_total", window))
     };
@@ -45,6 +52,15 @@ fn expression(alarm: &AlarmRule) -> String {
         }
     };
     format!("{value} {test}")
+}
+
+/// `rate` has no value in a window with fewer than 2 samples, such as the 5 s of a burn rate under any usual scrape interval.
+fn rate_over(series: &str, window: Duration) -> String {
+    let rate = format!("rate(switchyard_{series}[{}])", length(window));
+    match window < LOOKBACK {
+        true => format!("sum({rate} or irate(switchyard_{series}[{}]))", length(LOOKBACK)),
+        false => format!("sum({rate})"),
+    }
 }
 
 /// Prometheus takes whole numbers of a unit, a millisecond at least.

@@ -1,10 +1,9 @@
 //! The trace as a log for ShiViz: two lines for each event, what happened, and where with its vector clock.
 //!
-//! ShiViz reads this with the expression that it takes when a file names none, `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
-//! the first two lines of such a file, for another expression and for a delimiter, are left empty
-//! (<https://bestchai.bitbucket.io/shiviz/>). A place's own part of its clock counts its events from 1; the clock of an
-//! event that another one led to, or whose message it is, takes in that one's (Fidge, "Timestamps in message-passing systems
-//! that preserve the partial ordering", 1988; Mattern, "Virtual time and global states of distributed systems", 1989).
+//! ShiViz takes the first line of a file that is uploaded for its regular expression, and the second, which is empty here, for a
+//! delimiter of executions (<https://bestchai.bitbucket.io/shiviz/>). A place's own part of its clock counts its events from 1; the
+//! clock of an event that another one led to, or whose message it is, takes in that one's (Fidge, "Timestamps in message-passing
+//! systems that preserve the partial ordering", 1988; Mattern, "Virtual time and global states of distributed systems", 1989).
 
 use crate::ids::Seq;
 use crate::trace::{Candidate, Event, EventKind, Sink, Site};
@@ -14,6 +13,14 @@ use std::io::{self, Write};
 
 /// The most parts that all clocks together have: 32 MB. Later events are left out; ShiViz draws far fewer.
 const PARTS: usize = 8_000_000;
+
+/// ShiViz's default expression allows an empty event. It would find one at the end of each clock, and take the next line,
+/// `2ms {"event":…}`, for its host and clock.
+const EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
+
+/// ShiViz keeps hosts as the keys of plain objects of JavaScript, which have these already.
+const INHERITED: &str = "constructor hasOwnProperty isPrototypeOf propertyIsEnumerable toLocaleString toString valueOf \
+    __proto__ __defineGetter__ __defineSetter__ __lookupGetter__ __lookupSetter__";
 
 /// Gathers events with their clocks.
 #[derive(Default)]
@@ -48,7 +55,7 @@ impl Clocks {
     /// What `out` says.
     pub fn write(&self, world: &World, mut out: impl Write) -> io::Result<()> {
         let names = self.names(world);
-        write!(out, "\n\n")?;
+        writeln!(out, "{EXPRESSION}\n")?;
         for entry in &self.entries {
             let parts = entry.clock.iter().enumerate().filter(|(_, count)| **count > 0);
             let clock: Vec<String> = parts.map(|(host, count)| format!("{}:{count}", quoted(&names[host]))).collect();
@@ -68,9 +75,10 @@ impl Clocks {
                 Site::Control(id) => id.to_string(),
                 Site::Worker(node) => world.node_name(node),
             };
-            let mut name: String =
-                name.chars().map(|c| if c.is_whitespace() || c.is_control() { '_' } else { c }).collect();
-            while !taken.insert(name.clone()) {
+            // To JavaScript the byte order mark is a space too.
+            let is_space = |c: char| c.is_whitespace() || c.is_control() || c == '\u{feff}';
+            let mut name: String = name.chars().map(|c| if is_space(c) { '_' } else { c }).collect();
+            while INHERITED.split(' ').any(|key| key == name) || !taken.insert(name.clone()) {
                 name.push('\'');
             }
             names[*place] = name;
@@ -141,9 +149,9 @@ mod tests {
 
     type Clock = BTreeMap<String, u32>;
 
-    /// The log read as ShiViz's default expression reads it: event, host, clock.
+    /// Event, host and clock. The command line's tests apply the expression itself, in JavaScript.
     fn read(text: &str) -> Vec<(String, String, Clock)> {
-        let lines: Vec<&str> = text.strip_prefix("\n\n").unwrap().lines().collect();
+        let lines: Vec<&str> = text.lines().skip(2).collect();
         let entry = |pair: &[&str]| {
             let (host, clock) = pair[1].split_once(' ').unwrap();
             (pair[0].to_owned(), host.to_owned(), serde_json::from_str(clock).unwrap())

@@ -85,9 +85,9 @@ fn alarms_are_exported_as_prometheus_rules() {
         serde_json::json!({"alert": "a: \"b\" #", "expr": "switchyard_workers_down > 0", "for": "2s"})
     );
     let burn = |window| {
-        format!(
-            "sum(rate(switchyard_requests_total{{outcome='failed'}}[{window}])) / sum(rate(switchyard_requests_total[{window}])) / (1 - 0.99) > 6"
-        )
+        let rate = |series| format!("sum(rate({series}[{window}]) or irate({series}[5m]))");
+        let [failed, all] = ["switchyard_requests_total{outcome='failed'}", "switchyard_requests_total"].map(rate);
+        format!("{failed} / {all} / (1 - 0.99) > 6")
     };
     assert_eq!(rule(1)["expr"], format!("{} and {}", burn("1m"), burn("5s")));
 }
