@@ -4,7 +4,7 @@ use crate::sqlite::Value::{self, Integer, Null, Real, Text};
 use crate::sqlite::{Damaged, Reader};
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
-use switchyard::export::database::{APPLICATION, Design, MIGRATIONS};
+use switchyard::export::database::{APPLICATION, Design, MIGRATIONS, Table};
 use switchyard::race::Estimate;
 use switchyard::scenario::from_text;
 
@@ -133,6 +133,8 @@ impl Contents {
             (0, 0) if reader.is_empty()? => return Err(Unread::Empty),
             (APPLICATION, version) if version > Self::VERSION => return Err(Unread::Newer(version)),
             (APPLICATION, 1..) => {}
+            // What `.dump` of sqlite3 writes has the tables and not the header.
+            (0, 0) if Table::all().all(|table| matches!(reader.root(table.name()), Ok(Some(_)))) => {}
             _ => return Err(Unread::Foreign),
         }
         let mut unlisted = 0;

@@ -27,6 +27,7 @@ const PAGE_SIZE: usize = 16;
 const RESERVED: usize = 20;
 const CHANGES: usize = 24;
 const PAGE_COUNT: usize = 28;
+const TEXT_ENCODING: usize = 56;
 const USER_VERSION: usize = 60;
 const APPLICATION_ID: usize = 68;
 const VALID_FOR: usize = 92;

@@ -1,9 +1,9 @@
 //! Reads a table from its first row to its last. Any bytes give rows or [`Damaged`], in a time linear in their length.
 
-use super::record::{self, Value};
+use super::record::{self, Encoding, Value};
 use super::{
-    APPLICATION_ID, CHANGES, Damaged, HEADER, MAGIC, PAGE_COUNT, PAGE_SIZE, RESERVED, Tree, USER_VERSION, VALID_FOR,
-    log, page_header, u16_at, u32_at,
+    APPLICATION_ID, CHANGES, Damaged, HEADER, MAGIC, PAGE_COUNT, PAGE_SIZE, RESERVED, TEXT_ENCODING, Tree,
+    USER_VERSION, VALID_FOR, log, page_header, u16_at, u32_at,
 };
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -94,7 +94,12 @@ impl<'a> Reader<'a> {
 
     fn walk(&self, root: u32, visit: &mut Visit) -> Result<(), Damaged> {
         let bytes_left = self.file.len().saturating_add(self.logged.len() * self.page_size);
-        Walk { reader: self, seen: BTreeSet::new(), bytes_left }.tree(root, 0, visit)
+        let encoding = match u32_at(self.page(1)?, TEXT_ENCODING)? {
+            2 => Encoding::Utf16(u16::from_le_bytes),
+            3 => Encoding::Utf16(u16::from_be_bytes),
+            _ => Encoding::Utf8,
+        };
+        Walk { reader: self, encoding, seen: BTreeSet::new(), bytes_left }.tree(root, 0, visit)
     }
 
     /// The usable bytes of a page.
@@ -107,6 +112,7 @@ impl<'a> Reader<'a> {
 /// One pass through a b-tree.
 struct Walk<'a> {
     reader: &'a Reader<'a>,
+    encoding: Encoding,
     /// Pages that point in a circle would be read for ever.
     seen: BTreeSet<u32>,
     /// Cells that overlap would make more records than the file has room for.
@@ -128,7 +134,7 @@ impl<'a> Walk<'a> {
             if is_leaf || tree == Tree::Index {
                 let length = record::length(&mut cell)?;
                 let rowid = if tree == Tree::Table { record::varint(&mut cell)?.cast_signed() } else { 0 };
-                visit(rowid, &record::decode(&self.record(tree, cell, length)?)?)?;
+                visit(rowid, &record::decode(&self.record(tree, cell, length)?, self.encoding, &mut Vec::new())?)?;
             }
         }
         if is_leaf { Ok(()) } else { self.tree(u32_at(page, start + 8)?, depth + 1, visit) }

@@ -42,7 +42,20 @@ impl Value<'_> {
     }
 }
 
-pub fn decode(record: &[u8]) -> Result<Vec<Value<'_>>, Damaged> {
+/// How a file spells its texts.
+#[derive(Clone, Copy)]
+pub enum Encoding {
+    Utf8,
+    /// With the order of a code unit's bytes.
+    Utf16(fn([u8; 2]) -> u16),
+}
+
+/// `texts` is empty, and takes those that have to be converted.
+pub fn decode<'a>(
+    record: &'a [u8],
+    encoding: Encoding,
+    texts: &'a mut Vec<(usize, String)>,
+) -> Result<Vec<Value<'a>>, Damaged> {
     let mut rest = record;
     let header = length(&mut rest)?;
     let mut types = record.get(record.len() - rest.len()..header).ok_or(Damaged)?;
@@ -59,10 +72,18 @@ pub fn decode(record: &[u8]) -> Result<Vec<Value<'_>>, Damaged> {
             9 => Value::Integer(1),
             10 | 11 => return Err(Damaged),
             _ => match (take((serial - 12) / 2)?, serial % 2) {
+                (bytes, 1) if let Encoding::Utf16(unit) = encoding => {
+                    let letters = char::decode_utf16(bytes.as_chunks().0.iter().copied().map(unit));
+                    texts.push((values.len(), letters.map(|it| it.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()));
+                    Value::Null
+                }
                 (bytes, 1) if let Ok(text) = str::from_utf8(bytes) => Value::Text(text),
                 (bytes, _) => Value::Blob(bytes),
             },
         });
+    }
+    for (column, text) in texts {
+        values[*column] = Value::Text(text);
     }
     Ok(values)
 }
