@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A sweep on a real Slurm of this one machine: slurm.sh BIN. 3 policies under 1,000 seeds run as an array of 8, one part is
-# killed and done again, and the result has to be the local one to the last digit.
+# killed and done again, and the result has to be the local one to the last digit. The partition is hidden, the folder has a
+# name that Slurm would expand, and the environment has defaults that would hide the array.
 # Needs root and Debian's slurmctld, slurmd, slurm-client, munge and sqlite3. The daemons listen on 127.0.0.1, and end with it.
 set -euo pipefail
 program=$(realpath "${1:?usage: slurm.sh BIN}")
@@ -40,7 +41,7 @@ SlurmctldPort=16817
 SlurmdPort=16818
 CommunicationParameters=NoCtldInAddrAny,NoInAddrAny
 NodeName=$host NodeAddr=127.0.0.1 CPUs=2
-PartitionName=all Nodes=$host Default=YES State=UP
+PartitionName=all Nodes=$host Default=YES Hidden=YES State=UP
 END
 cat >queue.yaml <<END
 version: 1
@@ -63,11 +64,11 @@ await() {
   echo "waited in vain for $*" >&2
   exit 1
 }
-is_idle() { [[ $(sinfo --noheader --format=%t) == idle ]]; }
-is_empty() { [[ -z $(squeue --noheader) ]]; }
+is_idle() { [[ $(sinfo --all --noheader --format=%t) == idle ]]; }
+is_empty() { [[ -z $(squeue --all --noheader) ]]; }
 kept() { sqlite3 -readonly plan.parts/*/plan.1-of-8.db 'SELECT count(*) FROM trial_rows'; }
 has_begun() { [[ $(kept) -gt 0 ]]; }
-sweep() { "$program" sweep plan.yaml "$@"; }
+sweep() { SQUEUE_PARTITION=other SQUEUE_STATES=all SBATCH_JOB_NAME=mine "$program" sweep plan.yaml "$@"; }
 
 mungekey --create --keyfile="$folder/munge.key"
 munged --foreground --key-file="$folder/munge.key" --socket="$folder/munge.socket" --pid-file="$folder/munge.pid" \
@@ -80,13 +81,18 @@ slurmd -D 2>slurmd.log &
 daemons+=($!)
 await is_idle
 
+work=${FOLDER:-'load 90%u a\b'}
+mkdir "$work"
+mv queue.yaml plan.yaml "$work"
+cd "$work"
 sweep --on slurm --parts 8
-job=$(squeue --noheader --format=%F | sort -u)
+sweep --on slurm --parts 8 2>&1 | grep 'wait or run'
+job=$(squeue --all --noheader --format=%F | sort -u)
 await has_begun
 scancel --batch --signal=KILL "${job}_1"
 await is_empty
 echo "part 1 was killed after $(kept) of 375 trials"
-sweep --on slurm --parts 8 2>&1 | grep 'submitted parts 1 as'
+sweep --on slurm --parts 8 2>&1 | grep -B1 'submitted parts 1 as'
 await is_empty
 sweep --on slurm --parts 8 --format csv -o cluster.csv
 sweep --store local.db --format csv -o local.csv

@@ -58,7 +58,7 @@ enum Command {
     /// Join the databases of the parts of a sweep
     #[command(after_help = manual::MERGE)]
     Merge(sweep::merge::Options),
-    /// List the runs and sweeps that a database keeps, or show one
+    /// List the runs and sweeps that a database keeps, or show or delete one
     #[command(after_help = manual::SHOW)]
     Show(store::show::Options),
     /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits

@@ -40,8 +40,11 @@ fn whole(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
     // One byte more than is taken: enough to see that it is too much.
     let bytes = incoming.bytes(TEXT_LIMIT + 1).with_context(|| format!("{} cannot be read", name(file)))?;
     if bytes.len() > TEXT_LIMIT {
-        let size = fs::metadata(file).map_or(0, |file| file.len()).max(bytes.len() as u64).div_ceil(1_000_000);
-        bail!("{} has {size} MB: expected at most {} MB", name(file), TEXT_LIMIT / 1_000_000);
+        let most = TEXT_LIMIT / 1_000_000;
+        // The length of a stream, and of what a file unpacks to, is unknown.
+        let length = fs::metadata(file).map(|file| file.len()).ok().filter(|length| *length > TEXT_LIMIT as u64);
+        let size = length.map_or_else(|| format!("more than {most}"), |length| length.div_ceil(1_000_000).to_string());
+        bail!("{} has {size} MB: expected at most {most} MB", name(file));
     }
     Ok(bytes)
 }

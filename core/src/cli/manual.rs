@@ -28,7 +28,8 @@ pub const RACE: &str = "Examples:
 pub const SHOW: &str = "Examples:
   switchyard show runs.db
   switchyard show runs.db 1 --format scenario
-  switchyard show plan.db --sweep 1";
+  switchyard show plan.db --sweep 1
+  switchyard show runs.db 1 --delete";
 
 pub const SWEEP: &str = "A plan:
   version: 1

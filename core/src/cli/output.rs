@@ -2,6 +2,9 @@
 //!
 //! A closed pipe (`| head`) is no error of a write: the rest is dropped, so that a command still comes to its exit code.
 
+#[cfg(unix)]
+mod signal;
+
 use anyhow::{Context as _, Result};
 use serde::Serialize;
 use std::fmt::Display;
@@ -18,14 +21,13 @@ static UNFINISHED: Mutex<Option<PathBuf>> = Mutex::new(None);
 /// Opens a file to be written anew, or standard output. A regular file keeps its old content until `flush` is called, which
 /// therefore comes after the last write.
 pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
-    Ok(match file {
-        Some(file) if let Some(replacement) = Replacement::of(file) => Box::new(BufWriter::new(replacement)),
-        Some(file) => {
-            let created = File::create(file).with_context(|| format!("{} cannot be written", file.display()))?;
-            Box::new(BufWriter::new(Pipe(created)))
-        }
-        None => Box::new(BufWriter::new(Pipe(io::stdout().lock()))),
-    })
+    let Some(file) = file else { return Ok(Box::new(BufWriter::new(Pipe(io::stdout().lock())))) };
+    let failure = format!("{} cannot be written", file.display());
+    let out: Box<dyn Write> = match Replacement::of(file) {
+        Some(replacement) => Box::new(replacement),
+        None => Box::new(Pipe(File::create(file).context(failure.clone())?)),
+    };
+    Ok(Box::new(BufWriter::new(Named { out, failure })))
 }
 
 /// True once a result was dropped because its reader is gone.
@@ -41,6 +43,28 @@ pub fn say(line: impl Display) {
 /// Writes a note about an input to standard error.
 pub fn note(sentence: impl Display) {
     say(format_args!("note: {sentence}"));
+}
+
+/// A file whose errors name it.
+struct Named {
+    out: Box<dyn Write>,
+    failure: String,
+}
+
+impl Named {
+    fn named(&self, error: &io::Error) -> io::Error {
+        io::Error::new(error.kind(), format!("{}: {error}", self.failure))
+    }
+}
+
+impl Write for Named {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.out.write(bytes).map_err(|error| self.named(&error))
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        self.out.flush().map_err(|error| self.named(&error))
+    }
 }
 
 /// A stream that may be a pipe.
@@ -86,6 +110,8 @@ impl Replacement {
         }
         let mut beside = place.as_os_str().to_owned();
         beside.push(format!(".{}.tmp", std::process::id()));
+        #[cfg(unix)]
+        signal::remove_on_signal(&beside);
         let file = File::create_new(&beside).ok()?;
         if let Ok(mut unfinished) = UNFINISHED.lock() {
             *unfinished = Some(beside.clone().into());
@@ -103,7 +129,7 @@ impl Write for Replacement {
 
     fn flush(&mut self) -> io::Result<()> {
         if self.is_damaged {
-            return Err(io::Error::other(format!("{} cannot be written", self.place.display())));
+            return Err(io::Error::other("an earlier write failed"));
         }
         if let Some(beside) = &self.beside {
             // A file that is a mount point, as in a container, cannot be renamed over.

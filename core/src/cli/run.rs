@@ -80,7 +80,7 @@ enum Format {
     Openmetrics,
     /// Traces of tasks and requests, as OpenTelemetry's JSON
     Otlp,
-    /// A schedule of Raft, as etcd's TLA+ trace specification reads it
+    /// Experimental: a schedule of Raft in the form of etcd's TLA+ trace specification, never checked with TLC
     EtcdTrace,
 }
 
@@ -96,6 +96,9 @@ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
         }
         Format::EtcdTrace => {
             let trace = subject.etcd_trace().context("only a schedule of Raft has such a trace")?;
+            output::note(
+                "etcd-trace is experimental: no such trace has been checked with TLC, which may refuse a correct run",
+            );
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
         }
         _ => bail!("an experiment is told as text or JSON: for a picture there is switchyard draw"),
@@ -247,8 +250,11 @@ impl Options {
 fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
     let read = Predicate::parse(text).and_then(|sentence| sentence.check(&scenario.names()).map(|()| sentence));
     read.map_err(|mistake| {
-        let place = format!("{}{}", " ".repeat(mistake.at - 1), "^".repeat(mistake.length.max(1)));
-        anyhow!("--stop-when: {mistake}\n  {text}\n  {place}")
+        // Only the 120 characters around the place are quoted.
+        let before = (mistake.at - 1).min(60);
+        let quoted: String = text.chars().skip(mistake.at - 1 - before).take(120).collect();
+        let place = format!("{}{}", " ".repeat(before), "^".repeat(mistake.length.clamp(1, 60)));
+        anyhow!("--stop-when: {mistake}\n  {quoted}\n  {place}")
     })
 }
 

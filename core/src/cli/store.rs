@@ -4,15 +4,17 @@
 
 mod insert;
 mod keeper;
+pub mod rows;
 pub mod show;
 
 pub use keeper::Keeper;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use rusqlite::{Connection, ErrorCode, OpenFlags, TransactionBehavior};
+use std::fs;
 use std::path::Path;
 use std::time::Duration;
-use switchyard::export::database::{APPLICATION, MIGRATIONS};
+use switchyard::export::database::{APPLICATION, MIGRATIONS, Table};
 
 /// How long a writer waits for another.
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -25,16 +27,23 @@ pub fn create(file: &Path) -> Result<Connection> {
         version(&db, &MIGRATIONS)?;
         use_log(&db)?;
         migrate(&mut db, &MIGRATIONS)?;
+        if db.pragma_query_value(None, "application_id", |row| row.get::<_, i32>(0))? == 0 {
+            // It was restored from a dump.
+            db.execute_batch(&format!("BEGIN IMMEDIATE; {}; COMMIT", header(MIGRATIONS.len())))?;
+        }
         Ok(db)
     };
     opened().with_context(|| file.display().to_string())
 }
 
-/// Opens a database that exists.
+/// Opens a database that exists. One in a folder that cannot be written is opened for reading only.
 pub fn open(file: &Path) -> Result<Connection> {
     let opened = || -> Result<Connection> {
         ensure!(file.is_file(), "there is no such file");
-        let mut db = connect(file, OpenFlags::empty())?;
+        let mut db = match connect(file, OpenFlags::empty()) {
+            Err(error) if lacks_log(&error) => immutable(file)?,
+            connected => connected?,
+        };
         if version(&db, &MIGRATIONS)? == 0 {
             // A writer was killed before its first transaction: the file holds nothing.
             db = Connection::open_in_memory()?;
@@ -53,6 +62,27 @@ fn connect(file: &Path, flags: OpenFlags) -> Result<Connection> {
     // A check of the run's number for each row is a search for each row.
     db.execute_batch("PRAGMA foreign_keys = OFF; PRAGMA synchronous = NORMAL")?;
     Ok(db)
+}
+
+/// Even a reader makes the files of the write-ahead log.
+fn lacks_log(error: &anyhow::Error) -> bool {
+    let code = error.downcast_ref().and_then(rusqlite::Error::sqlite_error_code);
+    matches!(code, Some(ErrorCode::ReadOnly | ErrorCode::CannotOpen))
+}
+
+/// Reads the file alone, without log and locks. No program writes it: that one would have made the log.
+fn immutable(file: &Path) -> Result<Connection> {
+    let file = fs::canonicalize(file)?;
+    let mut log = file.clone().into_os_string();
+    log.push("-wal");
+    ensure!(
+        !fs::metadata(&log).is_ok_and(|log| log.len() > 0),
+        "its latest rows are in {}, which cannot be read here: copy both to a folder that can be written",
+        log.display()
+    );
+    let escaped: String = file.as_os_str().as_encoded_bytes().iter().map(|byte| format!("%{byte:02x}")).collect();
+    let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_URI | OpenFlags::SQLITE_OPEN_NO_MUTEX;
+    Ok(Connection::open_with_flags(format!("file:{escaped}?immutable=1"), flags)?)
 }
 
 /// SQLite does not wait for the lock that this takes, and runs that start together all ask for it.
@@ -74,6 +104,10 @@ fn version(db: &Connection, steps: &[&str]) -> Result<usize> {
     if (application, version, tables) == (0, 0, 0) {
         return Ok(0);
     }
+    // What `.dump` of sqlite3 writes has the tables and not the header. A later step has to tell its dumps from these.
+    if (application, version) == (0, 0) && Table::all().all(|table| db.table_exists(None, table.name()) == Ok(true)) {
+        return Ok(1);
+    }
     ensure!(application == APPLICATION && version > 0, "this is a database of another program");
     let known = steps.len();
     ensure!(
@@ -93,9 +127,12 @@ fn migrate(db: &mut Connection, steps: &[&str]) -> Result<()> {
     for step in &steps[version(&change, steps)?..] {
         change.execute_batch(step)?;
     }
-    change.pragma_update(None, "application_id", APPLICATION)?;
-    change.pragma_update(None, "user_version", steps.len() as i64)?;
+    change.execute_batch(&header(steps.len()))?;
     Ok(change.commit()?)
+}
+
+fn header(version: usize) -> String {
+    format!("PRAGMA application_id = {APPLICATION}; PRAGMA user_version = {version}")
 }
 
 #[cfg(test)]

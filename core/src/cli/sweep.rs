@@ -5,6 +5,7 @@
 
 mod chart;
 mod conclusion;
+pub mod kept;
 mod kubernetes;
 pub mod merge;
 mod plan;
@@ -74,7 +75,7 @@ pub struct Options {
 enum Cluster {
     /// Submit a job array of the parts that are missing; when none is, print the result
     Slurm,
-    /// Print an indexed Job with its ConfigMap, for kubectl apply
+    /// Print an indexed Job with its ConfigMap, for kubectl create
     Kubernetes,
 }
 
@@ -130,7 +131,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     if options.on == Some(Cluster::Slurm) && !slurm::is_done(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);
     }
-    let mut trials = Trials::load(&db, &sweep.design, &sweep.scenario).with_context(named)?;
+    let mut trials = Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(named)?;
     let ran = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(named)?;
     output::say(format_args!("ran {ran} trials, kept in {}", file.display()));
     if options.part.is_some() {
@@ -171,27 +172,4 @@ impl Options {
         let ending = self.part.map_or_else(|| "db".to_owned(), |Part { number, of }| format!("{number}-of-{of}.db"));
         self.store.clone().unwrap_or_else(|| self.plan.with_extension(ending))
     }
-}
-
-/// The sweeps of a database, or the result of one.
-pub fn show(db: &rusqlite::Connection, only: Option<u32>, as_json: bool) -> Result<String> {
-    let mut lines = Vec::new();
-    for (number, design, _) in trials::sweeps(db)? {
-        if only.is_some_and(|only| i64::from(only) != number) {
-            continue;
-        }
-        let trials = Trials::read(db, number, &design)?;
-        let (conclusion, count) = (conclusion::of(&design, &trials), trials.count());
-        if only.is_some() {
-            let conclusion = conclusion.with_context(|| format!("it has {count} of {} trials", design.trials()))?;
-            return Ok(if as_json { output::json(&conclusion)? + "\n" } else { report::text(&conclusion) });
-        }
-        let state = if conclusion.is_some() { "finished" } else { "unfinished" };
-        lines.push([number.to_string(), state.to_owned(), format!("{count} of {}", design.trials()), design.title]);
-    }
-    ensure!(only.is_none(), "there is no such sweep");
-    Ok(match lines.is_empty() {
-        true => String::new(),
-        false => output::table(["sweep", "state", "trials", "title"], lines.into_iter()),
-    })
 }

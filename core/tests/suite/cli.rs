@@ -215,6 +215,8 @@ fn a_run_stops_when_a_sentence_becomes_true() {
     let complaint = "error: --stop-when: character 5: \"leeders\" stands where a comparison";
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stderr).starts_with(complaint), "{}", text(&output.stderr));
+    let output = call(&format!("two{0}leeders{0}", " ".repeat(9_000)));
+    assert!(output.stderr.len() < 1_000 && text(&output.stderr).ends_with(" ^^^^^^^\n"), "{}", text(&output.stderr));
 }
 
 #[test]

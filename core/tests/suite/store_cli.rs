@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-const ENDLESS: &str = "{version: 1, nodes: [{}], until: 1000h,
+pub const ENDLESS: &str = "{version: 1, nodes: [{}], until: 1000h,
   workload: [{arrivals: {poisson: {rate: 80}}, service: {exponential: {mean: 10ms}}}]}";
 
 /// A folder of one test, in which the program is called.
@@ -276,4 +276,24 @@ fn a_link_is_written_through_and_a_file_keeps_its_permissions() {
     assert_eq!(folder.read("file"), folder.ok("run convoy-fcfs"));
     assert_eq!(fs::metadata(folder.0.join("file")).unwrap().permissions().mode() & 0o777, 0o600);
     assert_eq!(fs::read_dir(&folder.0).unwrap().count(), 2);
+}
+
+#[cfg(unix)]
+#[test]
+fn an_interrupt_leaves_the_old_output_and_nothing_beside_it() {
+    use std::os::unix::process::ExitStatusExt as _;
+    let folder = Folder::new("interrupted");
+    folder.write("endless.yaml", ENDLESS);
+    folder.write("out", "old");
+    let (mut running, files) = (folder.start("run endless.yaml -o out"), || fs::read_dir(&folder.0).unwrap().count());
+    eventually("the temporary file", || files() == 3);
+    // A shell starts a job in the background with SIGINT ignored.
+    Command::new("sh").args(["-c", &format!("kill -TERM {}", running.0.id())]).status().unwrap();
+    assert_eq!((running.0.wait().unwrap().signal(), files(), folder.read("out")), (Some(15), 2, "old".into()));
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+fn a_full_disk_is_told_with_the_file() {
+    Folder::new("full").fails("run convoy-fcfs -o /dev/full", "/dev/full cannot be written: No space left");
 }

@@ -120,7 +120,7 @@ fn a_file_that_is_no_database_of_this_version_is_told_apart() {
     let folder = Folder::new("unread");
     for (file, change, expected) in [
         ("newer.db", "PRAGMA user_version = 2", Unread::Newer(2)),
-        ("foreign.db", "PRAGMA application_id = 0; PRAGMA user_version = 0", Unread::Foreign),
+        ("foreign.db", "PRAGMA application_id = 0; PRAGMA user_version = 0; DROP TABLE runs", Unread::Foreign),
         ("design.db", "UPDATE sweeps SET design = '{'", Unread::Damaged),
         ("tables.db", "DROP TABLE claims", Unread::Damaged),
     ] {
@@ -128,4 +128,21 @@ fn a_file_that_is_no_database_of_this_version_is_told_apart() {
     }
     folder.db("empty.db").execute_batch("PRAGMA journal_mode = WAL").unwrap();
     assert_eq!(read(&folder, "empty.db").err(), Some(Unread::Empty));
+}
+
+#[test]
+fn a_database_in_utf_16_or_out_of_a_dump_is_read() {
+    let folder = Folder::new("encoded");
+    folder.write("eventful.yaml", &EVENTFUL.replace("until: 8s", "until: 1s").replace("运行", "运行 𝄞"));
+    for file in ["UTF-16le", "UTF-16be"] {
+        folder
+            .db(file)
+            .execute_batch(&format!("PRAGMA encoding = '{file}'; CREATE TABLE t (c); DROP TABLE t"))
+            .unwrap();
+        folder.call(&format!("run eventful.yaml --store {file}"));
+        assert_eq!(folder.rows(file, "PRAGMA encoding"), file);
+        assert_eq!(read(&folder, file).unwrap().runs[&1].title, "eventful 运行 𝄞");
+    }
+    let restored = version_1(&folder, "dump.db", "PRAGMA application_id = 0; PRAGMA user_version = 0").unwrap();
+    assert_eq!((restored.runs.len(), restored.sweeps.len()), (1, 1));
 }

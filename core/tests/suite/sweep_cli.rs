@@ -154,6 +154,22 @@ fn the_pods_of_the_job_yield_the_local_result() {
     assert_eq!(result(&pod, "show all.db --sweep 1"), result(&folder, "sweep plan.yaml"));
 }
 
+#[test]
+fn more_seeds_or_parts_are_other_objects_with_the_same_databases() {
+    let folder = planned("extended", "");
+    let objects = [(100, 2), (10_000_000, 2), (10_000_000, 100_000)].map(|(seeds, parts)| {
+        replan(&folder, &format!("seeds: {seeds}"));
+        let list = folder.ok(&format!("sweep plan.yaml --on kubernetes --parts {parts} --image i --volume v"));
+        let items = serde_json::from_str::<Value>(&list).unwrap()["items"].take();
+        let (name, pod) = (&items[1]["metadata"]["name"], &items[1]["spec"]["template"]["spec"]);
+        assert_eq!([&items[0]["metadata"]["name"], &pod["volumes"][0]["configMap"]["name"]], [name; 2]);
+        // The API server wants the host name of the last pod to be a label of DNS.
+        assert!(format!("{}-{}", name.as_str().unwrap(), parts - 1).len() <= 63, "{name}");
+        (name.clone(), pod["containers"][0]["args"][5].clone())
+    });
+    assert!(objects.windows(2).all(|two| two[0].0 != two[1].0 && two[0].1 == two[1].1), "{objects:?}");
+}
+
 #[cfg(unix)]
 #[test]
 fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {

@@ -1,5 +1,6 @@
 //! Hands the rows of a run to SQLite, a batch in each transaction.
 
+use super::rows::{self, Owner};
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Result, TransactionBehavior, params_from_iter};
 use std::ops::Range;
@@ -12,23 +13,26 @@ const AT_ONCE: usize = 32;
 pub fn run(db: &mut Connection, origin: &Origin) -> Result<i64> {
     let batch = origin.batch(&Reached::start());
     let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
-    let run = change.query_row("SELECT coalesce(max(run), 0) + 1 FROM runs", [], |row| row.get(0))?;
+    let run = Owner::Run.next_number(&change)?;
     tables(&change, run, &batch)?;
     change.commit().map(|()| run)
 }
 
-pub fn batch(db: &mut Connection, run: i64, batch: &Batch, reached: &Reached) -> Result<()> {
+/// Takes a run from where it was to where it is. False, and nothing is written, when the run was deleted meanwhile: its number
+/// may be another run's by now.
+pub fn batch(db: &mut Connection, run: i64, batch: &Batch, [before, now]: [&Reached; 2]) -> Result<bool> {
     let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+    let columns = "(state, reached_us, events, fingerprint, claims_met)";
+    let update = format!("UPDATE runs SET {columns} = (?, ?, ?, ?, ?) WHERE {columns} IS (?, ?, ?, ?, ?) AND run = ?");
+    let cells = now.cells().into_iter().chain(before.cells()).chain([run.into()]);
+    if change.prepare_cached(&update)?.execute(params_from_iter(cells.map(value)))? == 0 {
+        return Ok(false);
+    }
     if batch.cells(Table::Metrics).len() > 0 {
         change.execute("DELETE FROM metric_rows WHERE run = ?", [run])?;
     }
     tables(&change, run, batch)?;
-    change
-        .prepare_cached(
-            "UPDATE runs SET state = ?, reached_us = ?, events = ?, fingerprint = ?, claims_met = ? WHERE run = ?",
-        )?
-        .execute(params_from_iter(reached.cells().into_iter().chain([run.into()]).map(value)))?;
-    change.commit()
+    change.commit().map(|()| true)
 }
 
 fn tables(db: &Connection, run: i64, batch: &Batch) -> Result<()> {
@@ -64,10 +68,11 @@ impl Rows<'_> {
             let number = |column| parameter(if equal.contains(&column) { 0 } else { place }, column);
             format!("({run},?{})", (0..width).map(|column| number(column).to_string()).collect::<Vec<_>>().join(",?"))
         };
-        let (name, values) = (self.table.name(), (0..at_once).map(row).collect::<Vec<_>>().join(","));
+        let target = rows::target(db, self.table.name(), 1 + width)?;
+        let values = (0..at_once).map(row).collect::<Vec<_>>().join(",");
         // Unlike ABORT, FAIL needs no journal for each statement.
         let conflict = if self.table == Table::Outages { "REPLACE" } else { "FAIL" };
-        let mut insert = db.prepare_cached(&format!("INSERT OR {conflict} INTO {name} VALUES {values}"))?;
+        let mut insert = db.prepare_cached(&format!("INSERT OR {conflict} INTO {target} VALUES {values}"))?;
         for &column in &equal {
             insert.raw_bind_parameter(parameter(0, column), value(cell(first, column)))?;
         }

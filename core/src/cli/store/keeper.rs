@@ -2,7 +2,7 @@
 
 use super::insert;
 use crate::cli::wall::Stopwatch;
-use anyhow::{Context as _, Result, anyhow};
+use anyhow::{Context as _, Result, anyhow, ensure};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::thread::{self, JoinHandle};
@@ -30,7 +30,7 @@ struct Writer {
     batches: SyncSender<(Batch, Reached)>,
     /// Those that are written come back empty: new memory costs a page fault for every twelve tasks.
     emptied: Receiver<Batch>,
-    thread: JoinHandle<rusqlite::Result<()>>,
+    thread: JoinHandle<Result<()>>,
 }
 
 impl Keeper {
@@ -41,8 +41,10 @@ impl Keeper {
         let (batches, waiting) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG);
         let (back, emptied) = mpsc::channel();
         let write = move || {
+            let mut before = Reached::start();
             for (mut batch, reached) in waiting {
-                insert::batch(&mut db, run, &batch, &reached)?;
+                ensure!(insert::batch(&mut db, run, &batch, [&before, &reached])?, "run {run} was deleted meanwhile");
+                before = reached;
                 batch.clear();
                 // After the end of the run it is not needed.
                 let _ = back.send(batch);

@@ -1,8 +1,9 @@
-//! `switchyard show`: the runs and sweeps of a database, or one of them.
+//! `switchyard show`: the runs and sweeps of a database, or one of them, which it can also delete.
 
+use super::rows::Owner;
 use crate::cli::{output, sweep};
-use anyhow::{Context as _, Result, bail};
-use clap::{Args, ValueEnum};
+use anyhow::{Context as _, Result, bail, ensure};
+use clap::{ArgGroup, Args, ValueEnum};
 use rusqlite::{Connection, OptionalExtension as _, params};
 use serde::Serialize;
 use std::path::PathBuf;
@@ -10,14 +11,18 @@ use std::process::ExitCode;
 use switchyard::clock::Time;
 
 #[derive(Args)]
+#[command(group = ArgGroup::new("one").args(["run", "sweep"]))]
 pub struct Options {
     /// A database that `run --store` or `sweep` wrote
     database: PathBuf,
     /// The number of a run; without it, all are listed
     run: Option<u32>,
     /// The number of a sweep, whose result is shown
-    #[arg(long, conflicts_with = "run")]
+    #[arg(long)]
     sweep: Option<u32>,
+    /// Delete that run or sweep with all its rows
+    #[arg(long, requires = "one", conflicts_with = "format")]
+    delete: bool,
     /// What to print
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
@@ -48,26 +53,35 @@ struct Kept {
 }
 
 pub fn show(options: &Options) -> Result<ExitCode> {
-    let db = super::open(&options.database)?;
-    let text = options.text(&db).with_context(|| options.database.display().to_string())?;
-    output::print(&text)?;
+    let mut db = super::open(&options.database)?;
+    let text = if options.delete { options.delete(&mut db) } else { options.text(&db) };
+    output::print(&text.with_context(|| options.database.display().to_string())?)?;
     Ok(ExitCode::SUCCESS)
 }
 
 impl Options {
+    fn delete(&self, db: &mut Connection) -> Result<String> {
+        let named = self.run.map(|run| (Owner::Run, run)).or(self.sweep.map(|sweep| (Owner::Sweep, sweep)));
+        let (owner, number) = named.context("expected the number of a run or a sweep")?;
+        ensure!(owner.delete(db, number)?, "there is no {} {number}", owner.name());
+        Ok(format!("deleted {} {number}\n", owner.name()))
+    }
+
     fn text(&self, db: &Connection) -> Result<String> {
-        if self.sweep.is_some() && self.format != Format::Scenario {
-            return sweep::show(db, self.sweep, self.format == Format::Json);
+        if let Some(number) = self.sweep.filter(|_| self.format != Format::Scenario) {
+            return sweep::kept::result(db, number, self.format == Format::Json);
         }
         let runs = runs(db, self.run)?;
         let Some(number) = self.run else {
             return match self.format {
-                Format::Text => Ok(match sweep::show(db, None, false)? {
+                Format::Text => Ok(match sweep::kept::table(db)? {
                     sweeps if sweeps.is_empty() => list(&runs),
                     sweeps if runs.is_empty() => sweeps,
                     sweeps => format!("{}\n{sweeps}", list(&runs)),
                 }),
-                Format::Json => Ok(output::json(&serde_json::json!({ "runs": runs }))? + "\n"),
+                Format::Json => {
+                    Ok(output::json(&serde_json::json!({"runs": runs, "sweeps": sweep::kept::list(db)?}))? + "\n")
+                }
                 Format::Scenario => bail!("expected the number of the run whose scenario is wanted"),
             };
         };

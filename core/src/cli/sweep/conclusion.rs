@@ -5,6 +5,7 @@
 
 use super::plan;
 use super::trials::Trials;
+use crate::cli::store::rows;
 use anyhow::Result;
 use rusqlite::{Connection, TransactionBehavior, params};
 use serde::Serialize;
@@ -163,9 +164,11 @@ impl Conclusion<'_> {
     pub fn keep(&self, db: &mut Connection, sweep: i64) -> Result<()> {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         change.execute_batch(WORK_TABLES)?;
+        let insert = |table, columns| rows::one(&change, table, columns).map(|into| format!("INSERT INTO {into}"));
+        let (add_shortfall, add_estimate) = (insert("shortfalls", 3)?, insert("estimates", 12)?);
         change.execute("DELETE FROM shortfalls WHERE sweep = ?", [sweep])?;
         for (setting, share) in self.undone() {
-            change.execute("INSERT INTO shortfalls VALUES (?, ?, ?)", params![sweep, setting, share])?;
+            change.execute(&add_shortfall, params![sweep, setting, share])?;
         }
         change.execute("DELETE FROM estimates WHERE sweep = ?", [sweep])?;
         for Comparison { figure, against, winner, rows, .. } in &self.comparisons {
@@ -173,7 +176,7 @@ impl Conclusion<'_> {
                 let ([mean, low, high], [more, least, most]) = (numbers(row.estimate), numbers(row.difference));
                 let (seeds, wins) = (row.seeds as i64, *winner == Some(row.setting));
                 change.execute(
-                    "INSERT INTO estimates VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                    &add_estimate,
                     params![sweep, figure, row.setting, seeds, mean, low, high, against, more, least, most, wins],
                 )?;
             }

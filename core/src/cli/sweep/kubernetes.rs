@@ -18,8 +18,11 @@ pub fn manifest(sweep: &Sweep, parts: u32, image: &str, volume: &str) -> Result<
         plan.len() + sweep.scenario.len() < CONFIG_BYTES,
         "the scenario is too large for a ConfigMap, which holds 1 MiB"
     );
-    let name = format!("switchyard-{key}");
-    let metadata = json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard"}});
+    // A Job cannot be changed, so more seeds or other parts are another Job, with another plan. The databases are named by the
+    // key alone: its parts find the trials that are done.
+    let name = format!("switchyard-{key}-{}-{parts}", sweep.design.seeds);
+    let metadata =
+        json!({"name": name, "labels": {"app.kubernetes.io/name": "switchyard", "app.kubernetes.io/instance": key}});
     let index = "metadata.annotations['batch.kubernetes.io/job-completion-index']";
     let (part, store) = (format!("$(PART)/{parts}"), format!("/results/{key}-$(PART).db"));
     let args = ["sweep", "/plan/plan.yaml", "--part", &part, "--store", &store, "--threads", "1"];

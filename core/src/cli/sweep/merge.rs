@@ -29,7 +29,7 @@ pub fn merge(options: &Options) -> Result<ExitCode> {
             conclusion.keep(&mut db, number)?;
         }
     }
-    output::print(&super::show(&db, None, false)?)?;
+    output::print(&super::kept::table(&db)?)?;
     Ok(ExitCode::SUCCESS)
 }
 

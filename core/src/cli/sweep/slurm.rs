@@ -2,36 +2,34 @@
 //!
 //! Each part has a database of its own, which is read only while no part runs: SQLite's log does not work across hosts.
 
+mod array;
+
 use super::conclusion::Looks;
 use super::plan::Sweep;
 use super::trials::Trials;
 use super::{Options, merge};
 use crate::cli::{memory, output};
 use anyhow::{Context as _, Result, ensure};
+use array::Submitted;
 use rusqlite::Connection;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 /// True when the database has all trials.
 pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> Result<bool> {
     let folder = std::path::absolute(options.database().with_extension("parts"))?.join(sweep.key());
     fs::create_dir_all(&folder).with_context(|| format!("{} cannot be made", folder.display()))?;
-    let name = format!("switchyard-{}", sweep.key());
+    let (name, mut ended) = (format!("switchyard-{}", sweep.key()), None);
     if !options.dry_run {
-        let queued =
-            call(Command::new("squeue").args(["--noheader", "--array", "--format=%i", "--me", "--name", &name]))?;
-        if !queued.is_empty() {
-            output::say(format_args!("{} parts of {name} wait or run: call this again later", queued.lines().count()));
+        ended = Submitted::read(&folder);
+        let queued = array::queued(&name, ended.as_ref())?;
+        if queued > 0 {
+            output::say(format_args!("{queued} parts of {name} wait or run: call this again later"));
             return Ok(false);
         }
-        for entry in fs::read_dir(&folder)? {
-            let file = entry?.path();
-            if file.extension().is_some_and(|ending| ending == "db") {
-                merge::join(db, &file)?;
-            }
-        }
+        gather(db, &folder)?;
+        Submitted::forget(&folder);
     }
     let trials = Trials::load(db, &sweep.design, &sweep.scenario)?;
     if Looks::new(&sweep.design).enough(&trials).is_some() {
@@ -39,7 +37,16 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
     }
     let missing = (0..trials.all.len()).filter(|place| trials.all[*place].is_none());
     let parts: BTreeSet<_> = missing.map(|place| trials.at(place).0 % options.parts as usize + 1).collect();
-    let array = ranges(&parts);
+    let (array, cut) = (ranges(&parts), (sweep.design.seeds, options.parts));
+    if let Some(ended) = ended.filter(|ended| ended.cut == cut) {
+        let failed = format!("parts {array} of job {} ended unfinished: {}", ended.job, log(&folder, &parts));
+        // A call in a loop would submit for ever what cannot succeed.
+        ensure!(
+            trials.count() != ended.trials,
+            "{failed}\nthe job added no trial, so only the next call submits them again"
+        );
+        output::note(failed);
+    }
     fs::write(folder.join("scenario.yaml"), &sweep.scenario)?;
     fs::write(folder.join("plan.yaml"), sweep.portable_plan()?)?;
     let file = folder.join("array.sh");
@@ -47,24 +54,50 @@ pub(super) fn is_done(sweep: &Sweep, db: &mut Connection, options: &Options) -> 
     if options.dry_run {
         output::say(format_args!("wrote {}", file.display()));
     } else {
-        let job = call(Command::new("sbatch").arg("--parsable").arg(&file).current_dir(&folder))?;
+        let job = array::submit(&file, &folder)?;
         output::say(format_args!("submitted parts {array} as job {job}: call this again when it has ended"));
+        Submitted { job, cut, trials: trials.count() }.write(&folder)?;
     }
     Ok(false)
 }
 
+fn gather(db: &mut Connection, folder: &Path) -> Result<()> {
+    for entry in fs::read_dir(folder)? {
+        let file = entry?.path();
+        if file.extension().is_some_and(|ending| ending == "db") {
+            merge::join(db, &file)?;
+        }
+    }
+    Ok(())
+}
+
+/// The log of the first of these parts, with its last line.
+fn log(folder: &Path, parts: &BTreeSet<usize>) -> String {
+    let file = folder.join(format!("part-{}.log", parts.first().unwrap_or(&1)));
+    let text = fs::read(&file).unwrap_or_default();
+    match String::from_utf8_lossy(&text).trim_end().lines().next_back() {
+        Some(line) => format!("{} ends with: {}", file.display(), output::harmless(line)),
+        None => format!("nothing is in {}: ask sacct, and see that the nodes have this folder", file.display()),
+    }
+}
+
 fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
-    let (program, folder) = (quoted(&std::env::current_exe()?)?, quoted(folder)?);
     let limit = memory::flag().map(|flag| format!(" {flag}")).unwrap_or_default();
+    // Slurm takes the whole path of the output for a pattern, the folder included. Its own log has the reason of a kill, too.
+    let (output, redirection) = match folder.to_string_lossy().contains(['%', '\\']) {
+        true => ("/dev/null", r#" >>"part-$SLURM_ARRAY_TASK_ID.log" 2>&1"#),
+        false => ("part-%a.log", ""),
+    };
+    let (program, folder) = (quoted(&std::env::current_exe()?)?, quoted(folder)?);
     Ok(format!(
         r#"#!/bin/sh
 #SBATCH --job-name={name}
 #SBATCH --array={array}
 #SBATCH --requeue
-#SBATCH --output=part-%a.log
+#SBATCH --output={output}
 #SBATCH --open-mode=append
 cd {folder} || exit
-exec {program} sweep plan.yaml --part "$SLURM_ARRAY_TASK_ID/{parts}" --threads "${{SLURM_CPUS_PER_TASK:-1}}"{limit}
+exec {program} sweep plan.yaml --part "$SLURM_ARRAY_TASK_ID/{parts}" --threads "${{SLURM_CPUS_PER_TASK:-1}}"{limit}{redirection}
 "#
     ))
 }
@@ -83,11 +116,4 @@ fn ranges(numbers: &BTreeSet<usize>) -> String {
 fn quoted(path: &Path) -> Result<String> {
     let text = path.to_str().with_context(|| format!("{} is not in UTF-8", path.display()))?;
     Ok(format!("'{}'", text.replace('\'', r"'\''")))
-}
-
-fn call(command: &mut Command) -> Result<String> {
-    let program = command.get_program().display().to_string();
-    let output = command.output().with_context(|| format!("{program} cannot be started (--dry-run needs no Slurm)"))?;
-    ensure!(output.status.success(), "{program}: {}", String::from_utf8_lossy(&output.stderr).trim());
-    Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }

@@ -1,5 +1,6 @@
 //! The trials of a sweep, in memory and in the database.
 
+use crate::cli::store::rows::{self, Owner};
 use anyhow::{Context as _, Result, ensure};
 use rusqlite::{Connection, TransactionBehavior, params};
 use switchyard::export::database::{Design, WORK_TABLES};
@@ -29,6 +30,8 @@ pub struct Trials {
     pub sweep: i64,
     /// True when the utilisation is a figure, and counts what containers reserve.
     pub is_reserved: bool,
+    /// Its key. A number goes to another sweep after a deletion.
+    key: String,
     settings: usize,
     /// By seed, then by setting.
     pub all: Vec<Option<Trial>>,
@@ -48,13 +51,16 @@ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
 
 impl Trials {
     /// Those that the database has of a sweep, which is entered there with this design.
-    pub fn load(db: &Connection, design: &Design, scenario: &str) -> Result<Self> {
-        let key = design.key(scenario);
-        db.execute(
-            "INSERT INTO sweeps VALUES (NULL, ?, ?, ?) ON CONFLICT (key) DO UPDATE SET design = excluded.design",
-            params![key, serde_json::to_string(design)?, scenario],
+    pub fn load(db: &mut Connection, design: &Design, scenario: &str) -> Result<Self> {
+        let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let into = rows::one(&change, "sweeps", 4)?;
+        let sweep = change.query_row(
+            &format!("INSERT INTO {into} ON CONFLICT (key) DO UPDATE SET design = excluded.design RETURNING sweep"),
+            params![Owner::Sweep.next_number(&change)?, design.key(scenario), serde_json::to_string(design)?, scenario],
+            |row| row.get(0),
         )?;
-        Self::read(db, db.query_row("SELECT sweep FROM sweeps WHERE key = ?", [key], |row| row.get(0))?, design)
+        change.commit()?;
+        Self::read(db, sweep, design)
     }
 
     pub fn read(db: &Connection, sweep: i64, design: &Design) -> Result<Self> {
@@ -72,10 +78,10 @@ impl Trials {
             let empty = || Trial { fingerprint, unmet, values: vec![None; figures], work: None };
             all[replication as usize * settings + setting].get_or_insert_with(empty).values[figure] = value;
         }
-        let scenario: String =
-            db.query_row("SELECT scenario FROM sweeps WHERE sweep = ?", [sweep], |row| row.get(0))?;
+        let (key, scenario): (_, String) =
+            db.query_row("SELECT key, scenario FROM sweeps WHERE sweep = ?", [sweep], |row| row.try_into())?;
         let is_reserved = design.has_reserved_utilisation(&scenario);
-        let mut trials = Self { sweep, is_reserved, settings, all };
+        let mut trials = Self { sweep, is_reserved, key, settings, all };
         if db.table_exists(None, "trial_work")? {
             trials.read_work(db)?;
         }
@@ -119,24 +125,30 @@ impl Trials {
     /// Keeps trials by their places, in one transaction. One that another process has kept meanwhile stays as it is.
     pub fn add(&mut self, db: &mut Connection, design: &Design, new: Vec<(usize, Trial)>) -> Result<()> {
         let change = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
+        let is_kept = change
+            .prepare_cached("SELECT 1 FROM sweeps WHERE sweep = ? AND key = ?")?
+            .exists(params![self.sweep, self.key])?;
+        ensure!(is_kept, "sweep {} was deleted meanwhile", self.sweep);
         change.execute_batch(WORK_TABLES)?;
+        let insert = |table, columns| {
+            change.prepare_cached(&format!("INSERT OR IGNORE INTO {}", rows::one(&change, table, columns)?))
+        };
+        let mut inserts = [insert("trial_rows", 6)?, insert("trial_values", 5)?, insert("trial_work", 8)?];
+        let [add_trial, add_value, add_work] = &mut inserts;
         for (place, trial) in new {
             let (replication, setting) = self.at(place);
             let (seed, fingerprint) = (design.seed(replication).to_string(), format!("{:016x}", trial.fingerprint));
             let (replication, setting) = (replication as i64, setting as i64);
-            let mut insert = change.prepare_cached("INSERT OR IGNORE INTO trial_rows VALUES (?, ?, ?, ?, ?, ?)")?;
-            insert.execute(params![self.sweep, replication, setting, seed, fingerprint, trial.unmet])?;
-            let mut insert = change.prepare_cached("INSERT OR IGNORE INTO trial_values VALUES (?, ?, ?, ?, ?)")?;
+            add_trial.execute(params![self.sweep, replication, setting, seed, fingerprint, trial.unmet])?;
             for (figure, value) in (0_u32..).zip(&trial.values) {
-                insert.execute(params![self.sweep, replication, setting, figure, value])?;
+                add_value.execute(params![self.sweep, replication, setting, figure, value])?;
             }
             if let Some([offered, undone, in_flight, stuck, busy]) = trial.work.map(Work::numbers) {
-                let mut insert =
-                    change.prepare_cached("INSERT OR IGNORE INTO trial_work VALUES (?, ?, ?, ?, ?, ?, ?, ?)")?;
-                insert.execute(params![self.sweep, replication, setting, offered, undone, in_flight, stuck, busy])?;
+                add_work.execute(params![self.sweep, replication, setting, offered, undone, in_flight, stuck, busy])?;
             }
             self.all[place] = Some(trial);
         }
+        drop(inserts);
         Ok(change.commit()?)
     }
 }

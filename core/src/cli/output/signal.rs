@@ -1,0 +1,41 @@
+//! Removes the temporary file of an output when the program is interrupted, terminated or hung up on.
+
+#![allow(unsafe_code)] // the standard library has no signals
+
+use std::ffi::{CString, OsStr, c_char, c_int};
+use std::ptr;
+use std::sync::atomic::{AtomicPtr, Ordering::SeqCst};
+
+/// Null, or a path that is never freed: a handler may read it at any moment.
+static FILE: AtomicPtr<c_char> = AtomicPtr::new(ptr::null_mut());
+
+/// It takes the place of the file that was named before. A signal that is ignored, as under `nohup`, stays so.
+pub fn remove_on_signal(file: &OsStr) {
+    let Ok(file) = CString::new(file.as_encoded_bytes()) else { return };
+    FILE.store(file.into_raw(), SeqCst);
+    for signal in [libc::SIGINT, libc::SIGTERM, libc::SIGHUP] {
+        // SAFETY: a `sigaction` of zeros is valid, and without a new action the first call only reads. `end` calls nothing but
+        // async-signal-safe functions.
+        unsafe {
+            let mut old: libc::sigaction = std::mem::zeroed();
+            if libc::sigaction(signal, ptr::null(), &raw mut old) == 0 && old.sa_sigaction == libc::SIG_DFL {
+                libc::signal(signal, end as extern "C" fn(c_int) as libc::sighandler_t);
+            }
+        }
+    }
+}
+
+/// Ends the program by the same signal, so that a shell's loop ends too.
+extern "C" fn end(signal: c_int) {
+    // SAFETY: `FILE` was set before this became a handler, and `sigemptyset` initialises the set.
+    unsafe {
+        libc::unlink(FILE.load(SeqCst));
+        let mut blocked = std::mem::zeroed();
+        libc::sigemptyset(&raw mut blocked);
+        libc::pthread_sigmask(libc::SIG_SETMASK, &raw const blocked, ptr::null_mut());
+        libc::signal(signal, libc::SIG_DFL);
+        libc::raise(signal);
+        // The first process of a container outlives a signal for which it has no handler.
+        libc::_exit(128 + signal);
+    }
+}

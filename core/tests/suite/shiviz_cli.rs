@@ -1,0 +1,53 @@
+//! `--format shiviz`, by the rules with which ShiViz reads a file that is uploaded (`js/shiviz.js`, `js/model/parser.js` and
+//! `js/model/modelGraph.js` of <https://github.com/DistributedClocks/shiviz>).
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::Folder;
+use std::process::Command;
+
+const NAMED: &str = r#"{version: 1, until: 1s, control: {raft: {nodes: 3}}, policies: {balance: round_robin},
+  nodes: [{name: constructor}, {name: __proto__}, {name: "a\ufeffb"}, {name: 'c {"d":1}'}],
+  workload: [{class: two words, arrivals: {deterministic: {every: 100ms}}, service: {fixed: 50ms}}]}"#;
+
+/// Prints the number of events. The expression is matched over the whole text, and hosts are the keys of a plain object.
+const READER: &str = r#"
+const assert = require("assert");
+const [head, delimiter, ...lines] = require("fs").readFileSync("run.log", "utf8").split("\n");
+assert.equal(delimiter, "");
+const expression = head.trim() ? `^${head}$` : "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
+const events = [...lines.join("\n").trim().matchAll(new RegExp(expression, "gm"))].map((it) => it.groups);
+const counts = {};
+for (const { event, host, clock } of events) {
+  JSON.parse(event.slice(event.indexOf(" ")));
+  counts[host] = (counts[host] ?? 0) + 1;
+  assert.strictEqual(JSON.parse(clock)[host], counts[host], host);
+  for (const [other, count] of Object.entries(JSON.parse(clock))) assert(count >= 1 && count <= counts[other], clock);
+}
+console.log(events.length);
+"#;
+
+#[test]
+fn shiviz_finds_every_event_with_its_host_and_clock() {
+    if !switchyard_support::scope::has_program("node") {
+        return;
+    }
+    let folder = Folder::new("shiviz");
+    folder.write("named.yaml", NAMED);
+    folder.ok("run named.yaml --format shiviz -o run.log");
+    let read = Command::new("node").args(["-e", READER]).current_dir(&folder.0).output().unwrap();
+    let events = folder.ok("run named.yaml --format ndjson").lines().count();
+    assert_eq!(String::from_utf8_lossy(&read.stdout).trim(), events.to_string(), "{read:?}");
+}
+
+#[test]
+fn a_log_is_drawn_as_it_is_without_its_expression() {
+    let folder = Folder::new("headed");
+    let log = folder.ok("run convoy-fcfs --format shiviz");
+    let drawn = [&log, &log[log.find('\n').unwrap()..]].map(|log| {
+        folder.write("run.log", log);
+        folder.ok("draw run.log")
+    });
+    assert!(log.starts_with("(?<event>") && drawn[0] == drawn[1]);
+}

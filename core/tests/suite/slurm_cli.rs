@@ -1,0 +1,64 @@
+//! `sweep --on slurm`, with stand-ins for `sbatch` and `squeue`. `core/benches/slurm.sh` tries the real ones.
+
+#![cfg(unix)]
+#![cfg(feature = "cli")]
+
+use super::store_cli::Folder;
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+use std::process::Command;
+
+/// The queue is a file. The job is renamed, as by a site's plugin.
+const SBATCH: &str = r#"#!/bin/sh
+[ -z "$SBATCH_JOB_NAME$SBATCH_ARRAY_INX" ] || exit 1
+echo "7 renamed" >>"$HOME/queue"; printf %s "$2" >"$HOME/script"; echo 7"#;
+/// The partition is hidden, and the environment can hide any.
+const SQUEUE: &str = r#"#!/bin/sh
+echo "6 another job"
+case "$*" in *--all*) [ -n "$SQUEUE_PARTITION" ] || cat "$HOME/queue" ;; esac"#;
+
+fn cluster(name: &str) -> Folder {
+    let folder = Folder::new(name);
+    folder.write("plan.yaml", "{version: 1, scenario: convoy-fcfs, seeds: 4}");
+    folder.write("queue", "");
+    for (program, text) in [("sbatch", SBATCH), ("squeue", SQUEUE)] {
+        folder.write(program, text);
+        fs::set_permissions(folder.0.join(program), fs::Permissions::from_mode(0o755)).unwrap();
+    }
+    folder
+}
+
+fn step(folder: &Folder, code: i32, said: &[&str]) {
+    let mut command = folder.command("sweep plan.yaml --on slurm --parts 2");
+    command.env("HOME", &folder.0).env("PATH", format!("{}:{}", folder.0.display(), std::env::var("PATH").unwrap()));
+    let output =
+        command.envs(["SBATCH_JOB_NAME", "SBATCH_ARRAY_INX", "SQUEUE_PARTITION"].map(|it| (it, "1"))).output().unwrap();
+    let error = String::from_utf8_lossy(&output.stderr);
+    assert!(output.status.code() == Some(code) && said.iter().all(|it| error.contains(it)), "{error}");
+}
+
+/// Ends the array after these parts have run.
+fn end(folder: &Folder, parts: &[&str]) {
+    for part in parts {
+        Command::new("sh").arg(folder.read("script")).env("SLURM_ARRAY_TASK_ID", part).output().unwrap();
+    }
+    folder.write("queue", "");
+}
+
+#[test]
+fn an_array_is_submitted_once_and_a_part_that_failed_is_named() {
+    let folder = cluster("load 90%u");
+    step(&folder, 0, &["submitted parts 1-2 as job 7"]);
+    step(&folder, 0, &["1 parts of", "wait or run"]);
+    end(&folder, &["1"]);
+    step(&folder, 0, &["parts 2 of job 7 ended unfinished", "part-2.log", "submitted parts 2 "]);
+    let script = folder.read("script");
+    assert!(folder.read(&script).contains("--output=/dev/null"));
+    folder.write(&script.replace("array.sh", "plan.yaml"), "{");
+    end(&folder, &["2"]);
+    step(&folder, 1, &["part-2.log ends with: error: plan.yaml", "added no trial"]);
+    assert_eq!(folder.read("queue"), "");
+    step(&folder, 0, &["submitted parts 2 "]);
+    end(&folder, &["2"]);
+    step(&folder, 0, &["ran 0 trials"]);
+}
