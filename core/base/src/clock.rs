@@ -130,14 +130,27 @@ impl Sum for Duration {
 
 /// What is wrong with a written time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadDuration(String);
+pub struct BadDuration {
+    text: String,
+    is_too_long: bool,
+}
+
+impl BadDuration {
+    /// `secs` is what the text says, if it is a number.
+    fn new(text: &str, secs: Option<f64>) -> Self {
+        Self { text: text.chars().take(40).collect(), is_too_long: secs.is_some_and(|secs| secs > 0.0) }
+    }
+}
 
 impl fmt::Display for BadDuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.is_too_long {
+            return write!(f, "{:?} is too long a time: expected at most 104166d, about 285 years", self.text);
+        }
         write!(
             f,
             "{:?} is not a time: expected a number of seconds from 0 up, or one with a unit such as 250us, 10ms, 1.5s, 2m, 1h, 3d",
-            self.0
+            self.text
         )
     }
 }
@@ -162,7 +175,7 @@ impl FromStr for Duration {
     type Err = BadDuration;
 
     fn from_str(text: &str) -> Result<Self, BadDuration> {
-        let bad = || BadDuration(text.chars().take(40).collect());
+        let bad = || BadDuration::new(text, None);
         let trimmed = text.trim();
         let end = trimmed.rfind(|c: char| c.is_ascii_digit() || c == '.').map_or(0, |last| last + 1);
         let (number, name) = trimmed.split_at(end);
@@ -171,7 +184,7 @@ impl FromStr for Duration {
             return Err(bad());
         }
         let value: f64 = number.parse().map_err(|_| bad())?;
-        Self::from_secs_f64(value * unit).ok_or_else(bad)
+        Self::from_secs_f64(value * unit).ok_or_else(|| BadDuration::new(text, Some(value)))
     }
 }
 
@@ -235,7 +248,7 @@ macro_rules! time_serde {
                     fn visit_f64<E: de::Error>(self, secs: f64) -> Result<$type, E> {
                         Duration::from_secs_f64(secs)
                             .map(|d| $type(d.0))
-                            .ok_or_else(|| E::custom(BadDuration(secs.to_string())))
+                            .ok_or_else(|| E::custom(BadDuration::new(&secs.to_string(), Some(secs))))
                     }
                     fn visit_u64<E: de::Error>(self, secs: u64) -> Result<$type, E> {
                         self.visit_f64(secs as f64)
@@ -281,5 +294,12 @@ mod tests {
         for text in ["", "-1s", "NaN", "inf", "1e400", "s", "1 parsec", "1e30h"] {
             assert!(text.parse::<Duration>().is_err(), "{text}");
         }
+    }
+
+    #[test]
+    fn a_time_that_is_too_long_is_told_the_bound() {
+        let said = |text: &str| text.parse::<Duration>().unwrap_err().to_string();
+        assert!("104166d".parse::<Duration>().is_ok() && said("104167d").contains("expected at most 104166d"));
+        assert!(said("-104167d").contains("is not a time"));
     }
 }

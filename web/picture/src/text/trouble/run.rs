@@ -46,6 +46,7 @@ lines! {
     "there is no built-in scenario {:?}{near}", "没有内置场景“{0}”";
     "{MARK}: {} was written by another version: expected {VERSION}", "{0}：{1} 由其他版本写成：应为 {2}";
     "{:?} is not a time: expected a number of seconds from 0 up, or one with a unit such as 250us, 10ms, 1.5s, 2m, 1h, 3d", "“{0}”不是时间：应为不小于 0 的秒数，或带单位的时间，如 250us、10ms、1.5s、2m、1h、3d";
+    "{:?} is too long a time: expected at most 104166d, about 285 years", "时间“{0}”过长：最多 104166d，约 285 年";
     "a time such as 1.5s", "时间，如 1.5s";
     "a length of time such as 250ms", "时长，如 250ms";
     "{max} is below election_timeout_min, {min}", "{0} 小于 election_timeout_min 的值 {1}";
