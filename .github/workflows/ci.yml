@@ -27,7 +27,7 @@ jobs:
           key: ci-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}-${{ github.sha }}
           restore-keys: ci-${{ runner.os }}-${{ hashFiles('rust-toolchain.toml', 'Cargo.lock') }}-
       # Counts the instructions of policies: a test says when a cost grows faster than it has to.
-      - run: sudo apt-get install --yes valgrind
+      - run: sudo apt-get update && sudo apt-get install --yes valgrind
       - run: .ci/run
         env:
           # Its files would be most of a cache that is sent and fetched in every run.
