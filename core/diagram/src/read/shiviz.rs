@@ -20,6 +20,8 @@ use switchyard_history::{Error, Place};
 /// A log has its first clock within so many lines.
 const HEAD: usize = 200;
 const EVENT_LINES_MAX: usize = 16;
+/// The head of Switchyard's own logs. It states the layout that is read without matching, and so at any length.
+const OWN_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})";
 
 struct Event {
     host: String,
@@ -49,6 +51,9 @@ pub(super) fn is_log(text: &str) -> bool {
 pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error> {
     let lines: Vec<_> = text.lines().collect();
     let parsed = match selection.pattern.as_deref().or(lines.first().copied().filter(|line| is_expression(line))) {
+        Some(OWN_EXPRESSION) if lines.starts_with(&[OWN_EXPRESSION, ""]) => {
+            Parsed { events: by_layout(&lines)?, head: 2, ..Parsed::default() }
+        }
         Some(pattern) => by_expression(&lines, pattern)?,
         None => Parsed { events: by_layout(&lines)?, ..Parsed::default() },
     };
