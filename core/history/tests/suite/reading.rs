@@ -147,9 +147,9 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
 }
 
 fn told(text: &str) -> String {
-    let history = read(text).unwrap();
+    let history = read(text).expect("the text is a history");
     let question = Question::about(&history);
-    tell(&history, question.consistency, &judge(&history, &question).unwrap()).remove(0)
+    tell(&history, question.consistency, &judge(&history, &question).expect("it can be judged")).remove(0)
 }
 
 #[test]

@@ -117,11 +117,15 @@ fn cycles_with_real_time_agree_with_the_search() {
 /// Transactions without a process, each answered before the next is called.
 fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
     let events = |it| format!("{{:type :invoke :value [{it}]}}\n{{:type :ok :value [{it}]}}\n");
-    read(&transactions.into_iter().map(events).collect::<String>()).unwrap()
+    read(&transactions.into_iter().map(events).collect::<String>()).expect("the events are a history")
 }
 
 fn judged(history: &History, name: &str) -> Verdict {
-    judge(history, &Question { consistency: Consistency::named(name).unwrap(), ..Question::about(history) }).unwrap()
+    judge(
+        history,
+        &Question { consistency: Consistency::named(name).expect("a known promise"), ..Question::about(history) },
+    )
+    .expect("it can be judged")
 }
 
 #[test]
