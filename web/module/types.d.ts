@@ -2779,8 +2779,9 @@ export interface Horizontal {
   /** By what share the metric may miss its target without a change. Default 0.1. */
   tolerance?: number;
   /**
-   * How fast it goes up. Default: at once, by 4 containers or 100 % in 15 s, whichever is more, as in Kubernetes with an
-   * empty `behavior`. Without that field Kubernetes goes to at most twice as many, or to 4.
+   * How fast it goes up. Default: at once, by 4 containers or 100 % in 15 s, whichever is more, as in
+   * Kubernetes with an empty `behavior`. Without that field Kubernetes goes to at most twice as many,
+   * or to 4.
    */
   up?: Pace;
   /** For so long after it is ready, a container's processors read as fully used. */

@@ -9,8 +9,9 @@ use std::path::{Path, PathBuf};
 /// Crates of the core that the playground does not use.
 const APART: [&str; 3] = ["diagram", "explore", "history"];
 /// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone.
-const ELSEWHERE: [&str; 18] = [
+const ELSEWHERE: [&str; 19] = [
     "balance",
+    "cluster/detail.rs",
     "cluster/sentence.rs",
     "consensus/effect.rs",
     "expect.rs",
@@ -29,8 +30,13 @@ const ELSEWHERE: [&str; 18] = [
     "schema.rs",
     "solve",
 ];
-/// What stands around names and messages, and says nothing itself.
-const AROUND: [&str; 7] = [
+/// What stands around names and messages and says nothing itself, Kubernetes' own syntax, and parts of summaries.
+const AROUND: [&str; 12] = [
+    "({name}, volumeBindingMode: Immediate)",
+    "{key} in ({})",
+    "{key} notin ({})",
+    "1 workload",
+    "{} workloads",
     "at: {error}",
     "character {}: {}",
     "control network",
