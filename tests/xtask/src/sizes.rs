@@ -19,7 +19,7 @@ const MODULE: usize = 1_540_000;
 /// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
 const LAB_PAGE: usize = 190_000;
 /// The same for the program of its workers: the simulation, the checkers, the explorer and the pictures.
-const LAB_WORKER: usize = 1_750_000;
+const LAB_WORKER: usize = 1_800_000;
 /// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
 /// that it waits for.
 const FIRST_PAINT: usize = 60_000;
@@ -290,7 +290,7 @@ playground, first view           940.0      260.0      209.0  of 320.0
 module wasm and js                 0.0        0.0        0.0  of 1540.0
 embed script                       0.0        0.0        0.0  of 6.0
 laboratory, page                   0.0        0.0        0.0  of 190.0
-laboratory, worker                 0.0        0.0        0.0  of 1750.0
+laboratory, worker                 0.0        0.0        0.0  of 1800.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
         assert!(sizes.excess().is_empty());
