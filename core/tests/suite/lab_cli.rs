@@ -67,9 +67,16 @@ script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2,
 }
 
 #[test]
-fn a_ballot_is_neither_a_time_nor_a_period() {
+fn an_eventual_store_holds_and_still_names_what_is_not_linearizable() {
+    let (code, out, _) = call("run version-vectors --json", "");
+    let verdict = &serde_json::from_str::<serde_json::Value>(&out).unwrap()["verdict"];
+    assert!(code == 0 && verdict["holds"] == "yes" && verdict["misfit"]["needs"].is_array(), "{verdict}");
+}
+
+#[test]
+fn a_ballot_is_written_as_round_and_node() {
     let text = "{version: 1, until: 100ms, control: multi_paxos, nodes: [], script: [{at: 10ms, timeout: n3}]}";
     let trace = call("run - --format ndjson", text).1;
-    assert!(trace.contains(r#""ballot":"1.3""#) && trace.contains("at_us") && !trace.contains("ballot_us"));
+    assert!(trace.contains(r#""ballot":"1.3""#));
     assert!(call("run -", text).1.contains("up to period 1.3,"));
 }

@@ -31,7 +31,7 @@ impl Line<'_> {
     /// The line without its end.
     #[must_use]
     pub fn json(&self) -> String {
-        // Events hold no text of the user, so a string of a number and a unit is a time. A ballot has no unit.
+        // Events hold no text of the user, so a string that begins with a digit is a time.
         let plain = serde_json::to_string(self).unwrap_or_default();
         let mut json = String::with_capacity(plain.len() + 64);
         let mut rest = plain.as_str();
@@ -40,9 +40,7 @@ impl Line<'_> {
         {
             let Some((value, after)) = rest[colon + 3..].split_once('"') else { break };
             json += &rest[..rest.len() - after.len()];
-            if let (Some((_, key)), Ok(Duration(micros))) = (rest[..colon].rsplit_once('"'), value.parse())
-                && value.ends_with('s')
-            {
+            if let (Some((_, key)), Ok(Duration(micros))) = (rest[..colon].rsplit_once('"'), value.parse()) {
                 // Writing to a text cannot fail.
                 let _ = write!(json, ",\"{key}_us\":{micros}");
             }

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::lab::Subject;
 use switchyard_diagram::{Judged, Language, Options, Theme, View};
-use switchyard_history::Consistency;
+use switchyard_history::{Consistency, Question, Verdict, judge};
 
 #[derive(Args)]
 pub struct Draw {
@@ -89,7 +89,7 @@ impl Draw {
 pub fn tell(subject: &Subject, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
     let judged = judged(subject, None)?;
     let story = judged.story(Language::En);
-    let data = serde_json::json!({"story": story, "verdict": judged.verdict, "recording": judged.recording, "made_by": made_by});
+    let data = serde_json::json!({"story": story, "verdict": verdict(&judged), "recording": judged.recording, "made_by": made_by});
     let text = told(as_json, &data, || {
         let reasons = story.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
         let head = [story.headline.clone(), story.summary.clone()];
@@ -98,4 +98,17 @@ pub fn tell(subject: &Subject, made_by: &MadeBy, as_json: bool, file: Option<&Pa
     })?;
     output::write(file, &text)?;
     Ok(if story.holds == Some(false) { ExitCode::from(NO) } else { ExitCode::SUCCESS })
+}
+
+/// Eventual consistency has no misfit of its own. Its verdict carries the first operation that is not linearizable, which the
+/// promise allows, and which readers of the JSON have had since the release.
+fn verdict(judged: &Judged) -> Option<Verdict> {
+    let mut verdict = judged.verdict.clone()?;
+    if let Some(history) =
+        judged.recording.history.as_ref().filter(|_| judged.consistency == Some(Consistency::EVENTUAL))
+    {
+        let question = Question { consistency: Consistency::Linearizable, ..Question::about(history) };
+        verdict.misfit = judge(history, &question).ok().and_then(|strict| strict.misfit);
+    }
+    Some(verdict)
 }
