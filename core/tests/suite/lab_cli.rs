@@ -69,7 +69,7 @@ script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2,
 #[test]
 fn an_eventual_store_holds_and_still_names_what_is_not_linearizable() {
     let (code, out, _) = call("run version-vectors --json", "");
-    let verdict = &serde_json::from_str::<serde_json::Value>(&out).unwrap()["verdict"];
+    let verdict = &serde_json::from_str::<Value>(&out).unwrap()["verdict"];
     assert!(code == 0 && verdict["holds"] == "yes" && verdict["misfit"]["needs"].is_array(), "{verdict}");
 }
 
