@@ -6,6 +6,7 @@ use crate::cli::{NO, check, output};
 use anyhow::{Context as _, Error, Result};
 use clap::Args;
 use serde::de::DeserializeOwned;
+use std::cell::LazyCell;
 use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -68,17 +69,15 @@ impl Draw {
         let view = self.view.or_else(|| judged.views().first().copied()).context("nothing happens in it")?;
         let (width, language, theme, key) = (self.width, self.language, self.theme, self.key.clone());
         let options = Options { view, width, language, theme, key, window: None };
-        let pages = judged.pages(&options);
-        let count = pages.len();
+        // Finding the pages draws the recording once more, so it waits until they are needed.
+        let pages = LazyCell::new(|| judged.pages(&options));
         let page = |page: NonZero<usize>| {
-            pages
-                .get(page.get() - 1)
-                .copied()
-                .with_context(|| format!("there is no page {page}: expected 1 to {count}"))
+            let window = pages.get(page.get() - 1).copied();
+            window.with_context(|| format!("there is no page {page}: expected 1 to {}", pages.len()))
         };
-        let drawing = judged.draw(&Options { window: self.page.map(page).transpose()?, ..options });
-        if drawing.window != drawing.whole && count > 1 {
-            output::note(format_args!("this is a part of the recording: --page 1 to {count} show all of it"));
+        let drawing = judged.draw(&Options { window: self.page.map(page).transpose()?, ..options.clone() });
+        if drawing.window != drawing.whole && pages.len() > 1 {
+            output::note(format_args!("this is a part of the recording: --page 1 to {} show all of it", pages.len()));
         }
         output::write(self.output.as_deref(), &(drawing.svg + "\n"))?;
         Ok(ExitCode::SUCCESS)
@@ -89,7 +88,9 @@ impl Draw {
 pub fn tell(subject: &Subject, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
     let judged = judged(subject, None)?;
     let story = judged.story(Language::En);
-    let data = serde_json::json!({"story": story, "verdict": verdict(&judged), "recording": judged.recording, "made_by": made_by});
+    let verdict = as_json.then(|| verdict(&judged)).flatten();
+    let data =
+        serde_json::json!({"story": story, "verdict": verdict, "recording": judged.recording, "made_by": made_by});
     let text = told(as_json, &data, || {
         let reasons = story.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
         let head = [story.headline.clone(), story.summary.clone()];
