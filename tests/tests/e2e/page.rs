@@ -119,10 +119,15 @@ impl Moment {
 }
 
 impl Page {
+    /// Loads a page of the site anew, also when only its fragment differs from the present one.
+    pub async fn load(&self, path: &str) -> Result<()> {
+        self.client.goto("about:blank").await?;
+        self.client.goto(&format!("{}{path}", self.address)).await.with_context(|| path.to_owned())
+    }
+
     /// Opens the playground with this fragment, or without one, from nothing.
     pub async fn open(&self, fragment: &str) -> Result<()> {
-        self.client.goto("about:blank").await?;
-        self.client.goto(&format!("{}play/{fragment}", self.address)).await?;
+        self.load(&format!("play/{fragment}")).await?;
         self.until("the program", async || Ok(self.text("time").await?.filter(|time| !time.is_empty()))).await?;
         Ok(())
     }

@@ -11,11 +11,6 @@ use crate::harness::{Page, few, visit, visit_under};
 /// A page of each kind.
 const PAGES: [&str; 6] = ["play/", "", "lab/", "scenarios/en/", "embed/guide/en/", "learn/en/log.html"];
 
-async fn open(page: &Page, path: &str) -> Result<()> {
-    page.client.goto("about:blank").await?;
-    Ok(page.client.goto(&format!("{}{path}", page.address)).await?)
-}
-
 /// Waits until a script gives a text that contains `wanted`.
 async fn gives(page: &Page, script: &str, wanted: &str) -> Result<()> {
     let mut last = String::new();
@@ -43,7 +38,7 @@ pub async fn search(page: &Page, words: &str, first: &str) -> Result<()> {
 #[tokio::test]
 async fn the_search_finds_the_right_page_first() -> Result<()> {
     visit_under("search_first", "switchyard/", async |page| {
-        open(page, "scenarios/en/").await?;
+        page.load("scenarios/en/").await?;
         for (words, first) in [
             ("raft", "reference/en/consensus-raft.html"),
             ("paxos", "reference/en/consensus-paxos.html"),
@@ -74,7 +69,7 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
 #[tokio::test]
 async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> {
     visit("gallery", async |page| {
-        open(page, "scenarios/en/").await?;
+        page.load("scenarios/en/").await?;
         let cards = page
             .ask::<usize>(
                 "return new Set([...document.querySelectorAll('.cards h3 a')].map(one => one.href)).size",
@@ -112,7 +107,7 @@ async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
     visit("header", async |page| {
         page.size(320, 700).await?;
         for path in few(3, PAGES) {
-            open(page, path).await?;
+            page.load(path).await?;
             page.click("places").await?;
             let links = "return [...document.querySelectorAll('.places details a')]
                 .filter(one => one.getBoundingClientRect().right <= innerWidth).map(one => one.innerText).join(', ')";
@@ -134,7 +129,7 @@ async fn axe_finds_nothing_in_the_gallery() -> Result<()> {
     visit("gallery_axe", async |page| {
         for (width, path) in [(1440, "scenarios/en/"), (320, "scenarios/zh/")] {
             page.size(width, 800).await?;
-            open(page, path).await?;
+            page.load(path).await?;
             look(page, &axe, path).await?;
         }
         Ok(())

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use serde::Deserialize;
 use serde_json::json;
 use xtask::{site, sizes};
@@ -109,8 +109,7 @@ async fn nothing_is_found(name: &str, theme: &str) -> Result<()> {
 }
 
 async fn open(page: &Page, path: &str) -> Result<()> {
-    page.client.goto("about:blank").await?;
-    page.client.goto(&format!("{}{path}", page.address)).await.with_context(|| path.to_owned())?;
+    page.load(path).await?;
     let all = "document.querySelectorAll('details').forEach((one) => (one.open = true))";
     page.client.execute(all, Vec::new()).await.map(drop).map_err(Into::into)
 }

@@ -105,8 +105,7 @@ impl Checks<'_> {
         let is_built = thread::scope(|threads| {
             // An error of the compiler comes again when the site is built.
             let wasm = threads.spawn(|| compile(root, Profile::Release, &programs));
-            self.lint_scripts();
-            self.check_script_types();
+            self.check_scripts();
             // The program that writes the books and the one that runs tests in wasm are among what native tests compile.
             let (true, Some(browser)) = (self.lint_and_compile(), &browser) else {
                 self.native_tests();
@@ -131,23 +130,25 @@ impl Checks<'_> {
         Ok(())
     }
 
-    fn lint_scripts(&mut self) {
-        const WHAT: &str = "linting the JavaScript";
-        let Some(linter) = self.step("the linter", tools::oxlint) else { return };
-        let Some(linter) = linter else { return self.missing(WHAT, "Node") };
-        let mut command = Command::new("node");
-        command.current_dir(self.root).arg(linter);
-        command.args(["--config", "tests/oxlint.json", "--deny-warnings", "static", "tests", "web"]);
-        self.check(WHAT, command);
+    fn check_scripts(&mut self) {
+        let lints = ["--config", "tests/oxlint.json", "--deny-warnings", "static", "tests", "web"];
+        self.with_node("linting the JavaScript", ("the linter", tools::oxlint), &lints);
+        let project = ["--project", "static/header"];
+        self.with_node("the types of the header's scripts", ("the type checker", tools::typescript), &project);
     }
 
-    fn check_script_types(&mut self) {
-        const WHAT: &str = "the types of the header's scripts";
-        let Some(checker) = self.step("the type checker", tools::typescript) else { return };
-        let Some(checker) = checker else { return self.missing(WHAT, "Node") };
+    /// Runs a check whose tool is a script for Node.
+    fn with_node(
+        &mut self,
+        what: &str,
+        (tool, find): (&str, impl FnOnce() -> Result<Option<PathBuf>>),
+        arguments: &[&str],
+    ) {
+        let Some(script) = self.step(tool, find) else { return };
+        let Some(script) = script else { return self.missing(what, "Node") };
         let mut command = Command::new("node");
-        command.current_dir(self.root).arg(checker).args(["--project", "static/header"]);
-        self.check(WHAT, command);
+        command.current_dir(self.root).arg(script).args(arguments);
+        self.check(what, command);
     }
 
     /// True when the native tests compile.
