@@ -29,10 +29,8 @@ pub type Word = (&'static str, &'static str, &'static str);
 /// A book of the site.
 #[derive(Clone, Copy, Debug)]
 pub struct Book {
-    /// Its place in the header.
+    /// Its place in the site, which has its name and its folder. Each language has a folder below that.
     pub place: Place,
-    /// Its folder in the site; each language has one below.
-    pub folder: &'static str,
     /// The folder of its Markdown, beside this package's `src`.
     pub source: &'static str,
     /// Its chapters in a language, with places for what runs fill in.
@@ -66,7 +64,7 @@ impl Book {
     /// The way from its pages to the root of the site.
     #[must_use]
     pub fn root(&self) -> String {
-        "../".repeat(self.folder.split('/').count() + 1)
+        "../".repeat(self.place.folder().split('/').count() + 1)
     }
 }
 
@@ -95,7 +93,7 @@ pub fn build(out: &Path) -> Result<()> {
     let shared = shared(&replaced(&out.join("book"))?)?;
     door(&replaced(&out.join(Place::Scenarios.folder()))?, Place::Scenarios, &shared)?;
     for book in &BOOKS {
-        let out = replaced(&out.join(book.folder))?;
+        let out = replaced(&out.join(book.place.folder()))?;
         door(&out, book.place, &shared)?;
         let write = |(lang, folder)| written(book, &std::path::absolute(out.join(folder))?, &shared, lang);
         thread::scope(|scope| {
@@ -120,7 +118,7 @@ fn written(book: &Book, out: &Path, shared: &[(&str, String)], lang: Lang) -> Re
         prune(out)?;
         finish(book, out, &made, shared, lang)
     });
-    made.with_context(|| format!("{}/{}", book.folder, folder_of(lang)))
+    made.with_context(|| format!("{}/{}", book.place.folder(), folder_of(lang)))
 }
 
 /// An empty folder where another may have been.
@@ -141,7 +139,7 @@ fn shared(out: &Path) -> Result<Vec<(&'static str, String)>> {
         ("book.js", source("book/book.js")?),
         ("choose.js", source("book/choose.js")?),
     ];
-    files.into_iter().map(|(name, content)| Ok((name, put(out, name, &content)?))).collect()
+    put_all(out, &files)
 }
 
 /// The style sheet of pages: the tokens, what all have in common, and `own`.
@@ -160,11 +158,15 @@ pub fn source(file: &str) -> Result<String> {
     fs::read_to_string(sources().join(file)).with_context(|| file.to_owned())
 }
 
-/// Writes a file under a name with a hash of its content, and tells the name.
+/// Writes files under names with a hash of their content, and tells each name beside the plain one.
 ///
 /// # Errors
-/// It cannot be written.
-pub fn put(out: &Path, name: &str, content: &str) -> Result<String> {
+/// One cannot be written.
+pub fn put_all(out: &Path, files: &[(&'static str, String)]) -> Result<Vec<(&'static str, String)>> {
+    files.iter().map(|(name, content)| Ok((*name, put(out, name, content)?))).collect()
+}
+
+fn put(out: &Path, name: &str, content: &str) -> Result<String> {
     let mut hasher = DefaultHasher::new();
     hasher.write(content.as_bytes());
     let (stem, ending) = name.split_once('.').unwrap_or_default();
@@ -187,7 +189,7 @@ const ELEMENT: &str = "<script src=\"[[root]]figure.js\" type=\"module\"></scrip
 /// Has mdBook write the pages; tells what is in them.
 fn render(book: &Book, out: &Path, runs: &Runs, lang: Lang) -> Result<Chapters> {
     let mut config = Config::default();
-    config.book.title = Some(format!("Switchyard · {}", book.word(lang, "book")));
+    config.book.title = Some(format!("Switchyard · {}", book.place.name(lang)));
     config.book.description = Some(book.word(lang, "tagline").to_owned());
     config.book.language = Some(lang.tag().to_owned());
     config.book.src = Path::new(book.source).join(folder_of(lang));

@@ -91,5 +91,5 @@ fn shared(out: &Path) -> Result<Vec<(&'static str, String)>> {
         ("landing.js", book::source("landing/landing.js")?),
         ("early.js", book::source("book/early.js")?),
     ];
-    files.into_iter().map(|(name, content)| Ok((name, book::put(out, name, &content)?))).collect()
+    book::put_all(out, &files)
 }

@@ -17,12 +17,10 @@ use switchyard_places::Place;
 /// The guide's book.
 pub const BOOK: Book = Book {
     place: Place::Guide,
-    folder: "embed/guide",
     source: "guide",
     chapters,
     printed: true,
     words: &[
-        ("book", "For teachers", "教师指南"),
         (
             "tagline",
             "How figures, exercises and lessons of Switchyard get into a course.",

@@ -24,12 +24,10 @@ use switchyard_places::Place;
 /// The lessons' book.
 pub const BOOK: Book = Book {
     place: Place::Lessons,
-    folder: "learn",
     source: "learn",
     chapters: |lang, _| read("learn", lang),
     printed: true,
     words: &[
-        ("book", "Lessons", "课程"),
         (
             "tagline",
             "Nine lessons on scheduling, consensus and consistency, in which every figure is computed.",

@@ -15,6 +15,7 @@ mod csp;
 
 use std::path::{Path, PathBuf};
 use switchyard_picture::text::Lang;
+use switchyard_places::in_lang;
 
 /// Both languages with the names of their folders.
 pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];
@@ -23,10 +24,4 @@ pub const LANGUAGES: [(Lang, &str); 2] = [(Lang::En, "en"), (Lang::Zh, "zh")];
 #[must_use]
 pub fn sources() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).to_owned()
-}
-
-/// What stands for something in this language.
-#[must_use]
-pub(crate) fn in_lang(lang: Lang, english: &'static str, chinese: &'static str) -> &'static str {
-    if lang == Lang::Zh { chinese } else { english }
 }

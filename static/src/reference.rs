@@ -23,12 +23,10 @@ use switchyard_places::Place;
 /// by far. Each page has a form for paper, an overview fits on two sheets.
 pub const BOOK: Book = Book {
     place: Place::Reference,
-    folder: "reference",
     source: "reference",
     chapters,
     printed: false,
     words: &[
-        ("book", "Reference", "参考手册"),
         (
             "tagline",
             "Every policy with its source, its parameters, and a run that shows it.",

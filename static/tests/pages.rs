@@ -27,7 +27,8 @@ static SITE: LazyLock<PathBuf> = LazyLock::new(|| {
 
 /// Every page with its path in the site.
 fn pages() -> BTreeMap<PathBuf, String> {
-    let folders = BOOKS.iter().flat_map(|book| LANGUAGES.map(|(_, folder)| SITE.join(book.folder).join(folder)));
+    let folders =
+        BOOKS.iter().flat_map(|book| LANGUAGES.map(|(_, folder)| SITE.join(book.place.folder()).join(folder)));
     let files = folders.flat_map(|folder| fs::read_dir(folder).expect("a folder for each language"));
     let files = files.map(|entry| entry.expect("a listed file").path());
     let pages = files.filter(|file| file.extension().is_some_and(|ending| ending == "html"));
@@ -55,12 +56,12 @@ fn attribute<'a>(rest: &'a str, name: &str) -> Option<&'a str> {
 fn each_language_has_pages_of_the_same_names() {
     for book in &BOOKS {
         let [english, chinese] = LANGUAGES.map(|(_, folder)| {
-            let folder = SITE.join(book.folder).join(folder);
+            let folder = SITE.join(book.place.folder()).join(folder);
             let pages = pages().into_keys().filter(|file| file.parent() == Some(&folder));
             pages.map(|file| file.file_name().unwrap().to_owned()).collect::<BTreeSet<_>>()
         });
         assert_eq!(english, chinese);
-        assert_eq!(english.contains(OsStr::new("print.html")), book.printed, "{}", book.folder);
+        assert_eq!(english.contains(OsStr::new("print.html")), book.printed, "{}", book.place.folder());
     }
     let lessons = pages().into_keys().filter(|file| file.starts_with(SITE.join("learn/en"))).count();
     assert_eq!(lessons, 11, "the start, nine lessons, and all on one page");

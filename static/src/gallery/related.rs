@@ -31,11 +31,14 @@ pub struct Related {
     lang: Lang,
     lessons: Lessons,
     policies: Vec<Policy>,
+    /// [`PLAIN`] with its defaults written out.
+    plain: Value,
 }
 
 impl Related {
     pub fn read(lang: Lang) -> Result<Self> {
-        Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang) })
+        let plain = serde_json::to_value(Scenario::parse(PLAIN)?)?;
+        Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang), plain })
     }
 
     /// The lesson that runs the scenario most, or else one that uses its policy; and the page of that policy.
@@ -73,8 +76,9 @@ impl Related {
             Subject::Job | Subject::Autoscale | Subject::Ring => (&[], ""),
             _ => (&["consensus", "heal", "place", "detect"], ""),
         };
-        let (own, plain) = (serde_json::to_value(scenario)?, serde_json::to_value(Scenario::parse(PLAIN)?)?);
-        let is_chosen = |policy: &&Policy| policy.key != "none" && chooses(&own, policy) && !chooses(&plain, policy);
+        let own = serde_json::to_value(scenario)?;
+        let is_chosen =
+            |policy: &&Policy| policy.key != "none" && chooses(&own, policy) && !chooses(&self.plain, policy);
         let of = |family| self.policies.iter().filter(move |policy| policy.family == family);
         let chosen = || families.iter().copied().flat_map(of).filter(is_chosen);
         let is_shown = |policy: &&Policy| policy.shown_by() == Some(key);

@@ -55,7 +55,7 @@ impl Place {
     #[must_use]
     pub fn name(self, language: Language) -> &'static str {
         let [_, english, chinese] = self.line();
-        choose(language, english, chinese)
+        in_lang(language, english, chinese)
     }
 
     /// Its address from the root of the site. A program has one page for both languages.
@@ -63,12 +63,14 @@ impl Place {
     pub fn address(self, language: Language) -> String {
         let page = match self {
             Self::Playground | Self::Laboratory => "/",
-            _ => choose(language, "/en/index.html", "/zh/index.html"),
+            _ => in_lang(language, "/en/index.html", "/zh/index.html"),
         };
         [self.folder(), page].concat()
     }
 }
 
-fn choose(language: Language, english: &'static str, chinese: &'static str) -> &'static str {
+/// The text for a language.
+#[must_use]
+pub fn in_lang(language: Language, english: &'static str, chinese: &'static str) -> &'static str {
     if language == Language::Zh { chinese } else { english }
 }

@@ -48,7 +48,8 @@ pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
 /// Opens files as a database or a cluster, or the first of them as a run.
 pub fn open(files: Vec<File>, emit: Callback<Command>) {
     spawn_local(async move {
-        for file in files.iter().take(FILES_MAX) {
+        let mut first_head = None;
+        for (place, file) in files.iter().enumerate().take(FILES_MAX) {
             let Some(head) = head(file).await else { continue };
             if let Some(command) = open_database(file, &head, &files).await {
                 return emit.emit(command);
@@ -57,9 +58,12 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
             if !is_log(&head) && is_dump(&head) {
                 return emit.emit(as_cluster(files.clone()));
             }
+            if place == 0 {
+                first_head = Some(head);
+            }
         }
         if let Some(file) = files.into_iter().next()
-            && hand_over(&file).await.is_none()
+            && hand_over(&file, first_head).await.is_none()
         {
             read(file, emit);
         }
@@ -67,8 +71,8 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
 }
 
 /// Leaves for the laboratory if the file is one of its own.
-async fn hand_over(file: &File) -> Option<JsValue> {
-    let place = Place::reading(&file.name(), &head(file).await?).filter(|place| *place == Place::Laboratory)?;
+async fn hand_over(file: &File, head: Option<Vec<u8>>) -> Option<JsValue> {
+    let place = Place::reading(&file.name(), &head?).filter(|place| *place == Place::Laboratory)?;
     JsFuture::from(switchyard_browser::hand_over(&Array::of1(file), place.folder())?).await.ok()
 }
 

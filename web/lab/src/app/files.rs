@@ -12,7 +12,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, Event, File};
 use yew::Context;
 
-/// The most bytes of a file, as on the command line.
+/// The most bytes of a file. The command line reads longer histories.
 const FILE_MAX: f64 = 10_000_000.0;
 /// How many bytes of a file tell which program reads it.
 const HEAD: i32 = 131_072;
