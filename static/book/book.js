@@ -33,8 +33,21 @@
     if (figure.localName === "switchyard-figure") figure.setAttribute("scenario", link.hash.slice(1));
   }
 
-  // On a narrow page the contents begin closed.
+  // On a narrow page the contents begin closed. A long list begins at the present chapter.
   if (matchMedia("(max-width: 899px)").matches) one(".contents details").open = false;
+  one(".contents").scrollTop = (one(".contents [aria-current]")?.offsetTop ?? 0) - innerHeight / 2;
+
+  // `fields.html#at=nodes.0.cpu` leads to the entry of the last field on that path. Indices and unknown names are passed over.
+  const fields = one("[data-fields]")?.dataset.fields;
+  if (fields && location.hash.startsWith("#at=")) {
+    const graph = JSON.parse(fields);
+    let [address, ...keys] = ["", "Scenario"];
+    for (const name of location.hash.slice(4).split(".")) {
+      const owner = keys.find((key) => Object.hasOwn(graph[key] ?? {}, name));
+      if (owner) [address, ...keys] = graph[owner][name];
+    }
+    if (address) location.replace(address);
+  }
 
   // Guesses: kept in this browser, and shown in the contents.
   const KEPT = "switchyard.learn";

@@ -1,4 +1,4 @@
-// The site's search over scenarios, lessons, reference and guide, and its dialog. static/src/book/search.rs writes what it reads.
+// The site's search over scenarios, lessons, reference, manual and guide, and its dialog. static/src/book/search.rs writes what it reads.
 
 /** @typedef {{href: string, page: string, title: string, text: string, keywords?: string, kind?: string}} Section */
 /** @typedef {Section & {kind: string, names: string[], head: string, all: string}} Entry */
@@ -10,6 +10,7 @@ const SOURCES = [
   { folder: "scenarios", en: "Scenario", zh: "场景" },
   { folder: "learn", en: "Lesson", zh: "课程" },
   { folder: "reference", en: "Reference", zh: "参考" },
+  { folder: "manual", en: "Manual", zh: "手册" },
   { folder: "embed/guide", en: "Guide", zh: "指南" },
 ];
 const WORDS = {

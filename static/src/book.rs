@@ -10,7 +10,7 @@ pub mod search;
 
 use crate::learn::chapter::filled;
 use crate::learn::runs::Runs;
-use crate::{LANGUAGES, csp, frame, guide, in_lang, learn, reference, sources};
+use crate::{LANGUAGES, csp, frame, guide, in_lang, learn, manual, reference, sources};
 use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::MDBook;
 use mdbook_driver::book::{Book as Chapters, Chapter};
@@ -42,7 +42,7 @@ pub struct Book {
 }
 
 /// All books, in the order in which pages name them.
-pub const BOOKS: [Book; 3] = [learn::BOOK, reference::BOOK, guide::BOOK];
+pub const BOOKS: [Book; 4] = [learn::BOOK, reference::BOOK, manual::BOOK, guide::BOOK];
 
 /// What the template says in every book.
 const WORDS: [Word; 2] = [("skip", "Skip to the text", "跳到正文"), ("done", "answered", "已作答")];
@@ -255,6 +255,9 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
         if !element {
             page = page.replace(ELEMENT, "");
         }
+        if page.contains("class=\"english-only\"") {
+            page = page.replace("<main ", "<main lang=\"en\" ");
+        }
         // Long lines of code and wide tables scroll, with keys too.
         page = page.replace("<pre>", "<pre tabindex=\"0\">");
         page = page.replace("<div class=\"table-wrapper\">", "<div class=\"table-wrapper\" tabindex=\"0\">");
@@ -269,7 +272,7 @@ fn finish(book: &Book, out: &Path, made: &Chapters, shared: &[(&str, String)], l
         page = page.replace("[[root]]", &book.root()).replace("[[file]]", &file).replace("[[folder]]", folder_of(lang));
         let left = page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(word, _)| word);
         let unknown = left.into_iter().find(|word| word.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
-        ensure!(unknown.is_none(), "{file}: the template has a word that nobody knows: {unknown:?}");
+        ensure!(unknown.is_none(), "{file}: the template has an unknown word: {unknown:?}");
         if file != "print.html" {
             found.extend(sections(&file, &page));
         }

@@ -1,7 +1,7 @@
 //! The books beside the playground, in which every figure and every measured number comes out of a run.
 //!
 //! [`book`] makes them, [`learn`] has what the lessons are made of, [`reference`] writes a page for every policy, [`guide`]
-//! is for those who teach with all of it. [`landing`] and [`gallery`] are single pages in a [`frame`].
+//! is for teachers, [`manual`] for users. [`landing`] and [`gallery`] are single pages in a [`frame`].
 
 pub mod learn;
 pub mod stills;
@@ -10,6 +10,7 @@ pub mod gallery;
 pub mod frame;
 pub mod reference;
 pub mod guide;
+pub mod manual;
 pub mod book;
 mod csp;
 

@@ -19,7 +19,7 @@ struct Cli {
 
 #[derive(Subcommand)]
 enum Command {
-    /// Write the first page, the gallery, the lessons, the reference and the guide, in both languages
+    /// Write the first page, the gallery, the lessons, the reference, the manual and the guide, in both languages
     Build {
         /// The folder of the site; each book has a folder in it
         #[arg(long, default_value = "dist")]
@@ -42,7 +42,7 @@ fn main() -> ExitCode {
     match done {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            // When standard error is gone too, there is nobody left to tell.
+            // A closed standard error leaves no way to report the failure.
             let _ = writeln!(io::stderr(), "error: {error:#}");
             ExitCode::FAILURE
         }

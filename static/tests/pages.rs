@@ -6,6 +6,7 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
+use switchyard::builtin::SCENARIOS;
 use switchyard::lab::Subject;
 use switchyard::link;
 use switchyard_site::LANGUAGES;
@@ -80,6 +81,11 @@ const OTHERS: [&str; 9] = [
     "scenarios/zh/index.html",
 ];
 
+/// True for what the playground opens by name.
+fn is_named(fragment: &str) -> bool {
+    ["jobs", "cluster"].contains(&fragment) || SCENARIOS.iter().any(|(key, _)| *key == fragment)
+}
+
 /// The way from a page to the root of the site.
 fn root_of(file: &Path) -> String {
     "../".repeat(file.strip_prefix(SITE.as_path()).expect("a page of the site").components().count() - 1)
@@ -98,7 +104,7 @@ fn every_link_inside_the_site_leads_somewhere() {
                 // The links of the playground and of the laboratory have to be good ones.
                 let opens = match path.ends_with("lab/") {
                     true => Subject::open(fragment).is_ok(),
-                    false => fragment == "jobs" || link::decode(fragment).is_ok(),
+                    false => is_named(fragment) || link::decode(fragment).is_ok(),
                 };
                 assert!(fragment.is_empty() || opens, "{}: {target}", file.display());
                 continue;
@@ -183,6 +189,9 @@ fn the_search_knows_every_section_in_both_languages() {
         ("reference/en", "policies.queue: sjf", "queue-sjf.html"),
         ("reference/zh", "时间片长度", "queue-round_robin.html#"),
         ("reference/zh", "Ongaro", "consensus-raft.html"),
+        ("manual/en", "--stop-when", "commands.html#switchyard-run"),
+        ("manual/en", "gang", "fields-batch.html#"),
+        ("manual/zh", "分片", "fields-data.html"),
     ];
     for (folder, words, page) in cases {
         let text = fs::read_to_string(SITE.join(folder).join("search.json")).unwrap();

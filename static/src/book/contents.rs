@@ -17,7 +17,12 @@ pub fn list(items: &[BookItem], file: &str) -> String {
         let below = if open { list(&chapter.sub_items, file) } else { String::new() };
         format!("<li><a href=\"{here}\"{current}>{}</a>{below}</li>", escaped(&chapter.name))
     };
-    format!("<ol>{}</ol>", chapters(items).map(line).collect::<String>())
+    let item = |item: &BookItem| match item {
+        BookItem::Chapter(chapter) => line(chapter),
+        BookItem::PartTitle(title) => format!("<li class=\"part\">{}</li>", escaped(title)),
+        _ => String::new(),
+    };
+    format!("<ol>{}</ol>", items.iter().map(item).collect::<String>())
 }
 
 fn holds(chapter: &Chapter, file: &str) -> bool {

@@ -9,7 +9,8 @@ use crate::files::open_file;
 use crate::harness::{Page, few, visit, visit_under};
 
 /// A page of each kind.
-const PAGES: [&str; 6] = ["play/", "", "lab/", "scenarios/en/", "embed/guide/en/", "learn/en/log.html"];
+const PAGES: [&str; 7] =
+    ["play/", "", "lab/", "manual/en/fields.html", "scenarios/en/", "embed/guide/en/", "learn/en/log.html"];
 
 /// Waits until a script gives a text that contains `wanted`.
 async fn gives(page: &Page, script: &str, wanted: &str) -> Result<()> {
@@ -81,6 +82,27 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
         gives(page, "return String(document.querySelector('.cards img').naturalWidth > 0)", "true").await?;
         page.client.execute("document.querySelector('[href$=convoy-fcfs]').click()", Vec::new()).await?;
         gives(page, "return document.querySelector('.lead switchyard-related a')?.href", "learn/en/queues.html").await
+    })
+    .await
+}
+
+#[tokio::test]
+async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<()> {
+    visit_under("field_links", "switchyard/", async |page| {
+        page.open_calm().await?;
+        page.click("edit").await?;
+        page.fill("editor-text", "version: 1\nnodes: [{cpu: many}]\npolicies: {queue: {round_robin: {quantum: 1s")
+            .await?;
+        page.says("caret-field", &["policies.queue.round_robin.quantum"]).await?;
+        let address = |name| format!("return document.querySelector('[data-testid={name}]').href");
+        let caret: String = page.ask(&address("caret-field"), Vec::new()).await?;
+        page.fill("editor-text", "version: 1\nnodes: [{cpu: many}]").await?;
+        page.says("error-field", &["nodes.0.cpu"]).await?;
+        let error: String = page.ask(&address("error-field"), Vec::new()).await?;
+        page.client.goto(&error).await?;
+        gives(page, "return document.querySelector('.field:target')?.id", "NodeSpec.cpu").await?;
+        page.client.goto(&caret).await?;
+        gives(page, "return location.href", "reference/en/queue-round_robin.html").await
     })
     .await
 }

@@ -24,14 +24,23 @@ pub enum Place {
     Lessons,
     /// A page for each policy.
     Reference,
+    /// Tutorials, how-to guides, commands and scenario fields.
+    Manual,
     /// The guide for teachers.
     Guide,
 }
 
 impl Place {
     /// In the order of the header.
-    pub const ALL: [Self; 6] =
-        [Self::Playground, Self::Scenarios, Self::Laboratory, Self::Lessons, Self::Reference, Self::Guide];
+    pub const ALL: [Self; 7] = [
+        Self::Playground,
+        Self::Scenarios,
+        Self::Laboratory,
+        Self::Lessons,
+        Self::Reference,
+        Self::Manual,
+        Self::Guide,
+    ];
 
     /// Its folder, and its name in English and in Chinese.
     const fn line(self) -> [&'static str; 3] {
@@ -41,6 +50,7 @@ impl Place {
             Self::Laboratory => ["lab", "Laboratory", "实验室"],
             Self::Lessons => ["learn", "Lessons", "课程"],
             Self::Reference => ["reference", "Reference", "参考手册"],
+            Self::Manual => ["manual", "Manual", "用户手册"],
             Self::Guide => ["embed/guide", "For teachers", "教师指南"],
         }
     }

@@ -1,35 +1,44 @@
-//! The scenario as text: numbered lines, the first error at its line, and nothing happens to the run until it is applied.
+//! The scenario editor: numbered lines, the first error at its line, and links to the manual. The run goes on until the text is applied.
 
 use crate::state::{Command, Scene, Sheet};
+use crate::widgets::field::field_link;
 use crate::widgets::sheet::Leaf;
+use switchyard_picture::caret::field_at;
 use switchyard_picture::library::{self, describe_refusal};
 use switchyard_picture::text::Text;
 use web_sys::{Element, HtmlTextAreaElement};
-use yew::{Callback, Component, Context, Event, Html, InputEvent, NodeRef, TargetCast, html};
+use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
 
 /// The editor.
 pub struct Editor {
     text: String,
+    /// The path of the field in which the caret is.
+    field: String,
     numbers: NodeRef,
     area: NodeRef,
 }
 
 impl Component for Editor {
-    type Message = String;
+    type Message = ();
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
         let text = cx.props().frame.session().to_scenario().to_yaml();
-        Self { text, numbers: NodeRef::default(), area: NodeRef::default() }
+        Self { text, field: String::new(), numbers: NodeRef::default(), area: NodeRef::default() }
     }
 
-    fn update(&mut self, _cx: &Context<Self>, text: String) -> bool {
-        self.text = text;
-        true
+    /// The text was edited, or the caret may have moved.
+    fn update(&mut self, _cx: &Context<Self>, (): ()) -> bool {
+        let Some(area) = self.area.cast::<HtmlTextAreaElement>() else { return false };
+        let text = area.value();
+        let field = field_at(&text, area.selection_start().ok().flatten().unwrap_or_default() as usize);
+        let changed = text != self.text || field != self.field;
+        (self.text, self.field) = (text, field);
+        changed
     }
 
     fn changed(&mut self, cx: &Context<Self>, old: &Scene) -> bool {
-        // The text is the person's: passing time does not draw it anew.
+        // A new frame must not redraw a text that is being edited.
         cx.props().ui != old.ui
     }
 
@@ -38,9 +47,8 @@ impl Component for Editor {
         let error = library::parse(&self.text).err();
         let bad_line = error.as_ref().and_then(|error| error.place).map(|place| place.0 as usize);
         let lines = self.text.split('\n').count();
-        let oninput = cx.link().callback(|event: InputEvent| {
-            event.target_dyn_into::<HtmlTextAreaElement>().map_or_else(String::new, |area| area.value())
-        });
+        let update = cx.link().callback(|()| ());
+        let wrong_field = error.as_ref().map(|error| field_link(scene, &error.path, "error-field"));
         let said = error
             .as_ref()
             .map_or_else(|| scene.say(Text::Valid).to_owned(), |error| describe_refusal(scene.ui.lang, error));
@@ -58,11 +66,13 @@ impl Component for Editor {
                         </div>
                         <textarea ref={self.area.clone()} autofocus=true spellcheck="false" wrap="off" data-testid="editor-text"
                             aria-label={scene.say(Text::EditorTitle)} aria-invalid={bad_line.is_some().to_string()}
-                            value={self.text.clone()} {oninput} onscroll={follow(&self.numbers)} />
+                            value={self.text.clone()} onscroll={follow(&self.numbers)}
+                            oninput={update.reform(drop)} onkeyup={update.reform(drop)} onclick={update.reform(drop)} />
                     </div>
                     <footer>
                         <p class={if bad_line.is_some() || said != scene.say(Text::Valid) { "bad" } else { "good" }} role="status"
-                            data-testid="editor-error">{ &said }</p>
+                            data-testid="editor-error">{ &said }{ " " }{ for wrong_field }</p>
+                        <p>{ field_link(scene, &self.field, "caret-field") }</p>
                         <span class="soft">{ scene.say(Text::EditorHint) }</span>
                         <button class="plain" onclick={scene.on(Command::Lay(Sheet::None))}>{ scene.say(Text::Cancel) }</button>
                         <button class="plain main" data-testid="apply" disabled={said != scene.say(Text::Valid)} onclick={apply}>

@@ -1,0 +1,68 @@
+//! The manual's reference of commands, generated from clap. `BLESS=1 cargo test -p switchyard --features cli --bin switchyard`
+//! writes it to `static/manual/commands.md`, where the site reads it.
+
+use super::Cli;
+use clap::{Arg, Command, CommandFactory as _};
+use std::path::Path;
+
+/// A command's section, then those of its subcommands.
+fn section(command: &mut Command, name: &str, level: &str) -> String {
+    let about = command.get_long_about().or(command.get_about()).map(ToString::to_string).unwrap_or_default();
+    let usage = command.render_usage().to_string().replace("Usage: ", "").replace("\n       ", "\n");
+    let mut text = format!("{level} {name}\n\n{}\n\n```text\n{usage}\n```\n\n", sentence(&about));
+    let is_top = name == "switchyard";
+    let is_own = |arg: &&Arg| !arg.is_hide_set() && (is_top || !arg.is_global_set() && arg.get_id() != "help");
+    let rows: String = command.get_arguments().filter(is_own).map(row).collect();
+    if !rows.is_empty() {
+        text += &format!("| Argument | Meaning |\n| --- | --- |\n{rows}\n");
+    }
+    if let Some(more) = command.get_after_long_help().or(command.get_after_help()).filter(|_| !is_top) {
+        text += &format!("```text\n{more}\n```\n\n");
+    }
+    for inner in command.get_subcommands_mut().filter(|inner| inner.get_name() != "help" && !inner.is_hide_set()) {
+        let name = format!("{name} {}", inner.get_name());
+        text += &section(inner, &name, if is_top { "##" } else { "###" });
+    }
+    text
+}
+
+fn row(arg: &Arg) -> String {
+    let help = arg.get_long_help().or(arg.get_help()).unwrap_or_else(|| panic!("{arg} has no description"));
+    let mut meaning = sentence(&help.to_string());
+    if arg.get_action().takes_values() {
+        let defaults: Vec<_> = arg.get_default_values().iter().map(|value| value.to_string_lossy()).collect();
+        if !defaults.is_empty() {
+            meaning += &format!(" Default `{}`.", defaults.join(","));
+        }
+        for value in arg.get_possible_values().iter().filter(|value| !value.is_hide_set()) {
+            let help = value.get_help().map(|help| sentence(&help.to_string())).unwrap_or_default();
+            meaning += format!("<br>`{}` {help}", value.get_name()).trim_end();
+        }
+    }
+    let short = arg.get_short().map(|short| format!("`-{short}`, ")).unwrap_or_default();
+    let cell = |text: String| text.replace('|', "\\|").replace('\n', " ");
+    format!("| {} | {} |\n", cell(format!("{short}`{arg}`")), cell(meaning))
+}
+
+/// Help as Markdown, with the full stop that clap removes.
+fn sentence(help: &str) -> String {
+    let part = |(place, part): (usize, &str)| match place % 2 {
+        0 => part.replace('<', "&lt;").replace('*', "\\*"),
+        _ => format!("`{part}`"),
+    };
+    let text: String = help.split('`').enumerate().map(part).collect();
+    if text.ends_with(['.', '?']) { text } else { text + "." }
+}
+
+#[test]
+fn the_manual_has_every_command_and_flag() {
+    let mut command = Cli::command();
+    command.build();
+    let generated = format!("{}\n", section(&mut command, "switchyard", "##").trim_end());
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/manual/commands.md");
+    if std::env::var_os("BLESS").is_some() {
+        std::fs::write(&file, &generated).expect("the manual's folder can be written");
+    }
+    let kept = std::fs::read_to_string(file).expect("the manual has the commands");
+    assert!(kept == generated, "static/manual/commands.md is out of date: run this test with BLESS=1");
+}

@@ -1,0 +1,109 @@
+//! The examples of the README and the manual. A chapter's code blocks run in order, in an empty folder.
+//!
+//! | block | what happens |
+//! | --- | --- |
+//! | `yaml,file=NAME`, in any language | it is written to that file |
+//! | `yaml` | it must be a scenario or a laboratory file that can be read |
+//! | `sh`, `sh,exit=N` | it runs under `bash -e`, and must end with 0, or N; `kubectl` prints a recorded dump |
+//! | `sh,needs=PROGRAM` | it needs a server, a cluster or the repository: only its calls of `switchyard` are parsed |
+//! | `text,output` | each line must occur in the output of the block before |
+
+#![cfg(all(unix, feature = "cli"))]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use switchyard::lab::Subject;
+use switchyard::scenario::Scenario;
+
+fn repository() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
+}
+
+/// Runs `script` in `folder`, and returns its exit code with all that it printed.
+fn bash(script: &str, folder: &Path) -> (Option<i32>, String) {
+    let programs = Path::new(env!("CARGO_BIN_EXE_switchyard")).parent().unwrap();
+    let output = Command::new("bash")
+        .args(["-ec", &format!("exec 2>&1; PATH=\"$PROGRAMS:$PATH\"; kubectl() {{ cat \"$DUMP\"; }}\n{script}")])
+        .env("PROGRAMS", programs)
+        .env("DUMP", repository().join("static/clusters/shop.yaml"))
+        .current_dir(folder)
+        .stdin(Stdio::null())
+        .output()
+        .unwrap();
+    (output.status.code(), String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+/// The calls of `switchyard` in `script`, made to end before they do anything: clap refuses an unknown flag or a bad value
+/// before it comes to `--help`.
+fn parsed_only(script: &str) -> String {
+    let script = script.replace("\\\n", " ");
+    let calls = script.lines().filter(|line| line.starts_with("switchyard "));
+    calls.map(|line| format!("{} --help\n", line.split(['#', '|', '>', '&']).next().unwrap_or(line))).collect()
+}
+
+/// What is wrong with the examples of a chapter.
+fn faults(chapter: &Path) -> Vec<String> {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).unwrap();
+    let (mut faults, mut output) = (Vec::new(), String::new());
+    for block in fs::read_to_string(chapter).unwrap().split("\n```").skip(1).step_by(2) {
+        let (head, body) = block.split_once('\n').unwrap();
+        let (language, option) = head.split_once(',').unwrap_or((head, ""));
+        let fault = match (language, option.split_once('=').unwrap_or((option, ""))) {
+            (_, ("file", name)) => fs::write(folder.join(name), format!("{body}\n")).err().map(|it| it.to_string()),
+            ("yaml", _) => {
+                Scenario::parse(body).err().filter(|_| Subject::open(body).is_err()).map(|it| it.to_string())
+            }
+            ("sh", (option, value)) => {
+                let script = if option == "needs" { parsed_only(body) } else { body.to_owned() };
+                let expected = if option == "exit" { value.parse().unwrap() } else { 0 };
+                let code;
+                (code, output) = bash(&script, &folder);
+                (code != Some(expected)).then(|| format!("exit code {code:?}\n{output}"))
+            }
+            (_, ("output", _)) => body
+                .lines()
+                .find(|line| !output.contains(line.trim()))
+                .map(|line| format!("{line:?} is not in\n{output}")),
+            _ => None,
+        };
+        faults.extend(fault.map(|fault| format!("{}:\n{body}\n=> {fault}", chapter.display())));
+    }
+    faults
+}
+
+#[test]
+fn every_example_runs() {
+    let manual = fs::read_dir(repository().join("static/manual/en")).unwrap().map(|entry| entry.unwrap().path());
+    let chapters: Vec<PathBuf> = manual.chain([repository().join("README.md")]).collect();
+    assert!(chapters.len() > 20);
+    let faults: Vec<_> = chapters.iter().flat_map(|chapter| faults(chapter)).collect();
+    assert!(faults.is_empty(), "{}", faults.join("\n\n"));
+}
+
+#[test]
+fn a_wrong_example_is_noticed() {
+    let chapter = Path::new(env!("CARGO_TARGET_TMPDIR")).join("wrong.md");
+    let blocks = [
+        "yaml\nversoin: 1",
+        "sh\nswitchyard run nothing",
+        "text,output\nall is well",
+        "sh,needs=x\nswitchyard run --x",
+    ];
+    fs::write(&chapter, blocks.map(|block| format!("\n```{block}\n```\n")).concat()).unwrap();
+    assert_eq!(faults(&chapter).len(), blocks.len());
+}
+
+#[test]
+fn the_readme_is_short_and_its_links_lead_to_files() {
+    for file in ["README.md", ".github/CONTRIBUTING.md"].map(|file| repository().join(file)) {
+        let text = fs::read_to_string(&file).unwrap();
+        assert!(text.split_whitespace().count() <= 600, "{}: move the rest into the manual", file.display());
+        let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+        for target in targets.filter(|target| !target.contains(':')) {
+            assert!(file.with_file_name(target).exists(), "{}: {target}", file.display());
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! The manual: tutorials, how-to guides, reference, explanation and development, as Markdown in `static/manual`.
+//!
+//! The reference of scenario fields is generated from the schema ([`fields`]). That of the commands is generated from clap by a
+//! test of the command line, into `commands.md`, so that the site does not compile the command line. The examples are run
+//! by `core/tests/suite/manual.rs`.
+
+pub mod schema;
+pub mod examples;
+pub mod fields;
+mod types;
+
+use crate::book::{Book, folder_of, source};
+use crate::in_lang;
+use crate::learn::element::escaped;
+use crate::learn::runs::Runs;
+use anyhow::Result;
+use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
+use switchyard_picture::text::Lang;
+use switchyard_places::Place;
+
+/// The manual's book. It is too long for one printed page.
+pub const BOOK: Book = Book {
+    place: Place::Manual,
+    source: "manual",
+    chapters,
+    printed: false,
+    words: &[
+        (
+            "tagline",
+            "Tutorials, how-to guides, and the reference of commands and scenario fields.",
+            "入门教程、操作指南，以及命令和场景字段的参考。",
+        ),
+        ("contents", "Manual", "用户手册"),
+        ("previous", "Previous", "上一章"),
+        ("next", "Next", "下一章"),
+        ("pages", "Neighbouring chapters", "前后章节"),
+    ],
+};
+
+/// The note on a chapter that the Chinese book shows in English.
+const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
+    <a href=\"glossary.html\">术语表</a>。</p>";
+
+/// Reads the table of contents line by line: mdBook's reader wants a file for each chapter in each language.
+fn chapters(lang: Lang, runs: &Runs) -> Result<Chapters> {
+    let mut items = Vec::new();
+    for line in source(&format!("manual/{}/SUMMARY.md", folder_of(lang)))?.lines().skip(1) {
+        if let Some(part) = line.strip_prefix("# ") {
+            items.push(BookItem::PartTitle(part.to_owned()));
+        } else if let Some((name, file)) = line.trim_start_matches(['-', ' ', '[']).split_once("](") {
+            items.push(BookItem::Chapter(chapter(name, file.trim_end_matches(')'), lang, runs)?));
+        }
+    }
+    Ok(Chapters::new_with_items(items))
+}
+
+fn chapter(name: &str, file: &str, lang: Lang, runs: &Runs) -> Result<Chapter> {
+    let text = source(&format!("manual/{}/{file}", folder_of(lang))).or_else(|_| {
+        source(&format!("manual/en/{file}")).map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
+    })?;
+    let mut text = captioned(&text, lang);
+    let mut below = Vec::new();
+    if text.contains("\n{{commands}}") {
+        text = text.replace("{{commands}}", &source("manual/commands.md")?);
+    }
+    if text.contains("\n{{fields}}") {
+        let (top_level, pages) = fields::pages(lang, runs)?;
+        text = text.replace("{{fields}}", &top_level);
+        below = pages;
+    }
+    let sub_items = below.into_iter().map(BookItem::Chapter).collect();
+    Ok(Chapter { sub_items, ..Chapter::new(name, text, file, Vec::new()) })
+}
+
+/// Turns the options of a code block, which its test reads, into a caption: the name of a file, or "Output".
+fn captioned(text: &str, lang: Lang) -> String {
+    let line = |line: &str| {
+        let Some((fence, option)) = line.split_once(',').filter(|_| line.starts_with("```")) else {
+            return format!("{line}\n");
+        };
+        let output = (option == "output").then(|| in_lang(lang, "Output (excerpt)", "输出（节选）"));
+        match option.strip_prefix("file=").or(output) {
+            Some(caption) => format!("<p class=\"caption\">{}</p>\n\n{fence}\n", escaped(caption)),
+            None => format!("{fence}\n"),
+        }
+    };
+    text.lines().map(line).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_block_shows_the_name_of_its_file_and_no_other_option() {
+        let text = "```yaml,file=a.yaml\na, b\n```\n```sh,exit=3\nb\n```\n";
+        assert_eq!(captioned(text, Lang::En), "<p class=\"caption\">a.yaml</p>\n\n```yaml\na, b\n```\n```sh\nb\n```\n");
+    }
+}

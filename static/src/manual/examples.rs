@@ -1,0 +1,113 @@
+//! An example for each field, taken from a scenario that runs: a built-in one, or one of `static/manual/scenarios`.
+
+use super::schema::{ROOT, alternatives, definition, reference};
+use crate::book::source;
+use crate::learn::runs::Runs;
+use anyhow::{Context as _, Result, anyhow};
+use serde_json::Value;
+use std::collections::BTreeMap;
+use switchyard::clock::Time;
+use switchyard::scenario::{Scenario, from_text};
+use switchyard::{builtin, link};
+
+/// A value of up to this many bytes fits one line; among such values the shortest scenario wins.
+const LINE: usize = 60;
+
+/// A field's value in a scenario.
+#[derive(Clone, Debug)]
+pub struct Example {
+    /// As YAML on one line.
+    pub value: String,
+    /// The name of the scenario.
+    pub scenario: String,
+    /// The fragment of the playground's address that opens it.
+    pub fragment: String,
+    /// The least is shown: a value that is not the default, then a short value, then a short scenario.
+    rank: (bool, usize, usize),
+}
+
+/// The best example of each field, by the field's key.
+///
+/// # Errors
+/// A scenario cannot be read.
+pub fn examples(runs: &Runs) -> Result<BTreeMap<String, Example>> {
+    let built_in = builtin::SCENARIOS.iter().map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
+    let mut scenarios: Vec<_> = built_in.collect();
+    for name in runs.own()? {
+        let text = source(&format!("manual/scenarios/{name}.yaml"))?;
+        let scenario = Scenario::parse(&text).with_context(|| name.clone())?;
+        scenarios.push((name, link::encode(&scenario, &[], Time::ZERO, None), text));
+    }
+    let mut best = BTreeMap::<String, Example>::new();
+    for (scenario, fragment, text) in scenarios {
+        let document: Value = from_text(&text).map_err(|error| anyhow!("{scenario}: {error}"))?;
+        visit(ROOT, definition(ROOT), &document, &mut |key, schema, value| {
+            let written = flow(value);
+            let is_dull = schema["default"] == *value || ["{}", "[]", "null"].contains(&written.as_str());
+            let rank = (is_dull, written.len().max(LINE), text.len());
+            if best.get(key).is_none_or(|known| rank < known.rank) {
+                let (scenario, fragment) = (scenario.clone(), fragment.clone());
+                best.insert(key.to_owned(), Example { value: written, scenario, fragment, rank });
+            }
+        });
+    }
+    Ok(best)
+}
+
+/// Calls `found` with the key, the schema and the value of every field in `value`.
+fn visit(key: &str, schema: &Value, value: &Value, found: &mut impl FnMut(&str, &Value, &Value)) {
+    if let Some(key) = reference(schema) {
+        return visit(key, definition(key), value, found);
+    }
+    for form in alternatives(schema) {
+        visit(key, form, value, found);
+    }
+    for item in value.as_array().into_iter().flatten() {
+        visit(key, &schema["items"], item, found);
+    }
+    let mut required = schema["required"].as_array().into_iter().flatten().filter_map(Value::as_str);
+    let map = value.as_object().filter(|map| required.all(|name| map.contains_key(name)));
+    for (name, inner) in map.into_iter().flatten() {
+        match schema["properties"].get(name) {
+            Some(field) => {
+                let key = format!("{key}.{name}");
+                found(&key, field, inner);
+                visit(&key, field, inner, found);
+            }
+            None => visit(key, &schema["additionalProperties"], inner, found),
+        }
+    }
+}
+
+/// A value as YAML on one line.
+#[must_use]
+pub fn flow(value: &Value) -> String {
+    match value {
+        Value::String(text) => scalar(text),
+        Value::Array(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
+        Value::Object(map) => {
+            let pairs: Vec<_> = map.iter().map(|(key, value)| format!("{}: {}", scalar(key), flow(value))).collect();
+            format!("{{{}}}", pairs.join(", "))
+        }
+        Value::Number(number) => number.to_string().trim_end_matches(".0").to_owned(),
+        _ => value.to_string(),
+    }
+}
+
+/// A text, in quotes unless it reads back without them.
+fn scalar(text: &str) -> String {
+    let is_plain = from_text::<Vec<Value>>(&format!("[{text}]")).is_ok_and(|read| read == [text]);
+    if is_plain { text.to_owned() } else { Value::from(text).to_string() }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::json;
+
+    #[test]
+    fn only_texts_that_need_quotes_get_them() {
+        let value = json!({"a": ["2s", "7", "x, y", "", 10.0, 0.5, true]});
+        assert_eq!(flow(&value), r#"{a: [2s, "7", "x, y", "", 10, 0.5, true]}"#);
+    }
+}

@@ -1,0 +1,170 @@
+//! The reference of scenario fields: a page for each top-level field, a section for each type, an entry for each field.
+
+use super::examples::{Example, examples, flow};
+use super::schema::{Field, Presence, ROOT, SECTIONS, SHARED, Section, definition, description, family, targets};
+use super::types::{describe_type, name, values};
+use crate::book::{folder_of, source};
+use crate::learn::element::escaped;
+use crate::learn::runs::Runs;
+use crate::reference::policy::Policy;
+use crate::{in_lang, reference};
+use anyhow::{Context as _, Result, anyhow, ensure};
+use mdbook_driver::book::Chapter;
+use serde_json::{Map, Value, json};
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard::scenario::from_text;
+use switchyard_picture::text::Lang;
+
+/// The Chinese descriptions, by key.
+///
+/// # Errors
+/// Their file cannot be read.
+pub fn chinese() -> Result<BTreeMap<String, String>> {
+    from_text(&source("manual/zh/fields.yaml")?).map_err(|error| anyhow!("manual/zh/fields.yaml: {error}"))
+}
+
+/// The entries of the top-level fields, and the pages below them.
+///
+/// # Errors
+/// A field has no description in this language, or no scenario uses it.
+pub fn pages(lang: Lang, runs: &Runs) -> Result<(String, Vec<Chapter>)> {
+    let writer = Writer { lang, chinese: chinese()?, examples: examples(runs)?, policies: reference::policies(lang) };
+    let top_level = format!("{}\n\n{}\n", writer.entries(&SECTIONS[0])?, writer.index());
+    let names: BTreeSet<_> = SECTIONS[1..].iter().map(|section| (section.page == SHARED, &section.page)).collect();
+    Ok((top_level, names.into_iter().map(|(_, page)| writer.page(page)).collect::<Result<_>>()?))
+}
+
+struct Writer {
+    lang: Lang,
+    chinese: BTreeMap<String, String>,
+    examples: BTreeMap<String, Example>,
+    policies: Vec<Policy>,
+}
+
+impl Writer {
+    fn page(&self, page: &str) -> Result<Chapter> {
+        let label = if page == SHARED { in_lang(self.lang, "shared types", "通用类型") } else { page };
+        let mut text = format!("# {}{label}\n\n", in_lang(self.lang, "Scenario fields: ", "场景字段："));
+        if let Some(field) = SECTIONS[0].fields.iter().find(|field| field.key == format!("{ROOT}.{page}")) {
+            text += &format!("<p>{}</p>\n\n", self.prose(&field.key, field.description)?);
+        }
+        for section in SECTIONS.iter().filter(|section| section.page == page) {
+            text += &self.section(section)?;
+        }
+        Ok(Chapter::new(label, text, format!("fields-{page}.md"), Vec::new()))
+    }
+
+    fn section(&self, section: &Section) -> Result<String> {
+        let (key, name) = (section.key, name(section.key, self.lang));
+        let path = escaped(&section.path);
+        let title = if section.page == SHARED { name } else { format!("<code>{path}</code> <small>{name}</small>") };
+        let body = match family(key) {
+            Some(family) => self.policies(family),
+            None => {
+                let about = self.prose(key, description(definition(key)))?;
+                format!("<p>{about}</p>{}\n\n{}", self.values(key, definition(key))?, self.entries(section)?)
+            }
+        };
+        Ok(format!("<h2 id=\"{key}\">{title}</h2>\n\n{body}\n\n"))
+    }
+
+    fn entries(&self, section: &Section) -> Result<String> {
+        let entries = section.fields.iter().map(|field| self.entry(field, &field.key[section.key.len() + 1..]));
+        Ok(entries.collect::<Result<Vec<_>>>()?.join("\n\n"))
+    }
+
+    fn entry(&self, field: &Field, path: &str) -> Result<String> {
+        let Field { key, schema, .. } = field;
+        let word = |english, chinese| in_lang(self.lang, english, chinese);
+        let presence = match (field.presence, schema.get("default")) {
+            (Presence::Required, _) => word("required", "必填").to_owned(),
+            (Presence::Alternative, _) => word("one of the alternatives", "多选一").to_owned(),
+            (_, None | Some(Value::Null)) => word("optional", "可选").to_owned(),
+            (_, Some(default)) => format!("{} <code>{}</code>", word("default", "默认为"), escaped(&flow(default))),
+        };
+        let Example { value, scenario, fragment, .. } = self
+            .examples
+            .get(key)
+            .with_context(|| format!("{key}: no scenario uses it; add one to manual/scenarios"))?;
+        let (class, name) = path.rsplit_once('.').map_or(("field", path), |(_, name)| ("field inner", name));
+        Ok(format!(
+            "<div class=\"{class}\" id=\"{key}\"><p><a class=\"name\" href=\"#{key}\">{path}</a> <small>{} · {presence}</small></p>\
+            <p>{}</p>{}<p class=\"example\"><code>{name}: {}</code> \
+            <small>{} <a href=\"../../play/#{fragment}\">{scenario}</a></small></p></div>",
+            describe_type(schema, self.lang),
+            self.prose(key, field.description)?,
+            self.values(key, schema)?,
+            // Two braces in a row would be taken for a marker.
+            escaped(value).replace('{', "&#123;"),
+            word("run in", "运行示例"),
+        ))
+    }
+
+    fn values(&self, key: &str, schema: &Value) -> Result<String> {
+        let item = |(key, value, english): (String, &str, &str)| {
+            Ok(format!("<li><code>{value}</code> {}</li>", self.prose(&key, english)?))
+        };
+        let items = values(key, schema).into_iter().map(item).collect::<Result<String>>()?;
+        Ok(if items.is_empty() { items } else { format!("<ul class=\"values\">{items}</ul>") })
+    }
+
+    /// A family's policies, each with its parameters' defaults and a link to its page in the reference.
+    fn policies(&self, family: &str) -> String {
+        let about = in_lang(
+            self.lang,
+            "A policy's key alone, or a map from the key to parameters. The examples show every parameter with its default; \
+            the policy's page explains them.",
+            "只写策略的键，或写成从键到参数的映射。示例列出了每个参数及其默认值，参数的含义见该策略的页面。",
+        );
+        let entry = |policy: &Policy| {
+            format!(
+                "\n\n<div class=\"field\"><p><a class=\"name\" href=\"{0}\">{1}</a> <small><a href=\"{0}\">{2}</a></small></p>\
+                <p>{3}</p><p class=\"example\"><code>{4}</code></p></div>",
+                self.address(policy),
+                policy.key,
+                escaped(&policy.name),
+                inline(policy.summary),
+                escaped(&flow(&policy.value)),
+            )
+        };
+        let entries: String = self.policies.iter().filter(|policy| policy.family == family).map(entry).collect();
+        format!("<p>{about}</p>{entries}")
+    }
+
+    fn address(&self, policy: &Policy) -> String {
+        format!("../../reference/{}/{}", folder_of(self.lang), policy.file())
+    }
+
+    /// The graph by which `book.js` follows `fields.html#at=nodes.0.cpu` to its entry: for each key and each field name, the
+    /// address of the field's entry, then the keys under which its own fields are found.
+    fn index(&self) -> String {
+        let mut graph = BTreeMap::<String, Map<String, Value>>::new();
+        for (section, field) in SECTIONS.iter().flat_map(|section| section.fields.iter().map(move |one| (section, one)))
+        {
+            let (parent, name) = field.key.rsplit_once('.').unwrap_or_default();
+            let mut edge = vec![section.address(&field.key), field.key.clone()];
+            edge.extend(targets(field.schema).into_iter().map(|(key, _)| key.to_owned()));
+            graph.entry(parent.to_owned()).or_default().insert(name.to_owned(), json!(edge));
+        }
+        for policy in &self.policies {
+            let edges = graph.entry(format!("{}_policy", policy.family)).or_default();
+            edges.insert(policy.key.to_owned(), json!([self.address(policy)]));
+        }
+        format!("<div hidden data-fields=\"{}\"></div>", escaped(&json!(graph).to_string()))
+    }
+
+    fn prose(&self, key: &str, english: &str) -> Result<String> {
+        let text = if self.lang == Lang::Zh { self.chinese.get(key).map_or("", String::as_str) } else { english };
+        ensure!(!text.is_empty(), "{key} has no description; the Chinese ones are in manual/zh/fields.yaml");
+        Ok(inline(text))
+    }
+}
+
+/// A description as HTML on one line; backticks mark code.
+fn inline(text: &str) -> String {
+    let part = |(place, part): (usize, &str)| match place % 2 {
+        0 => escaped(part),
+        _ => format!("<code>{}</code>", escaped(part)),
+    };
+    text.replace('\n', " ").split('`').enumerate().map(part).collect()
+}

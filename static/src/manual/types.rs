@@ -1,0 +1,62 @@
+//! The type of a field in words, with links to the sections of other types.
+
+use super::examples::flow;
+use super::schema::{alternatives, definition, description, family, reference, section};
+use crate::in_lang;
+use crate::learn::element::escaped;
+use serde_json::Value;
+use switchyard_picture::text::Lang;
+
+/// As HTML: "list of NodeSpec", "integer, 0 to 100".
+pub fn describe_type(schema: &Value, lang: Lang) -> String {
+    let mut forms = Vec::new();
+    collect_forms(schema, lang, &mut forms);
+    forms.join(in_lang(lang, " or ", " 或 "))
+}
+
+fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
+    let form = match reference(schema).map(|key| (key, section(key))) {
+        Some((key, None)) => return collect_forms(definition(key), lang, forms),
+        Some((key, Some(section))) => Some(format!("<a href=\"{}\">{}</a>", section.address(key), name(key, lang))),
+        None => describe_plain(schema, lang),
+    };
+    forms.extend(form.filter(|form| !forms.contains(form)));
+    alternatives(schema).for_each(|form| collect_forms(form, lang, forms));
+}
+
+/// What the pages call a type.
+pub fn name(key: &str, lang: Lang) -> String {
+    family(key).map_or_else(|| key.to_owned(), |family| format!("{family} {}", in_lang(lang, "policy", "策略")))
+}
+
+fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
+    if let Some(value) = schema.get("const") {
+        return Some(format!("<code>{}</code>", escaped(&flow(value))));
+    }
+    // An optional field has the types `[T, "null"]`.
+    let kind = schema["type"].as_str().or(schema["type"][0].as_str())?;
+    let around = |english, chinese, inner| in_lang(lang, english, chinese).replace('…', &describe_type(inner, lang));
+    let word = match kind {
+        "array" => return Some(around("list of …", "… 的列表", &schema["items"])),
+        "object" if schema["additionalProperties"].is_object() => {
+            return Some(around("map of names to …", "名称到 … 的映射", &schema["additionalProperties"]));
+        }
+        "object" => in_lang(lang, "map", "映射"),
+        "string" => in_lang(lang, "string", "字符串"),
+        "integer" => in_lang(lang, "integer", "整数"),
+        "number" => in_lang(lang, "number", "数值"),
+        "boolean" => in_lang(lang, "boolean", "布尔值"),
+        _ => return None,
+    };
+    Some(word.to_owned())
+}
+
+/// The described values that `schema` takes, as key, value and English description. `key` is that of `schema`.
+pub fn values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a str, &'a str)> {
+    if let Some(key) = reference(schema) {
+        return if section(key).is_some() { Vec::new() } else { values(key, definition(key)) };
+    }
+    let own = schema["const"].as_str().filter(|_| !description(schema).is_empty());
+    let inner = alternatives(schema).chain(schema.get("items")).flat_map(|form| values(key, form));
+    own.map(|value| (format!("{key}={value}"), value, description(schema))).into_iter().chain(inner).collect()
+}

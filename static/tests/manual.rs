@@ -1,0 +1,78 @@
+//! The manual's pages against the schema. Its commands run in `core/tests/suite/manual.rs`; its links are checked in `pages.rs`.
+
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::fs;
+use switchyard_site::manual::{BOOK, fields};
+use switchyard_site::{LANGUAGES, reference, sources};
+
+/// The names of all properties in `schema`, found without the generator's help.
+fn properties(schema: &Value, found: &mut BTreeSet<String>) {
+    found.extend(schema["properties"].as_object().into_iter().flatten().map(|(name, _)| name.clone()));
+    let members = schema.as_object().into_iter().flat_map(|map| map.iter().filter(|(rule, _)| *rule != "$defs"));
+    let inner = members.map(|(_, inner)| inner).chain(schema.as_array().into_iter().flatten());
+    inner.for_each(|inner| properties(inner, found));
+}
+
+#[test]
+fn every_field_of_the_schema_has_its_entry_in_both_languages() {
+    let schema = switchyard::scenario::schema();
+    let types = schema["$defs"].as_object().unwrap().iter().map(|(key, inner)| (key.as_str(), inner));
+    let types: Vec<_> = types.chain([("Scenario", &schema)]).collect();
+    for (lang, folder) in LANGUAGES {
+        let (top_level, pages) = fields::pages(lang, &BOOK.runs()).unwrap();
+        let text = pages.iter().fold(top_level, |text, page| text + &page.content);
+        let anchors: Vec<_> = text.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        let policies = reference::policies(lang);
+        for (key, inner) in &types {
+            let mut names = BTreeSet::new();
+            properties(inner, &mut names);
+            for name in names {
+                let has_entry = match key.strip_suffix("_policy") {
+                    Some(family) => policies.iter().any(|policy| {
+                        let has_it = policy.key == name || policy.params.iter().any(|param| param.key == name);
+                        policy.family == family && has_it && text.contains(&policy.file())
+                    }),
+                    None => {
+                        anchors.iter().any(|it| it.starts_with(&format!("{key}.")) && it.ends_with(&format!(".{name}")))
+                    }
+                };
+                assert!(has_entry, "{folder}: {name} of {key}");
+            }
+        }
+        for key in fields::chinese().unwrap().keys().filter(|key| key.contains('.') && !key.contains('=')) {
+            assert!(anchors.contains(&key.as_str()), "fields.yaml describes {key}, which is no field");
+        }
+    }
+}
+
+#[test]
+fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
+    let runs = BOOK.runs();
+    let names = runs.own().unwrap();
+    assert!(!names.is_empty());
+    for name in names {
+        assert!(switchyard::builtin::scenario(&name).is_none(), "{name} is also built in");
+        for claim in runs.claims(&name).unwrap() {
+            assert!(claim.is_met(), "{name}: {claim}");
+        }
+    }
+}
+
+#[test]
+fn both_languages_list_every_chapter_and_have_the_same_examples() {
+    let read = |folder: &str, file: &str| fs::read_to_string(sources().join("manual").join(folder).join(file));
+    let listed = LANGUAGES.map(|(_, folder)| {
+        let contents = read(folder, "SUMMARY.md").unwrap();
+        contents.lines().filter_map(|line| Some(line.split_once("](")?.1.replace(')', ""))).collect::<Vec<_>>()
+    });
+    assert_eq!(listed[0], listed[1]);
+    assert_eq!(fs::read_dir(sources().join("manual/en")).unwrap().count(), listed[0].len() + 1);
+    // Only the English examples are run.
+    let blocks = |text: String| text.split("\n```").skip(1).step_by(2).map(str::to_owned).collect::<Vec<_>>();
+    for file in &listed[0] {
+        if let Ok(chinese) = read("zh", file) {
+            assert_eq!(blocks(chinese), blocks(read("en", file).unwrap()), "{file}");
+        }
+    }
+}

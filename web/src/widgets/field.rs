@@ -1,0 +1,15 @@
+//! A link to the manual's entry for a scenario field.
+
+use crate::address;
+use crate::state::Scene;
+use switchyard_picture::text::{Lang, Text};
+use yew::{Html, html};
+
+/// `path` is such as `nodes.0.cpu`; the manual's page resolves it. The link opens a tab of its own, so that edits are kept.
+#[must_use]
+pub fn field_link(scene: &Scene, path: &str, testid: &'static str) -> Html {
+    let folder = if scene.ui.lang == Lang::Zh { "zh" } else { "en" };
+    let href = [&address::site(), "manual/", folder, "/fields.html#at=", path].concat();
+    let name = if path.is_empty() { scene.say(Text::AllFields) } else { path };
+    html! { <a class="field-link" {href} target="_blank" data-testid={testid}>{ scene.say(Text::InManual) }{ name }</a> }
+}
