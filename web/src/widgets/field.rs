@@ -6,7 +6,6 @@ use switchyard_picture::text::{Lang, Text};
 use yew::{Html, html};
 
 /// `path` is such as `nodes.0.cpu`; the manual's page resolves it. The link opens a tab of its own, so that edits are kept.
-#[must_use]
 pub fn field_link(scene: &Scene, path: &str, testid: &'static str) -> Html {
     let folder = if scene.ui.lang == Lang::Zh { "zh" } else { "en" };
     let href = [&address::site(), "manual/", folder, "/fields.html#at=", path].concat();
