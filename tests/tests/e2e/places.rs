@@ -90,6 +90,9 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
 async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<()> {
     visit_under("field_links", "switchyard/", async |page| {
         page.open_calm().await?;
+        open_file(page, "wrong.yaml", b"version: 1\nnodes: [{count: many}]").await?;
+        page.says("error-field", &["nodes.0.count"]).await?;
+        page.click("dismiss").await?;
         page.click("edit").await?;
         page.fill("editor-text", "version: 1\nnodes: [{cpu: many}]\npolicies: {queue: {round_robin: {quantum: 1s")
             .await?;
