@@ -8,7 +8,7 @@ nodes:
 policies: {binding: late}
 batch:
   jobs:
-    - {name: index, stages: [{tasks: 7, service: {fixed: 30s}}]}
+    - {name: index, stages: [{tasks: 7, service: {fixed: 32s}}]}
   speculate: true
   late: {every: 5s, min_age: 10s, slow: 0.1}
 expect:
