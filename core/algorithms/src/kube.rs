@@ -1,4 +1,4 @@
-//! The kube-scheduler's rules: which node gets a pod, why, and who has to go when there is no room.
+//! The kube-scheduler: filtering, scoring and preemption, with the reasons for each decision.
 //!
 //! A pod passes through a funnel: the **filters** leave the nodes that may take it, each **score** gives each of those
 //! a number from 0 to 100, the numbers are weighed and added, and the largest sum wins. When nothing is left,

@@ -1,4 +1,4 @@
-//! Optimisation over plain integers: what is best, and what the field's rules of thumb reach.
+//! Combinatorial optimisation over integers: exact solvers and the standard heuristics.
 //!
 //! Every function here is pure: sizes, costs and orders in, an answer out. Nothing knows a world, a clock or chance.
 //! Rules of thumb ([`fit`], [`list`], [`heft`]) answer at once. Exact searches answer with a [`Search`]: the best that

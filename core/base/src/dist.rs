@@ -1,4 +1,4 @@
-//! Distributions: from what a scenario says to lengths of time and moments, the same bits on every host.
+//! Distributions: samplers of durations and arrival times, bit-identical on every host.
 //!
 //! A [`Sampler`] is made once from a checked [`Distribution`] and keeps what a draw needs ready: scaled to
 //! microseconds, tables at hand. An exponential, the commonest, is one random word, one comparison and one product.

@@ -1,4 +1,4 @@
-//! Why a request or an attempt failed, told by what refused it.
+//! Failure reasons of requests and attempts.
 
 use serde::Serialize;
 

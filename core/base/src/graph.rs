@@ -1,7 +1,7 @@
-//! Which tasks wait for which: a directed graph without cycles, in two flat tables.
+//! The dependency graph of tasks: a directed acyclic graph in two flat tables.
 //!
 //! A vertex is a task written out in a scenario, numbered in the order of the sources and of the tasks in them. Drawn
-//! tasks wait for nobody and have no vertex.
+//! tasks have no dependencies and no vertex.
 
 use crate::hint::hint;
 use std::collections::BTreeMap;
@@ -53,11 +53,11 @@ impl Graph {
     /// The graph of vertices with names (or none), each with the names of those it waits for.
     ///
     /// # Errors
-    /// A name that nobody or more than one has, a vertex that waits for itself, by way of others or at once, or more
+    /// A name of no vertex or of several, a vertex that waits for itself, by way of others or at once, or more
     /// than [`EDGES`] edges.
     pub fn new(vertices: &[(Option<&str>, &[String])]) -> Result<Self, Fault> {
         let fault = |vertex: usize, message: String| Err(Fault { vertex, message });
-        // A name that two vertices have is known as nobody's.
+        // A name that two vertices have maps to `None`.
         let mut known: BTreeMap<&str, Option<u32>> = BTreeMap::new();
         for (vertex, (name, _)) in vertices.iter().enumerate() {
             if let Some(name) = name {
@@ -157,7 +157,7 @@ impl Graph {
         path
     }
 
-    /// How many vertices stand in a row before each, at most: 0 for those that wait for nobody.
+    /// The depth of each vertex: the longest chain of predecessors, 0 without any.
     #[must_use]
     pub fn levels(&self) -> Vec<u32> {
         let mut levels = vec![0; self.len()];
@@ -169,7 +169,7 @@ impl Graph {
     }
 }
 
-/// Kahn's order: always the lowest of those that wait for nobody any more. What is on a cycle, or after one, is left out.
+/// Kahn's topological order, lowest ready vertex first. Vertices on a cycle, or after one, are left out.
 fn sorted(before: &[Vec<u32>], after: &[Vec<u32>]) -> Vec<u32> {
     let mut open: Vec<usize> = before.iter().map(Vec::len).collect();
     let free = (0..before.len() as u32).filter(|vertex| open[*vertex as usize] == 0);
@@ -191,7 +191,7 @@ fn sorted(before: &[Vec<u32>], after: &[Vec<u32>]) -> Vec<u32> {
 fn cycle(before: &[Vec<u32>], order: &[u32]) -> Vec<u32> {
     let mut stuck = vec![true; before.len()];
     order.iter().for_each(|vertex| stuck[*vertex as usize] = false);
-    // Everybody who is stuck waits for somebody who is.
+    // Every stuck vertex has a stuck predecessor.
     let next = |vertex: u32| before[vertex as usize].iter().copied().find(|other| stuck[*other as usize]);
     let mut path = Vec::new();
     let mut seen = vec![false; before.len()];
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn everybody_stands_after_those_it_waits_for() {
+    fn every_vertex_follows_its_predecessors() {
         let graph = graph("d:b,c b:a c:a a").unwrap();
         assert_eq!(graph.order(), [3, 1, 2, 0]);
         assert_eq!(graph.levels(), [2, 1, 1, 0]);
@@ -237,7 +237,7 @@ mod tests {
         assert_eq!(diamond.heaviest(&[1, 3, 2, 1]), [3, 1, 0]);
         assert_eq!(diamond.heaviest(&[1, 2, 3, 1]), [3, 2, 0]);
         assert_eq!(diamond.heaviest(&[1, 2, 2, 1]), [3, 1, 0], "of two as heavy the lower number");
-        assert_eq!(graph("a b c:a").unwrap().heaviest(&[1, 9, 1]), [1], "one that waits for nobody");
+        assert_eq!(graph("a b c:a").unwrap().heaviest(&[1, 9, 1]), [1], "one without predecessors");
         assert_eq!(Graph::default().heaviest(&[]), [0_u32; 0]);
     }
 

@@ -1,4 +1,4 @@
-//! Words for messages: "did you mean", the known word that is nearest to a mistyped one, and long texts cut short.
+//! Helpers for error messages: "did you mean" suggestions, and truncation of long texts.
 
 /// ` (did you mean "x"?)` for the word of `known` that is a slip for each three letters away from `word`, and two at
 /// most; else nothing.

@@ -1,4 +1,4 @@
-//! Small numbers that stand for things. Names live beside them in the scenario and in the world; the trace
+//! Identifiers: small integers. Names live beside them in the scenario and in the world; the trace
 //! and the policies only see these.
 
 use serde::{Deserialize, Serialize};
@@ -21,7 +21,7 @@ macro_rules! id {
         }
 
         impl fmt::Display for $name {
-            /// The name a thing has when nobody gave it one, counted from 1.
+            /// The default name, counted from 1.
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 write!(f, concat!($prefix, "{}"), u64::from(self.0) + 1)
             }

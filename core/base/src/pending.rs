@@ -1,4 +1,4 @@
-//! The pending set: everything that is due later, earliest first.
+//! The event queue (pending event set): all future events, earliest first.
 //!
 //! A heap with four children a node, which has half the depth of a binary one and keeps siblings on neighbouring
 //! cache lines. Entries due at the same moment come out by [`Rank`], then in the order in which they went in, so

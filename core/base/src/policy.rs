@@ -1,4 +1,4 @@
-//! What every table of policies has in common: entries that describe themselves, parameters with bounds and help,
+//! Policy tables: entries that describe themselves, parameters with bounds and help,
 //! and a policy as a person chose it.
 //!
 //! A family (queue disciplines, balancers, ...) is a marker type that names one `const` table. Choosers on the page,
@@ -75,7 +75,7 @@ pub enum Measure {
     ResponseRatio,
     /// A virtual runtime, microseconds.
     VirtualTime,
-    /// How far somebody has come in strides.
+    /// The pass of stride scheduling.
     Pass,
     /// A position in a turn or an order.
     Turn,

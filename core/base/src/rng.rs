@@ -1,4 +1,4 @@
-//! Chance: named streams of one portable generator.
+//! Random numbers: named streams of one portable generator.
 //!
 //! Every part of the world draws from its own stream, named after the part, so a draw more in one place never moves
 //! a draw elsewhere: change the balancer and the same tasks still arrive at the same moments.

@@ -23,7 +23,9 @@ impl JsonSchema for Time {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        time_schema("A time since the start of the run: a number of seconds, or one with a unit (us, ms, s, m, h, d).")
+        time_schema(
+            "Time since the start of the run: a number of seconds, or a number with a unit (us, ms, s, m, h, d).",
+        )
     }
 }
 
@@ -33,7 +35,7 @@ impl JsonSchema for Duration {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        time_schema("A length of time: a number of seconds, or one with a unit (us, ms, s, m, h, d).")
+        time_schema("Duration: a number of seconds, or a number with a unit (us, ms, s, m, h, d), such as `250ms`.")
     }
 }
 
@@ -45,7 +47,7 @@ impl JsonSchema for policy::Value {
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let one = [generator.subschema_for::<Duration>().to_value(), json!({"type": ["number", "boolean"]})];
         json_schema!({
-            "description": "A parameter's value; of a choice its place among the options.",
+            "description": "Value of a policy parameter; for a choice, the index of the option.",
             "anyOf": [one[0], one[1], {"type": "array", "items": one[0]}, {"type": "array", "items": {"type": "number"}}],
         })
     }
@@ -58,10 +60,10 @@ impl<F: Family> JsonSchema for Policy<F> {
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
-        let bare = json!({"description": "With the defaults of all parameters.", "enum": keys});
+        let bare = json!({"description": "Policy key alone: all parameters have their defaults.", "enum": keys});
         let full = F::TABLE.iter().map(|entry| with_params(entry, generator));
         let ways: Vec<_> = std::iter::once(bare).chain(full).collect();
-        json_schema!({"description": format!("A {} policy: its key, or a map from its key to its parameters.", F::NAME), "oneOf": ways})
+        json_schema!({"description": format!("Policy of the `{}` family: its key, or a map from its key to its parameters.", F::NAME), "oneOf": ways})
     }
 }
 
@@ -103,7 +105,7 @@ impl<F: Family> JsonSchema for policy::Stack<F> {
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let one = generator.subschema_for::<Policy<F>>().to_value();
         json_schema!({
-            "description": "One policy, a list of them, or none.",
+            "description": "One policy, a list of policies that apply together, or `none`.",
             "anyOf": [one, {"type": "array", "items": one, "maxItems": policy::STACK_MAX}, {"const": "none"}],
         })
     }

@@ -1,4 +1,4 @@
-//! YAML as a tree of values that know where they stand.
+//! YAML parsing, into a tree of values with their source positions.
 //!
 //! The parser is a library; this file makes a tree of its events under the core schema of YAML 1.2, so that one
 //! tree serves reading, overriding by path, and finding the place of a problem that shows only later. Bounded in
@@ -102,23 +102,23 @@ const KEYS: usize = 512;
 
 /// Reads the one document of `text`.
 pub fn parse(text: &str) -> Result<Node<'_>, ReadError> {
-    Builder::new(text, VALUES, Manner::Own).document()
+    Builder::new(text, VALUES, Dialect::Own).document()
 }
 
 /// The same with a bound that grows with the text: a value takes 2 bytes or more, unless an alias repeats it.
 pub fn parse_long(text: &str) -> Result<Node<'_>, ReadError> {
-    Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES), Manner::Own).document()
+    Builder::new(text, u32::try_from(text.len() / 2).unwrap_or(u32::MAX).max(VALUES), Dialect::Own).document()
 }
 
 /// Reads what this program wrote itself, however much it is.
 pub fn parse_own(json: &str) -> Node<'_> {
-    Builder::new(json, u32::MAX, Manner::Own).document().expect("JSON is YAML")
+    Builder::new(json, u32::MAX, Dialect::Own).document().expect("JSON is YAML")
 }
 
 /// Reads every document of a text that another program wrote: merge keys are followed, and tags are not looked at but
 /// for the one that makes a text of anything. Empty documents are left out.
 pub fn documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
-    Builder::new(text, VALUES, Manner::Foreign).documents()
+    Builder::new(text, VALUES, Dialect::Foreign).documents()
 }
 
 /// The keys of the first document that has any, as far as the text can be read: enough to see what it is.
@@ -158,7 +158,7 @@ fn parser(text: &str) -> Parser<'_, StrInput<'_>> {
 
 /// Whose text is read.
 #[derive(Clone, Copy, PartialEq)]
-enum Manner {
+enum Dialect {
     Own,
     Foreign,
 }
@@ -166,7 +166,7 @@ enum Manner {
 struct Builder<'a> {
     text: &'a str,
     parser: Parser<'a, StrInput<'a>>,
-    manner: Manner,
+    dialect: Dialect,
     /// Anchored values, by the parser's numbers.
     anchors: Vec<Anchored<'a>>,
     values: u32,
@@ -184,8 +184,8 @@ struct Anchored<'a> {
 }
 
 impl<'a> Builder<'a> {
-    fn new(text: &'a str, most: u32, manner: Manner) -> Self {
-        Self { text, parser: parser(text), manner, anchors: Vec::new(), values: 0, most }
+    fn new(text: &'a str, most: u32, dialect: Dialect) -> Self {
+        Self { text, parser: parser(text), dialect, anchors: Vec::new(), values: 0, most }
     }
 
     fn documents(mut self) -> Result<Vec<Node<'a>>, ReadError> {
@@ -263,7 +263,7 @@ impl<'a> Builder<'a> {
             _ => return Err(ReadError::at(mark, "a value was expected")),
         };
         let value = match tag {
-            Some(tag) if self.manner == Manner::Own => {
+            Some(tag) if self.dialect == Dialect::Own => {
                 return Err(ReadError::at(
                     mark,
                     format!("tags such as {}{} are not used here", tag.handle(), tag.suffix()),
@@ -286,7 +286,7 @@ impl<'a> Builder<'a> {
 
     fn alias(&mut self, id: usize, mark: Mark, depth: u32) -> Result<Node<'a>, ReadError> {
         let Some(place) = self.anchors.iter().rposition(|anchored| anchored.id == id) else {
-            return Err(ReadError::at(mark, "this alias stands inside what it names"));
+            return Err(ReadError::at(mark, "this alias is inside its own anchor"));
         };
         let Anchored { values, depth: inner, .. } = self.anchors[place];
         if depth + inner > DEPTH {
@@ -323,7 +323,7 @@ impl<'a> Builder<'a> {
                 Event::Scalar { value, .. } => value,
                 _ => return Err(ReadError::at(key_mark, "a key must be one word")),
             };
-            if self.manner == Manner::Foreign && key == MERGE {
+            if self.dialect == Dialect::Foreign && key == MERGE {
                 let (event, span) = self.next()?;
                 let merged = self.node(event, &span, depth + 1).map_err(|error| error.within(MERGE))?;
                 defaults.push(merged);
@@ -333,7 +333,7 @@ impl<'a> Builder<'a> {
                 let line = first.key_mark.line;
                 return Err(ReadError::at(
                     key_mark,
-                    format!("{:?} stands here twice, first in line {line}", short(&key)),
+                    format!("{:?} is a duplicate key, first in line {line}", short(&key)),
                 ));
             }
             if pairs.len() == KEYS {

@@ -113,7 +113,7 @@ impl NodeState {
 /// What a task is about, such as a session: what balancers that hash go by. As text it is what they hash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Key<'a> {
-    /// Nobody said: each task has its own, its number.
+    /// No key was given: the task's own number is used.
     Task(TaskId),
     /// One of the numbered keys that a source draws from.
     Numbered(u32),
@@ -160,7 +160,7 @@ pub struct Context<'a> {
     pub distance: &'a dyn Fn(RegionId, RegionId) -> Duration,
     /// Kilometres between two regions as the crow flies; `None` where the scenario does not say where they are.
     pub kilometres: &'a dyn Fn(RegionId, RegionId) -> Option<f64>,
-    /// Where to note what was compared; `None` when nobody asks why.
+    /// Where to note what was compared; `None` when no explanation is wanted.
     pub why: Option<&'a mut Vec<Candidate>>,
 }
 

@@ -169,9 +169,9 @@ impl Opinion {
 
 /// A member's latest changes of opinion. They are only shown: no decision reads them.
 #[derive(Clone, Default)]
-struct Diary(std::collections::VecDeque<(usize, Time, Status)>);
+struct StatusLog(std::collections::VecDeque<(usize, Time, Status)>);
 
-impl Diary {
+impl StatusLog {
     const LENGTH: usize = 64;
 
     fn note(&mut self, member: usize, at: Time, status: Status) {
@@ -202,7 +202,7 @@ impl Family for Detection {
         &[fixed_timeout::ENTRY, phi_accrual::ENTRY, chen::ENTRY, swim::ENTRY, gossip::ENTRY];
 }
 
-const HEARTBEAT: Param = Param::millis("heartbeat", 1, 1_000, "How often a worker says that it is alive.");
+const HEARTBEAT: Param = Param::millis("heartbeat", 1, 1_000, "Interval between heartbeats.");
 const PERIOD: Param = Param::millis("period", 1, 1_000, "How often each member contacts another.");
 const WINDOW: Param = Param::integer("window", 1, 100_000, 1_000, "How many heartbeats are remembered.");
 

@@ -1,4 +1,4 @@
-//! Healing: what the system does by itself about a worker that is down, slow or about to fail, a task that kills workers, or a
+//! Self-healing: automatic remedies for a worker that is down, slow or about to fail, a task that kills workers, or a
 //! new policy that is worse than the old one.
 //!
 //! A rule hears [`Signal`]s and answers with [`Remedy`]s. Each has a budget, and says so when the budget holds a remedy back. The

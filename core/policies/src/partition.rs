@@ -24,21 +24,21 @@ use xxhash_rust::xxh64::xxh64;
 /// How often `jump` hashes again for a further replica before it takes the next buckets.
 const TRIES: u64 = 32;
 
-/// How shards are spread over nodes.
+/// Partitioner: the algorithm that assigns shards to nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Partitioner {
-    /// A hash ring with several points for each node.
+    /// Consistent hashing on a ring, with `points` virtual nodes per node.
     Ring,
-    /// Highest random weight.
+    /// Rendezvous hashing (highest random weight).
     #[default]
     Rendezvous,
-    /// Jump consistent hash.
+    /// Jump consistent hashing.
     Jump,
-    /// The hash modulo the number of nodes.
+    /// The shard's hash modulo the number of nodes.
     Modulo,
-    /// A run of shards for each node; a new node takes half of the widest.
+    /// Range partitioning: each node holds consecutive shards, and a new node takes half of the largest range.
     Ranges,
 }
 

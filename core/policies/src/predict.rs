@@ -1,8 +1,8 @@
-//! Predictors: what a task's work is taken for before anybody has done it.
+//! Predictors: estimates of a task's work before it has run.
 //!
 //! Disciplines and balancers that go by lengths see what the predictor in force says of a task when it is first
 //! dispatched; only the world knows the truth, and workers find it out by working. A predictor sees what clients tell
-//! of a task ([`Features`]) and, of each task that is done, how much work it was. Whoever takes office as a new leader
+//! of a task ([`Features`]) and, of each task that is done, how much work it was. A newly elected leader
 //! begins to learn anew: what was learnt is no part of the ledger.
 
 mod exact;

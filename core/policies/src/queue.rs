@@ -71,7 +71,7 @@ pub struct Item {
     pub left: Left,
     /// The smaller number goes first.
     pub priority: i32,
-    /// When it should be done, [`Time::NEVER`] when nobody said.
+    /// When it should be done, [`Time::NEVER`] without a deadline.
     pub deadline: Time,
     /// Its share beside other tasks; at least 1.
     pub weight: u32,
@@ -128,7 +128,7 @@ pub struct Machine {
     pub up: bool,
     /// What it has in all.
     pub capacity: Resources,
-    /// What nobody holds of it.
+    /// Its free resources.
     pub free: Resources,
     /// Its speed in thousandths.
     pub speed: u32,
@@ -175,7 +175,7 @@ pub trait QueueDiscipline: Send {
     /// How many wait.
     fn len(&self) -> usize;
 
-    /// True when nobody waits.
+    /// True when no task waits.
     fn is_empty(&self) -> bool {
         self.len() == 0
     }
@@ -235,19 +235,19 @@ pub trait QueueDiscipline: Send {
         None
     }
 
-    /// A task whose slice is over goes on, since nobody waits: how long until it is looked at again.
+    /// A task whose slice is over goes on, since no other waits: how long until it is looked at again.
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
         let _ = now;
         self.slice(item)
     }
 
-    /// True when a task whose slice is over goes through the queue even when nobody waits in it; otherwise it then
+    /// True when a task whose slice is over goes through the queue even when it is empty; otherwise it then
     /// goes on with a new slice.
     fn requeues_alone(&self) -> bool {
         false
     }
 
-    /// True when all tasks run at once and share the processors: nobody waits for one.
+    /// True when all tasks run at once and share the processors: no task waits for one.
     fn shares(&self) -> bool {
         false
     }

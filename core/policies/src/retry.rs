@@ -60,12 +60,11 @@ impl Schedule {
     }
 }
 
-const ATTEMPTS: Param =
-    Param::integer("attempts", 1, 1_000, 3, "The most attempts at one request, the first included.");
-const BASE: Param = Param::millis("base", 0, 100, "The delay that the first retry starts from.");
-const CAP: Param = Param::millis("cap", 0, 20_000, "The longest delay.");
+const ATTEMPTS: Param = Param::integer("attempts", 1, 1_000, 3, "Maximum attempts per request, including the first.");
+const BASE: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
+const CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
 const BACKOFF: &[Param] =
-    &[ATTEMPTS, BASE, CAP, Param::real("factor", 1.0, 100.0, 2.0, "What each retry multiplies the delay by.")];
+    &[ATTEMPTS, BASE, CAP, Param::real("factor", 1.0, 100.0, 2.0, "Factor on the delay per retry.")];
 const BROOKER: &str = "Brooker: Exponential Backoff and Jitter (AWS Architecture Blog, 2015)";
 
 /// The family of retry policies.

@@ -64,5 +64,5 @@ const TRIVEDI: &str =
     "Trivedi: Probability and Statistics with Reliability, Queuing and Computer Science Applications, ch. 8";
 
 const fn takeover(default_ms: u64) -> Param {
-    Param::millis("takeover", 0, default_ms, "From a failure until the spare serves, detection included.")
+    Param::millis("takeover", 0, default_ms, "Failover time, including detection.")
 }

@@ -1,8 +1,11 @@
-//! A scenario: everything that decides a run, as a person writes it.
+//! The scenario format: everything that determines a run.
 //!
-//! Scenarios are YAML (JSON is YAML too). These types are the format; reading them, checking what types cannot say,
-//! and telling a person where an error is, is `scenario/read.rs` and `scenario/check.rs`. Quantities here are in the scenario's units
-//! (seconds, whole processors); the world turns them into its integers when it is made.
+//! Scenarios are YAML (JSON is YAML too). These types define the format; `scenario/read.rs` parses it and
+//! `scenario/check.rs` validates it. Quantities are in the scenario's units (seconds, CPU cores), which the world converts
+//! to integers.
+//!
+//! Doc comments of these types become the JSON Schema's descriptions and the manual's reference of fields. Each names the
+//! unit of a plain number and has no Rust links; where the schema has no default for an optional field, it ends with one.
 
 mod batch;
 mod bounds;
@@ -79,55 +82,68 @@ use std::collections::BTreeMap;
 /// The format version that this program writes.
 pub const VERSION: u32 = 1;
 
-/// Adds to a struct what every task may carry. Not `#[serde(flatten)]`: that would lose the place of an error.
+/// Adds the task attributes to a struct; `$default` opens the sentence that documents each default. Not
+/// `#[serde(flatten)]`: that would lose the position of an error.
 macro_rules! with_traits {
-    ($(#[$meta:meta])* pub struct $name:ident { $($body:tt)* }) => {
+    ($default:literal, $(#[$meta:meta])* pub struct $name:ident { $($body:tt)* }) => {
         $(#[$meta])*
         #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(deny_unknown_fields)]
         pub struct $name {
             $($body)*
-            /// The smaller number goes first.
+            /// Priority of a task: a smaller number runs first.
+            #[doc = concat!($default, "0.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub priority: Option<i32>,
-            /// Processors it holds while it runs; default 1.
+            /// CPU cores that a task holds while it runs.
+            #[doc = concat!($default, "1.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub cpu: Option<f64>,
-            /// Memory it holds while it runs.
+            /// Memory that a task holds while it runs, in the unit of the nodes' `memory`.
+            #[doc = concat!($default, "0.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub memory: Option<f64>,
-            /// Disk it holds while it runs.
+            /// Disk space that a task holds while it runs, in the unit of the nodes' `disk`.
+            #[doc = concat!($default, "0.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub disk: Option<f64>,
-            /// How long after its arrival it should be done.
+            /// Relative deadline: the time from a task's arrival by which it should be done.
+            #[doc = concat!($default, "no deadline.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub deadline: Option<Duration>,
-            /// What its owner says that its work is, for those who do not know it.
+            /// The user's estimate of a task's work, read by the predictors `estimate` and `least_squares`.
+            #[doc = concat!($default, "no estimate.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub estimate: Option<Duration>,
-            /// Its share beside other tasks where a discipline gives shares (tickets, weight); default 1.
+            /// Weight of a task under proportional-share and weighted policies, such as its number of lottery tickets.
+            #[doc = concat!($default, "1.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub weight: Option<u32>,
-            /// The time between it and the next of its kind; tasks that arrive in equal gaps have that gap.
+            /// Period of a task, by which rate-monotonic scheduling ranks it; it does not make the task repeat.
+            #[doc = concat!($default, "the interval of `deterministic` arrivals, or no period.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub period: Option<Duration>,
-            /// The I/O that it leaves its processor for.
+            /// I/O bursts, during which a task releases its CPU.
+            #[doc = concat!($default, "no I/O.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub io: Option<Io>,
-            /// Whose it is.
+            /// Tenant that owns a task, for the fair-share policies.
+            #[doc = concat!($default, "one unnamed tenant.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub tenant: Option<String>,
-            /// Where its client is.
+            /// Region of the client that sends a task.
+            #[doc = concat!($default, "the unnamed region.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub region: Option<String>,
-            /// What it is about, such as a session or a user: balancers that hash give the same key to the same node.
+            /// Routing key, such as a session or user ID: hashing balancers send equal keys to the same node.
+            #[doc = concat!($default, "a unique key per task.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub key: Option<String>,
         }
 
         impl $name {
-            /// What is said here of the tasks' traits.
+            /// The task attributes that are set here.
             #[must_use]
             pub fn traits(&self) -> TaskTraits<'_> {
                 TaskTraits {
@@ -149,87 +165,93 @@ macro_rules! with_traits {
     };
 }
 
-/// A whole experiment. The default is the empty one, of version 0, which no world takes.
+/// Scenario: the nodes, workload, policies and faults of one simulation. The same scenario and seed always give the
+/// same run.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Scenario {
-    /// Format version: 1.
+    /// Format version, always 1.
     pub version: u32,
-    /// What the chooser calls it.
+    /// Title, shown in lists of scenarios and in reports.
     #[serde(default)]
     pub title: String,
-    /// One or two sentences for the reader.
+    /// Description of the scenario in one or two sentences. Default: none.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
-    /// Where all chance comes from.
+    /// Random seed, from which all randomness of the run is derived.
     #[serde(default)]
     pub seed: u64,
-    /// When the run ends; without it, when nothing is left to happen.
+    /// End time of the run; required with control nodes, services, autoscalers and anything else that never stops.
+    /// Default: the run ends when no event is left.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
-    /// The control plane; without it one control node that never fails.
+    /// Consensus protocol of the control plane, with its parameters. Default: 1 control node that never fails.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub control: Option<ControlPolicy>,
-    /// Other protocols under the same faults, and a probe that measures each.
+    /// Comparison with other consensus protocols under the same faults. Default: no comparison.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub compare: Option<Compare>,
-    /// What stands in the logs of control nodes at the start: the terms of their entries, which say nothing. Every node
-    /// has heard of the latest of these terms.
+    /// Initial logs of control nodes: for each node name, the terms of its no-op entries in order. Every node starts in
+    /// the highest of these terms. Default: empty logs.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub logs: BTreeMap<String, Vec<u64>>,
-    /// Checksums, and results on the disks of workers.
+    /// Disk settings: checksums, and results stored by workers; needs a replicated control plane. Default: no checksums
+    /// and no stored results.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disks: Option<Disks>,
-    /// The worker nodes; a control plane of several nodes may do without.
+    /// Worker nodes. The list may be empty only with a replicated control plane and no workload.
     pub nodes: Vec<NodeSpec>,
-    /// The tasks.
+    /// Workload: the sources of tasks.
     #[serde(default)]
     pub workload: Vec<Source>,
-    /// The containers that are to run on the nodes.
+    /// Services: groups of identical containers to keep running on the nodes. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub services: Vec<ServiceSpec>,
-    /// Who decides what.
+    /// Scheduling and resilience policies.
     #[serde(default)]
     pub policies: Policies,
-    /// What lies between the sites.
+    /// Network model: latency, bandwidth, message loss and regions. Default: no loss, and no latency except 1 ms with a
+    /// replicated control plane.
     #[serde(default, skip_serializing_if = "Network::is_default")]
     pub network: Network,
-    /// What happens from outside, and when.
+    /// Script: faults and other inputs, each at a given time. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub script: Vec<Step>,
-    /// Faults at random.
+    /// Random fault injection. Default: no random faults.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub faults: Option<Faults>,
-    /// Which attempts of clients are answered with an error.
+    /// Error injection: the attempts that workers answer with an error. Default: no errors.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub errors: Option<Errors>,
-    /// The workers as units of one service, with spares and repair crews.
+    /// Redundancy model: the workers as units of one service, with random failures, spares and repair crews.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub redundancy: Option<Redundancy>,
-    /// Rules over metrics.
+    /// Alert rules over metrics. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub alarms: Vec<AlarmRule>,
-    /// How services and nodes grow and shrink by themselves.
+    /// Autoscaling of services and nodes. Default: no autoscaling.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Autoscale>"))]
     pub autoscale: Option<Shared<Autoscale>>,
-    /// State on the nodes, which moves when they come and go.
+    /// Sharded data, which is rebalanced when nodes join or leave. Default: no data.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Data>"))]
     pub data: Option<Shared<Data>>,
-    /// Jobs of many tasks: stages, gangs, queues with guaranteed shares.
+    /// Batch jobs with stages, gangs and queues; needs `policies.binding: late`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Batch>"))]
     pub batch: Option<Shared<Batch>>,
-    /// The lanes of its race, each as `switchyard race --lane` takes it: `as-is`, `queue=lifo`.
+    /// Lanes of the scenario's race, at most 6, each written as for `switchyard race --lane`: `as-is`, `queue=lifo`.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lanes: Vec<String>,
-    /// Claims that a run of this scenario must meet when it ends: the name of a figure, or a sentence about the run such
-    /// as `two leaders`, and the bounds of its value.
+    /// Expectations, checked when the run ends: a map from a metric name, or a condition such as `two leaders`, to its
+    /// bounds. Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub expect: BTreeMap<String, Bounds>,
-    /// Anything else the author wants to keep with it, such as the header of an imported file.
+    /// Free-form notes, such as the header of an imported file; they do not affect the run. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
 }
@@ -242,107 +264,113 @@ impl Scenario {
     }
 }
 
-/// One worker node, or `count` alike.
+/// Worker node, or `count` identical ones.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NodeSpec {
-    /// Its name; with `count`, a number is appended. Default: w1, w2, ...
+    /// Node name; with a `count` above 1, a number is appended. Default: `w1`, `w2` and so on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// How many alike.
+    /// Number of identical nodes. Default 1.
     #[serde(default = "one_u16", skip_serializing_if = "is_one")]
     pub count: u16,
-    /// Processors.
+    /// CPU capacity, in cores.
     #[serde(default = "one")]
     pub cpu: f64,
-    /// Memory, in any unit the tasks use too.
+    /// Memory capacity, in any unit that tasks and services also use. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub memory: f64,
-    /// Disk, in any unit the tasks use too.
+    /// Disk capacity, in any unit that tasks and services also use. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub disk: f64,
-    /// Seconds of work done in one second.
+    /// Speed, in seconds of work per second. Default 1.
     #[serde(default = "one", skip_serializing_if = "is_one")]
     pub speed: f64,
-    /// Relative share of the tasks it should get.
+    /// Load-balancing weight: the node's relative share of tasks under weighted balancers. Default 1.
     #[serde(default = "one_u32", skip_serializing_if = "is_one")]
     pub weight: u32,
-    /// What an hour of it costs, in any unit of money; default 1 for each processor.
+    /// Price per hour, in any currency. Default: 1 per CPU core.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<f64>,
-    /// Where it is.
+    /// Region of the node. Default: the unnamed region.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region: Option<String>,
-    /// What it is known by. It also has a label with its own name, and one with its region.
+    /// Node labels, for selectors, affinities and script steps; `kubernetes.io/hostname` and, in a named region,
+    /// `topology.kubernetes.io/region` are added. Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub labels: BTreeMap<String, String>,
-    /// What keeps containers away from it.
+    /// Taints, which repel containers that do not tolerate them. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub taints: Vec<Taint>,
-    /// The images that it has at the start.
+    /// Names of the container images that the node already has at the start. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub images: Vec<String>,
-    /// The most containers on it at a time; default without limit.
+    /// Maximum number of containers on the node. Default: no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub containers: Option<u32>,
-    /// Whatever else it has a number of, such as `nvidia.com/gpu: 4`.
+    /// Extended resources: the capacity of each by name, such as `nvidia.com/gpu: 4`. Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub extended: BTreeMap<String, u64>,
 }
 
 with_traits! {
-/// Where tasks come from.
+"Default: ",
+/// Task source: a list of `tasks`, or tasks generated from `arrivals` (or `think`) and `service`.
 pub struct Source {
-    /// The class of its tasks: a name, and a colour on the page.
+    /// Class name of the source's tasks, by which metrics and colours are grouped.
     #[serde(default = "default_class")]
     pub class: String,
-    /// Tasks written out one by one, or read from a file.
+    /// Explicit list of tasks, instead of `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tasks: Vec<TaskSpec>,
-    /// When tasks arrive, for a source that draws them.
+    /// Arrival process of generated tasks; needs `service`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub arrivals: Option<Arrivals>,
-    /// How much work a task is, for a source that draws them.
+    /// Service time distribution: the work of a generated task, as time on a worker of speed 1. Required unless the
+    /// source lists its `tasks`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub service: Option<Distribution>,
-    /// The keys of its tasks, for a source that draws them; default: every task has its own.
+    /// Key distribution from which generated tasks draw their routing keys, instead of one `key`. Default: a unique key
+    /// per task.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keys: Option<Keys>,
-    /// The source stops after so many tasks.
+    /// Maximum number of generated tasks. Default: no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit: Option<u64>,
-    /// When the source begins.
+    /// Time at which the source starts generating tasks. Default 0 s.
     #[serde(default, skip_serializing_if = "is_default")]
     pub start: Time,
-    /// When it ends.
+    /// Time at which the source stops generating tasks. Default: the end of the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub end: Option<Time>,
-    /// How many clients share its requests, each with guards of its own; default 1.
+    /// Number of clients that share the source's requests, each with its own guards. Default 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub clients: Option<u32>,
-    /// In place of arrivals, a closed loop: each client thinks for so long, asks, and waits for the outcome.
+    /// Think time of a closed loop, instead of `arrivals`: each client waits this long, sends a request and waits for
+    /// its outcome. Default: an open loop.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub think: Option<Distribution>,
-    /// The class that each of its tasks calls when its work is done. A class that is only called needs no arrivals.
+    /// Downstream class that each task calls when its own work is done. A class that is only called needs no
+    /// `arrivals`. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub calls: Option<String>,
-    /// The workers that run its tasks; default all.
+    /// Names of the workers that may run the source's tasks; needs early binding. Default: all workers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<String>,
-    /// In place of `policies.client.timeout`.
+    /// Timeout of one attempt, for this source. Default: `policies.client.timeout`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeout: Option<Duration>,
-    /// In place of `policies.retry`.
+    /// Retry policy for this source. Default: `policies.retry`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retry: Option<RetryPolicy>,
-    /// The share of its requests that crash every worker that runs them.
+    /// Share of poison requests, from 0 to 1: each crashes every worker that runs it. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub poison: f64,
 }
 }
 
-/// What a task may carry besides its arrival and work; `None` where nothing is said.
+/// Attributes of a task besides its arrival and work; `None` where one is not set.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[allow(missing_docs)]
 pub struct TaskTraits<'a> {
@@ -361,7 +389,7 @@ pub struct TaskTraits<'a> {
 }
 
 impl TaskTraits<'_> {
-    /// These, and `defaults` where these say nothing.
+    /// These attributes, with `defaults` for those that are not set.
     #[must_use]
     pub fn or(self, defaults: Self) -> Self {
         Self {
@@ -381,106 +409,108 @@ impl TaskTraits<'_> {
     }
 }
 
-/// I/O in between: a task that has done `every` of its work leaves its processor for `length`, and so on until it is
-/// done. There is none at its end.
+/// I/O pattern: after each CPU burst of `every`, the task releases its CPU for `length`. No I/O follows the last burst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Io {
-    /// The work between one I/O and the next.
+    /// CPU burst: the work between two I/O operations.
     pub every: Duration,
-    /// How long it takes.
+    /// Duration of one I/O operation.
     pub length: Duration,
 }
 
 with_traits! {
-/// One task written out.
+"Default: that of its source, or else ",
+/// Task that is listed explicitly.
 pub struct TaskSpec {
-    /// Its name; default T1, T2, ... in the order of arrival.
+    /// Task name. Default: `T1`, `T2` and so on, in order of arrival.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// Its class; default: that of its source. Tasks of several classes in one source keep their order when they arrive
-    /// together.
+    /// Class name; tasks of one source that arrive together keep their order across classes. Default: that of its
+    /// source.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub class: Option<String>,
-    /// When it arrives.
+    /// Arrival time.
     #[serde(default)]
     pub arrival: Time,
-    /// Its work, as time on a worker of speed 1.
+    /// Service time (burst time) on a worker of speed 1.
     pub work: Duration,
-    /// The names of the tasks that must be done before it may run.
+    /// Dependencies: the names of the tasks that must finish before this one starts. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub after: Vec<String>,
-    /// How much data each task after it needs of it: another node than its own fetches that first, at the network's
-    /// `bandwidth`.
+    /// Output size, in the data unit of `network.bandwidth`: a dependent task on another node fetches it before it
+    /// starts. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub output: f64,
 }
 }
 
-/// When a task is bound to a node.
+/// Binding: the moment at which a task is assigned to a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Binding {
-    /// On arrival: a balancer chooses, and the task waits in that node's own queue.
+    /// Early binding: the balancer picks a node on arrival, and the task waits in that node's queue.
     #[default]
     Early,
-    /// When a node has room: the task waits in one central queue.
+    /// Late binding: the task waits in one central queue until a node has capacity for it.
     Late,
 }
 
-/// Failure detection by heartbeats: a node that is silent for `timeout` is believed to be down.
+/// Heartbeat failure detector: a worker that is silent for `timeout` is declared dead.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Detect {
-    /// How often a node says that it is alive.
+    /// Interval between a worker's heartbeats.
     pub heartbeat: Duration,
-    /// How long a silence is taken for a failure.
+    /// Time without a heartbeat after which a worker is declared dead; longer than `heartbeat`.
     pub timeout: Duration,
 }
 
-/// What lies between the sites.
+/// Network model: latency, bandwidth, message loss and regions.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Network {
-    /// Latency of a message between two sites of one region. Default: none, and 1 ms with several control nodes.
+    /// One-way latency of a message within a region. Default: 0 s, or 1 ms with a replicated control plane.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub latency: Option<Distribution>,
-    /// How much data crosses from one node to another in a second. Default: no data takes any time.
+    /// Bandwidth between two nodes, in data units per second; sizes of outputs, blocks, images and shards use the same
+    /// unit, such as MB. Default: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bandwidth: Option<f64>,
-    /// Probability that a message is lost. Lost messages are sent again by those who need an answer.
+    /// Probability that a message is lost, from 0 to 0.9. A sender that needs an answer retransmits.
     pub loss: f64,
-    /// The region of the control plane and its gateway.
+    /// Region of the control plane and its gateway. Default: the unnamed region.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub region: Option<String>,
-    /// The regions of the control nodes n1, n2, ...; those beyond the list are in `region`.
+    /// Regions of the control nodes `n1`, `n2` and so on, in that order. Default: `network.region` for each node not
+    /// listed.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub control: Vec<String>,
-    /// Latency added between two regions, by the names of both; the same both ways.
+    /// Extra one-way latency between regions, the same in both directions, such as `{eu: {us: 40ms}}`. Default: none.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub regions: BTreeMap<String, BTreeMap<String, Duration>>,
-    /// Where regions are on the globe, by their names, for balancers that go by distance.
+    /// Coordinates of regions by name, for the balancer `geoproximity`. Default: none.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub places: BTreeMap<String, Place>,
 }
 
-/// A place on the globe, in degrees.
+/// Geographic coordinates.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Place {
-    /// North of the equator, -90 to 90.
+    /// Latitude, in degrees north from -90 to 90.
     pub latitude: f64,
-    /// East of Greenwich, -180 to 180.
+    /// Longitude, in degrees east from -180 to 180.
     pub longitude: f64,
 }
 
 impl Network {
-    /// True when nothing was said.
+    /// True when no field is set.
     #[must_use]
     pub fn is_default(&self) -> bool {
         *self == Self::default()
@@ -488,26 +518,27 @@ impl Network {
 }
 
 with_traits! {
-/// Tasks that arrive by hand.
+"Default: that of the class's source, or else ",
+/// Tasks that a script step submits.
 pub struct Submit {
-    /// The class of the tasks: one that the scenario knows.
+    /// Class of the tasks, which the scenario must already have.
     pub class: String,
-    /// How many.
+    /// Number of tasks.
     #[serde(default = "one_u32")]
     pub count: u32,
-    /// The work of each.
+    /// Service time of each task on a worker of speed 1.
     pub work: Duration,
 }
 }
 
-/// What a figure must lie between, both ends included. A number alone means exactly that; `true` and `false` say whether
-/// a sentence is to hold.
+/// Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the expected value of a
+/// condition.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Bounds {
-    /// At least this.
+    /// Lower bound.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub min: Option<f64>,
-    /// At most this.
+    /// Upper bound.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max: Option<f64>,
 }
@@ -534,7 +565,7 @@ impl Default for NodeSpec {
 }
 
 impl Scenario {
-    /// Which tasks wait for which; `None` when none does.
+    /// The dependency graph of the tasks; `None` without dependencies.
     ///
     /// # Errors
     /// The place of the source and of the task in it whose `after` is at fault, and what is wrong with it.

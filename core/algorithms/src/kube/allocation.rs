@@ -299,7 +299,7 @@ fn score_of(deviation: f64) -> i64 {
     ((1.0 - deviation) * SCORE_MAX as f64) as i64
 }
 
-/// The place of a resource, unless nobody has it, or it is extended and the pod does not ask for it.
+/// The id of a resource, unless no node has it, or it is extended and the pod does not ask for it.
 fn counted(cluster: &Cluster, template: &Template, name: &str) -> Option<ResourceId> {
     let resource = cluster.resource_id(name)?;
     (resource <= EPHEMERAL_STORAGE || template.demand.other(resource) > 0).then_some(resource)

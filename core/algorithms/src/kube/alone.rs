@@ -1,4 +1,4 @@
-//! The part of a node's score that depends on the node alone.
+//! Node-local scores: the part of a node's score that depends on no other node.
 
 use super::allocation::{Allocated, Balanced, Even};
 use super::attempt::Attempt;

@@ -1,4 +1,4 @@
-//! One pod and a cluster: which nodes may take it, and what each plugin gives them.
+//! A scheduling attempt for one pod: the feasible nodes, and each plugin's scores for them.
 
 use super::allocation::{Allocated, Balanced};
 use super::cluster::{Bound, Cluster, Mark, NodeId, Room, Template, TemplateId};

@@ -1,4 +1,4 @@
-//! What there is: nodes, templates, and pods that are bound to nodes.
+//! Cluster state: nodes, pod templates, and the pods that are bound to nodes.
 //!
 //! Whatever every decision looks at of every node lies in rows of its own: marks that say whether there is anything
 //! to look at beyond them, and the room for CPU and memory. Ids of nodes and templates are never given twice; those

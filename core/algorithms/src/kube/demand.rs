@@ -1,4 +1,4 @@
-//! What a pod takes of a node, resource by resource.
+//! Resource requests of a pod, resource by resource.
 //!
 //! Containers run together and are added; init containers run before them, one by one, and count when one of them
 //! alone needs more; the overhead comes on top. For the scores of allocation, and only there, a container that says

@@ -1,4 +1,4 @@
-//! Why a decision fell as it did, as plain data: for every node what kept the pod away, with the numbers that were
+//! The explanation of a decision, as plain data: for every node what kept the pod away, with the numbers that were
 //! compared, or what each plugin gave it; then the winner, and what decided the tie.
 
 use super::cluster::{NodeId, TemplateId};
@@ -15,7 +15,7 @@ pub enum Status {
     Fits,
     /// It does not; it might when others are put out.
     Unschedulable,
-    /// It does not, whoever is put out.
+    /// It does not, whichever pods are evicted.
     UnschedulableAndUnresolvable,
 }
 

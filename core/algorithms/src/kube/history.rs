@@ -1,5 +1,5 @@
-//! The last decisions, and what changed since, so that the reasons for any of them can be worked out when somebody
-//! asks. A decision that nobody asks about costs a few numbers.
+//! Decision history: the last decisions and the changes since, from which the reasons for any of them are computed on
+//! demand. A decision that is never explained costs a few numbers.
 
 use super::cluster::{Bound, Cluster, NodeId, PodId, TemplateId};
 use super::label::Labels;
@@ -53,7 +53,7 @@ impl History {
 
     pub(super) fn changed(&mut self, change: Change) {
         self.count += 1;
-        // What happened before the first decision that is remembered nobody will undo.
+        // Changes before the first remembered decision are never undone.
         if !self.decisions.is_empty() {
             push(&mut self.changes, change, self.most.saturating_mul(CHANGES_MAX));
         }

@@ -1,4 +1,4 @@
-//! Decisions without a look at every node.
+//! An index of node scores, so that a decision need not scan every node.
 //!
 //! For a template whose pods are neither spread nor near or far from others, the filters and most plugins see nothing
 //! but the one node, so its score changes only when the node does. The index keeps the nodes of each such template in

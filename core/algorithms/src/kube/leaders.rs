@@ -10,7 +10,7 @@ pub(super) struct Leaders {
 }
 
 impl Leaders {
-    /// Nobody yet; a score has to be above `i64::MIN`.
+    /// Empties the set; a score has to be above `i64::MIN`.
     pub(super) fn clear(&mut self) {
         self.score = i64::MIN + 1;
         self.nodes.clear();

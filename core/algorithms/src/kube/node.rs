@@ -1,4 +1,4 @@
-//! Nodes as they are described; what is on them is the cluster's.
+//! Node descriptions; the pods on a node belong to the cluster state.
 
 use super::label::Labels;
 use super::pod::PodTemplate;

@@ -1,4 +1,4 @@
-//! What pods of one kind have in common.
+//! Pod templates: the specification that pods of one kind share.
 
 use super::affinity::NodeAffinity;
 use super::interpod::PodTerm;

@@ -1,4 +1,4 @@
-//! Preemption: whom to put out when a pod fits nowhere.
+//! Preemption: the choice of victims when a pod fits on no node.
 //!
 //! On each node that might take the pod without its pods of lower priority, those are taken off, and then taken back
 //! as long as the pod still fits: first those whose budget allows no more to go, then the others, each from the most
@@ -32,7 +32,7 @@ pub struct Budget {
 pub struct Preemption {
     /// The node that then takes the pod.
     pub node: NodeId,
-    /// Who has to go, the most important first; nobody when the node takes the pod as it is.
+    /// The pods to evict, the most important first; empty when the node takes the pod as it is.
     pub victims: Vec<PodId>,
     /// How many of them go although their budget allows no more to go.
     pub violations: u32,

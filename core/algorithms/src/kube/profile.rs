@@ -1,4 +1,4 @@
-//! How a scheduler is set up: which scores count how much, over which resources, and what decides a tie.
+//! Scheduler profiles: the weights of scores, the resources that they cover, and tie-breaking.
 
 use super::affinity::NodeTerm;
 use super::allocation::Strategy;
@@ -150,7 +150,7 @@ pub struct Profile {
     pub tie: Tie,
     /// How a node is found.
     pub search: Search,
-    /// How many of the last decisions are remembered, so that somebody can ask for their reasons.
+    /// How many of the last decisions are remembered, so that they can be explained.
     pub remembered: usize,
 }
 

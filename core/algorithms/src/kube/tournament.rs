@@ -9,7 +9,7 @@ pub(super) struct Tournament {
     half: usize,
 }
 
-/// A score and a place in one number, so that the larger one wins: by score, then by coming first. 0 for nobody.
+/// A score and a place in one number, so that the larger one wins: by score, then by coming first. 0 if empty.
 type Key = u64;
 
 fn key(place: usize, score: Option<i32>) -> Key {

@@ -1,4 +1,4 @@
-//! Each row to a column of its own at the least total cost: the assignment problem.
+//! The assignment problem: each row to a column of its own, at minimum total cost.
 //!
 //! The Hungarian method with shortest augmenting paths and potentials: Kuhn (1955), Munkres (1957), in the form of
 //! Jonker and Volgenant, *A Shortest Augmenting Path Algorithm* (1987). Cubic time, whole numbers throughout. For the

@@ -1,4 +1,4 @@
-//! Items into as few bins of one capacity as can be.
+//! Bin packing: items into the fewest bins of one capacity.
 //!
 //! Rules of thumb give a packing, Martello and Toth's L2 a bound. Where they differ, column generation gives the bound of
 //! the linear program over all ways to fill a bin, which is nearly always the optimum, and packings by rounding its

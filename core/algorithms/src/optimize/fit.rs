@@ -1,4 +1,4 @@
-//! Items into bins, one after the other, by a rule of thumb; items and bins are vectors of resources.
+//! Fit heuristics for bin packing, which place one item at a time; items and bins are vectors of resources.
 //!
 //! Next, first, best and worst fit, in the given order or with the large items first: Johnson, *Near-Optimal Bin Packing
 //! Algorithms* (1973). With several resources an item's size is the sum or the largest of its shares of the

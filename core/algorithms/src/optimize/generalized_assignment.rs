@@ -1,4 +1,4 @@
-//! Each job to one agent, each agent within its capacity, at the least cost: the generalised assignment problem.
+//! The generalised assignment problem: each job to one agent, within the agents' capacities, at minimum cost.
 //!
 //! Fisher, Jaikumar and Van Wassenhove, *A Multiplier Adjustment Method for the Generalized Assignment Problem* (1986),
 //! with the multipliers moved by subgradients (Held, Wolfe and Crowder, 1974). That every job has one agent is given up
@@ -102,7 +102,7 @@ impl Tree<'_> {
         (0..node.free.len()).filter(|&agent| self.load[agent][job] <= node.free[agent]).collect()
     }
 
-    /// The bound below a node, and who wants each job at the prices that give it; `None` when a job fits nobody.
+    /// The bound below a node, and the agents that want each job at its prices; `None` when a job fits no agent.
     fn bound(&mut self, node: &mut Node, open: &[usize], rounds: u32) -> Option<(i64, Vec<Vec<usize>>)> {
         for &job in open {
             let cheapest = self.able(node, job).into_iter().map(|agent| self.cost[agent][job]).min()?;
@@ -164,7 +164,7 @@ impl Tree<'_> {
         wanted
     }
 
-    /// Makes an assignment of what the agents want: the cheapest of those that want a job, and for a job that nobody
+    /// Makes an assignment of what the agents want: the cheapest of those that want a job, and for a job that no agent
     /// wants the cheapest with room.
     fn repair(&mut self, node: &Node, open: &[usize], wanted: &[Vec<usize>]) {
         let (mut agents, mut free, mut value) = (node.agent.clone(), node.free.clone(), node.spent);

@@ -1,4 +1,4 @@
-//! Tasks with precedences on unlike machines: HEFT and CPOP.
+//! HEFT and CPOP: list scheduling of task graphs on heterogeneous machines.
 //!
 //! Topcuoglu, Hariri and Wu, *Performance-Effective and Low-Complexity Task Scheduling for Heterogeneous Computing*
 //! (2002). The upward rank of a task is its mean time plus the longest way from it to an end, data on the way
@@ -127,7 +127,7 @@ impl Dag {
         up.into_iter().zip(down).map(|(up, down)| up + down).collect()
     }
 
-    /// From a task that nobody precedes, along those that the longest way of all goes through.
+    /// The longest path through the graph, from a task without predecessors.
     fn critical_path(&self, through: &[u128]) -> Vec<usize> {
         let longest = through.iter().max();
         let on_it = |task: &usize| Some(&through[*task]) == longest;

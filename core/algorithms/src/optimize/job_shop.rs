@@ -1,4 +1,4 @@
-//! Jobs whose operations each need their machine for a time, in a given order: when all are done at the earliest.
+//! Job shop scheduling: the minimum makespan of jobs whose operations each need one machine, in a given order.
 //!
 //! Two parts help each other. `Tabu` walks from schedule to schedule and finds good ones fast. `Windows` supposes
 //! that all is done by a horizon just below the best, derives from when and until when each operation can run, and

@@ -1,4 +1,4 @@
-//! The most profit in one bin: the 0/1 knapsack.
+//! The 0/1 knapsack problem: maximum profit in one bin.
 //!
 //! Pisinger, *A Minimal Algorithm for the 0-1 Knapsack Problem* (1997). Items are sorted by profit per weight, and as
 //! many are taken as fit. An optimum differs from that only near the first item that did not fit, so dynamic

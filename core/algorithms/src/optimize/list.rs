@@ -1,4 +1,4 @@
-//! Independent tasks on unlike machines, each task's time on each machine being known.
+//! Mapping heuristics for independent tasks on heterogeneous machines, with each task's time on each machine known.
 //!
 //! Maheswaran, Ali, Siegel, Hensgen and Freund, *Dynamic Mapping of a Class of Independent Tasks onto Heterogeneous
 //! Computing Systems* (1999), sections 3 and 4; Braun et al. (2001) compare them. The immediate rules take tasks as

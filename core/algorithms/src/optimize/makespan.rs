@@ -1,4 +1,4 @@
-//! Jobs on machines that are all alike, so that the last is done at the earliest.
+//! Makespan minimisation on identical machines.
 //!
 //! The longest job first is within 4/3 − 1/(3m) of the optimum (Graham, 1969). Then the jobs of the machine that is done
 //! last and of one other are divided anew, as evenly as a knapsack can, as long as that helps. What is left is packing:

@@ -1,4 +1,4 @@
-//! Items onto unlike nodes, each of which costs when it is used: the least cost.
+//! Minimum-cost packing: items onto heterogeneous nodes, each of which has a price if it is used.
 //!
 //! Sets of nodes are met in the order of what they must cost at least: their own cost, and what the cheapest parts of
 //! other nodes cost that hold what they have no room for. The first set that all items can be packed into is the

@@ -1,4 +1,4 @@
-//! What starts when, given what each thing needs first.
+//! Start order: the start times that follow from dependencies.
 //!
 //! Kahn, *Topological Sorting of Large Networks* (1962). A wave is everything whose needs were all met by the waves
 //! before; the order takes, again and again, the lowest index that may start. Number things in the order of their

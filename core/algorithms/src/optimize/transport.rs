@@ -1,4 +1,4 @@
-//! What sources have to sinks that have room, at the least cost: the transportation problem.
+//! The transportation problem: supplies from sources to sinks of limited capacity, at minimum cost.
 //!
 //! Hitchcock, *The Distribution of a Product from Several Sources to Numerous Localities* (1941), by successive shortest
 //! paths with potentials: Edmonds and Karp (1972), Tomizawa (1971). One source after the other sends what it has along
@@ -62,7 +62,7 @@ struct Network<'a> {
 }
 
 /// The cheapest ways from one source.
-struct Ways {
+struct ShortestPaths {
     /// To each source and to each sink; `None` where none was found.
     source: Vec<Option<i128>>,
     sink: Vec<Option<i128>>,
@@ -108,9 +108,9 @@ impl Network<'_> {
     }
 
     /// Dijkstra's way, to the nearest sink with room.
-    fn ways(&self, from: usize, meter: &mut Meter) -> Option<Ways> {
+    fn ways(&self, from: usize, meter: &mut Meter) -> Option<ShortestPaths> {
         let (sources, sinks) = (self.amount.len(), self.room.len());
-        let mut ways = Ways {
+        let mut ways = ShortestPaths {
             source: vec![None; sources],
             sink: vec![None; sinks],
             before_sink: vec![0; sinks],

@@ -1,4 +1,4 @@
-//! Items that take several resources into as few bins of one capacity as can be.
+//! Vector bin packing: items with several resources into the fewest bins of one capacity.
 //!
 //! As for one resource: the largest item that is left opens a bin, and every way to fill the bin is tried, fullest
 //! first, that wastes of no resource more than all bins together may (Korf, 2003). A way is left out when an item that

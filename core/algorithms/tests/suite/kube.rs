@@ -1,6 +1,6 @@
 //! What the scheduler promises, tried on random clusters: by its tournament it decides as by a look at every node, what
 //! it remembers of a decision is what was, its filters let through what a naive reading of the rules lets through, and
-//! preemption puts out nobody that could stay.
+//! preemption evicts no pod that could stay.
 //!
 //! A failure names the seed of the cluster and the step.
 
@@ -113,7 +113,7 @@ proptest! {
                 prop_assert_eq!(found.victims.is_empty(), scheduler.verdicts(template).iter().any(|verdict| verdict.status() == Status::Fits));
                 for bound in gone {
                     prop_assert!(after.cluster().pod_template(bound.template).priority < pod.priority);
-                    // With room alone to fight for, whoever is back takes it away again.
+                    // When only resources matter, any victim that returns takes the room away again.
                     if shape == Shape::Resources {
                         let back = after.bind(bound.template, bound.node, bound.start).expect("the node is there");
                         prop_assert!(!fits(&after));

@@ -1,4 +1,4 @@
-//! Exact searches beside plain enumeration, and rules of thumb beside what is proved of them, on random small cases.
+//! Exact solvers against enumeration, and heuristics against their proven bounds, on small random cases.
 
 #![cfg(not(target_arch = "wasm32"))]
 

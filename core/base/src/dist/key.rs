@@ -1,4 +1,4 @@
-//! Which key a task draws: all alike, or some far more popular than others, as Zipf's law has it.
+//! Key sampling: uniform, or skewed by Zipf's law.
 
 use super::Keys;
 use crate::rng::Rng;

@@ -1,102 +1,103 @@
-//! When tasks arrive and how much work they are: the distributions that a scenario can name.
+//! Arrival processes and distributions, as a scenario writes them.
 
 use crate::clock::Duration;
 use serde::{Deserialize, Serialize};
 
-/// When the tasks of a source arrive. Rates are tasks per second.
+/// Arrival process of a task source.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Arrivals {
-    /// Exponential gaps: independent customers.
+    /// Poisson process: exponentially distributed interarrival times.
     Poisson {
-        /// Tasks per second.
+        /// Arrival rate, in tasks per second.
         rate: f64,
     },
-    /// Equal gaps.
+    /// Constant interarrival time.
     Deterministic {
-        /// The gap.
+        /// Interarrival time.
         every: Duration,
     },
-    /// Gaps spread evenly between two bounds.
+    /// Uniformly distributed interarrival times.
     Uniform {
-        /// Shortest gap.
+        /// Minimum interarrival time.
         low: Duration,
-        /// Longest gap.
+        /// Maximum interarrival time.
         high: Duration,
     },
-    /// Poisson while on, nothing while off; the lengths of both phases are exponential.
+    /// On-off process: Poisson arrivals during bursts and none between them. The lengths of both phases are
+    /// exponentially distributed.
     Bursty {
-        /// Tasks per second while on.
+        /// Arrival rate during a burst, in tasks per second.
         rate: f64,
         /// Mean length of a burst.
         on: Duration,
-        /// Mean length of a silence.
+        /// Mean time between bursts.
         off: Duration,
     },
-    /// Poisson with a rate that swings like a sine: rate × (1 + swing × sin(2π t / period)), drawn by thinning.
+    /// Poisson process with a sinusoidal rate: rate × (1 + swing × sin(2π t / period)).
     Diurnal {
-        /// Mean tasks per second.
+        /// Mean arrival rate, in tasks per second.
         rate: f64,
-        /// How far the rate swings, 0 to 1.
+        /// Amplitude, as a share of the mean rate from 0 to 1.
         swing: f64,
-        /// The length of a day.
+        /// Period of the cycle, such as a day.
         period: Duration,
     },
 }
 
-/// Keys that tasks draw from: `key-0`, `key-1`, ... They are the same ones for every source that draws from as many.
+/// Key distribution over `key-0`, `key-1` and so on. Sources with the same `count` share their keys.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Keys {
-    /// How many there are.
+    /// Number of distinct keys.
     pub count: u32,
-    /// How uneven their popularity is, by Zipf's law: that of the k-th is in proportion to 1 / k^skew. 0: all alike.
+    /// Zipf exponent, from 0 (uniform) to 10: the popularity of the k-th key is proportional to 1 / k^skew. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub skew: f64,
 }
 
-/// A distribution of lengths of time.
+/// Probability distribution of a duration.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Distribution {
-    /// Always the same.
+    /// Constant duration.
     Fixed(Duration),
-    /// Memoryless.
+    /// Exponential distribution, which is memoryless.
     Exponential {
-        /// Mean.
+        /// Mean duration.
         mean: Duration,
     },
-    /// Spread evenly between two bounds.
+    /// Uniform distribution between 2 bounds.
     Uniform {
-        /// Lower bound.
+        /// Minimum duration.
         low: Duration,
-        /// Upper bound.
+        /// Maximum duration.
         high: Duration,
     },
-    /// The exponential of a normal: exp(μ + σ N), given by its mean and σ.
+    /// Log-normal distribution, exp(μ + σ N), given by its mean and σ.
     Lognormal {
-        /// Mean.
+        /// Mean of the duration itself, not of its logarithm.
         mean: Duration,
-        /// σ of the underlying normal.
+        /// Standard deviation σ of the duration's logarithm, without a unit.
         sigma: f64,
     },
-    /// Heavy tail: at least `scale`, P(X > x) = (scale / x)^shape.
+    /// Pareto distribution, with a heavy tail: P(X > x) = (scale / x)^shape.
     Pareto {
-        /// Smallest value.
+        /// Scale: the minimum duration.
         scale: Duration,
-        /// Tail index; the mean is finite only above 1.
+        /// Shape (tail index), without a unit; the mean is finite only above 1.
         shape: f64,
     },
-    /// Exponential with `mean1` with probability `p`, else with `mean2`.
+    /// Hyperexponential distribution: exponential with mean `mean1` with probability `p`, otherwise with mean `mean2`.
     Hyperexponential {
-        /// Probability of the first.
+        /// Probability of the first branch, from 0 to 1.
         p: f64,
-        /// Mean of the first.
+        /// Mean duration of the first branch.
         mean1: Duration,
-        /// Mean of the second.
+        /// Mean duration of the second branch.
         mean2: Duration,
     },
 }

@@ -1,4 +1,4 @@
-//! What a person can set of a policy: parameters with their bounds, and values.
+//! Policy parameters: their kinds, bounds and values.
 
 use crate::clock::{Duration, LONGEST};
 use serde::{Serialize, Serializer};
@@ -43,7 +43,7 @@ impl Param {
 /// The most entries of a list.
 pub const LIST_MAX: usize = 100_000;
 
-/// The values a parameter takes, and the one it has when nobody says otherwise. Bounds are inclusive; those of a list
+/// The values a parameter takes, and its default. Bounds are inclusive; those of a list
 /// hold for each entry. A list of one entry may be written as that entry alone.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[allow(missing_docs)]
@@ -77,7 +77,7 @@ pub enum Value {
 }
 
 impl ParamKind {
-    /// The value it has when nobody says otherwise.
+    /// The default value.
     #[must_use]
     pub fn default(&self) -> Value {
         match *self {

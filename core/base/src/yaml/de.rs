@@ -18,7 +18,7 @@ pub struct Reader<'n, 'a>(pub &'n Node<'a>);
 impl Reader<'_, '_> {
     /// The error that something else was expected here.
     #[cold]
-    fn misfit(&self, expected: &dyn de::Expected) -> ReadError {
+    fn type_error(&self, expected: &dyn de::Expected) -> ReadError {
         let error: ReadError = match self.0.value {
             Value::Real(value) if !value.is_finite() => {
                 de::Error::custom(format!("{value} where a finite number was expected"))
@@ -33,7 +33,7 @@ impl Reader<'_, '_> {
             Value::Unsigned(value) => visitor.visit_u64(value),
             Value::Negative(value) => visitor.visit_i64(value),
             Value::Real(value) if value.is_finite() => visitor.visit_f64(value),
-            _ => return Err(self.misfit(&visitor)),
+            _ => return Err(self.type_error(&visitor)),
         };
         read.map_err(|error: ReadError| error.or_at(self.0.mark))
     }
@@ -65,7 +65,7 @@ impl Reader<'_, '_> {
                 visitor.visit_string(value.to_string()).map_err(|error: ReadError| error.or_at(self.0.mark))
             }
             Value::Text(text) => visitor.visit_str(text).map_err(|error: ReadError| error.or_at(self.0.mark)),
-            _ => Err(self.misfit(&visitor)),
+            _ => Err(self.type_error(&visitor)),
         }
     }
 
@@ -74,7 +74,7 @@ impl Reader<'_, '_> {
             Value::List(items) => {
                 visitor.visit_seq(Items { items: items.iter(), place: 0 }).map_err(|error| error.or_at(self.0.mark))
             }
-            _ => Err(self.misfit(&visitor)),
+            _ => Err(self.type_error(&visitor)),
         }
     }
 
@@ -83,7 +83,7 @@ impl Reader<'_, '_> {
             Value::Map(pairs) => {
                 visitor.visit_map(Pairs { pairs: pairs.iter(), node: None }).map_err(|error| error.or_at(self.0.mark))
             }
-            _ => Err(self.misfit(&visitor)),
+            _ => Err(self.type_error(&visitor)),
         }
     }
 }
@@ -129,7 +129,7 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
         };
         match said {
             Some(said) => visitor.visit_bool(said),
-            None => Err(self.misfit(&visitor)),
+            None => Err(self.type_error(&visitor)),
         }
     }
 
@@ -208,7 +208,7 @@ impl<'n, 'a> Reader<'n, 'a> {
             Value::Map(pairs) => {
                 Err(ReadError::at(mark, format!("{} entries where exactly one was expected", pairs.len())))
             }
-            _ => Err(self.misfit(&"one of its kinds")),
+            _ => Err(self.type_error(&"one of its kinds")),
         }
     }
 }

@@ -10,11 +10,11 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "codel",
     name: "Controlled delay (CoDel)",
-    summary: "Drops from the head of a queue, faster and faster, while the wait stays above a target: tells a standing queue from a burst.",
+    summary: "Drops from the head of the queue at a rising rate while the wait exceeds a target: removes standing queues, tolerates bursts.",
     source: "RFC 8289: Controlled Delay Active Queue Management",
     measure: Measure::Duration,
     params: &[
-        Param::millis("target", 0, 5, "The wait that is acceptable."),
+        Param::millis("target", 0, 5, "Acceptable waiting time."),
         Param::millis("interval", 1, 100, "How long the wait may stay above the target."),
     ],
     build: |values| Box::new(Codel { target: values.duration(0), interval: values.duration(1), queues: Vec::new() }),

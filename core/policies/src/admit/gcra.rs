@@ -11,7 +11,7 @@ use crate::policy::{Entry, Measure, Param, Values};
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "gcra",
     name: "Generic cell rate algorithm",
-    summary: "Refuses what comes too far ahead of an even schedule: decides as a token bucket does, and keeps only one time.",
+    summary: "Rejects attempts too far ahead of an even schedule: equivalent to a token bucket, but stores only one timestamp.",
     source: "ITU-T I.371",
     measure: Measure::Time,
     params: &[

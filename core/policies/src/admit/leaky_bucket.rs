@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     summary: "Holds attempts back and lets them through evenly: the workers see no burst, and the clients see a delay.",
     source: "Turner: New Directions in Communications (1986)",
     measure: Measure::Count,
-    params: &[RATE, Param::integer("queue", 0, 1_000_000, 10, "The most attempts that are held back.")],
+    params: &[RATE, Param::integer("queue", 0, 1_000_000, 10, "Maximum number of delayed attempts.")],
     build: |values| Box::new(Bucket { gap: 1e6 / values.real(0), queue: values.count(1).into(), free: 0.0 }),
 };
 

@@ -10,7 +10,7 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "priority_shedding",
     name: "Shedding by priority",
-    summary: "Refuses the least important work first as the queue grows, and keeps a small reserve for it.",
+    summary: "Rejects the least important work first as the queue grows, and keeps a small reserve for it.",
     source: "Beyer et al.: Site Reliability Engineering, ch. 21",
     measure: Measure::Priority,
     params: &[
@@ -19,7 +19,7 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
             1,
             1_000_000,
             20,
-            "The queue at which priority 0 is refused; each further level halves it.",
+            "Queue length at which priority 0 is rejected; each further level halves it.",
         ),
         Param::real("reserve", 0.0, 1.0, 0.05, "The share of attempts that count as priority 0."),
     ],

@@ -10,10 +10,10 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "queue_length",
     name: "Short queue",
-    summary: "Refuses what finds the queue full: all that is admitted is answered soon, and bursts are cut off.",
+    summary: "Rejects arrivals when the queue is full: admitted requests are answered soon, and bursts are cut off.",
     source: "Beyer et al.: Site Reliability Engineering, ch. 22",
     measure: Measure::Count,
-    params: &[Param::integer("limit", 1, 1_000_000, 20, "The most tasks that wait.")],
+    params: &[Param::integer("limit", 1, 1_000_000, 20, "Maximum queue length.")],
     build: |values| Box::new(TailDrop(values.count(0))),
 };
 

@@ -1,6 +1,6 @@
 //! Random early detection: the longer the average queue, the more arrivals are refused.
 //!
-//! Floyd and Jacobson (1993). Between `min` and `max` the chance p rises to `max_p`, and is raised to p / (1 − count × p) with the
+//! Floyd and Jacobson (1993). Between `min` and `max` the probability p rises to `max_p`, and is raised to p / (1 − count × p) with the
 //! count of arrivals since the last drop, which spaces drops evenly. The paper's decay during idle time is left out.
 
 use super::{Admitter, Arrival, unless};
@@ -10,14 +10,14 @@ use crate::policy::{Entry, Measure, Param, Values};
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "red",
     name: "Random early detection",
-    summary: "Refuses a growing share of arrivals as the average queue grows: short bursts pass, lasting overload does not.",
+    summary: "Rejects a growing share of arrivals as the average queue grows: short bursts pass, lasting overload does not.",
     source: "Floyd, Jacobson: Random Early Detection Gateways for Congestion Avoidance (1993)",
     measure: Measure::Ratio,
     params: &[
-        Param::real("weight", 0.0, 1.0, 0.002, "How much the present length counts in the average."),
-        Param::real("min", 0.0, 1e9, 5.0, "Below this average nothing is refused."),
-        Param::real("max", 0.0, 1e9, 15.0, "From this average on everything is refused."),
-        Param::real("max_p", 0.0, 1.0, 0.02, "The chance of a refusal just below `max`."),
+        Param::real("weight", 0.0, 1.0, 0.002, "Weight of the current length in the average."),
+        Param::real("min", 0.0, 1e9, 5.0, "Average queue length below which none are rejected."),
+        Param::real("max", 0.0, 1e9, 15.0, "Average queue length from which all are rejected."),
+        Param::real("max_p", 0.0, 1.0, 0.02, "Rejection probability just below `max`."),
     ],
     build: |values| Box::new(Red::new(values)),
 };

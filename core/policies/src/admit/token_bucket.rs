@@ -11,7 +11,7 @@ use crate::policy::{Entry, Measure, Param, Values};
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "token_bucket",
     name: "Token bucket",
-    summary: "Admits a steady rate and a burst on top of it, and refuses the rest: quiet times are saved up, to the size of the bucket.",
+    summary: "Admits a steady rate plus a burst, and rejects the rest: unused tokens accumulate up to the bucket size.",
     source: "Tanenbaum, Wetherall: Computer Networks, section 5.4",
     measure: Measure::Count,
     params: &[RATE, Param::real("burst", 0.0, 1e9, 10.0, "Tokens that the bucket holds.")],

@@ -2,7 +2,7 @@
 //!
 //! Up to four balancers are the arms. Each decision is one arm's. When the task is done its arm is rewarded with work ÷
 //! response, between 0 and 1: 1 for a task that was done as fast as a worker of speed 1 could do it, less for one that
-//! waited or came to a slow node. A task that was taken away rewards nobody. Who is asked next is told by `algorithm`:
+//! waited or came to a slow node. A task that was taken away rewards no arm. `algorithm` selects the next arm:
 //!
 //! - `ucb1` (Auer, Cesa-Bianchi and Fischer 2002): the largest mean + √(2 ln n / nⱼ), n rewards so far, nⱼ of them the arm's;
 //!   ties go to the first. The bonus makes sure that no arm is given up too early.
@@ -44,13 +44,13 @@ const fn arm(key: &'static str, default: usize) -> Param {
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "bandit",
     name: "Bandit",
-    summary: "Tries several balancers while the system runs and asks those more often whose tasks were done soon: finds the best of them, at the price of trying the others.",
+    summary: "Tries several balancers during the run and favours those whose tasks finish fastest: finds the best, at the cost of exploring the others.",
     source: "Auer, Cesa-Bianchi, Fischer: Finite-time Analysis of the Multiarmed Bandit Problem (2002)",
     measure: Measure::Arm,
     params: &[
         Param {
             key: "algorithm",
-            help: "How the next balancer is chosen: by an upper bound of its mean, by a draw, or the best so far.",
+            help: "Selection rule: upper confidence bound, Thompson sampling or epsilon-greedy.",
             kind: ParamKind::Choice { options: &["ucb1", "thompson", "epsilon_greedy"], default: 0 },
         },
         arm("first", 1),
@@ -59,12 +59,12 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         arm("fourth", 0),
         Param {
             key: "epsilon",
-            help: "How often epsilon_greedy tries any balancer: more finds changes sooner and costs more.",
+            help: "Exploration probability of epsilon_greedy: more finds changes sooner and costs more.",
             kind: ParamKind::Real { min: 0.0, max: 1.0, default: 0.1 },
         },
         Param {
             key: "discount",
-            help: "How much old rewards keep of their weight with each new one: 1 forgets nothing, less follows changes.",
+            help: "Discount factor of old rewards: 1 forgets nothing, less follows changes.",
             kind: ParamKind::Real { min: 0.5, max: 1.0, default: 1.0 },
         },
     ],
@@ -317,7 +317,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_has_no_answer_yet_is_asked_in_turn() {
+    fn arms_without_a_reward_are_asked_in_turn() {
         let mut driver = Driver::new("bandit: {first: round_robin, second: least_connections, third: none}");
         let mut nodes = nodes(&[1, 1]);
         nodes[0].active = 3;

@@ -16,13 +16,13 @@ use crate::policy::{Entry, Measure, Param, ParamKind, Values};
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "bounded_load",
     name: "Bounded-load consistent hashing",
-    summary: "Hashes on a ring, but passes over nodes that have more than their bound: a popular key spills to its neighbours.",
+    summary: "Hashes on a ring, but skips nodes above their load bound: a popular key spills to its neighbours.",
     source: "Mirrokni, Thorup and Zadimoghaddam: Consistent Hashing with Bounded Loads (2018)",
     measure: Measure::Ratio,
     params: &[
         Param {
             key: "load_factor",
-            help: "How many times the mean load a node may have: near 1 is even and moves many keys, large is plain ring hash.",
+            help: "Maximum load as a multiple of the mean: near 1 is even and moves many keys, large is plain ring hash.",
             kind: ParamKind::Real { min: 1.0, max: 1_000.0, default: 1.25 },
         },
         HASH,

@@ -31,7 +31,7 @@ impl Driver {
         let mut cx = Context { now: Time::ZERO, rng, distance: &distance, kilometres: &kilometres, why: why_too };
         let chosen = self.balancer.pick(&mut cx, request, nodes);
         assert!(chosen.is_none_or(|chosen| nodes[chosen.index()].eligible), "only eligible nodes are chosen");
-        assert_eq!(chosen.is_some(), !why.is_empty(), "whoever chooses says what was compared");
+        assert_eq!(chosen.is_some(), !why.is_empty(), "a choice lists its candidates");
         let said: Vec<_> = why.iter().map(|candidate| candidate.who).collect();
         assert!((1..said.len()).all(|place| !said[..place].contains(&said[place])), "each is named once");
         assert!(chosen.is_none_or(|chosen| said.contains(&Who::Node(chosen))), "the chosen one is among them");

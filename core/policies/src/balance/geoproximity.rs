@@ -18,7 +18,7 @@ const UNKNOWN_KM: f64 = 100_000.0;
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "geoproximity",
     name: "Geoproximity (haversine)",
-    summary: "Gives each task to the nearest node on the globe, among equals to the least loaded: knows the map, not the cables.",
+    summary: "Gives each task to the geographically nearest node, among equals to the least loaded: ignores network latency.",
     source: "Sinnott: Virtues of the Haversine (1984); geoproximity routing of DNS services",
     measure: Measure::Distance,
     params: &[],
@@ -83,7 +83,7 @@ mod tests {
         }
     }
 
-    /// The driver's regions lie 100 km apart on a line, from the third on nobody knows where.
+    /// The driver's regions lie 100 km apart on a line, and have no coordinates from the third on.
     #[test]
     fn the_nearest_is_chosen_and_the_unknown_is_farthest() {
         let mut driver = Driver::new("geoproximity");

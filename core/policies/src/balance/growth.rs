@@ -1,4 +1,4 @@
-//! What a balancer's decision costs while the tasks that it gave out wait at their nodes: see [`switchyard_support::growth`].
+//! The cost of a balancer's decision while the tasks that it gave out wait at their nodes: see [`switchyard_support::growth`].
 
 use super::drive::{nodes, request};
 use super::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};

@@ -16,7 +16,7 @@ use std::cmp::Ordering;
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "least_connections",
     name: "Least connections",
-    summary: "Gives each task to the node with the fewest unfinished tasks for its weight: evens out tasks of different length as they finish.",
+    summary: "Gives each task to the node with the fewest unfinished tasks per unit of weight: evens out tasks of different lengths.",
     source: "nginx 1.22: ngx_http_upstream_least_conn",
     measure: Measure::Ratio,
     params: &[],

@@ -1,4 +1,4 @@
-//! What the balancers that go by region have in common: how many nodes of a region are there, how many of them up, and
+//! Shared code of the region-aware balancers: how many nodes of a region are there, how many of them up, and
 //! how much traffic that is good for, as Envoy reckons it.
 
 use super::least_connections::compare;
@@ -11,14 +11,14 @@ use crate::policy::{Param, ParamKind};
 /// By how much a region can do more than its share.
 pub(super) const OVERPROVISIONING_FACTOR: Param = Param {
     key: "overprovisioning_factor",
-    help: "How much more than its share a region can take: at 1.4 it counts as whole until fewer than 5 in 7 nodes are up.",
+    help: "Multiplier of a region's healthy share: at 1.4 it gets its full load until fewer than 5 in 7 nodes are up.",
     kind: ParamKind::Real { min: 1.0, max: 100.0, default: 1.4 },
 };
 
 /// Below which share of nodes that are up Envoy panics.
 pub(super) const HEALTHY_PANIC_THRESHOLD: Param = Param {
     key: "healthy_panic_threshold",
-    help: "With fewer percent of the nodes up, what is left is shared out regardless of which region it is in; 0 never.",
+    help: "Panic threshold: below this percentage of healthy nodes, regions are ignored; 0 turns it off.",
     kind: ParamKind::Integer { min: 0, max: 100, default: 50 },
 };
 

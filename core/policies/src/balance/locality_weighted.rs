@@ -19,7 +19,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "locality_weighted",
     name: "Locality weighted",
-    summary: "Gives each region its share by weight, less when many of its nodes are down: a region hands on what it can no longer take.",
+    summary: "Gives each region a share by weight, reduced when many of its nodes are down: the excess goes to other regions.",
     source: "Envoy documentation: locality weighted load balancing",
     measure: Measure::Ratio,
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],

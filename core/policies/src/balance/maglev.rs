@@ -22,12 +22,12 @@ use std::sync::Arc;
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "maglev",
     name: "Maglev",
-    summary: "Looks each key up in a table that all nodes fill in turns: the evenest of the hashing balancers, a few more keys move.",
+    summary: "Looks each key up in a table that the nodes fill in turns: the most even hashing balancer, but a few more keys move.",
     source: "Eisenbud et al.: Maglev: A Fast and Reliable Software Network Load Balancer (2016), section 3.4",
     measure: Measure::Turn,
     params: &[Param {
         key: "table_size",
-        help: "How many slots the table has, rounded up to a prime: well above the number of nodes, more move fewer keys.",
+        help: "Number of table slots, rounded up to a prime: keep it well above the node count; more move fewer keys.",
         kind: ParamKind::Integer { min: 2, max: 655_373, default: 65_537 },
     }],
     build: |values| {
@@ -89,7 +89,7 @@ pub fn by_name(hosts: &[(&str, u32)], slots: u64) -> Vec<Filler> {
     places.into_iter().map(filler).collect()
 }
 
-/// Which host has each slot; empty when nobody fills it. `slots` is a prime, offsets are below it, and skips from 1
+/// Which host has each slot; empty when no host fills it. `slots` is a prime, offsets are below it, and skips from 1
 /// on: so each host comes to every slot.
 pub fn table(fillers: &[Filler], slots: u64) -> Vec<usize> {
     let Some(heaviest) = fillers.iter().map(|filler| u64::from(filler.weight)).max() else { return Vec::new() };
@@ -97,7 +97,7 @@ pub fn table(fillers: &[Filler], slots: u64) -> Vec<usize> {
     let mut table = vec![FREE; slots as usize];
     let mut wanted: Vec<u64> = fillers.iter().map(|filler| filler.offset).collect();
     // Who claims a slot in which round, the earliest first. Envoy's rule, a claim in every round in which
-    // round × weight is at least claims so far × heaviest, without the rounds in which nobody claims.
+    // round × weight is at least claims so far × heaviest, without the rounds in which no host claims.
     let mut turns: BinaryHeap<_> = (0..fillers.len()).map(|place| Reverse((1, place, 0))).collect();
     for _ in 0..slots {
         let Some(Reverse((round, place, claims))) = turns.pop() else { break };

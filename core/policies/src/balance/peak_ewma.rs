@@ -1,4 +1,4 @@
-//! Peak EWMA: the node with the least expected latency, as its answers so far and what it has in hand suggest.
+//! Peak EWMA: the node with the least expected latency, from its response times and its active requests.
 //!
 //! Finagle, `PeakEwma`. Each node has a moving average of its response times; its cost is that average × (unfinished
 //! tasks + 1). Observations come at uneven times, so the old average keeps the share e^(−t / decay) after a time t
@@ -23,13 +23,13 @@ const PENALTY: f64 = 1e18;
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "peak_ewma",
     name: "Peak EWMA (least response time)",
-    summary: "Gives each task to the node that has answered fastest lately, for what it has in hand: notices a slow node by its answers alone.",
+    summary: "Gives each task to the node with the lowest recent response time, weighted by its load: detects slow nodes from responses alone.",
     source: "Finagle: PeakEwma load balancer",
     measure: Measure::Duration,
     params: &[
         Param {
             key: "decay",
-            help: "How long a response time counts: a shorter time forgives a slow answer sooner.",
+            help: "Decay time of the average: shorter forgets a slow response sooner.",
             kind: ParamKind::Duration {
                 min: Duration::from_millis(1),
                 max: Duration::from_secs(86_400),
@@ -38,12 +38,12 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         },
         Param {
             key: "peak",
-            help: "Whether one slow answer counts in full at once; without it, as part of the average.",
+            help: "Whether a slow response replaces the average at once instead of being averaged in.",
             kind: ParamKind::Flag { default: true },
         },
         Param {
             key: "choices",
-            help: "How many nodes are drawn and compared: more find the fastest more often, 0 compares all.",
+            help: "Number of nodes sampled: more find the fastest more often, 0 compares all.",
             kind: ParamKind::Integer { min: 0, max: CHOICES_MAX, default: 2 },
         },
     ],

@@ -19,18 +19,18 @@ pub(super) const CHOICES_MAX: i64 = 100;
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "power_of_d_choices",
     name: "Power of d choices",
-    summary: "Draws two nodes and gives the task to the less loaded: nearly as good as asking all, at the price of asking two.",
+    summary: "Samples 2 random nodes and gives the task to the less loaded: nearly as good as comparing all of them.",
     source: "Mitzenmacher: The Power of Two Choices in Randomized Load Balancing (1996)",
     measure: Measure::Ratio,
     params: &[
         Param {
             key: "choices",
-            help: "How many nodes are drawn: 1 is plain random, 2 is far better, more add little.",
+            help: "Number of nodes sampled: 1 is plain random, 2 is far better, more add little.",
             kind: ParamKind::Integer { min: 1, max: CHOICES_MAX, default: 2 },
         },
         Param {
             key: "replacement",
-            help: "Whether the same node may be drawn twice, as in the paper and in Envoy: with few nodes that wastes a choice.",
+            help: "Whether sampling is with replacement, as in the paper and in Envoy: with few nodes that wastes a choice.",
             kind: ParamKind::Flag { default: false },
         },
     ],

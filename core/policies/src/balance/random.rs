@@ -1,4 +1,4 @@
-//! Random: every node that can be chosen with the same chance.
+//! Random: every eligible node with the same probability.
 //!
 //! The baseline that others are measured against; see Mitzenmacher, *The Power of Two Choices in Randomized Load
 //! Balancing* (2001), section 1. One number is drawn for a choice, and none when there is only one node. Weights are
@@ -11,7 +11,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "random",
     name: "Random",
-    summary: "Gives each task to any node with the same chance: needs no state at all, but leaves some nodes with long queues by bad luck.",
+    summary: "Sends each task to a uniformly random node: needs no state, but some nodes get long queues by bad luck.",
     source: "Mitzenmacher: The Power of Two Choices in Randomized Load Balancing (2001), section 1",
     measure: Measure::Turn,
     params: &[],

@@ -17,14 +17,14 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 /// Which hash a ring is made with.
 pub(super) const HASH: Param = Param {
     key: "hash",
-    help: "The function that places nodes and keys on the ring: any good one balances as well, each to other nodes.",
+    help: "Hash function for nodes and keys: all balance equally well, but map keys differently.",
     kind: ParamKind::Choice { options: HASHES, default: 0 },
 };
 
 /// How many points it has.
 pub(super) const MINIMUM_RING_SIZE: Param = Param {
     key: "minimum_ring_size",
-    help: "The least number of points on the ring, all nodes together: more points share the keys out more evenly.",
+    help: "Minimum number of points on the ring, over all nodes: more spread the keys more evenly.",
     kind: ParamKind::Integer { min: 1, max: POINTS_MAX as i64, default: 1_024 },
 };
 

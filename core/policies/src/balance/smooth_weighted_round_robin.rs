@@ -13,7 +13,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "smooth_weighted_round_robin",
     name: "Smooth weighted round robin",
-    summary: "Gives nodes turns in proportion to their weights, spread out evenly: heeds how big nodes are, not how loaded.",
+    summary: "Gives nodes turns in proportion to their weights, evenly interleaved: considers their size, not their load.",
     source: "nginx 1.22: ngx_http_upstream_round_robin",
     measure: Measure::Count,
     params: &[],

@@ -1,4 +1,4 @@
-//! What hashing balancers have in common: which nodes their tables are made of, and going on to the next node when the
+//! Shared code of the hashing balancers: which nodes their tables are made of, and going on to the next node when the
 //! first cannot be chosen.
 
 use super::{Context, NodeState};

@@ -1,4 +1,4 @@
-//! Weighted least request: turns in proportion to weights that shrink with the work in hand.
+//! Weighted least request: turns in proportion to weights that shrink with the active requests.
 //!
 //! Envoy's least request balancer for nodes of unequal weights. Each node has a deadline on a clock of turns; the
 //! earliest is chosen, ties go to the one that has waited longest, and its next deadline is 1 / w later, where w =
@@ -14,12 +14,12 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "weighted_least_request",
     name: "Weighted least request",
-    summary: "Gives nodes turns in proportion to their weights, fewer to those with work in hand: heeds how big nodes are and how loaded.",
+    summary: "Gives nodes turns in proportion to their weights, fewer to those with active requests: considers both size and load.",
     source: "Envoy documentation: weighted least request",
     measure: Measure::Ratio,
     params: &[Param {
         key: "active_request_bias",
-        help: "How much the work in hand counts: 0 ignores it, 1 divides the weight by it, more avoids busy nodes harder.",
+        help: "Influence of active requests: 0 ignores them, 1 divides the weight by them, more avoids busy nodes harder.",
         kind: ParamKind::Real { min: 0.0, max: 5.0, default: 1.0 },
     }],
     build: |values| Box::new(WeightedLeastRequest { bias: values.real(0), ..WeightedLeastRequest::default() }),

@@ -1,4 +1,4 @@
-//! Weighted random: every node that can be chosen with a chance in proportion to its weight.
+//! Weighted random: every eligible node with a probability proportional to its weight.
 //!
 //! Sampling from a discrete distribution as Knuth has it, *The Art of Computer Programming*, volume 2, section 3.4.1:
 //! weights are laid end to end in the order of the nodes; the node in whose stretch a drawn number falls is chosen. Of
@@ -12,7 +12,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "weighted_random",
     name: "Weighted random",
-    summary: "Gives each task to a node with a chance in proportion to its weight: no state, right in the long run, uneven in the short.",
+    summary: "Picks a node with probability proportional to its weight: stateless, even in the long run, uneven in the short.",
     source: "Knuth: The Art of Computer Programming, vol. 2, section 3.4.1",
     measure: Measure::Count,
     params: &[],

@@ -1,4 +1,4 @@
-//! Borrowed quota is taken back: the classic preemption of Kueue, within one cohort of queues.
+//! Reclaiming of borrowed quota: the classic preemption of Kueue, within one cohort of queues.
 //!
 //! A workload is admitted while the cohort has quota free. Otherwise candidates go one by one, those of other queues first,
 //! then those of lower priority, then those admitted later, until the newcomer fits both its queue's quota and the cohort. A

@@ -1,4 +1,4 @@
-//! The room of nodes for tasks that are alike, and a reservation for a gang that does not fit yet.
+//! Free capacity of nodes for identical tasks, and a reservation for a gang that does not fit yet.
 //!
 //! Members of one size fit or do not whatever order they are placed in, so counting decides. The reservation is EASY
 //! backfilling's (Lifka 1995) over several nodes: it begins when enough running tasks are predicted to have ended, and a later

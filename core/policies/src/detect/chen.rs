@@ -10,7 +10,7 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "chen",
     name: "Adaptive timeout (Chen)",
-    summary: "Expects each heartbeat by the sender's schedule and the mean delay, and waits a fixed margin more: the time to detect has a bound.",
+    summary: "Expects each heartbeat by the sender's schedule and the mean delay, plus a fixed margin: detection time is bounded.",
     source: "Chen, Toueg, Aguilera: On the Quality of Service of Failure Detectors (2002)",
     measure: Measure::Duration,
     params: &[HEARTBEAT, Param::millis("margin", 0, 500, "How late a heartbeat may be."), WINDOW],

@@ -10,10 +10,10 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "fixed_timeout",
     name: "Fixed timeout",
-    summary: "Gives a worker up after a fixed silence: a short one mistakes delays for crashes, a long one notices crashes late.",
+    summary: "Declares a worker dead after a fixed silence: a short one mistakes delays for crashes, a long one detects crashes late.",
     source: "Kubernetes: node heartbeats",
     measure: Measure::Duration,
-    params: &[HEARTBEAT, Param::millis("timeout", 1, 3_000, "The silence that is taken for a failure.")],
+    params: &[HEARTBEAT, Param::millis("timeout", 1, 3_000, "Silence after which a worker is declared dead.")],
     build: |values| {
         let monitor = Timeout { timeout: values.micros(1), last: Time::ZERO };
         Box::new(Detector { period: values.duration(0), method: Method::Heartbeats(Box::new(monitor)) })

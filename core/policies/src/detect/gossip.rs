@@ -4,14 +4,14 @@
 //! forgotten only after twice that time, or old news would bring it back.
 
 use super::swim::Status;
-use super::{Context, Detector, Diary, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD};
+use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog};
 use crate::clock::{Duration, Time};
 use crate::policy::{Entry, Measure, Param};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "gossip",
     name: "Gossip heartbeats",
-    summary: "Spreads heartbeat counters from worker to worker: one message a period and no single path to lose, but each message holds the whole table.",
+    summary: "Spreads heartbeat counters from worker to worker: 1 message per period and no critical link, but each message holds the whole table.",
     source: "van Renesse, Minsky, Hayden: A Gossip-Style Failure Detection Service (1998)",
     measure: Measure::Duration,
     params: &[
@@ -20,11 +20,11 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
             "fail",
             1,
             15_000,
-            "How long a counter may stand still: news needs some log n periods to spread.",
+            "How long a counter may stay unchanged: updates take about log n periods to spread.",
         ),
     ],
     build: |values| {
-        let gossip = Gossip { fail: values.duration(1), tables: Vec::new(), diaries: Vec::new() };
+        let gossip = Gossip { fail: values.duration(1), tables: Vec::new(), status_logs: Vec::new() };
         Box::new(Detector { period: values.duration(0), method: Method::Peers(Box::new(gossip)) })
     },
 };
@@ -53,7 +53,7 @@ struct Gossip {
     fail: Duration,
     tables: Vec<Vec<Row>>,
     /// The failures that each member has taken back.
-    diaries: Vec<Diary>,
+    status_logs: Vec<StatusLog>,
 }
 
 impl Gossip {
@@ -77,15 +77,15 @@ impl Membership for Gossip {
     fn on_message(&mut self, cx: &mut Context, _from: usize, message: &Message) {
         let forget = self.fail + self.fail;
         self.table(cx);
-        self.diaries.resize_with(cx.members, Diary::default);
-        let (table, diary) = (&mut self.tables[cx.me], &mut self.diaries[cx.me]);
+        self.status_logs.resize_with(cx.members, StatusLog::default);
+        let (table, status_log) = (&mut self.tables[cx.me], &mut self.status_logs[cx.me]);
         for &(member, counter) in message.news.iter().filter(|news| news.0 != cx.me) {
             let old = table[member];
             table[member].merge(counter, cx.now, forget);
             if !old.is_alive(cx.now, self.fail) && table[member].renewed > old.renewed {
-                diary.note(member, old.renewed, Status::Suspect);
-                diary.note(member, old.renewed + self.fail, Status::Confirm);
-                diary.note(member, cx.now, Status::Alive);
+                status_log.note(member, old.renewed, Status::Suspect);
+                status_log.note(member, old.renewed + self.fail, Status::Confirm);
+                status_log.note(member, cx.now, Status::Alive);
             }
         }
     }
@@ -98,7 +98,7 @@ impl Membership for Gossip {
     /// Gossip has no suspicion of its own: that status stands for a counter that has not risen since.
     fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
         let Some(row) = self.tables.get(me).and_then(|table| table.get(member)) else { return Opinion::default() };
-        let mut changes = self.diaries.get(me).map_or_else(Vec::new, |diary| diary.about(member));
+        let mut changes = self.status_logs.get(me).map_or_else(Vec::new, |status_log| status_log.about(member));
         changes.push((row.renewed, Status::Suspect));
         changes.extend((!row.is_alive(now, self.fail)).then_some((row.renewed + self.fail, Status::Confirm)));
         Opinion { changes, doubt: now.since(row.renewed).0 as f64 / self.fail.0 as f64, counter: Some(row.counter) }

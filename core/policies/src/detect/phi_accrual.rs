@@ -1,4 +1,4 @@
-//! The φ accrual detector of Hayashibara et al. (2004): φ = −log₁₀ of the chance that a heartbeat comes later still.
+//! The φ accrual detector of Hayashibara et al. (2004): φ = −log₁₀ of the probability that a heartbeat comes later still.
 //!
 //! Three formulas have this name. The paper takes gaps between heartbeats as normal, Akka approximates that by a logistic curve
 //! that is too steep beyond four deviations, and Cassandra takes them as exponential. The window starts with `heartbeat` ± a
@@ -13,26 +13,26 @@ use std::f64::consts::{LN_10, SQRT_2, TAU};
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "phi_accrual",
     name: "Phi accrual",
-    summary: "Learns how regular heartbeats are and gives a worker up when its silence is too unlikely: patient on a shaky network, quick on a calm one.",
+    summary: "Learns the distribution of heartbeat intervals and declares a worker dead when its silence is too unlikely: adapts to network jitter.",
     source: "Hayashibara, Défago, Yared, Katayama: The φ Accrual Failure Detector (2004)",
     measure: Measure::Ratio,
     params: &[
         HEARTBEAT,
-        Param::choice("formula", FORMULAS, "Whose formula gives φ."),
+        Param::choice("formula", FORMULAS, "Formula used for φ."),
         Param::real(
             "threshold",
             0.1,
             300.0,
             8.0,
-            "The φ at which a worker is given up: each step of 1 means a tenth of the false alarms.",
+            "The φ at which a worker is declared dead: each step of 1 cuts false positives to a tenth.",
         ),
         Param::millis(
             "pause",
             0,
             3_000,
-            "A silence that is accepted on top of the usual gap; Cassandra's formula has none.",
+            "Acceptable pause beyond the usual interval; not used by Cassandra's formula.",
         ),
-        Param::millis("min_deviation", 0, 100, "The least deviation that gaps are taken to have."),
+        Param::millis("min_deviation", 0, 100, "Minimum standard deviation of the intervals."),
         WINDOW,
     ],
     build: |values| {

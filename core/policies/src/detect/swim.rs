@@ -7,7 +7,7 @@
 //! A confirmation is final, so a member that learns of its own joins again as a new generation. One ping in ten may go to a
 //! confirmed member, which mends partitions. Round-robin probing and Lifeguard are left out.
 
-use super::{Context, Detector, Diary, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD};
+use super::{Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog};
 use crate::clock::{Duration, Time};
 use crate::policy::{Entry, Measure, Param};
 use std::collections::{BTreeMap, VecDeque};
@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, VecDeque};
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "swim",
     name: "SWIM",
-    summary: "Lets workers ping each other and ask others before they suspect: the load on a node does not grow with the cluster, and one bad link convicts no one.",
+    summary: "Workers ping each other, directly and then indirectly, before suspecting: the load per node is constant, and one bad link causes no false positive.",
     source: "Das, Gupta, Motivala: SWIM (2002)",
     measure: Measure::Duration,
     params: &[
@@ -26,7 +26,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
             1,
             100,
             4,
-            "Periods that a suspect has to refute, for each power of ten of members.",
+            "Periods that a suspect has to refute, times log₁₀ of the member count.",
         ),
     ],
     build: |values| {
@@ -96,7 +96,7 @@ struct Member {
     /// The target that has not answered in this period.
     probe: Option<usize>,
     period_began: Time,
-    diary: Diary,
+    status_log: StatusLog,
 }
 
 impl Member {
@@ -107,7 +107,7 @@ impl Member {
     fn adopt(&mut self, cx: &Context, member: usize, belief: Belief) {
         if belief.overrides(self.of(member)) {
             self.table.insert(member, (belief, cx.now));
-            self.diary.note(member, cx.now, belief.status);
+            self.status_log.note(member, cx.now, belief.status);
             self.rumours.retain(|rumour| rumour.0 != member);
             self.rumours.push_front((member, RETRANSMIT * (cx.members.ilog10() + 1)));
         }
@@ -131,7 +131,7 @@ impl Member {
         self.probe = None;
         for (member, (belief, _)) in self.table.iter_mut().filter(|(_, known)| known.0.status == Status::Suspect) {
             belief.status = Status::Alive;
-            self.diary.note(*member, now, Status::Alive);
+            self.status_log.note(*member, now, Status::Alive);
         }
     }
 
@@ -239,7 +239,7 @@ impl Membership for Swim {
     fn opinion(&self, me: usize, member: usize, now: Time) -> Opinion {
         let known = self.members.get(me).and_then(|me| Some((me, *me.table.get(&member)?)));
         let Some((me, (belief, since))) = known else { return Opinion::default() };
-        let mut changes = me.diary.about(member);
+        let mut changes = me.status_log.about(member);
         if changes.is_empty() {
             changes.push((since, belief.status));
         }

@@ -11,14 +11,14 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "aimd",
     name: "Adaptive concurrency (AIMD)",
-    summary: "Raises the limit on calls in flight by one for a good answer and cuts it for a bad one: finds the capacity by overshooting it.",
+    summary: "Raises the concurrency limit by 1 on success and cuts it on a failed or slow call: finds the capacity by overshooting it.",
     source: "Netflix: concurrency-limits, AIMDLimit",
     measure: Measure::Count,
     params: &[
-        Param::integer("initial", 1, 1_000_000, 20, "The limit at the start."),
-        Param::integer("min", 1, 1_000_000, 20, "The lowest limit."),
-        Param::integer("max", 1, 1_000_000, 200, "The highest limit."),
-        Param::real("backoff", 0.0, 1.0, 0.9, "What a bad answer multiplies the limit by."),
+        Param::integer("initial", 1, 1_000_000, 20, "Initial limit."),
+        Param::integer("min", 1, 1_000_000, 20, "Minimum limit."),
+        Param::integer("max", 1, 1_000_000, 200, "Maximum limit."),
+        Param::real("backoff", 0.0, 1.0, 0.9, "Factor on the limit after a bad call."),
         Param::millis("slow", 0, 5_000, "A call that takes longer is slow."),
     ],
     build: |values| {

@@ -15,8 +15,8 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     source: "Reactive Streams: demand",
     measure: Measure::Count,
     params: &[
-        Param::integer("credits", 1, 1_000_000, 16, "The most attempts that the server has not answered."),
-        Param::integer("buffer", 0, 1_000_000, 256, "The most requests that wait for a credit."),
+        Param::integer("credits", 1, 1_000_000, 16, "Maximum number of unanswered attempts."),
+        Param::integer("buffer", 0, 1_000_000, 256, "Maximum requests waiting for a credit."),
     ],
     build: |values| Box::new(Credits { credits: values.count(0), buffer: values.count(1) }),
 };

@@ -15,8 +15,8 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     source: "resilience4j: Bulkhead",
     measure: Measure::Count,
     params: &[
-        Param::integer("calls", 1, 1_000_000, 25, "The most attempts in flight."),
-        Param::millis("wait", 0, 0, "How long an attempt waits for a place: a long wait makes it a queue."),
+        Param::integer("calls", 1, 1_000_000, 25, "Maximum attempts in flight."),
+        Param::millis("wait", 0, 0, "Maximum wait for a free slot: a long wait makes it a queue."),
     ],
     build: |values| Box::new(Bulkhead { calls: values.count(0), wait: values.duration(1) }),
 };

@@ -14,7 +14,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     source: "Envoy: circuit breakers, retry_budget",
     measure: Measure::Count,
     params: &[
-        Param::real("percent", 0.0, 100.0, 20.0, "How much of what is in flight may be retries."),
+        Param::real("percent", 0.0, 100.0, 20.0, "Maximum retries, in percent of the calls in flight."),
         Param::integer("minimum", 0, 1_000_000, 3, "Retries in flight that are always allowed."),
     ],
     build: |values| Box::new(Budget::new(values)),

@@ -16,8 +16,8 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     source: "Finagle: RetryBudget",
     measure: Measure::Count,
     params: &[
-        Param::real("share", 0.0, 1_000.0, 0.2, "Retries that one request pays for."),
-        Param::real("reserve", 0.0, 1e6, 10.0, "Retries a second that need no request to pay for them."),
+        Param::real("share", 0.0, 1_000.0, 0.2, "Retries allowed per request."),
+        Param::real("reserve", 0.0, 1e6, 10.0, "Retries per second that are always allowed."),
         Param::millis("ttl", 1, 10_000, "How long requests and retries count."),
     ],
     build: |values| {

@@ -11,13 +11,13 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "canary",
     name: "Canary",
-    summary: "Tries a new balancer on a share of the tasks and returns to the old one if they fare worse: a bad change harms few, briefly.",
+    summary: "Tries a new balancer on a share of the tasks and rolls back if they do worse: a bad change harms few tasks, briefly.",
     source: "Beyer et al.: The Site Reliability Workbook, ch. 16",
     measure: Measure::Duration,
     params: &[
-        Param::integer("percent", 1, 99, 10, "The share of tasks that the new balancer places."),
+        Param::integer("percent", 1, 99, 10, "Percentage of tasks that the new balancer places."),
         Param::millis("length", 1, 30_000, "How long the trial lasts."),
-        Param::real("tolerance", 1.0, 1_000.0, 1.2, "How many times worse the trial may fare."),
+        Param::real("tolerance", 1.0, 1_000.0, 1.2, "Factor by which the canary may do worse."),
     ],
     build: |values| {
         Box::new(Canary {

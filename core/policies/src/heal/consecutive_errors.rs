@@ -11,7 +11,7 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "consecutive_errors",
     name: "Outlier ejection by errors in a row",
-    summary: "Gives no work to a worker after several errors or slow answers in a row: finds the worker that is sick but not dead.",
+    summary: "Ejects a worker after several consecutive errors or slow responses: finds workers that are unhealthy but not dead.",
     source: "Envoy: outlier detection",
     measure: Measure::Count,
     params: &[

@@ -13,7 +13,7 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     summary: "Empties a worker when its failure is predicted: the crash then takes no work with it.",
     source: "Kubernetes: safely drain a node",
     measure: Measure::Count,
-    params: &[Param::integer("nodes", 1, 10_000, 1, "The most workers that are drained at once.")],
+    params: &[Param::integer("nodes", 1, 10_000, 1, "Maximum workers drained at once.")],
     build: |values| Box::new(Drain { budget: values.count(0) as usize, drained: Vec::new() }),
 };
 

@@ -1,4 +1,4 @@
-//! What Envoy's two kinds of outlier detection share: the limit on ejections, their growing length, and the sweeps that end them.
+//! Shared code of Envoy's two outlier detectors: the limit on ejections, their growing length, and the sweeps that end them.
 //!
 //! A worker returns at a sweep, not when its time is over. Envoy's panic mode is left out.
 
@@ -9,10 +9,10 @@ use crate::policy::{Param, Values};
 
 pub(super) const INTERVAL: Param = Param::millis("interval", 1, 10_000, "The time between two sweeps.");
 pub(super) const BASE: Param =
-    Param::millis("base", 0, 30_000, "How long a first ejection lasts; each further one lasts so much longer.");
-pub(super) const CAP: Param = Param::millis("cap", 0, 300_000, "The longest ejection.");
+    Param::millis("base", 0, 30_000, "Length of the first ejection; each further one adds as much.");
+pub(super) const CAP: Param = Param::millis("cap", 0, 300_000, "Maximum ejection time.");
 pub(super) const PERCENT: Param =
-    Param::real("max_percent", 0.0, 100.0, 10.0, "The largest share of the workers that is ejected at once.");
+    Param::real("max_percent", 0.0, 100.0, 10.0, "Maximum percentage of workers ejected at once.");
 pub(super) const SLOW: Param = Param::millis("slow", 0, 60_000, "An answer that takes longer counts as an error.");
 
 #[derive(Clone, Default)]

@@ -10,13 +10,13 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "migrate",
     name: "Migrate tasks",
-    summary: "Moves a few tasks at a time off the worker with the longest queue: undoes choices that a slow worker has made wrong.",
+    summary: "Moves a few tasks at a time off the worker with the longest queue: corrects imbalance caused by a slow worker.",
     source: "Eager, Lazowska, Zahorjan: Adaptive Load Sharing in Homogeneous Distributed Systems (1986)",
     measure: Measure::Count,
     params: &[
         Param::millis("interval", 1, 1_000, "How often the workers are compared."),
-        Param::integer("gap", 2, 1_000_000, 4, "The difference in tasks from which on some are moved."),
-        Param::integer("tasks", 1, 10_000, 4, "The most tasks that move at once."),
+        Param::integer("gap", 2, 1_000_000, 4, "Difference in task counts that triggers migration."),
+        Param::integer("tasks", 1, 10_000, 4, "Maximum tasks moved at once."),
     ],
     build: |values| {
         let interval = values.duration(0);

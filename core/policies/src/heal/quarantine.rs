@@ -9,10 +9,10 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "quarantine",
     name: "Quarantine",
-    summary: "Stops requeueing a task under which workers keep dying: one request fails instead of the whole cluster.",
+    summary: "Stops requeueing a task that keeps crashing workers: one request fails instead of the whole cluster.",
     source: "Dean, Ghemawat: MapReduce (2004), section 4.6",
     measure: Measure::Count,
-    params: &[Param::integer("strikes", 1, 1_000, 2, "Lost workers after which a task is given up.")],
+    params: &[Param::integer("strikes", 1, 1_000, 2, "Workers lost before a task is quarantined.")],
     build: |values| Box::new(Quarantine(values.count(0))),
 };
 

@@ -16,8 +16,8 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     source: "Cluster API: MachineHealthCheck",
     measure: Measure::Duration,
     params: &[
-        Param::millis("after", 1, 60_000, "How long a worker is down until its replacement is there."),
-        Param::integer("machines", 0, 10_000, 3, "The most replacements in a run."),
+        Param::millis("after", 1, 60_000, "Downtime before the replacement joins."),
+        Param::integer("machines", 0, 10_000, 3, "Maximum replacements per run."),
     ],
     build: |values| {
         Box::new(Replace { after: values.duration(0), machines: values.count(1), planned: VecDeque::new() })

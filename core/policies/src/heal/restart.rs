@@ -1,4 +1,4 @@
-//! Restart with backoff: a worker that was given up is started anew, later each time.
+//! Restart with backoff: a worker that was declared dead is restarted, later each time.
 //!
 //! Kubernetes waits 10, 20, 40 seconds and so on up to `cap`, and starts from `base` again after a quiet `window`. The budget is that
 //! of an Erlang supervisor: at most `restarts` within `window` over all workers, and further ones wait. A worker that was only slow
@@ -13,13 +13,13 @@ use std::collections::VecDeque;
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "restart",
     name: "Restart with backoff",
-    summary: "Restarts a worker that was given up, and waits twice as long each time: mends a passing fault, and slows a crash loop down.",
+    summary: "Restarts a worker that was declared dead, doubling the wait each time: fixes transient faults and slows crash loops.",
     source: "Kubernetes: CrashLoopBackOff; Erlang/OTP: restart intensity",
     measure: Measure::Duration,
     params: &[
         Param::millis("base", 1, 10_000, "The wait before a worker's first restart."),
-        Param::millis("cap", 1, 300_000, "The longest wait."),
-        Param::integer("restarts", 1, 100_000, 10, "The most restarts of all workers within the window."),
+        Param::millis("cap", 1, 300_000, "Maximum wait."),
+        Param::integer("restarts", 1, 100_000, 10, "Maximum restarts of all workers within the window."),
         Param::millis("window", 1, 600_000, "How long a restart is remembered."),
     ],
     build: |values| {

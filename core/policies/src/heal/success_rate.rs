@@ -13,7 +13,7 @@ use std::mem::take;
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "success_rate",
     name: "Outlier ejection by success rate",
-    summary: "Gives no work to a worker that fails far more often than its peers: finds scattered errors, and needs many answers to judge.",
+    summary: "Ejects a worker that fails far more often than its peers: finds scattered errors, but needs many responses.",
     source: "Envoy: outlier detection",
     measure: Measure::Ratio,
     params: &[
@@ -22,9 +22,9 @@ pub(super) const ENTRY: Entry<dyn Healer> = Entry {
         CAP,
         PERCENT,
         SLOW,
-        Param::integer("volume", 0, 1_000_000_000, 100, "Answers between two sweeps that a worker needs to be judged."),
-        Param::integer("hosts", 0, 10_000, 5, "Such workers that are needed for a comparison."),
-        Param::real("deviations", 0.0, 100.0, 1.9, "How far below the mean a worker may be."),
+        Param::integer("volume", 0, 1_000_000_000, 100, "Minimum responses per interval to judge a worker."),
+        Param::integer("hosts", 0, 10_000, 5, "Minimum workers with enough responses."),
+        Param::real("deviations", 0.0, 100.0, 1.9, "Standard deviations allowed below the mean."),
     ],
     build: |values| Box::new(SuccessRate::new(values)),
 };

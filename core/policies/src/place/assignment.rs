@@ -12,7 +12,7 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "assignment",
     name: "Optimal assignment",
-    summary: "One task for each node with room, so that the sum of their running times is least: exact, by the Hungarian method.",
+    summary: "Assigns one task per node with room, minimising total running time: exact, by the Hungarian method.",
     source: "Kuhn 1955; Munkres 1957",
     measure: Measure::Duration,
     params: &[Param {

@@ -10,7 +10,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "balancer",
     name: "The balancer's choice",
-    summary: "Leaves it to the balancer, which looks at one task and knows nothing of its neighbours.",
+    summary: "Leaves placement to the load balancer, which considers one task at a time.",
     source: "Late binding with a balancer, as a batch system's default",
     measure: Measure::Count,
     params: &[],

@@ -1,4 +1,4 @@
-//! A plan for several of the waiting tasks, made at one moment, of which the tasks are given out one after the other.
+//! Batch placement: a plan for several waiting tasks, made at once and dispatched one task at a time.
 //!
 //! What is left of the best plan is the best plan for what is left, so nothing is searched for twice. When time goes on, or
 //! something does not fit any more, a new plan is made.

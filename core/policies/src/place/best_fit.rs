@@ -11,7 +11,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "best_fit",
     name: "Best fit",
-    summary: "The node that has least left afterwards: keeps large gaps for large tasks.",
+    summary: "The node with the least capacity left afterwards: keeps large gaps for large tasks.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1; over several resources the sum of shares, Panigrahy et al. 2011",
     measure: Measure::Ratio,
     params: PARAMS,

@@ -17,7 +17,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "generalized_assignment",
     name: "Generalised assignment",
-    summary: "Several tasks for each node within its processors, so that the sum of running times is least: exact, by branching on prices.",
+    summary: "Assigns several tasks per node within its CPU capacity, minimising total running time: exact, by branch and bound.",
     source: "Fisher, Jaikumar and Van Wassenhove 1986",
     measure: Measure::Duration,
     params: PARAMS,

@@ -13,7 +13,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "heft",
     name: "HEFT",
-    summary: "Plans the whole graph: tasks with the longest tail first, each on the node that finishes it first, gaps filled.",
+    summary: "Plans the whole graph: tasks by decreasing upward rank, each on the node that finishes it first, filling gaps.",
     source: "Topcuoglu, Hariri and Wu 2002, section 4.2",
     measure: Measure::Time,
     params: &[],

@@ -13,12 +13,12 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "knapsack",
     name: "Knapsack",
-    summary: "Fills each node with the waiting tasks whose weights add up to most: exact in processors, by dynamic programming.",
+    summary: "Fills each node with the waiting tasks of maximum total weight: exact for CPU, by dynamic programming.",
     source: "Martello and Toth 1990, chapter 2; Pisinger 1997",
     measure: Measure::Count,
     params: &[Param {
         key: "window",
-        help: "How many waiting tasks it chooses from: more are worth more together, and the head of the queue may wait longer.",
+        help: "Number of waiting tasks considered: more give a higher total weight, but the first may wait longer.",
         kind: ParamKind::Integer { min: 1, max: 1_000, default: 64 },
     }],
     build: |values| Box::new(Knapsack { window: values.integer(0) as usize }),

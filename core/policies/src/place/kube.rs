@@ -29,12 +29,12 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
         },
         Param {
             key: "fit",
-            help: "What it counts how full the node would be.",
+            help: "Weight of the score for how full the node would be.",
             kind: ParamKind::Integer { min: 0, max: 100, default: 1 },
         },
         Param {
             key: "balanced",
-            help: "What it counts how evenly processors and memory would be taken.",
+            help: "Weight of the score for balanced CPU and memory use.",
             kind: ParamKind::Integer { min: 0, max: 100, default: 1 },
         },
     ],

@@ -19,7 +19,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "linear_relaxation",
     name: "Linear relaxation",
-    summary: "Solves the linear program in which tasks may be split, for the least sum of running times, and rounds: quick, with a bound.",
+    summary: "Minimises total running time by a linear program with divisible tasks, then rounds: fast, and gives a bound.",
     source: "Shmoys and Tardos 1993, section 2",
     measure: Measure::Duration,
     params: PARAMS,

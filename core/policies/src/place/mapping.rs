@@ -1,4 +1,4 @@
-//! What the rules for independent tasks on unlike machines have in common: the whole window is mapped, as if nothing
+//! Shared code of the heuristics for independent tasks on heterogeneous machines: the whole window is mapped, as if nothing
 //! more came, and of that the tasks are given out that can start now. The next decision maps anew.
 
 use super::{Context, NodeState, Placement, Placer, Request};

@@ -12,7 +12,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "max_min",
     name: "Max-min",
-    summary: "Again and again the task that would finish last, to the node where it finishes first: long tasks overlap with short ones.",
+    summary: "Repeatedly assigns the task whose earliest completion time is latest to its best node: long tasks overlap with short ones.",
     source: "Maheswaran et al. 1999, section 4.2",
     measure: Measure::Duration,
     params: PARAMS,

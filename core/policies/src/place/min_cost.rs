@@ -14,7 +14,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "min_cost",
     name: "Least cost",
-    summary: "Packs all that waits onto the idle nodes whose prices add up to least: exact in every resource, by branch and bound.",
+    summary: "Packs all waiting tasks onto the idle nodes of minimum total price: exact in every resource, by branch and bound.",
     source: "Friesen and Langston 1986",
     measure: Measure::Ratio,
     params: PARAMS,

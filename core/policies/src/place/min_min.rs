@@ -12,7 +12,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "min_min",
     name: "Min-min",
-    summary: "Again and again the task that can finish first, to the node where it does: short tasks flow, the longest come last.",
+    summary: "Repeatedly assigns the task with the earliest completion time to its best node: short tasks go first, the longest last.",
     source: "Maheswaran et al. 1999, section 4.1",
     measure: Measure::Duration,
     params: PARAMS,

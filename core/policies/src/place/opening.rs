@@ -1,6 +1,6 @@
-//! The question of which nodes to use: all that waits, for the least that the nodes cost which were idle before. What has
-//! tasks already costs nothing more. Processors, memory and disk count, and nodes may be unlike. When not all that waits
-//! fits, it is asked of the first of the queue that do.
+//! The node selection problem: pack all waiting tasks so that the idle nodes that they open cost least. A node that has
+//! tasks already costs nothing more. CPU, memory and disk count, and nodes may differ. When not all waiting tasks fit, the
+//! problem is solved for the first ones of the queue that do.
 
 use super::batch::Plan;
 use super::{NodeState, Request};

@@ -1,4 +1,4 @@
-//! Three nodes and tasks that stay: for the tests of the leaves.
+//! A test fixture for placement policies: three nodes, and tasks that never finish.
 
 use super::{Context, NodeState, PlacePolicy, Request};
 use crate::balance::Key;

@@ -1,4 +1,4 @@
-//! What the rules for tasks that wait for each other have in common: a schedule of the whole graph is made once for the
+//! Shared code of the policies for task graphs: a schedule of the whole graph is made once for the
 //! nodes that are up, and anew when others are; then each node is given its tasks in the order of that schedule.
 //!
 //! The schedule knows the work that tasks say and no other load, so what really happens may fall behind it; the order

@@ -1,4 +1,4 @@
-//! The question that some rules ask of all waiting tasks at once: which should run now, and where, so that their running
+//! The assignment problem over all waiting tasks, for several policies: which should run now, and where, so that their running
 //! times add up to least. A task that has to wait counts twice the longest time that any could run, so first of all many
 //! run. Of room only processors are counted together; whether the rest fits too is looked at when a task is given out.
 

@@ -1,4 +1,4 @@
-//! How large a task is beside a node, in one number, though nodes have several resources.
+//! The size of a task relative to a node, as one number over several resources.
 
 use super::{NodeState, Request};
 use crate::ids::Resources;

@@ -12,7 +12,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "sufferage",
     name: "Sufferage",
-    summary: "A node goes to the task that would lose most if it did not get it: looks at the second choice too.",
+    summary: "Gives a node to the task that would lose most on its second-best node.",
     source: "Maheswaran et al. 1999, section 4.3",
     measure: Measure::Duration,
     params: PARAMS,

@@ -15,7 +15,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "vector_packing",
     name: "Vector packing",
-    summary: "Packs all that waits so that the fewest idle nodes are opened: exact in every resource, by branch and bound.",
+    summary: "Packs all waiting tasks onto the fewest idle nodes: exact in every resource, by branch and bound.",
     source: "Panigrahy et al. 2011; Korf 2003",
     measure: Measure::Count,
     params: PARAMS,

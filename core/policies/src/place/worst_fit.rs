@@ -12,7 +12,7 @@ use std::cmp::Reverse;
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "worst_fit",
     name: "Worst fit",
-    summary: "The node that has most left afterwards: spreads tasks, and leaves no large gap for a large one.",
+    summary: "The node with the most capacity left afterwards: spreads tasks, and leaves no gap for a large one.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
     measure: Measure::Ratio,
     params: PARAMS,

@@ -1,4 +1,4 @@
-//! Something learnt for each class, for each tenant, or for all tasks together.
+//! Predictor state per class, per tenant, or for all tasks together.
 
 use super::Features;
 use crate::policy::{Param, ParamKind};
@@ -6,7 +6,7 @@ use crate::policy::{Param, ParamKind};
 /// Whose past tells of a task.
 pub(super) const PER: Param = Param {
     key: "per",
-    help: "Whose past tells of a task: that of its class, of its tenant, or of all tasks.",
+    help: "Scope of the history: per class, per tenant, or all tasks.",
     kind: ParamKind::Choice { options: &["class", "tenant", "all"], default: 0 },
 };
 

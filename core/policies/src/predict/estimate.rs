@@ -12,12 +12,12 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "estimate",
     name: "Owner's estimate",
-    summary: "Takes a task for as long as its owner says: often too long, and every gap in the plan comes from that.",
+    summary: "Predicts the owner's estimate, which is often too long and so leaves gaps in the schedule.",
     source: "Mu'alem, Feitelson: Utilization, Predictability, Workloads, and User Runtime Estimates in Scheduling the IBM SP2 with Backfilling (2001)",
     measure: Measure::Duration,
     params: &[Param {
         key: "factor",
-        help: "What the owner's estimate is multiplied by: above 1 leaves more room for tasks that jump ahead.",
+        help: "Multiplier of the owner's estimate: above 1 leaves more room for backfilling.",
         kind: ParamKind::Real { min: 0.001, max: 1_000.0, default: 1.0 },
     }],
     build: |values| Box::new(Estimate { factor: values.real(0) }),

@@ -1,4 +1,4 @@
-//! Exact: everybody knows how much work a task is.
+//! Exact: the prediction is the task's true work.
 //!
 //! What textbooks assume of shortest job first and its like: Silberschatz, Galvin and Gagne, *Operating System Concepts*,
 //! chapter 5, where the bursts are given. Nothing is predicted. It is what other predictors are measured by.

@@ -12,18 +12,18 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "exponential_average",
     name: "Exponential average",
-    summary: "Takes a task for as long as the last ones of its class, the newest counting most: follows slow changes, and knows nothing of the one task.",
+    summary: "Predicts an average of recent tasks of the class, the newest weighted most: follows slow changes, but ignores the task itself.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
     measure: Measure::Duration,
     params: &[
         Param {
             key: "alpha",
-            help: "How much the newest length counts: more follows changes sooner, less is steadier.",
+            help: "Weight of the newest task: more follows changes sooner, less is steadier.",
             kind: ParamKind::Real { min: 0.0, max: 1.0, default: 0.5 },
         },
         Param {
             key: "initial",
-            help: "What the first task is taken for.",
+            help: "Prediction for the first task.",
             kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_secs(10) },
         },
         PER,

@@ -1,4 +1,4 @@
-//! What a prediction costs after many tasks: see [`switchyard_support::growth`]. A predictor keeps nothing of tasks that wait, so
+//! The cost of a prediction after many tasks: see [`switchyard_support::growth`]. A predictor keeps nothing of tasks that wait, so
 //! here the sizes count those that it has learnt from.
 
 use super::tests::{features, read};

@@ -1,4 +1,4 @@
-//! Recursive least squares: a straight line through what tasks told of themselves and how long they were.
+//! Recursive least squares: a linear regression of work on the attributes of tasks.
 //!
 //! Plackett (1950); Haykin, *Adaptive Filter Theory*, chapters 10 and 14. The work is taken for θ·x, with x = (1, the owner's
 //! estimate, whether there is one, processors, memory, disk, priority). θ is what has the least sum of squared errors over
@@ -17,18 +17,18 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "least_squares",
     name: "Recursive least squares",
-    summary: "Learns how the work of tasks depends on what they need and on what their owners say: corrects owners who always exaggerate.",
+    summary: "Fits the work of tasks to their resource needs and estimates: corrects owners who always overestimate.",
     source: "Haykin: Adaptive Filter Theory, ch. 10",
     measure: Measure::Duration,
     params: &[
         Param {
             key: "forgetting",
-            help: "How much the past keeps of its weight with each task: 1 forgets nothing, less follows changes sooner.",
+            help: "Forgetting factor per task: 1 forgets nothing, less follows changes sooner.",
             kind: ParamKind::Real { min: 0.5, max: 1.0, default: 1.0 },
         },
         Param {
             key: "initial",
-            help: "What the first task is taken for.",
+            help: "Prediction for the first task.",
             kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_secs(10) },
         },
         PER,

@@ -1,4 +1,4 @@
-//! Percentile: the next task is no longer than so many in a hundred of the last ones.
+//! Percentile: the prediction is a percentile of the work of recent tasks.
 //!
 //! What cluster managers do who would rather reserve too much than too little (the recommender of Google's Autopilot, Rzadca
 //! et al. 2020, takes percentiles of recent use): the nearest rank of the last `window` lengths of the task's class (or
@@ -15,13 +15,13 @@ use std::collections::VecDeque;
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "percentile",
     name: "Percentile of the recent",
-    summary: "Takes a task for as long as nine in ten of the last ones of its class at most: rarely too short, and too long for most.",
+    summary: "Predicts the 90th percentile of recent tasks of the class: rarely too short, and too long for most.",
     source: "Rzadca et al.: Autopilot: Workload Autoscaling at Google (2020), sec. 3.2",
     measure: Measure::Duration,
     params: &[
         Param {
             key: "percent",
-            help: "How many in a hundred should be no longer: 50 is the median, more is rarely exceeded.",
+            help: "Percentile to predict: 50 is the median, higher is rarely exceeded.",
             kind: ParamKind::Integer { min: 1, max: 100, default: 90 },
         },
         Param {
@@ -31,7 +31,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
         },
         Param {
             key: "initial",
-            help: "What the first task is taken for.",
+            help: "Prediction for the first task.",
             kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_secs(10) },
         },
         PER,

@@ -1,5 +1,5 @@
 //! Backfilling: tasks wait in the order of arrival, the first of them with room set aside, and a later one may jump ahead
-//! when that moves nobody's room.
+//! when that delays no reservation.
 //!
 //! Every look begins with what the machines have free and when the tasks there are predicted to end ([`Plan`]). Room that
 //! was set aside before stays where it is. Then, in the order of arrival, each task moves to the earliest room there is
@@ -10,7 +10,7 @@
 //! set aside anew in the order of arrival, and tasks may start later than they were promised.
 //!
 //! What did not change is not looked at. A task can only move to earlier room when as much as it needs became free
-//! somewhere since it last looked: after a task that ended as predicted nobody looks, and after one that ended early those
+//! somewhere since it last looked: after a task that ended as predicted no task looks, and after one that ended early those
 //! that are small enough.
 
 mod course;
@@ -130,7 +130,7 @@ impl Backfill {
         self.settle(place, Some(earlier));
     }
 
-    /// The first of those without room that can run now and be done before that moves anybody's room.
+    /// The first of those without room that can run now and be done before that delays a reservation.
     fn filler(&self) -> Option<(usize, NodeId)> {
         let gaps = self.plan.gaps(&self.waiting.least().need());
         let place = self.waiting.find(self.front, |least| gaps.node(&least.need(), least.work).is_some())?;

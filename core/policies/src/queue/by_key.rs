@@ -1,4 +1,4 @@
-//! Disciplines that are told whole by one number of a task that does not change while it waits.
+//! Disciplines that are defined by one sort key, which does not change while a task waits.
 
 use super::ordered::Ordered;
 use super::{Entrance, Item, QueueDiscipline};

@@ -16,18 +16,18 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "cfs",
     name: "Completely fair",
-    summary: "Runs the task with the least virtual runtime for its weight's share of the latency: fair at every scale, and slices shrink as tasks come.",
+    summary: "Runs the task with the least virtual runtime for its weighted share of the target latency: slices shrink as tasks arrive.",
     source: "Molnár: CFS of Linux (2007); Arpaci-Dusseau: Operating Systems: Three Easy Pieces, ch. 9",
     measure: Measure::VirtualTime,
     params: &[
         Param {
             key: "sched_latency",
-            help: "The time in which every task has its turn: shorter answers sooner and switches more often.",
+            help: "Target latency, in which every task runs once: shorter responds sooner and switches more often.",
             kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_millis(48) },
         },
         Param {
             key: "min_granularity",
-            help: "The least time that a task runs, however many want to.",
+            help: "Minimum time slice, however many tasks wait.",
             kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::from_millis(6) },
         },
     ],
@@ -67,7 +67,7 @@ impl Cfs {
     }
 
     /// The mark of a task whose virtual runtime is this now: where it would be without the task's own work, which stays
-    /// the same as long as the task only runs. Twice that and one more, since 0 is nobody's.
+    /// the same as long as the task only runs. Twice that and one more, since 0 means no task.
     fn mark(virtual_runtime: i64, item: &Item) -> i64 {
         2 * (virtual_runtime.min(FARTHEST) - Self::moved(item)) + 1
     }

@@ -1,5 +1,5 @@
 //! Conservative backfilling: every waiting task has room set aside on arrival, and a later one may jump ahead if that
-//! delays nobody.
+//! delays no reservation.
 //!
 //! Feitelson and Mu'alem Weil, *Utilization and Predictability in Scheduling the IBM SP2 with Backfilling* (1998). When
 //! tasks end earlier than predicted, those that wait move forward in the order of arrival, never back. No task starts later
@@ -14,12 +14,12 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "conservative",
     name: "Conservative backfilling",
-    summary: "Promises every task a start when it arrives, and lets later tasks fill gaps only where no promise is broken.",
+    summary: "Reserves a start time for every task on arrival; later tasks fill gaps only if they delay no reservation.",
     source: "Feitelson, Mu'alem Weil: Utilization and Predictability in Scheduling the IBM SP2 with Backfilling (1998)",
     measure: Measure::Time,
     params: &[Param {
         key: "reservations",
-        help: "How many of the first waiting tasks have room set aside: 1 is EASY backfilling, more promise more and fill fewer gaps.",
+        help: "Number of waiting tasks with a reservation: 1 is EASY backfilling, more fill fewer gaps.",
         kind: ParamKind::Integer { min: 1, max: 1_000_000, default: 1_000_000 },
     }],
     build: |values| Backfill::boxed(values.integer(0) as usize),
@@ -32,7 +32,7 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
-    fn everybody_is_promised_a_start() {
+    fn every_task_has_a_reservation() {
         assert_eq!(promised("conservative", 4, "0,10,c3 1,5,c2 2,9,c2 3,12,c1"), [Some(10), Some(10), Some(15)]);
     }
 

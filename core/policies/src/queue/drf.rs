@@ -2,7 +2,7 @@
 //!
 //! Ghodsi et al., *Dominant Resource Fairness: Fair Allocation of Multiple Resource Types* (NSDI 2011), algorithm 1. A
 //! tenant's dominant share is the largest of its shares of processors, memory and disk of the whole cluster. Equalising it
-//! is max-min fairness for several resources: nobody does better with a 1/n part of the cluster, with what another has, or
+//! is max-min fairness for several resources: no tenant does better with a 1/n part of the cluster, with what another has, or
 //! by asking for what it does not need. With `weighted`, shares are divided by the tenant's weight (section 4.3), which is
 //! that of the task that waits first in its queue.
 //!

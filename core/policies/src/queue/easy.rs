@@ -2,7 +2,7 @@
 //!
 //! Lifka, *The ANL/IBM SP Scheduling System* (1995); Mu'alem and Feitelson (2001) for the name and the analysis. Tasks need
 //! several processors and wait in the order of arrival. First come, first served lets processors idle while the first
-//! waits for enough of them; here whoever fits meanwhile runs, provided it is predicted to be done by the start that the
+//! waits for enough of them; here any task that fits meanwhile runs, provided it is predicted to be done by the start that the
 //! first was promised, or leaves enough free then. Tasks further behind are promised nothing and may be overtaken. With
 //! several nodes room is planned on one of them, the one where it begins earliest, ties going to the lowest.
 //!
@@ -16,7 +16,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "easy",
     name: "EASY backfilling",
-    summary: "First come, first served for tasks that need several processors, but a later task may fill a gap if the first in line still starts when it was promised.",
+    summary: "First come, first served for parallel tasks, but a later task may fill a gap if it does not delay the first task's reservation.",
     source: "Lifka: The ANL/IBM SP Scheduling System (1995)",
     measure: Measure::Time,
     params: &[],
@@ -53,7 +53,7 @@ mod tests {
 
     #[test]
     fn a_task_that_outlives_its_prediction_delays_the_first() {
-        // J1 says 4 and takes 10: from 4 on it may end at any moment, and nobody jumps ahead of J2 who would not be done.
+        // J1 says 4 and takes 10: from 4 on it may end at any moment, and no task jumps ahead of J2 that would not be done.
         assert_eq!(gantt("easy", 4, "0,10,c2,e4 1,5,c4 2,2,c2 5,3,c2"), "J1 0-10 J3 2-4 J2 10-15 J4 15-18");
     }
 }

@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     measure: Measure::Time,
     params: &[Param {
         key: "preemptive",
-        help: "Whether an earlier deadline takes the worker from a running task at once.",
+        help: "Whether a task with an earlier deadline preempts a running task.",
         kind: ParamKind::Flag { default: true },
     }],
     build: |values| ByKey::boxed(|item| moment(item.deadline), values.flag(0)),

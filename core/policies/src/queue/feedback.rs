@@ -2,7 +2,7 @@
 //!
 //! Stallings, *Operating Systems: Internals and Design Principles*, chapter 9 (his FB). A task enters at the highest
 //! level; each level is first come, first served; the head of the highest level that is not empty runs for one quantum
-//! that nothing interrupts, and then goes to the end of the next level. A task that nobody waits behind goes on with a
+//! that nothing interrupts, and then goes to the end of the next level. A task with none waiting behind it goes on with a
 //! new quantum and does not sink: his printed table needs that. A task that arrives as a quantum ends is queued first.
 //! On level i a quantum is `quantum` times `growth` to the power of i: 1 and 2 are the book's two versions. After an
 //! I/O a task returns to the end of its level. Raising tasks that have waited long on the lowest level is left out.
@@ -16,18 +16,18 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "feedback",
     name: "Feedback",
-    summary: "Sends a task one level down with every quantum that it uses up: what has run least goes first, and long tasks pay for it.",
+    summary: "Demotes a task one level for every quantum that it uses up: tasks that have run least go first, and long tasks wait.",
     source: "Stallings: Operating Systems: Internals and Design Principles, ch. 9",
     measure: Measure::Level,
     params: &[
         Param {
             key: "quantum",
-            help: "How long a quantum is on the highest level.",
+            help: "Quantum of the highest level.",
             kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::SECOND },
         },
         Param {
             key: "growth",
-            help: "How many times as long it is on each next level: 1 is alike on all, 2 lets sunken tasks run longer.",
+            help: "Factor by which the quantum grows per level: 1 keeps it equal, 2 lets demoted tasks run longer.",
             kind: ParamKind::Integer { min: 1, max: 16, default: 1 },
         },
         Param {

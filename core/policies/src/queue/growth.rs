@@ -1,4 +1,4 @@
-//! What a discipline's decision costs while tasks wait in it: see [`switchyard_support::growth`].
+//! The cost of a discipline's decision while tasks wait in it: see [`switchyard_support::growth`].
 
 use super::one_worker::{item, read};
 use super::{Cluster, Entrance, Held, Item, Machine, Queue, QueueDiscipline};

@@ -1,4 +1,4 @@
-//! Highest response ratio next: the task that waiting has cost most, measured by its length, runs to its end.
+//! Highest response ratio next: the task with the largest (wait + work) / work runs to completion.
 //!
 //! Brinch Hansen, *An Analysis of Response Ratio Scheduling* (1971). At each decision the ratio of a waiting task is
 //! (time waited + length) / length. It starts at 1 and grows, fastest for short tasks, so short ones are preferred and
@@ -15,7 +15,7 @@ use std::cmp::Ordering;
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "hrrn",
     name: "Highest response ratio next",
-    summary: "Runs the task that has waited longest for its length: short tasks go first, and long ones rise until it is their turn.",
+    summary: "Runs the task with the highest (wait + work) / work: short tasks go first, and long ones rise as they wait.",
     source: "Brinch Hansen: An Analysis of Response Ratio Scheduling (1971)",
     measure: Measure::ResponseRatio,
     params: &[],

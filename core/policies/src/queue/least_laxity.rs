@@ -2,7 +2,7 @@
 //!
 //! Mok, *Fundamental Design Problems of Distributed Systems for the Hard-Real-Time Environment* (1983); Dertouzos and Mok
 //! (1989). The laxity of a task is deadline − now − remaining work. It shrinks while the task waits and stays while it
-//! runs, so whoever waits comes to be the more urgent one: two tasks of equal laxity would take turns without end. Two
+//! runs, so a waiting task becomes the more urgent one: two tasks of equal laxity would take turns without end. Two
 //! parameters bound that:
 //!
 //! - `tick`: the running task is compared anew only when an arrival comes or a tick is over;
@@ -28,12 +28,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     params: &[
         Param {
             key: "tick",
-            help: "How long a task runs before laxities are compared anew: shorter follows them closer and switches more often.",
+            help: "Interval between comparisons of laxities: shorter is more exact and switches more often.",
             kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::SECOND },
         },
         Param {
             key: "hysteresis",
-            help: "By how much less laxity a waiting task must have to take over: more switches less often.",
+            help: "Laxity advantage that a waiting task needs to preempt: more switches less often.",
             kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
         },
     ],

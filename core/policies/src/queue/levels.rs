@@ -121,7 +121,7 @@ impl Levels {
         self.levels.iter().flat_map(|level| &level.waiting)
     }
 
-    /// Moves everybody to the end of the highest level, the lowest level first, and gives each a fresh slice. Returns
+    /// Moves all tasks to the end of the highest level, the lowest level first, and gives each a fresh slice. Returns
     /// by how much that moved the turns of each level, those of tasks that run included.
     pub fn raise_all(&mut self) -> Vec<i64> {
         let mut shifts = vec![0; self.levels.len()];

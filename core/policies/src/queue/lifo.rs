@@ -15,7 +15,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     summary: "Runs the newest task first: under overload most are answered in time, and the oldest wait until it ends.",
     source: "Maurer: Fail at Scale (2015)",
     measure: Measure::Wait,
-    params: &[Param::integer("above", 0, 1_000_000, 0, "Up to so many waiting tasks, the oldest runs first.")],
+    params: &[Param::integer("above", 0, 1_000_000, 0, "Queue length up to which the oldest task runs first.")],
     build: |values| Box::new(Lifo { above: values.count(0) as usize, waiting: VecDeque::new() }),
 };
 

@@ -4,7 +4,7 @@
 //! as many tickets as its weight says. Tickets are laid out by task id; the draw, modulo their number, names one; the
 //! winner is the first task whose tickets, added to those before it, exceed it. On average a task runs for its share
 //! of the tickets, and no task with a ticket starves. A task that ends within its quantum makes room at once.
-//! Draws may be recorded (`draws`); after them, and without any, they come from the run's chance. Ticket transfers,
+//! Draws may be recorded (`draws`); after them, and without any, they come from the run's random stream. Ticket transfers,
 //! currencies and compensation tickets are left out.
 
 use super::tickets::Tickets;
@@ -19,7 +19,7 @@ use std::sync::Arc;
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "lottery",
     name: "Lottery",
-    summary: "Draws a ticket for every quantum, weight by weight: shares come out right on average, and nobody has to keep accounts.",
+    summary: "Draws a ticket for every quantum, with tickets by weight: shares are right on average, without any accounting.",
     source: "Waldspurger, Weihl: Lottery Scheduling: Flexible Proportional-Share Resource Management (1994)",
     measure: Measure::Share,
     params: &[
@@ -30,7 +30,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         Param {
             key: "draws",
-            help: "Draws that were recorded, used before any are made.",
+            help: "Recorded draws, used before random ones.",
             kind: ParamKind::Integers { min: 0, max: i64::MAX, default: &[] },
         },
     ],
@@ -57,7 +57,7 @@ struct Lottery {
     /// How many of the recorded draws are used.
     used: usize,
     chance: Rng,
-    /// The draw for the next quantum, once somebody has looked.
+    /// The draw for the next quantum, once it has been made.
     draw: Option<u64>,
 }
 

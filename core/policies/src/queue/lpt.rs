@@ -11,7 +11,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "lpt",
     name: "Longest processing time first",
-    summary: "Runs the task with the most work first, so that short ones even out the end: several workers are done almost as soon as they can be, and short tasks wait.",
+    summary: "Runs the task with the most work first, so that short ones even out the end: a near-optimal makespan, but short tasks wait.",
     source: "Graham: Bounds on Multiprocessing Timing Anomalies (1969)",
     measure: Measure::Longest,
     params: &[],

@@ -1,7 +1,7 @@
 //! Weighted max-min fair share: the tenant that holds the fewest processors for its weight goes first.
 //!
 //! Bertsekas and Gallager, *Data Networks*, section 6.5; Hadoop's fair scheduler for tenants of a cluster. Filling up the
-//! smallest first leads to the allocation in which nobody can have more without someone who has no more having less:
+//! smallest first leads to the allocation in which no tenant can gain except at the cost of one that has no more:
 //! tenants that want little get what they want, and the others share the rest by their weights. Processors alone count,
 //! as time on whole machines does elsewhere; see dominant resource fairness for several resources. A tenant's weight is that
 //! of the task that waits first in its queue. With `reclaim` the share that its weight gives a tenant is

@@ -11,8 +11,8 @@
 //! - After an I/O a task returns to the end of its level, or to its head with `iobump`. What it has used of slice and
 //!   allotment is kept, unless it may `stay`, which starts both anew. An I/O at the very end of a slice counts as a
 //!   slice used up.
-//! - At every multiple of `boost`, before the arrivals of that moment, everybody goes to the end of the highest level,
-//!   the lowest level first, with a fresh slice and allotment; who runs or does I/O gets both too.
+//! - At every multiple of `boost`, before the arrivals of that moment, every task goes to the end of the highest level,
+//!   the lowest level first, with a fresh slice and allotment; running tasks and those in I/O get both too.
 //!
 //! A list of quanta or allotments that is shorter than the levels says its last entry for the rest; an empty one says
 //! the default, and entries beyond the levels say nothing. With late binding
@@ -27,7 +27,7 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "mlfq",
     name: "Multilevel feedback queue",
-    summary: "Lets tasks that use up their slices sink to lower levels: short and interactive tasks stay on top without anybody knowing lengths, and a boost keeps the rest alive.",
+    summary: "Demotes tasks that use up their quanta: short and interactive tasks stay on top without known lengths, and a periodic boost prevents starvation.",
     source: "Arpaci-Dusseau: Operating Systems: Three Easy Pieces, ch. 8; Corbató et al. (1962)",
     measure: Measure::Level,
     params: &[
@@ -38,22 +38,22 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         Param {
             key: "quantum",
-            help: "How long a slice is on each level, the highest first.",
+            help: "Quantum of each level, highest level first.",
             kind: ParamKind::Durations { min: Duration(1), max: Duration(LONGEST), default: &[Duration::SECOND] },
         },
         Param {
             key: "allotment",
-            help: "How many slices a task has on each level before it sinks, the highest first.",
+            help: "Quanta that a task gets on each level before demotion, highest level first.",
             kind: ParamKind::Integers { min: 1, max: SPENT_MAX, default: &[1] },
         },
         Param {
             key: "boost",
-            help: "How often everybody returns to the highest level; 0 never.",
+            help: "Interval at which all tasks return to the top level; 0 never.",
             kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
         },
         Param {
             key: "stay",
-            help: "Whether an I/O starts slice and allotment anew, so that a task that does I/O in time never sinks.",
+            help: "Whether I/O resets quantum and allotment, so that a task with frequent I/O is never demoted.",
             kind: ParamKind::Flag { default: false },
         },
         Param {

@@ -1,5 +1,5 @@
 //! One machine of several processors under a discipline that watches it, for the tests of the leaves: jobs in, Gantt
-//! chart out, both as text. Nobody is stopped before the end.
+//! chart out, both as text. No task is preempted.
 //!
 //! A job is `arrival,work` in microseconds, and what else it has behind that: `c3` processors, `m4` memory, `u1` its
 //! tenant, `w2` its weight, `e9` what its work is predicted to be. Jobs are called J1, J2, ... in their order, and shown in
@@ -17,7 +17,7 @@ pub(crate) fn gantt(policy: &str, processors: u32, jobs: &str) -> String {
 
 /// The chart of `jobs` on so many processors and so much memory.
 pub(crate) fn on(policy: &str, processors: u32, memory: u32, jobs: &str) -> String {
-    let mut bench = Bench::new(policy, processors, memory, jobs);
+    let mut bench = Harness::new(policy, processors, memory, jobs);
     while bench.turn() {}
     let shown = bench.done.iter().map(|(job, start, end)| format!("J{} {start}-{end}", job + 1));
     shown.collect::<Vec<_>>().join(" ")
@@ -25,7 +25,7 @@ pub(crate) fn on(policy: &str, processors: u32, memory: u32, jobs: &str) -> Stri
 
 /// The starts that those who wait are promised when the last job has arrived, in the order of the queue.
 pub(crate) fn promised(policy: &str, processors: u32, jobs: &str) -> Vec<Option<u64>> {
-    let mut bench = Bench::new(policy, processors, 0, jobs);
+    let mut bench = Harness::new(policy, processors, 0, jobs);
     while !bench.arrivals.is_empty() {
         bench.turn();
     }
@@ -34,7 +34,7 @@ pub(crate) fn promised(policy: &str, processors: u32, jobs: &str) -> Vec<Option<
     starts.into_iter().map(|start| start.ok().filter(|start| *start < i64::MAX as u64)).collect()
 }
 
-struct Bench {
+struct Harness {
     queue: Box<dyn QueueDiscipline>,
     machine: Machine,
     /// Latest first.
@@ -45,7 +45,7 @@ struct Bench {
     done: Vec<(u32, u64, u64)>,
 }
 
-impl Bench {
+impl Harness {
     fn new(policy: &str, processors: u32, memory: u32, jobs: &str) -> Self {
         let mut arrivals: Vec<_> = jobs.split(' ').enumerate().map(|(id, job)| read_job(id as u32, job)).collect();
         arrivals.sort_by_key(|item| std::cmp::Reverse((item.arrival, item.task)));

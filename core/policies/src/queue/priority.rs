@@ -5,7 +5,7 @@
 //!
 //! - `preemptive`: a strictly smaller number takes the worker from a running task at once.
 //! - `aging_interval` and `aging_step`: a waiting task's number falls by the step for each whole interval that it
-//!   has waited in this queue. It keeps the number it was put to run with while it runs, else whoever waits would
+//!   has waited in this queue. It keeps the number it was put to run with while it runs, else a waiting task would
 //!   take the worker back at once, and begins anew from its own number when it comes back.
 //! - `quantum`: tasks of equal number take turns of that length (the tenth edition's priority with round robin).
 //!
@@ -32,22 +32,22 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     params: &[
         Param {
             key: "preemptive",
-            help: "Whether a smaller number takes the worker from a running task at once.",
+            help: "Whether a task with a smaller number preempts a running task.",
             kind: ParamKind::Flag { default: false },
         },
         Param {
             key: "aging_interval",
-            help: "How long a task waits until its number falls by one step: shorter ages faster, 0 never.",
+            help: "Waiting time per aging step: shorter ages faster, 0 turns aging off.",
             kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
         },
         Param {
             key: "aging_step",
-            help: "How far a waiting task's number falls each interval: larger ages faster.",
+            help: "Decrease of a waiting task's priority number per interval: larger ages faster.",
             kind: ParamKind::Integer { min: 0, max: 1_000_000, default: 1 },
         },
         Param {
             key: "quantum",
-            help: "How long a task runs before the next of equal number has its turn; 0 lets each run to its end.",
+            help: "Quantum among tasks of equal priority; 0 runs each to completion.",
             kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
         },
     ],

@@ -2,7 +2,7 @@
 //!
 //! Kleinrock, *Time-shared Systems: A Theoretical Treatment* (1967): round robin as its quantum goes to nothing. On c
 //! processors each of n tasks runs at min(1, c/n) of full speed; a task that needs more than one processor counts as
-//! that many. How fast, the worker reckons: the discipline only says so. Nobody waits for a processor, but a task does
+//! that many. How fast, the worker reckons: the discipline only says so. No task waits for a processor, but a task does
 //! wait, first come, first served, when there is too little memory or disk for it.
 //!
 //! A worker shares what it has among its own tasks. With late binding each task is therefore given out as soon as it
@@ -17,7 +17,7 @@ use std::collections::VecDeque;
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "processor_sharing",
     name: "Processor sharing",
-    summary: "Runs all tasks at once, each at its part of the speed: nobody waits, everybody is slowed down alike, and lengths hardly matter.",
+    summary: "Runs all tasks at once, each at an equal share of the speed: no task waits, and all have the same expected slowdown.",
     source: "Kleinrock: Time-shared Systems: A Theoretical Treatment (1967)",
     measure: Measure::Time,
     params: &[],

@@ -1,7 +1,7 @@
 //! Round robin: every task runs for one quantum and then goes to the end of the queue, until it is done.
 //!
 //! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5. A task that ends before its quantum does
-//! makes room at once; a task that nobody waits behind goes on. Books disagree on a task that arrives at the very
+//! makes room at once; a task with none waiting behind it goes on. Books disagree on a task that arrives at the very
 //! moment a quantum ends: Stallings and most others queue the arrival before the task whose quantum ended
 //! (`arrival_first`), the programs of *Operating Systems: Three Easy Pieces* after it. Quanta of different lengths for
 //! different tasks are left out.
@@ -15,18 +15,18 @@ use std::collections::VecDeque;
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "round_robin",
     name: "Round robin",
-    summary: "Lets every task run for one quantum in turn: short tasks never wait long, and every switch has its price.",
+    summary: "Runs every task for one quantum in turn: short tasks never wait long, but context switches cost time.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
     measure: Measure::Time,
     params: &[
         Param {
             key: "quantum",
-            help: "How long a task runs before the next has its turn: shorter answers sooner and switches more often.",
+            help: "Time a task runs per turn: shorter responds sooner and switches more often.",
             kind: ParamKind::Duration { min: Duration(1), max: Duration(LONGEST), default: Duration::SECOND },
         },
         Param {
             key: "context_switch",
-            help: "Time lost whenever a worker turns from one task to another.",
+            help: "Time lost on each context switch.",
             kind: ParamKind::Duration { min: Duration::ZERO, max: Duration(LONGEST), default: Duration::ZERO },
         },
         Param {

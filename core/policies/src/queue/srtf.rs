@@ -12,7 +12,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "srtf",
     name: "Shortest remaining time first",
-    summary: "Runs the task with the least work left and lets a shorter arrival take over: the smallest mean turnaround there is, but long tasks may starve.",
+    summary: "Runs the task with the least work left, preempting for a shorter arrival: the smallest possible mean turnaround time, but long tasks may starve.",
     source: "Schrage: A Proof of the Optimality of the Shortest Remaining Processing Time Discipline (1968)",
     measure: Measure::Duration,
     params: &[],

@@ -1,4 +1,4 @@
-//! Stride scheduling: the lottery without chance. Who has come least far, measured in its own strides, runs next.
+//! Stride scheduling: a deterministic lottery. The task with the lowest pass runs next.
 //!
 //! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided by its weight, the
 //! tickets. The lowest pass runs for one quantum and its pass grows by its stride, so that over any stretch of time a
@@ -16,7 +16,7 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "stride",
     name: "Stride",
-    summary: "Gives every task its share to the quantum: each run moves it on by its stride, and who has come least far is next.",
+    summary: "Runs the task with the lowest pass, which grows by its stride each quantum: deterministic proportional shares.",
     source: "Waldspurger: Lottery and Stride Scheduling: Flexible Proportional-Share Resource Management (1995)",
     measure: Measure::Pass,
     params: &[
@@ -27,7 +27,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         },
         Param {
             key: "big",
-            help: "What is divided by a task's weight to give its stride: larger rounds less.",
+            help: "Constant divided by a task's weight to give its stride: larger rounds less.",
             kind: ParamKind::Integer { min: 1, max: 1_000_000_000_000, default: 10_000 },
         },
     ],
@@ -57,7 +57,7 @@ impl Stride {
     }
 
     /// The mark of a task whose pass is this now: where the pass would be without its own work, which stays the same as
-    /// long as the task only runs. Twice that and one more, since 0 is nobody's.
+    /// long as the task only runs. Twice that and one more, since 0 means no task.
     fn mark(&self, pass: i64, item: &Item) -> i64 {
         2 * (pass.min(FARTHEST) - self.moved(item)) + 1
     }

@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 
 pub(super) const RECLAIM: Param = Param {
     key: "reclaim",
-    help: "Whether a tenant below its share gets it at once, from running tasks of those above.",
+    help: "Whether a tenant below its share preempts tasks of tenants above theirs.",
     kind: ParamKind::Flag { default: false },
 };
 

@@ -1,4 +1,4 @@
-//! Tickets laid out by their holders' numbers: whose is the n-th?
+//! Lottery tickets in the order of their holders' ids, with a lookup of the holder of the n-th.
 //!
 //! A Fenwick tree answers that for places that stay. Here holders come and go, and their numbers lie far apart, so the sums
 //! are kept in a tree with a branch for each hexadecimal digit: as many steps as a number has digits, and room for those
@@ -12,7 +12,7 @@ const DIGITS: u32 = 8;
 pub(super) struct Tickets {
     /// The first is the root, by the highest digit.
     branches: Vec<Branch>,
-    /// Those of `branches` that nobody uses.
+    /// The unused entries of `branches`.
     free: Vec<u32>,
 }
 
@@ -39,7 +39,7 @@ impl Tickets {
         self.branches[0].sums.iter().sum()
     }
 
-    /// Gives tickets to somebody who has none.
+    /// Gives tickets to a task that has none.
     pub fn give(&mut self, holder: TaskId, count: u64) {
         let mut at = 0;
         for place in 0..DIGITS {
@@ -56,7 +56,7 @@ impl Tickets {
         }
     }
 
-    /// Takes all the tickets that somebody has.
+    /// Takes all the tickets of a task.
     pub fn take(&mut self, holder: TaskId, count: u64) {
         let mut at = 0;
         for place in 0..DIGITS {

@@ -1,4 +1,4 @@
-//! The first few of a queue that lists its tasks in any order: one look at each, and no more of them kept than twice as many.
+//! Top-k selection from a queue that lists its tasks in any order: one pass, keeping at most 2k tasks.
 
 use super::Item;
 use crate::order::{Claim, Sort as _};

@@ -13,12 +13,12 @@ use crate::policy::{Entry, Measure, Param, ParamKind};
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "wspt",
     name: "Weighted shortest processing time",
-    summary: "Runs the task with the least work for its weight: the smallest weighted mean of completion times when all tasks are at hand.",
+    summary: "Runs the task with the least work per unit of weight: the smallest weighted mean completion time when all tasks arrive together.",
     source: "Smith: Various Optimizers for Single-Stage Production (1956)",
     measure: Measure::PerWeight,
     params: &[Param {
         key: "preemptive",
-        help: "Whether less remaining work for its weight takes the worker from a running task at once.",
+        help: "Whether a task with less remaining work per weight preempts a running task.",
         kind: ParamKind::Flag { default: false },
     }],
     build: |values| match values.flag(0) {

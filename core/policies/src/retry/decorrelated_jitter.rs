@@ -9,7 +9,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "decorrelated_jitter",
     name: "Decorrelated jitter",
-    summary: "Draws each delay from up to three times the last one: clients drift further apart with every retry.",
+    summary: "Draws each delay at random, up to 3 times the previous one: clients drift further apart with every retry.",
     source: BROOKER,
     measure: Measure::Duration,
     params: &[ATTEMPTS, BASE, CAP],

@@ -9,7 +9,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "equal_jitter",
     name: "Equal jitter",
-    summary: "Waits at least half of the exponential delay and draws the rest: never retries at once, and spreads less than full jitter.",
+    summary: "Waits half of the exponential delay plus a random part: never retries at once, but spreads less than full jitter.",
     source: BROOKER,
     measure: Measure::Duration,
     params: BACKOFF,

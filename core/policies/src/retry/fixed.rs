@@ -9,7 +9,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "fixed",
     name: "Fixed delay",
-    summary: "Retries after the same delay each time: hides a passing failure, and multiplies the load during a lasting one.",
+    summary: "Retries after the same delay each time: hides a transient failure, and multiplies the load during a lasting one.",
     source: "Bronson, Aghayev, Charapko, Zhu: Metastable Failures in Distributed Systems (2021)",
     measure: Measure::Duration,
     params: &[ATTEMPTS, BASE],

@@ -9,7 +9,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "full_jitter",
     name: "Full jitter",
-    summary: "Waits a random time up to the exponential delay: breaks up a stampede, and takes no load away.",
+    summary: "Waits a random time up to the exponential delay: breaks up a thundering herd, but removes no load.",
     source: BROOKER,
     measure: Measure::Duration,
     params: BACKOFF,

@@ -13,8 +13,8 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
     source: "Dean, Barroso: The Tail at Scale (2013)",
     measure: Measure::Duration,
     params: &[
-        Param::integer("attempts", 1, 1_000, 2, "The most attempts at one request, the first included."),
-        Param::millis("delay", 0, 100, "How long after a copy the next one is sent."),
+        Param::integer("attempts", 1, 1_000, 2, "Maximum attempts per request, including the first."),
+        Param::millis("delay", 0, 100, "Delay before each further copy is sent."),
     ],
     build: |values| Box::new(Schedule { attempts: values.count(0), hedge: Some(values.duration(1)), ..Schedule::ONCE }),
 };

@@ -10,23 +10,23 @@ use serde::{Deserialize, Serialize};
 /// Processors, memory and disk, in thousandths.
 pub type Size = [u64; 3];
 
-/// How a pool is chosen.
+/// Expander: the rule that picks a node pool for a scale-up.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Expander {
-    /// The smallest sum of the unused shares of processors and of memory.
+    /// The pool whose new nodes leave the smallest shares of CPU and memory unused.
     #[default]
     LeastWaste,
-    /// The most pods helped.
+    /// The pool that schedules the most pending pods.
     MostPods,
-    /// The fewest nodes.
+    /// The pool that needs the fewest new nodes.
     LeastNodes,
-    /// The highest priority.
+    /// The pool with the highest `priority`.
     Priority,
-    /// The lowest price for each pod helped.
+    /// The pool with the lowest price per scheduled pod.
     Price,
-    /// Any.
+    /// A random pool among those that can schedule a pod.
     Random,
 }
 

@@ -9,7 +9,7 @@ use crate::policy::{Entry, Measure};
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "active_active",
     name: "Active-active",
-    summary: "Lets every unit serve: there is nothing to take over, and the spare capacity shortens the queues meanwhile.",
+    summary: "Lets every unit serve: needs no failover, and the spare capacity shortens the queues.",
     source: TRIVEDI,
     measure: Measure::Duration,
     params: &[],

@@ -9,13 +9,13 @@ use crate::policy::{Entry, Measure, Param};
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "cold",
     name: "Cold standby",
-    summary: "Keeps spares switched off: cheap and unworn, slow to take over, and without the writes since the last backup.",
+    summary: "Keeps spares switched off: cheap and free of wear, but failover is slow and loses the writes since the last backup.",
     source: TRIVEDI,
     measure: Measure::Duration,
     params: &[
         takeover(600_000),
         Param::millis("backup", 0, 3_600_000, "The time between two backups."),
-        Param::real("cost", 0.0, 1.0, 0.1, "What a waiting spare costs, as a share of its price."),
+        Param::real("cost", 0.0, 1.0, 0.1, "Cost of an idle spare, as a share of its price."),
     ],
     build: |values| {
         Box::new(Spare {

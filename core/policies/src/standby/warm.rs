@@ -14,9 +14,9 @@ pub(super) const ENTRY: Entry<Spare> = Entry {
     measure: Measure::Duration,
     params: &[
         takeover(30_000),
-        Param::millis("lag", 0, 5_000, "How far a spare's data is behind."),
-        Param::real("cost", 0.0, 1.0, 0.5, "What a waiting spare costs, as a share of its price."),
-        Param::real("wear", 0.0, 1.0, 0.2, "How often a waiting spare fails, beside a working unit."),
+        Param::millis("lag", 0, 5_000, "Replication lag of a spare."),
+        Param::real("cost", 0.0, 1.0, 0.5, "Cost of an idle spare, as a share of its price."),
+        Param::real("wear", 0.0, 1.0, 0.2, "Failure rate of an idle spare, relative to a working unit."),
     ],
     build: |values| {
         Box::new(Spare {

@@ -1,160 +1,165 @@
-//! What a scenario says of batch jobs: their stages, the queues that share the cluster, and the rules of their scheduler.
+//! Batch jobs in a scenario: their stages, the queues that share the cluster, and the scheduler's settings.
 
 use super::{Distribution, TaskTraits, is_default, is_zero, one, one_u32};
 use crate::clock::{Duration, Time};
 use serde::{Deserialize, Serialize};
 
-/// Jobs of many tasks, and how they are scheduled. They get the room that the tasks of `workload` leave.
+/// Batch jobs and their scheduler. Jobs use the capacity that the tasks of `workload` leave free.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Batch {
-    /// Within a queue they are served by priority, then by arrival.
+    /// Batch jobs, at least 1. Within a queue they are served by priority, then by arrival.
     pub jobs: Vec<BatchJob>,
-    /// The shares of teams. Without any, all jobs stand in one queue.
+    /// Hierarchical queues, each with a guaranteed share of the cluster. Default: 1 queue for all jobs.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub queues: Vec<BatchQueue>,
-    /// Whether a queue below its guaranteed share preempts tasks of those above theirs.
+    /// Reclaiming: whether a queue below its guaranteed share preempts tasks of queues above theirs.
     pub reclaim: bool,
-    /// What happens to the jobs behind one that does not fit.
+    /// Gang admission policy, which also decides whether jobs may overtake one that does not fit.
     pub gangs: GangAdmission,
-    /// How long a job passes up nodes that do not hold its input (delay scheduling).
+    /// Delay scheduling: the time for which a job declines nodes that do not hold its input.
     pub locality_wait: Duration,
-    /// Whether slow tasks get a second copy; the first to finish counts.
+    /// Speculative execution: whether a straggler gets a backup copy. The first copy to finish counts.
     pub speculate: bool,
-    /// Which tasks count as slow.
+    /// Settings of LATE, the algorithm that picks tasks for speculative execution.
     pub late: Speculation,
-    /// Tasks that take longer for no reason of their own.
+    /// Straggler injection: tasks that are slowed down at random. Default: no stragglers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stragglers: Option<Stragglers>,
 }
 
-/// A job: stages that run one after the other.
+/// Batch job: a sequence of stages.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct BatchJob {
-    /// Its name.
+    /// Job name, unique among the jobs.
     pub name: String,
-    /// When it arrives.
+    /// Arrival time. Default 0 s.
     #[serde(default, skip_serializing_if = "is_default")]
     pub arrival: Time,
-    /// Its queue: one without queues below it.
+    /// Name of the job's leaf queue; required if `batch.queues` is set. Default: the only queue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub queue: Option<String>,
-    /// The smaller number goes first.
+    /// Priority within the queue: a smaller number runs first.
     #[serde(default)]
     pub priority: i32,
-    /// Each begins when all tasks of the one before are done.
+    /// Stages, in order. Each starts when all tasks of the previous one are done.
     pub stages: Vec<BatchStage>,
 }
 
-/// Tasks of a job that are alike.
+/// Stage of a batch job: a set of similar tasks.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct BatchStage {
-    /// The class of its tasks; default: the job's name.
+    /// Stage name, which is the class of its tasks. Default: the job's name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
-    /// How many.
+    /// Number of tasks.
     pub tasks: u32,
-    /// How much work a task is.
+    /// Service time distribution: the work of a task, as time on a worker of speed 1.
     pub service: Distribution,
-    /// Processors that a task holds; default 1.
+    /// CPU cores that each task holds. Default 1.
     #[serde(default = "one")]
     pub cpu: f64,
-    /// Memory that a task holds.
+    /// Memory that each task holds, in the unit of the nodes' `memory`. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub memory: f64,
-    /// The fewest tasks that run together: they start at once, and stop when fewer are left. Tasks that are done count.
+    /// Gang size: the minimum number of tasks that run together, counting finished ones. They start at once, and stop
+    /// when fewer are left.
     #[serde(default = "one_u32")]
     pub gang: u32,
-    /// How unevenly data and work are divided, by Zipf's law: the k-th task has a part in proportion to 1 / k^skew.
+    /// Data skew, as a Zipf exponent from 0 (even) to 10: the k-th task's share of data and work is proportional to 1 /
+    /// k^skew. Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub skew: f64,
-    /// The block that each task reads.
+    /// Input block that each task reads. Default: no input.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub input: Option<Blocks>,
-    /// How much data each task leaves on its node. The tasks of the next stage fetch their parts of it first (the shuffle), at
-    /// the network's `bandwidth`.
+    /// Output size per task, in the data unit of `network.bandwidth`. The tasks of the next stage fetch their parts of
+    /// it before they start (the shuffle). Default 0.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub output: f64,
-    /// Without it, a task that is preempted or lost begins anew.
+    /// Checkpointing, which lets a preempted or lost task resume. Default: such a task starts over.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checkpoint: Option<Checkpoints>,
 }
 
-/// Input that lies on nodes drawn at random. A task on another node fetches it first, at the network's `bandwidth`.
+/// Input blocks, stored on random nodes. A task on a node without its block fetches it first.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Blocks {
-    /// The size of one block.
+    /// Block size, in the data unit of `network.bandwidth`.
     pub size: f64,
-    /// How many nodes hold it. Default 3.
+    /// Replication factor: the number of nodes that hold each block. Default 3.
     #[serde(default = "three")]
     pub replicas: u8,
 }
 
-/// How often a task saves its state.
+/// Checkpointing: a task saves its state periodically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Checkpoints {
-    /// The work between two checkpoints.
+    /// Checkpoint interval, as work done between two checkpoints.
     pub every: Duration,
-    /// The work that writing one takes.
+    /// Checkpoint overhead: the work of writing one checkpoint.
     #[serde(default)]
     pub cost: Duration,
 }
 
-/// A team's share of the cluster, measured by the resource of which it holds the most.
+/// Batch queue with a guaranteed share of the cluster. Its usage is measured by its dominant resource.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct BatchQueue {
-    /// Its name.
+    /// Queue name, unique among the queues.
     pub name: String,
-    /// The queue that it is a part of, which stands before it.
+    /// Name of the parent queue, which must be listed earlier. Default: a top-level queue.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parent: Option<String>,
-    /// A parent's guaranteed share, or the whole cluster, is divided in proportion to this. Default 1.
+    /// Weight: sibling queues divide their parent's guaranteed share, or the whole cluster, in proportion to it.
+    /// Default 1.
     #[serde(default = "one_u32")]
     pub weight: u32,
-    /// The most that it may hold with what it borrows, as a share of the cluster. Default 1.
+    /// Maximum usage including borrowed capacity, as a share of the cluster from 0 to 1. Default 1.
     #[serde(default = "one")]
     pub max: f64,
 }
 
-/// How room is given to gangs, and to the jobs behind one that does not fit.
+/// Gang admission policy: how gangs get capacity, and whether jobs may overtake one that does not fit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum GangAdmission {
-    /// All or none. Later jobs pass the first that does not fit, if that does not delay it.
+    /// All or nothing, with backfilling: later jobs overtake the first blocked job only if they do not delay it.
     #[default]
     Backfill,
-    /// All or none. No job passes one that does not fit: room stays idle.
+    /// All or nothing, in strict order: no job overtakes a blocked one, so capacity may stay idle.
     Strict,
-    /// All or none. Whatever fits starts: a large gang may starve.
+    /// All or nothing, skipping blocked jobs: any job that fits starts, so a large gang may starve.
     Skip,
-    /// Gangs take turns to hold room for one member each: two can block each other for ever.
+    /// Incremental allocation: gangs take turns to reserve capacity for one task each, so two gangs can deadlock.
     OneByOne,
 }
 
-/// The settings of LATE, longest approximate time to end.
+/// Settings of LATE (longest approximate time to end), which picks tasks for speculative execution.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Speculation {
-    /// The time between two looks. Default 3 s.
+    /// Interval between checks for stragglers. Default 3 s.
     pub every: Duration,
-    /// How long a task runs before it is judged. Default 60 s.
+    /// Minimum running time before a task can count as slow. Default 60 s.
     pub min_age: Duration,
-    /// Tasks of a stage, and nodes, are slow below this quantile of their progress. Default 0.25.
+    /// Slowness threshold, as a quantile of progress from 0 to 1: tasks of a stage, and nodes, below it count as slow.
+    /// Default 0.25.
     pub slow: f64,
-    /// The most copies at a time, as a share of the cluster's processors; at least one. Default 0.1.
+    /// Maximum number of backup copies at a time, as a share of the cluster's CPU cores from 0 to 1; 1 copy is always
+    /// allowed. Default 0.1.
     pub copies: f64,
 }
 
@@ -164,14 +169,14 @@ impl Default for Speculation {
     }
 }
 
-/// Each task, and each copy, straggles by chance.
+/// Straggler injection: each task and each backup copy is slowed down at random.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Stragglers {
-    /// The probability.
+    /// Probability that a task is a straggler, from 0 to 1.
     pub share: f64,
-    /// How many times as long a straggler takes.
+    /// Factor by which a straggler takes longer, from 1 to 1000.
     pub slowdown: f64,
 }
 

@@ -1,4 +1,4 @@
-//! Reading bounds: a map with `min` and `max`, a number, or a truth.
+//! Parsing of bounds: a map with `min` and `max`, a number, or a boolean.
 
 use super::Bounds;
 use serde::de::value::MapAccessDeserializer;
@@ -9,14 +9,14 @@ use std::fmt;
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 struct Range {
-    /// At least this.
+    /// Lower bound, inclusive, in the metric's unit. Default: no lower bound.
     min: Option<f64>,
-    /// At most this.
+    /// Upper bound, inclusive, in the metric's unit. Default: no upper bound.
     max: Option<f64>,
 }
 
 impl Bounds {
-    /// Nothing but this.
+    /// Bounds that allow only `value`.
     #[must_use]
     pub fn exactly(value: f64) -> Self {
         Self { min: Some(value), max: Some(value) }
@@ -25,13 +25,13 @@ impl Bounds {
 
 impl<'de> Deserialize<'de> for Bounds {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Any)
+        deserializer.deserialize_any(BoundsVisitor)
     }
 }
 
-struct Any;
+struct BoundsVisitor;
 
-impl<'de> Visitor<'de> for Any {
+impl<'de> Visitor<'de> for BoundsVisitor {
     type Value = Bounds;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -69,13 +69,13 @@ impl schemars::JsonSchema for Bounds {
     fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
         if generator.contract().is_serialize() {
             return schemars::json_schema!({
-                "description": "What a figure must lie between, both ends included.",
+                "description": "Inclusive bounds on a metric.",
                 "type": "object",
                 "properties": {"min": {"type": "number"}, "max": {"type": "number"}},
             });
         }
         schemars::json_schema!({
-            "description": "What a figure must lie between, both ends included; a number alone means exactly that, and true and false say whether a sentence is to hold.",
+            "description": "Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the expected value of a condition.",
             "anyOf": [Range::json_schema(generator), {"type": "number"}, {"type": "boolean"}],
         })
     }

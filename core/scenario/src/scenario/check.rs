@@ -1,7 +1,7 @@
-//! What the types of a scenario cannot say: ranges, names that must exist, and bounds on everything.
+//! Validation of scenarios: ranges, references to names, and size limits.
 //!
 //! The reader of a text and the maker of a world ask the same question here, so a scenario built in code is held
-//! to the same rules as one from a file. Only the first problem is told: people mend one at a time.
+//! to the same rules as one from a file. Only the first problem is reported: users fix one at a time.
 
 mod batch;
 mod compare;
@@ -165,7 +165,7 @@ impl Scenario {
         let Some(faults) = &self.faults else { return Ok(()) };
         let fault = |path: &str, message: &str| Err(Problem::new(format!("faults.{path}"), message));
         if let Some((name, _)) = faults.random.named().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate)) {
-            return fault(&format!("random.{name}"), "expected 0 to 100 faults a second");
+            return fault(&format!("random.{name}"), "expected 0 to 100 faults per second");
         }
         match () {
             () if faults.until == Time::ZERO || faults.until.0 > LONGEST => {
@@ -265,7 +265,7 @@ impl Scenario {
             return fault("network.control", format!("{listed} regions for {count} control nodes"));
         }
         if count > 0 && self.until.is_none() {
-            return fault("until", "control nodes never rest: say when the run ends".to_owned());
+            return fault("until", "control nodes never stop: set until to end the run".to_owned());
         }
         Ok(names)
     }
@@ -278,7 +278,7 @@ impl Scenario {
                 return fault("heartbeat", "expected a length of time above 0");
             }
             if detect.timeout <= detect.heartbeat {
-                return fault("timeout", "expected more than one heartbeat, or every node is taken for dead");
+                return fault("timeout", "expected more than one heartbeat, or every node is declared dead");
             }
         }
         self.policies.takes(&self.policies.place).map_err(|problem| fault(problem.within("place")))

@@ -1,22 +1,24 @@
-//! Protocols side by side: the lanes that a scenario names, and the client that judges them.
+//! Protocol comparison: the lanes that a scenario names, and the probe client that measures them.
 
 use super::{Input, Step};
 use crate::clock::{Duration, Time};
 use crate::consensus::ControlPolicy;
 use serde::{Deserialize, Serialize};
 
-/// Makes runs comparable between protocols. Delays and losses depend on the link and the millisecond alone, and a node's
-/// election timeout on how many of them ran out before, so a protocol that sends more messages meets the same network.
+/// Comparison of consensus protocols under the same network conditions. Delays and losses depend only on the link and
+/// the millisecond, and election timeouts only on how many expired before, however many messages a protocol sends.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Compare {
-    /// The protocols that run beside `control`, five at most. Where they have defaults, they get its size, timers and disks.
+    /// Protocols to run beside `control`, at most 5. They inherit its size, timers and disk settings where they keep
+    /// their own defaults. Default: none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub with: Vec<ControlPolicy>,
-    /// How often a probe writes to the leader that the gateway knows; 0 for never. Default 10 ms.
+    /// Interval at which a probe client writes to the leader known to the gateway; 0 turns the probe off. Default 10
+    /// ms.
     pub probe: Duration,
-    /// A write that takes longer begins an outage. Default 100 ms: ten round trips of 10 ms.
+    /// Probe timeout: a write that takes longer starts an outage. Default 100 ms.
     pub timeout: Duration,
 }
 

@@ -1,15 +1,16 @@
-//! What nodes keep on their disks, and what they do about a disk that returns something else than was written.
+//! Disk settings: checksums and durable results.
 
 use crate::trace::Checksums;
 use serde::{Deserialize, Serialize};
 
-/// How the nodes of a replicated control plane and their workers use their disks.
+/// Disk settings of control nodes and workers, for a replicated control plane.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Disks {
-    /// What a node does about corrupted data, which it reads when it restarts.
+    /// Checksum policy: a node's reaction to corrupted data, which it reads when it restarts.
     pub checksums: Checksums,
-    /// Workers keep the result of a task on disk until it is acknowledged, and report it again after a crash.
+    /// Durable results: whether a worker keeps a task's result on disk until it is acknowledged, and reports it again
+    /// after a crash.
     pub results: bool,
 }

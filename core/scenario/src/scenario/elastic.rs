@@ -1,4 +1,4 @@
-//! What a scenario says of autoscalers, node pools and data.
+//! Autoscalers, node pools and sharded data in a scenario.
 
 use super::{NodeSpec, Portion, Scenario};
 use crate::clock::{Duration, Time};
@@ -7,204 +7,209 @@ use crate::scale::expander::Expander;
 use crate::scale::unneeded::Rule;
 use serde::{Deserialize, Serialize};
 
-/// How services and nodes grow and shrink by themselves.
+/// Autoscaling of services (replicas) and of the cluster (nodes).
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Autoscale {
-    /// A horizontal autoscaler for each of these services.
+    /// Horizontal autoscalers, at most 1 per service.
     pub services: Vec<Horizontal>,
-    /// Where more nodes come from. The scenario's own nodes always stay.
+    /// Node pools from which the node autoscaler adds nodes. Nodes listed in the scenario's `nodes` are never removed.
     pub pools: Vec<Pool>,
-    /// When nodes of the pools are added and removed.
+    /// Settings of the node autoscaler.
     pub nodes: NodeScaling,
 }
 
-/// A service whose containers serve the tasks of a class, and whose number follows the load. A ready container serves as many
-/// tasks at once as its processors hold (its limit, else its request), and at least one.
+/// Horizontal autoscaler: scales a service whose containers serve the tasks of one class. A ready container serves as
+/// many tasks at once as fit in its CPU limit (or else its CPU request), and at least 1.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Horizontal {
-    /// The service's name.
+    /// Name of the service to scale.
     pub service: String,
-    /// The class that it serves.
+    /// Class of the tasks that the service serves; needs early binding.
     pub class: String,
-    /// The fewest containers. Default 1.
+    /// Minimum number of replicas. Default 1.
     #[serde(default = "super::one_u16")]
     pub min: u16,
-    /// The most containers.
+    /// Maximum number of replicas.
     pub max: u16,
-    /// What is measured, as a mean over the time since the last look.
+    /// Metric to scale on, averaged over the last interval.
     #[serde(default)]
     pub metric: ScaleMetric,
-    /// What the metric is to be.
+    /// Target value of the metric: a percentage of the CPU request for `cpu`, otherwise a number of tasks.
     pub target: f64,
-    /// By what share the metric may miss its target without a change. Default 0.1.
+    /// Tolerance: the relative deviation from the target, from 0 to 1, that causes no scaling. Default 0.1.
     #[serde(default = "tolerance")]
     pub tolerance: f64,
-    /// The time between two looks. Default 15 s.
+    /// Interval between scaling decisions. Default 15 s.
     #[serde(default = "sync_period")]
     pub every: Duration,
-    /// How fast it goes up. Default: at once, by 4 containers or 100 % in 15 s, whichever is more, as in Kubernetes with an
-    /// empty `behavior`. Without that field Kubernetes goes to at most twice as many, or to 4.
+    /// Scale-up behaviour, as in a Kubernetes autoscaler with `behavior` set. Default: no stabilisation window, and at
+    /// most 4 replicas or 100% per 15 s, whichever is more.
     #[serde(default)]
     pub up: Pace,
-    /// How fast it goes down. Default: after a window of 5 minutes, by any number.
+    /// Scale-down behaviour. Default: a stabilisation window of 5 minutes, then any number of replicas.
     #[serde(default)]
     pub down: Pace,
-    /// For so long after it is ready, a container's processors read as fully used.
+    /// Warm-up time: for this long after it becomes ready, a container reports full CPU usage.
     #[serde(default)]
     pub warm_up: Duration,
-    /// For so long after it is ready, a container's use of processors is not believed.
+    /// CPU initialisation period: for this long after a container becomes ready, the autoscaler ignores its CPU usage.
     #[serde(default)]
     pub initialization: Duration,
-    /// Times in which more containers are asked for, whatever the metric says.
+    /// Scheduled scaling: periods with a minimum number of replicas, whatever the metric.
     #[serde(default)]
     pub schedule: Vec<Scheduled>,
-    /// Containers are also asked for by a forecast of the load.
+    /// Predictive scaling: also scales up for a forecast of the load. Default: no forecast.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub predict: Option<Predictive>,
 }
 
-/// What a horizontal autoscaler measures.
+/// Metric of a horizontal autoscaler.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ScaleMetric {
-    /// Processors in use, in whole percent of those requested.
+    /// CPU utilisation, in whole percent of the CPU request.
     #[default]
     Cpu,
-    /// Tasks that one container serves.
+    /// Tasks being served, per container.
     Concurrency,
-    /// Tasks that wait or are served, for each container.
+    /// Tasks waiting or being served, per container.
     Backlog,
-    /// Tasks that wait or are served, in all.
+    /// Tasks waiting or being served, in total.
     TotalBacklog,
 }
 
-/// How fast the number of containers changes in one direction. What is not said has the direction's default.
+/// Scaling behaviour in one direction, up or down.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Pace {
-    /// It goes only as far as every recommendation of so long asked for.
+    /// Stabilisation window: the autoscaler scales only as far as every recommendation within it agrees. Default: 0 s
+    /// up, 5 minutes down.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub window: Option<Duration>,
-    /// Which of the policies decides.
+    /// Rule that selects among the scaling policies.
     pub select: PaceSelect,
-    /// The largest changes.
+    /// Scaling policies, each a limit on the rate of change. An empty list means 4 replicas and 100% per 15 s up, and
+    /// 100% per 15 s down.
     pub policies: Vec<PacePolicy>,
 }
 
-/// Which policy of a direction decides.
+/// Rule that selects among the scaling policies of one direction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum PaceSelect {
-    /// The one that allows the largest change.
+    /// The policy that allows the largest change.
     #[default]
     Max,
-    /// The one that allows the smallest.
+    /// The policy that allows the smallest change.
     Min,
-    /// None: there is no change in this direction.
+    /// No scaling in this direction.
     Disabled,
 }
 
-/// The largest change within a period.
+/// Scaling policy: the maximum change within a period.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PacePolicy {
-    /// A number of containers, or up to 100 % of those at the period's start.
+    /// Maximum change: a number of replicas, or a percentage (up to 100%) of the replicas at the start of the period.
     pub by: Portion,
-    /// The period.
+    /// Length of the period.
     pub per: Duration,
 }
 
-/// A time with a least number of containers.
+/// Scheduled scaling: a period with a minimum number of replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Scheduled {
-    /// When it begins.
+    /// Start time of the period.
     pub at: Time,
-    /// How long it lasts.
+    /// Length of the period.
     #[serde(rename = "for")]
     pub length: Duration,
-    /// After how long it begins again. Default: never.
+    /// Interval at which the period repeats, from start to start. Default: no repetition.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub every: Option<Duration>,
-    /// The containers that are asked for at least.
+    /// Minimum number of replicas during the period.
     pub min: u16,
 }
 
-/// A forecast of the load.
+/// Predictive scaling, from a forecast of the load.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Predictive {
-    /// How far it looks ahead: about the time that a container takes to start.
+    /// Forecast horizon; set it to about the start-up time of a container.
     pub lead: Duration,
-    /// After how long the load repeats. Without it, and until then, the trend of the last eight looks is carried forward.
+    /// Period after which the load repeats; until one period has passed, the trend of the last 8 samples is
+    /// extrapolated. Default: the trend only.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub season: Option<Duration>,
 }
 
-/// Nodes alike that can be ordered. Each is paid for from when it joins until it is removed.
+/// Node pool: identical nodes that the autoscaler can add. Each is billed from when it joins until it is removed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Pool {
-    /// Its name; its nodes are called after it, `small-1`, `small-2`, ...
+    /// Pool name. The nodes of a pool `small` are named `small-1`, `small-2` and so on.
     pub name: String,
-    /// What one of its nodes is and costs, without a name and a count.
+    /// Node template: the resources, labels and price of each node, without `name` and `count`.
     pub node: NodeSpec,
-    /// The fewest nodes; they are ordered at the start.
+    /// Minimum number of nodes, which are requested at the start.
     #[serde(default)]
     pub min: u16,
-    /// The most nodes.
+    /// Maximum number of nodes.
     pub max: u16,
-    /// The time from an order until the node joins.
+    /// Provisioning time: from the request for a node until it joins.
     #[serde(default)]
     pub startup: Duration,
-    /// For the expander `priority`: the larger number goes first.
+    /// Pool priority, for the expander `priority`: a larger number is preferred.
     #[serde(default)]
     pub priority: i32,
-    /// Its nodes are taken back by their provider.
+    /// Spot instances: the provider reclaims the pool's nodes at random. Default: nodes are never reclaimed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub spot: Option<Spot>,
 }
 
-/// How spot nodes are taken back.
+/// Interruptions of spot nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Spot {
-    /// The mean of the exponential time until a node gets its notice.
+    /// Mean time until a node gets its interruption notice; exponentially distributed.
     pub lifetime: Duration,
-    /// How long it is drained after that, before it goes with whatever is left on it.
+    /// Notice period: the node is drained for this long, then removed with whatever still runs on it.
     pub notice: Duration,
 }
 
-/// The settings of the node autoscaler.
+/// Settings of the node autoscaler (cluster autoscaler).
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct NodeScaling {
-    /// The time between two looks. Default 10 s.
+    /// Interval between scaling decisions. Default 10 s.
     pub every: Duration,
-    /// Which pool is taken for what fits nowhere.
+    /// Expander: the rule that picks a pool for containers and tasks that fit on no node.
     pub expander: Expander,
-    /// A node is unneeded while less than this share of it is requested and its containers fit elsewhere. Default 0.5.
+    /// Scale-down threshold, from 0 to 1: a node is unneeded while less than this share of it is requested and its
+    /// containers fit elsewhere. Default 0.5.
     pub threshold: f64,
-    /// How long it has to be unneeded before it is drained. Default 10 minutes.
+    /// Time for which a node must be unneeded before it is drained. Default 10 minutes.
     pub unneeded: Duration,
-    /// How long after an addition no node is drained. Default 10 minutes.
+    /// Time after a scale-up during which no node is drained. Default 10 minutes.
     pub delay_after_add: Duration,
-    /// Nodes that hold only containers also go above the threshold, or are replaced by one that costs less.
+    /// Consolidation: whether nodes that run only containers are also removed above the threshold, or replaced by a
+    /// cheaper node.
     pub consolidate: bool,
-    /// The share of the pools' nodes that may be drained at once, rounded up. Default 0.1.
+    /// Maximum share of the pools' nodes that is drained at once, from 0 to 1; the number is rounded up. Default 0.1.
     pub at_once: f64,
 }
 
@@ -216,32 +221,32 @@ impl Default for NodeScaling {
     }
 }
 
-/// State on the nodes, in shards of one size. A node that crashes or is removed loses its copies; one that is drained hands
-/// them over.
+/// Sharded data on the nodes, in shards of equal size. A node that crashes or is removed loses its shard replicas; a
+/// drained node hands them over.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Data {
-    /// How many shards.
+    /// Number of shards.
     pub shards: u32,
-    /// The size of each, in the unit of the network's `bandwidth`.
+    /// Size of each shard, in the data unit of `network.bandwidth`.
     pub size: f64,
-    /// How many nodes hold each. Default 1.
+    /// Replication factor: the number of nodes that hold each shard. Default 1.
     #[serde(default = "super::one_u16")]
     pub replicas: u16,
-    /// Which nodes those are.
+    /// Partitioner: the algorithm that assigns shards to nodes.
     #[serde(default)]
     pub partitioner: Partitioner,
-    /// A label of nodes, such as a zone, over whose values the replicas of a shard are spread.
+    /// Node label, such as `zone`, across whose values the replicas of a shard are spread. Default: no spreading.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub spread_by: Option<String>,
-    /// The points of each node on a ring. Default 160.
+    /// Number of virtual nodes (ring points) per node, for the partitioner `ring`. Default 160.
     #[serde(default = "points")]
     pub points: u32,
-    /// How much one copy moves in a second. A node sends one and receives one at a time; each takes `rate` over the
-    /// network's `bandwidth` of its speed.
+    /// Transfer rate of one shard replica, in data units per second. A node sends 1 and receives 1 at a time, and each
+    /// transfer takes the share `rate` / `network.bandwidth` of its speed.
     pub rate: f64,
-    /// The classes whose tasks read the shard of their key, and run only on a node that holds it.
+    /// Classes whose tasks read the shard of their key, and so run only on nodes that hold it; needs early binding.
     #[serde(default)]
     pub read_by: Vec<String>,
 }

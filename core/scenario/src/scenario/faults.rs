@@ -1,77 +1,79 @@
-//! Faults that chance picks, as a scenario asks for them.
+//! Random fault injection in a scenario.
 
 use crate::clock::{Duration, Time};
 use serde::{Deserialize, Serialize};
 
-/// Faults at random, and until when.
+/// Random fault injection.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Faults {
-    /// How often each kind happens, in faults a second.
+    /// Fault rates by kind, in faults per second.
     pub random: FaultRates,
-    /// When the last one ends; everything is mended then.
+    /// End time of fault injection, at which all remaining faults are repaired.
     pub until: Time,
-    /// How long one lasts on average. Default 1 s.
+    /// Mean duration of a fault. Default 1 s.
     #[serde(default = "one_second", skip_serializing_if = "is_one_second")]
     pub length: Duration,
 }
 
-/// Faults a second, by kind. What is not named does not happen.
+/// Fault rates by kind, each from 0 to 100 faults per second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct FaultRates {
-    /// A control node crashes, and restarts.
+    /// Crashes of a control node per second, each followed by a restart. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub crash: f64,
-    /// A control node freezes, and goes on.
+    /// Pauses of a control node per second, each followed by a resume. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub pause: f64,
-    /// A worker crashes, and restarts.
+    /// Crashes of a worker per second, each followed by a restart. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub worker_crash: f64,
-    /// The control nodes fall into two groups that do not hear each other.
+    /// Network partitions per second, each splitting the control nodes into 2 groups. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub partition: f64,
-    /// One way between two control nodes is cut.
+    /// One-way link cuts between 2 control nodes, per second. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub cut: f64,
-    /// A control node campaigns, as if it had heard of no leader.
+    /// Forced election timeouts per second: a control node starts an election. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub timeout: f64,
-    /// The leader hands over to some control node.
+    /// Leadership transfers to a random control node, per second. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub transfer: f64,
-    /// One way between two control nodes loses, doubles and delays messages.
+    /// Link impairments per second: a one-way link between 2 control nodes loses, duplicates and delays messages.
+    /// Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub impair: f64,
-    /// A control node's clock runs up to a quarter too fast or too slow.
+    /// Clock drifts per second: a control node's clock runs up to 25% fast or slow. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub drift: f64,
-    /// A control node's disk is full, and has room again.
+    /// Full disks per second: a control node's disk temporarily accepts no writes. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub fill_disk: f64,
-    /// A control node's disk takes up to 100 ms for a write.
+    /// Slow disks per second: a control node's disk takes up to 100 ms per write. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub slow_disk: f64,
-    /// A control node takes a snapshot and cuts its log.
+    /// Forced snapshots per second: a control node takes a snapshot and compacts its log. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub snapshot: f64,
-    /// A control node takes up to 50 ms over each message and timer.
+    /// Slow control nodes per second: a node takes up to 50 ms per message and timer. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub slow: f64,
-    /// A control node or worker and everybody that it talks to do not hear each other.
+    /// Isolations per second: a control node or worker is cut off from all its peers. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub isolate: f64,
-    /// Others vote, and later those of the start again.
+    /// Membership changes per second: the set of voters changes, and is later restored. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub membership: f64,
-    /// A control node's disk lies: its next crash takes up to 16 writes that it had called durable. Protocols rely on their
-    /// disks, so promises may be broken.
+    /// Lying disks per second: a control node's next crash loses up to 16 writes that were reported as durable, which
+    /// may violate safety. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub lying_disk: f64,
-    /// A control node's disk corrupts one of the last 16 entries of its log, which shows at its next restart.
+    /// Disk corruptions per second (Raft only): 1 of the last 16 log entries of a control node is corrupted, which
+    /// shows at its next restart. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub corrupt_disk: f64,
 }

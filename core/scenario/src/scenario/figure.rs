@@ -1,4 +1,4 @@
-//! The names of the figures that a scenario may make claims about.
+//! The names of the metrics that a scenario's expectations may use.
 //!
 //! They are paths into what a reader sees at the end of a run (`view`); which number stands behind a name
 //! is read there. Here are only the names, so that a scenario can be checked without running it.
@@ -146,11 +146,11 @@ impl Scenario {
                 one_of("class", class, self.classes())?;
                 summary(rest)
             }
-            ["probe", figure] if self.compare.is_some() => one_of("figure", figure, PROBE.to_vec()),
+            ["probe", figure] if self.compare.is_some() => one_of("metric", figure, PROBE.to_vec()),
             ["clients", "latency", which] => one_of("statistic", which, STAT.to_vec()),
-            ["failures", reason] => one_of("figure", reason, Failure::ALL.map(|known| known.1).to_vec()),
+            ["failures", reason] => one_of("metric", reason, Failure::ALL.map(|known| known.1).to_vec()),
             ["layers", class, figure] => {
-                one_of("class", class, self.classes()).and(one_of("figure", figure, LAYER.to_vec()))
+                one_of("class", class, self.classes()).and(one_of("metric", figure, LAYER.to_vec()))
             }
             ["alarms", alarm, "fired"] => {
                 one_of("alarm", alarm, self.alarms.iter().map(|alarm| alarm.name.as_str()).collect())
@@ -163,34 +163,34 @@ impl Scenario {
                     .chain(&DISK_FIGURES)
                     .find(|it| it.0 == prefix) =>
             {
-                one_of("figure", figure, known.to_vec())
+                one_of("metric", figure, known.to_vec())
             }
             ["autoscalers", service, ref rest @ ..] => {
                 let scalers = self.autoscale.iter().flat_map(|autoscale| &autoscale.services);
                 one_of("service", service, scalers.map(|scaler| scaler.service.as_str()).collect())?;
-                one_of("figure", &rest.join("."), AUTOSCALER.to_vec())
+                one_of("metric", &rest.join("."), AUTOSCALER.to_vec())
             }
             ["jobs", job, figure] if let Some(batch) = &self.batch => {
                 one_of("job", job, batch.jobs.iter().map(|job| job.name.as_str()).collect())?;
-                one_of("figure", figure, JOB.to_vec())
+                one_of("metric", figure, JOB.to_vec())
             }
             ["queues", queue, figure] if let Some(batch) = &self.batch => {
                 one_of("queue", queue, batch.queues.iter().map(|queue| queue.name.as_str()).collect())?;
-                one_of("figure", figure, QUEUE.to_vec())
+                one_of("metric", figure, QUEUE.to_vec())
             }
             ["workers", worker, figure] => {
                 let names = self.node_names();
                 one_of("node", worker, names.iter().map(String::as_str).collect())?;
-                one_of("figure of a node", figure, WORKER.to_vec())
+                one_of("metric of a node", figure, WORKER.to_vec())
             }
             ["services", service, figure] => {
                 one_of("service", service, self.services.iter().map(|service| service.name.as_str()).collect())?;
-                one_of("figure of a service", figure, SERVICE.to_vec())
+                one_of("metric of a service", figure, SERVICE.to_vec())
             }
             _ => {
                 let others =
                     ["all.turnaround.mean", "classes.NAME.wait.p90", "workers.NAME.utilisation", "services.NAME.ready"];
-                one_of("figure", name, FIGURES.iter().copied().chain(others).collect())
+                one_of("metric", name, FIGURES.iter().copied().chain(others).collect())
             }
         }
     }
@@ -225,10 +225,10 @@ fn summary(rest: &[&str]) -> Result<(), String> {
     match rest {
         [figure] if SUMMARY.contains(figure) => Ok(()),
         [stat, which] if STATS.contains(stat) => one_of("statistic", which, STAT.to_vec()),
-        [figure, ..] => one_of("figure of tasks", figure, [STATS, SUMMARY].concat()).and_then(|()| {
-            Err(format!("{figure} has several figures: write {figure}.mean, or another of {}", STAT.join(", ")))
+        [figure, ..] => one_of("metric of tasks", figure, [STATS, SUMMARY].concat()).and_then(|()| {
+            Err(format!("{figure} has several statistics: write {figure}.mean, or another of {}", STAT.join(", ")))
         }),
-        [] => Err("expected a figure after the dot, such as turnaround.mean".to_owned()),
+        [] => Err("expected a metric after the dot, such as turnaround.mean".to_owned()),
     }
 }
 

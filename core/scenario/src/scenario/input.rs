@@ -1,4 +1,4 @@
-//! What a person or a script can do to a run.
+//! Inputs: the actions that a user or a script can apply to a run.
 
 use super::{Client, Errors, Fails, Image, NodeSpec, Spell, Submit};
 use crate::admit::Admit;
@@ -16,200 +16,207 @@ use crate::retry::RetryPolicy;
 use crate::standby::StandbyPolicy;
 use serde::{Deserialize, Serialize};
 
-/// What inputs call the control node that leads when they happen, whichever it is.
+/// The name for whichever control node leads when an input is applied.
 pub const LEADER: &str = "leader";
 
-/// What inputs call the next control node after the leader that is up, unless a worker has this name.
+/// The name for the next control node after the leader that is up, unless a worker has this name.
 pub const FOLLOWER: &str = "follower";
 
-/// What a partition calls the control nodes that it does not name, unless a worker has this name.
+/// The name for the control nodes that a partition does not list, unless a worker has this name.
 pub const OTHERS: &str = "others";
 
-/// What inputs call the place where tasks enter.
+/// The name of the gateway, where tasks enter.
 pub const GATEWAY: &str = "gateway";
 
-/// What inputs call the one control node of a control plane that is not replicated.
+/// The name of the one control node of a control plane that is not replicated.
 pub const CONTROL: &str = "control";
 
-/// What an impaired way may name at one end: everybody that the other end talks to.
+/// The name for all peers of the other end of an impaired link.
 pub const ALL: &str = "all";
 
-/// What inputs put before the name of a class for the client that sends its tasks: `client/web`.
+/// The prefix to a class that names the client that sends its tasks: `client/web`.
 pub const CLIENT: &str = "client/";
 
 /// Why a protocol without [`Abilities::corruption`] takes no corrupting disk.
 pub(super) const NO_CORRUPTION: &str = "unsupported: only the log of Raft can be corrupted";
 
-/// Something that happens from outside. Written as one map: `{at: 12s, crash: w3}`.
+/// Script step: an input and its time, written as one map such as `{at: 12s, crash: w3}`.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
-    /// When.
+    /// Time of the step.
     pub at: Time,
-    /// What.
+    /// Input to apply.
     pub input: Input,
 }
 
-/// What a person or a script can do to a run, and the only way to change one. Nodes and tasks go by name.
+/// Input to a run, from a script or a user, and the only way to change a run. Nodes and tasks are given by name.
 ///
 /// Where a worker's name is expected, a label such as `zone=a` means every worker in service that has it: in `crash`,
-/// `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`, `drain`, `uncordon`, `isolate`, `corrupt_results`,
-/// the groups of `partition`, and one end of `cut` and `impair`. `zone` and `region` also mean the labels of Kubernetes.
+/// `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`, `drain`, `uncordon`, `isolate`,
+/// `corrupt_results`, the groups of `partition`, and one end of `cut` and `impair`. `zone` and `region` also mean the
+/// labels of Kubernetes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Input {
-    /// A worker or control node stops at once and loses what it was doing; a control node keeps what is on its disk. A
-    /// label such as `zone=a` means every worker that has it, here and in the other steps that take a worker.
+    /// Crashes the named worker or control node, which loses everything but its disk. Here and in other steps, a label
+    /// such as `zone=a` selects every worker that has it, and `leader` or `follower` selects a control node by its
+    /// role.
     Crash(String),
-    /// A crashed node comes back: a worker empty, a control node with what is on its disk. It takes a label too.
+    /// Restarts the named node after a crash: a worker without tasks, a control node from its disk.
     Restart(String),
-    /// A node freezes, keeping what it has.
+    /// Pauses the named node, which keeps its state until `resume`.
     Pause(String),
-    /// A frozen node goes on.
+    /// Resumes the named node after a pause.
     Resume(String),
-    /// A node becomes slower or faster.
+    /// Changes the speed of a worker, or the processing delay of a control node.
     Slow(Slow),
-    /// A node joins.
+    /// Adds worker nodes.
     AddNode(NodeSpec),
-    /// A node is taken out of service; its tasks go elsewhere.
+    /// Removes the named worker; its tasks are rescheduled.
     RemoveNode(String),
-    /// Tasks arrive now.
+    /// Submits tasks.
     Submit(Submit),
-    /// Another order of waiting tasks.
+    /// Changes the queue discipline, `policies.queue`.
     SetQueue(QueuePolicy),
-    /// Another choice of nodes.
+    /// Changes the load balancer, `policies.balance`.
     SetBalance(BalancePolicy),
-    /// Another rule for placing tasks.
+    /// Changes the placement policy, `policies.place`.
     SetPlace(PlacePolicy),
-    /// Another prediction of work, for tasks that arrive from now on.
+    /// Changes the predictor, `policies.predict`, for tasks that arrive from now on.
     SetPredict(PredictPolicy),
-    /// Cuts the network: sites of different groups do not hear each other, and those in no group hear everybody.
+    /// Partitions the network into 2 or more groups of names, until `heal`; nodes in no group still reach all groups.
+    /// `others` stands for the control nodes that are not named.
     Partition(Vec<Vec<String>>),
-    /// Cuts one way between two sites.
+    /// Cuts a link in one direction, until `heal`.
     Cut(Way),
-    /// Mends every cut.
+    /// Heals all partitions, cuts, isolations and impaired links; written `heal: all`.
     Heal(All),
-    /// A control node campaigns, as if it had heard of no leader.
+    /// Forces an election timeout on the named control node, which starts an election.
     Timeout(String),
-    /// The leader hands over to this control node.
+    /// Transfers leadership to the named control node.
     Transfer(String),
-    /// A site and all others that it talks to do not hear each other.
+    /// Isolates the named node from all its peers, until `heal`.
     Isolate(String),
-    /// One way between two sites loses, doubles or delays messages, until it is healed.
+    /// Impairs a link in one direction, until `heal`: it loses, duplicates or delays messages.
     Impair(Impair),
-    /// A control node's clock runs at another rate: 1.1 is a tenth too fast.
+    /// Sets the clock drift of a control node.
     Drift {
-        /// Which node.
+        /// Name of the control node.
         node: String,
-        /// How fast.
+        /// Clock rate, as a factor from 0.1 to 10: 1.1 is 10% fast.
         rate: f64,
     },
-    /// A control node's disk takes no more writes.
+    /// Fills the disk of the named control node, which accepts no writes until `free_disk`.
     FillDisk(String),
-    /// It does again.
+    /// Frees the disk of the named control node, which accepts writes again.
     FreeDisk(String),
-    /// A control node's disk takes another time to make a write durable. A crash loses what is not.
+    /// Sets the disk latency of a control node. A crash loses the writes that are not yet durable.
     SlowDisk {
-        /// Which node.
+        /// Name of the control node.
         node: String,
-        /// How long it takes.
+        /// Time to make a write durable (fsync).
         sync: Duration,
     },
-    /// A control node's disk lies: the last so many writes that it calls durable are not, and a crash takes them. With 0
-    /// it tells the truth again. Protocols rely on their disks: afterwards a promise may be broken.
+    /// Makes a control node's disk lie: a crash loses the latest writes although they were reported as durable.
+    /// Protocols rely on their disks, so this may violate safety.
     LyingDisk {
-        /// Which node.
+        /// Name of the control node.
         node: String,
-        /// How many writes, at most.
+        /// Maximum number of writes that a crash loses; 0 makes the disk reliable again.
         writes: u32,
     },
-    /// A control node takes a snapshot and cuts its log.
+    /// Makes the named control node take a snapshot and compact its log.
     Snapshot(String),
-    /// Other control nodes vote from now on; those that are not there are made.
+    /// Changes the membership of the control plane to a new set of voters, creating the nodes that do not exist yet.
     SetReplicas {
-        /// Who votes in the end: n1, n2, ...
+        /// Names of the voters after the change, such as `[n1, n2, n4]`.
         voters: Vec<String>,
-        /// How to get there.
+        /// Method of the membership change.
         #[serde(default)]
         way: ChangeWay,
     },
-    /// The leader is asked to let this control node learn: it gets the log without a vote. One that is not there is made.
+    /// Asks the leader to add the named control node as a learner, which gets the log but has no vote. The node is
+    /// created if it does not exist.
     AddLearner(String),
-    /// The leader is asked to give this control node a vote, as a change of a single server.
+    /// Asks the leader to promote the named control node to a voter, as a single-server change.
     Promote(String),
-    /// The leader is asked to leave this control node out, as a change of a single server.
+    /// Asks the leader to remove the named control node, as a single-server change.
     RemoveMember(String),
-    /// Every election timer is over now: all campaign at once.
+    /// Expires all election timers now, to provoke a split vote; written `split_vote: all`.
     SplitVote(All),
-    /// All election timers are due at one moment, that of the latest.
+    /// Sets all election timers to expire together with the latest one; written `align_timers: all`.
     AlignTimers(All),
-    /// Election timers are due one after the other, far apart.
+    /// Staggers the election timers so that they expire far apart; written `spread_timers: all`.
     SpreadTimers(All),
-    /// A client asks a control node for what is recorded.
+    /// Sends a client's read to the named control node.
     Read(String),
-    /// A service gets another image: its containers are replaced a few at a time.
+    /// Starts a rolling update of a service to a new image.
     Update(Rollout),
-    /// A service gets another number of containers.
+    /// Scales a service to a number of replicas.
     Scale {
-        /// Which service.
+        /// Name of the service.
         service: String,
-        /// How many.
+        /// New number of replicas.
         replicas: u16,
     },
-    /// A node is emptied of containers, as far as their services' budgets allow, and gets no new ones and no tasks.
+    /// Drains the named worker: its containers are evicted as far as disruption budgets allow, and it gets no new
+    /// containers or tasks.
     Drain(String),
-    /// A node that was drained is given work again.
+    /// Uncordons the named worker after a drain, so that it gets work again.
     Uncordon(String),
-    /// Every container is stopped, those that others depend on last.
+    /// Stops all services in reverse dependency order; written `down: all`.
     Down(All),
-    /// Services are started again after that, those that others depend on first.
+    /// Starts all services again after `down`, in dependency order; written `up: all`.
     Up(All),
-    /// A read that is answered in this way whatever the control plane is set to.
+    /// Sends a client's read with a given read mode, instead of the control plane's own.
     ReadAs {
-        /// Which node.
+        /// Name of the control node.
         node: String,
-        /// How.
+        /// Read mode; `lease` needs a control plane with `reads: lease`.
         way: ReadWay,
     },
-    /// A message is lost on its way: the one sent as this event. On a connection it is sent again later.
+    /// Drops a message in flight, given by the number of the event that sent it. On a connection it is retransmitted
+    /// later.
     Drop(u64),
-    /// A message stops on its way.
+    /// Holds a message in flight, given by the number of the event that sent it.
     Hold(u64),
-    /// A message arrives now.
+    /// Delivers a message in flight now, given by the number of the event that sent it.
     Deliver(u64),
-    /// A client sends this letter to the leader, once, to be put in the log.
+    /// Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried.
     Write(char),
-    /// Clients wait in another way from now on.
+    /// Changes the client settings, `policies.client`.
     SetClient(Client),
-    /// Another retry policy.
+    /// Changes the retry policy, `policies.retry`.
     SetRetry(RetryPolicy),
-    /// Other guards for every client; they start afresh.
+    /// Replaces the guards of every client, `policies.guard`, and resets their state.
     SetGuard(Stack<Guard>),
-    /// Other admission rules.
+    /// Changes the admission control, `policies.admit`.
     SetAdmit(Stack<Admit>),
-    /// Other attempts fail from now on.
+    /// Changes the error injection, `errors`.
     SetErrors(Errors),
-    /// Another failure detector.
+    /// Changes the failure detector, `policies.detect`.
     SetDetect(DetectPolicy),
-    /// Other healing rules.
+    /// Changes the self-healing rules, `policies.heal`.
     SetHeal(Stack<Heal>),
-    /// Another kind of spares.
+    /// Changes the standby mode of spares, `policies.standby`.
     SetStandby(StandbyPolicy),
-    /// A worker freezes, and goes on after so long.
+    /// Pauses a worker for a given time, then resumes it.
     Stall(Spell),
-    /// A worker shows signs of failure for so long, and then crashes.
+    /// Makes a worker show signs of failure for a given time, then crash.
     Warn(Spell),
-    /// The clients of this class withdraw their open requests.
+    /// Cancels all open requests of the named class.
     Cancel(String),
-    /// A control node's disk corrupts an entry of its log. The node reads it when it restarts.
+    /// Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts.
     CorruptDisk {
-        /// Which node.
+        /// Name of the control node.
         node: String,
-        /// How many entries before the last; the first of the log when it has fewer.
+        /// Position of the entry, counted back from the last one, which is 0. In a shorter log the first entry is
+        /// corrupted.
         #[serde(default)]
         back: u32,
     },
-    /// A worker's disk corrupts the results that it holds. The worker reads them when it restarts.
+    /// Corrupts the results on the named worker's disk; needs `disks.results`. The worker reads them when it restarts.
     CorruptResults(String),
 }
 
@@ -260,28 +267,30 @@ impl Input {
     }
 }
 
-/// One way between two sites: from one to the other, not back.
+/// One-way network link. Each end is a node name, `gateway`, or `client/` followed by a class.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Way {
-    /// Where messages come from.
+    /// Name of the sender.
     pub from: String,
-    /// Where they would go.
+    /// Name of the receiver.
     pub to: String,
 }
 
-/// A node's speed.
+/// Change of a node's speed: `factor` for a worker, `delay` for a control node.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Slow {
-    /// Which node.
+    /// Name of the worker or control node.
     pub node: String,
-    /// A worker's new speed, as a factor of the one it was made with.
+    /// New speed of a worker, as a factor of its original speed from 0.001 to 100; required for a worker.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub factor: Option<f64>,
-    /// How long a control node takes over each message and timer that it handles; 0 for no time, as at the start.
+    /// Processing time of a control node per message and timer, initially 0; required for a control node.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub delay: Option<Duration>,
 }
@@ -300,72 +309,72 @@ impl Slow {
     }
 }
 
-/// What one way between two sites does to messages.
+/// Impairment of a one-way network link: message loss, duplication and delay.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Impair {
-    /// Where messages come from; `all` for everybody that `to` talks to.
+    /// Name of the sender, or `all` for every peer of `to`.
     pub from: String,
-    /// Where they go; `all` for everybody that `from` talks to.
+    /// Name of the receiver, or `all` for every peer of `from`.
     pub to: String,
-    /// Probability that one is lost.
+    /// Probability that a message is lost, from 0 to 1. Default 0.
     #[serde(default, skip_serializing_if = "super::is_zero")]
     pub loss: f64,
-    /// Probability that one arrives twice. A connection drops the second.
+    /// Probability that a message is duplicated, from 0 to 1; a connection drops the duplicate. Default 0.
     #[serde(default, skip_serializing_if = "super::is_zero")]
     pub duplicate: f64,
-    /// The most that one is late: each by another time up to this, so that they overtake each other.
+    /// Maximum extra delay: each message gets a random delay up to this, so messages may be reordered. Default 0 s.
     #[serde(default, skip_serializing_if = "is_no_time")]
     pub delay: Duration,
 }
 
-/// Another version of a service.
+/// Rolling update of a service.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Rollout {
-    /// Which service.
+    /// Name of the service.
     pub service: String,
-    /// What its containers run from now on.
+    /// New container image.
     pub image: Image,
-    /// When the new containers fail by themselves; without it they never do.
+    /// Failure injection for the new containers. Default: they never fail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fails: Option<Fails>,
 }
 
-/// How members of the control plane are changed.
+/// Method of a membership change in the control plane.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ChangeWay {
-    /// All at once, by a joint configuration.
+    /// Joint consensus: all members change at once.
     #[default]
     Joint,
-    /// One at a time.
+    /// Single-server changes: one member at a time.
     Single,
 }
 
-/// How a read is answered.
+/// Read mode of the control plane.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ReadWay {
-    /// At once, from what the node has: it may be stale.
+    /// Stale read: answered at once from the node's local state.
     Stale,
-    /// When a majority has confirmed that the leader leads.
+    /// Read index: answered after a majority has confirmed the leader.
     #[default]
     ReadIndex,
-    /// At once while the leader holds a lease.
+    /// Lease read: answered at once while the leader holds a lease.
     Lease,
 }
 
-/// The word `all`.
+/// The keyword `all`, for steps that take no other argument.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum All {
-    /// Everything.
+    /// The only value.
     #[default]
     All,
 }

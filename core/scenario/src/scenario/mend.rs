@@ -1,4 +1,4 @@
-//! What editors, pages and chats do to YAML: tabs before a line, no-break spaces, a fence of Markdown around the text, and
+//! Repair of pasted YAML: tabs before a line, no-break spaces, a fence of Markdown around the text, and
 //! comments that only JavaScript knows.
 //!
 //! Only a text that is no YAML as it stands is changed, and each line stays where it was. Which of two lines is deeper is

@@ -1,4 +1,4 @@
-//! The names that sentences about a run of a scenario may use.
+//! The names that conditions on a run of a scenario may use.
 
 use super::{Input, Scenario};
 use crate::predicate::{Knows, Names};

@@ -21,7 +21,7 @@ use std::fmt;
 macro_rules! policies {
     ($($(#[doc = $doc:literal])+ $field:ident: $kind:ty $(, unless $skip:literal)?;)+ detect
      $($(#[doc = $later_doc:literal])+ $later:ident: $later_kind:ty, unless $later_skip:literal;)+) => {
-        /// Who decides what.
+        /// Scheduling and resilience policies.
         #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
         #[serde(from = "Written", into = "Written")]
         pub struct Policies {
@@ -33,13 +33,13 @@ macro_rules! policies {
             $($(#[doc = $later_doc])+ pub $later: $later_kind,)+
         }
 
-        /// Who decides what.
+        /// Scheduling and resilience policies.
         #[derive(Serialize, Deserialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(deny_unknown_fields, default, rename = "Policies")]
         pub(super) struct Written {
             $($(#[doc = $doc])+ $(#[serde(skip_serializing_if = $skip)])? $field: $kind,)+
-            /// How failures are noticed; without it they are not.
+            /// Failure detector: `heartbeat` and `timeout`, or a detector policy. Default: failures are not detected.
             #[serde(skip_serializing_if = "Option::is_none")]
             detect: Option<DetectSpec>,
             $($(#[doc = $later_doc])+ #[serde(skip_serializing_if = $later_skip)] $later: $later_kind,)+
@@ -65,30 +65,32 @@ macro_rules! policies {
 }
 
 policies! {
-    /// Whether a node is chosen on arrival or when it has room.
+    /// Binding: whether a task is assigned to a node on arrival (`early`) or when a node has capacity (`late`).
     binding: Binding;
-    /// The order of waiting tasks.
+    /// Queue discipline: the order in which waiting tasks run.
     queue: QueuePolicy;
-    /// The choice of a node.
+    /// Load balancer, which picks the node for a task.
     balance: BalancePolicy;
-    /// The choice of tasks and nodes by the room that nodes have; needs late binding.
+    /// Placement policy, which matches waiting tasks to nodes with free capacity; all but `balancer` need late binding.
+    /// Default `balancer`.
     place: PlacePolicy, unless "is_left_to_the_balancer";
-    /// What the order and the choice take a task's work for.
+    /// Predictor of a task's work, for the policies that depend on it. Default `exact`.
     predict: PredictPolicy, unless "is_exact";
     detect
-    /// The most tasks a queue holds; a task that finds it full is rejected. With 0 a task runs at once or is rejected.
+    /// Maximum number of waiting tasks per queue; further tasks are rejected. With 0, a task runs at once or is
+    /// rejected. Default: no limit.
     queue_limit: Option<u32>, unless "Option::is_none";
-    /// How long clients wait.
+    /// Client timeouts, deadlines and cancellation. Default: clients wait without limit.
     client: Option<Client>, unless "Option::is_none";
-    /// When clients try again.
+    /// Retry policy of clients. Default: no retries.
     retry: Option<RetryPolicy>, unless "Option::is_none";
-    /// What each client asks before it sends: budgets, breakers, limits on calls in flight.
+    /// Client-side guards: retry budgets, circuit breakers and concurrency limits. Default: none.
     guard: Stack<Guard>, unless "Stack::is_empty";
-    /// What the server refuses: rate limits and load shedding.
+    /// Server-side admission control: rate limits and load shedding. Default: none.
     admit: Stack<Admit>, unless "Stack::is_empty";
-    /// What the system mends by itself.
+    /// Self-healing rules, such as restarts and outlier ejection. Default: none.
     heal: Stack<Heal>, unless "Stack::is_empty";
-    /// What the spares of `redundancy` do while they wait. Default: hot, and they take over at once.
+    /// Standby mode of the spares in `redundancy`. Default: hot spares that take over at once.
     standby: Option<StandbyPolicy>, unless "Option::is_none";
 }
 
@@ -171,7 +173,7 @@ fn is_exact(policy: &PredictPolicy) -> bool {
     policy.key() == "exact"
 }
 
-/// Heartbeat and timeout, or a failure detector.
+/// Failure detector: a heartbeat interval with a timeout, or a detector policy.
 #[derive(Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(untagged)]

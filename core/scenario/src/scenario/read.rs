@@ -1,4 +1,4 @@
-//! From a text to a scenario, or to one error that says where it is and what was expected.
+//! Parsing of scenarios: a scenario, or one error with its position and what was expected.
 //!
 //! The text becomes a tree that knows its places, overrides are written into the tree, the tree becomes the types,
 //! and the types are checked ([`Scenario::check`]). Whatever goes wrong on the way has a path, and the tree turns
@@ -72,7 +72,7 @@ impl Scenario {
         Self::parse_with(text, &[])
     }
 
-    /// Reads a scenario and leaves the checks to whoever makes a world of it.
+    /// Reads a scenario and leaves the checks to the constructor of the world.
     ///
     /// # Errors
     /// As for [`Scenario::parse`], as far as the types can tell.
@@ -105,7 +105,7 @@ impl Scenario {
         self.clone().changed(sets)
     }
 
-    /// The same, of a scenario that nobody else needs: a log of a million tasks is not copied, unless an override is about
+    /// The same, of a scenario that is passed by value: a log of a million tasks is not copied, unless an override is about
     /// them.
     ///
     /// # Errors
@@ -250,7 +250,7 @@ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), Scenar
             Value::List(items) => {
                 let Some((place, left)) = step else {
                     let (word, count) = (rest.split('.').next().unwrap_or(rest), items.len());
-                    let message = format!("{:?} is not a place in a list of {count}: places count from 0", short(word));
+                    let message = format!("{:?} is not an index in a list of {count}: indexes start at 0", short(word));
                     return Err(wrong(message));
                 };
                 rest = left;

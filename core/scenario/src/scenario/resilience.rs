@@ -1,130 +1,137 @@
-//! What a scenario says of clients, errors, alarms and redundancy.
+//! Clients, error injection, alerts and redundancy in a scenario.
 
 use super::{Scenario, Source, Step};
 use crate::clock::Duration;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// How long clients wait, and what the server learns of that.
+/// Client settings: timeouts, deadlines and cancellation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Client {
-    /// How long it waits for one attempt. An answer at that very moment counts.
+    /// Timeout of one attempt; an answer at exactly that moment still counts. Default: no timeout.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub timeout: Option<Duration>,
-    /// How long it waits for a request, over all attempts.
+    /// Deadline of a request across all its attempts. Default: no deadline.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub deadline: Option<Duration>,
-    /// The time left travels with each attempt: no layer begins work after it, and each stops at it.
+    /// Deadline propagation: whether each attempt carries its remaining time, so that every layer stops or skips the
+    /// work when it is over.
     pub propagate: bool,
-    /// A message withdraws each attempt that the client stops waiting for.
+    /// Cancellation: whether the client sends a message to cancel each attempt that it stops waiting for.
     pub cancel: bool,
 }
 
-/// Which attempts the workers answer with an error.
+/// Error injection: the attempts that workers answer with an error.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Errors {
-    /// The share of attempts that fail. In a chain, those of the last layer.
+    /// Error rate: the share of attempts that fail, from 0 to 1. In a call chain it applies to the last layer.
     pub rate: f64,
-    /// Other shares on some workers, by their names.
+    /// Error rates of individual workers by name, each from 0 to 1. Default: `rate` on every worker.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub nodes: BTreeMap<String, f64>,
-    /// An attempt fails if it begins with so many tasks waiting behind it.
+    /// Overload threshold: an attempt fails if at least this many tasks are waiting behind it when it starts.
+    /// Default: no threshold.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub overload: Option<u32>,
-    /// An attempt fails before its work, not after it.
+    /// Fail fast: whether an attempt fails before doing its work instead of after it.
     pub fast: bool,
 }
 
-/// A worker and a length of time.
+/// Temporary condition of a worker, for the steps `stall` and `warn`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Spell {
-    /// The worker's name.
+    /// Name of the worker, or a label such as `zone=a`.
     pub node: String,
-    /// How long it lasts.
+    /// Duration of the condition.
     #[serde(rename = "for")]
     pub length: Duration,
 }
 
-/// A rule over a metric, as Prometheus has them.
+/// Alert rule over a metric, as in Prometheus. It needs exactly one of `above` and `below`.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct AlarmRule {
-    /// What events and exported rules call it.
+    /// Alert name, used in events and exported rules.
     pub name: String,
-    /// What it looks at.
+    /// Metric to watch.
     pub metric: AlarmMetric,
-    /// It holds while the metric is above this.
+    /// Upper threshold, in the metric's unit: the condition holds while the metric is above it. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub above: Option<f64>,
-    /// It holds while the metric is below this.
+    /// Lower threshold, in the metric's unit: the condition holds while the metric is below it. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub below: Option<f64>,
-    /// The window of rates and ratios. Default 1 minute. The rule is evaluated 60 times in a window.
+    /// Window of rates and ratios; the rule is evaluated 60 times per window. Default 1 minute.
     #[serde(default = "minute")]
     pub over: Duration,
-    /// How long it has to hold before it fires.
+    /// Time for which the condition must hold before the alert fires.
     #[serde(default, rename = "for")]
     pub lasting: Duration,
-    /// For `burn_rate`: the share of requests that are to be answered, such as 0.999.
+    /// Service level objective: the share of requests that should succeed, such as 0.999. Required for `burn_rate`, and
+    /// allowed for no other metric. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub objective: Option<f64>,
-    /// What is done each time it fires. `at` counts from the firing: 0 for automation, minutes for an operator.
+    /// Script steps to run each time the alert fires; their `at` counts from the firing. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub then: Vec<Step>,
 }
 
-/// What an alarm looks at.
+/// Metric of an alert rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum AlarmMetric {
-    /// Tasks that wait.
+    /// Number of waiting tasks.
     Waiting,
-    /// Workers that the detector has given up.
+    /// Number of workers that the failure detector has declared dead.
     WorkersDown,
-    /// Requests answered in a second.
+    /// Goodput, in successful requests per second.
     Goodput,
-    /// The share of requests that failed.
+    /// Share of requests that failed, from 0 to 1.
     ErrorRatio,
-    /// Attempts for each request.
+    /// Retry amplification, in attempts per request.
     Amplification,
-    /// The mean seconds to an answer.
+    /// Mean response time, in seconds.
     Latency,
-    /// The error ratio over what the objective allows: the smaller of its values in the window and in the last twelfth of it.
+    /// Burn rate: the error ratio divided by the error budget, 1 - `objective`. It is the smaller of the values over
+    /// the window and over its last twelfth.
     BurnRate,
 }
 
-/// The workers as units of one service that fail and are repaired, after exponential times. Those beyond `needed` are spares.
+/// Redundancy model: the workers are units of one service, with exponentially distributed times to failure and repair.
+/// Units beyond `needed` are spares.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Redundancy {
-    /// How many have to serve for the service to be up.
+    /// Number of units that must be serving for the service to be up.
     pub needed: u32,
-    /// The mean time to failure of a working unit.
+    /// Mean time to failure (MTTF) of a working unit.
     pub mttf: Duration,
-    /// The mean time of one repair.
+    /// Mean time to repair (MTTR).
     pub repair: Duration,
-    /// How many units are repaired at once. Default 1.
+    /// Number of repair crews, each of which repairs 1 unit at a time. Default 1.
     #[serde(default = "super::one_u32")]
     pub crews: u32,
-    /// The share of a unit's failures that hit all units, until one repair mends the cause.
+    /// Share of a unit's failures that have a common cause, from 0 to 1: they take down all units until one repair is
+    /// done. Default 0.
     #[serde(default, skip_serializing_if = "super::is_zero")]
     pub common_cause: f64,
-    /// The mean time to failure of each zone: the workers with one value of the label `zone`. One repair mends it.
+    /// Mean time to failure of each zone, the workers with the same label `zone`; one repair restores it.
+    /// Default: zones never fail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub zone_mttf: Option<Duration>,
-    /// The same for each region.
+    /// Mean time to failure of each region; one repair restores it. Default: regions never fail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region_mttf: Option<Duration>,
-    /// Whether units go on failing while too few are up. Default true.
+    /// Whether units keep failing while the service is down. Default true.
     #[serde(default = "super::yes")]
     pub fails_while_down: bool,
 }

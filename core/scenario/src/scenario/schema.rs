@@ -14,7 +14,7 @@ pub fn schema() -> Value {
         schemars::generate::SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<Scenario>();
     schema.insert("title".to_owned(), json!("Switchyard scenario"));
     let version = schema.pointer_mut("/properties/version").expect("a scenario has a version");
-    *version = json!({"description": "Format version.", "const": super::VERSION});
+    *version = json!({"description": "Format version, always 1.", "const": super::VERSION});
     schema.to_value()
 }
 
@@ -25,7 +25,7 @@ impl JsonSchema for Portion {
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
         json_schema!({
-            "description": "A number of containers, or a part of them such as 25%.",
+            "description": "Number of containers, or a percentage of the replicas such as `25%`.",
             "anyOf": [
                 {"type": "integer", "minimum": 0, "maximum": u16::MAX},
                 {"type": "string", "pattern": "^(100|[0-9]{1,2})%$"},
@@ -41,7 +41,7 @@ impl JsonSchema for EvictionDelay {
 
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let time = generator.subschema_for::<Duration>().to_value();
-        json_schema!({"description": "A length of time, or never.", "anyOf": [time, {"const": "never"}]})
+        json_schema!({"description": "Eviction delay: a duration, or `never`.", "anyOf": [time, {"const": "never"}]})
     }
 }
 
@@ -52,12 +52,19 @@ impl JsonSchema for Image {
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
         json_schema!({
-            "description": "What containers run: the name of an image, or its name and how much a node fetches that does not have it.",
+            "description": "Container image: a name, or a map with `name` and `size`.",
             "anyOf": [
                 {"type": "string"},
                 {
                     "type": "object",
-                    "properties": {"name": {"type": "string"}, "size": {"type": "number", "minimum": 0}},
+                    "properties": {
+                        "name": {"description": "Image name with its tag, such as `web:2`.", "type": "string"},
+                        "size": {
+                            "description": "Download size for a node that lacks the image, in the data unit of `network.bandwidth`. Default 0.",
+                            "type": "number",
+                            "minimum": 0,
+                        },
+                    },
                     "required": ["name"],
                     "additionalProperties": false,
                 },
@@ -83,14 +90,18 @@ impl JsonSchema for Step {
 
     /// Each input with `at` beside it.
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
-        let at = generator.subschema_for::<Time>().to_value();
+        let mut at = generator.subschema_for::<Time>().to_value();
+        at["description"] = json!("Time of the step.");
         let mut schema = Input::json_schema(generator);
         let inputs = schema.get_mut("oneOf").and_then(Value::as_array_mut).expect("an enum has its variants");
         for input in inputs {
             input["properties"]["at"] = at.clone();
             input["required"].as_array_mut().expect("a variant requires its key").push(json!("at"));
         }
-        schema.insert("description".to_owned(), json!("Something that happens from outside: when, and what."));
+        schema.insert(
+            "description".to_owned(),
+            json!("Script step: a time `at` and exactly one action, such as `{at: 12s, crash: w3}`."),
+        );
         schema
     }
 }

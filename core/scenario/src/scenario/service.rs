@@ -1,4 +1,4 @@
-//! Services: containers that run side by side, what they wait for, and what becomes of them when they fail.
+//! Services: sets of containers, with their dependencies and their handling of failures.
 //!
 //! A service is a number of containers alike. Those of a service are made once everything that it depends on is as far
 //! as it asks for; they are restarted when they fail, replaced a few at a time when the service gets another image, and
@@ -25,102 +25,110 @@ use super::{is_one, one_u16, yes};
 use crate::clock::Duration;
 use std::collections::BTreeMap;
 
-/// Containers alike, and how they are kept running.
+/// Service: a set of identical containers, with the rules that place them and keep them running.
 #[derive(Clone, Debug, PartialEq, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct ServiceSpec {
-    /// Its name; its containers are called after it, `web-1`, `web-2`, ...
+    /// Service name. The containers of a service `web` are named `web-1`, `web-2` and so on.
     pub name: String,
-    /// Whether its containers go on for ever or come to an end.
+    /// Kind of workload: a long-running service, a job or a daemon. Default `service`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub kind: ServiceKind,
-    /// What its containers run: a name, or a name and how much there is to fetch.
+    /// Container image: a name, or a name and a size. Default: an unnamed image of size 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub image: Image,
-    /// How many containers; of a job, how many have to complete. Not said of a daemon.
+    /// Number of replicas; for a job, the number of completions. A daemon does not take it. Default 1.
     #[serde(default = "one_u16", skip_serializing_if = "is_one")]
     pub replicas: u16,
-    /// The most containers of a job at a time; default all.
+    /// Maximum number of a job's containers that run at once. Default: all of them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parallelism: Option<u16>,
-    /// After so many failures of its containers, all together, a job has failed: what runs of it is stopped. 0 is the
-    /// same as 1. Without it a job goes on as long as its containers do.
+    /// Total number of container failures at which a job fails and its running containers are stopped; 0 acts as 1.
+    /// Default: no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backoff_limit: Option<u32>,
-    /// The work of each container of a job, as time on a node of speed 1.
+    /// Work of each container of a job, as time on a node of speed 1. Required for a job, and allowed for no other
+    /// kind. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub work: Option<Duration>,
-    /// One container after the other: each is made when the one before is ready, and they are replaced from the last
-    /// to the first.
+    /// Ordered start, as in a StatefulSet: each container is created when the previous one is ready, and updates go
+    /// from the last to the first. Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub ordered: bool,
-    /// What each container holds of its node. What is not said is what `limits` says, or nothing.
+    /// Resource requests: the amounts that each container reserves on its node. Default: for each resource its limit,
+    /// or else 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub requests: Amounts,
-    /// The most that each container may use.
+    /// Resource limits: the maximum amounts that each container may use. Default: no limits.
     #[serde(default, skip_serializing_if = "is_default")]
     pub limits: Amounts,
-    /// The services that have to be that far before the first container is made.
+    /// Dependencies: a map from service names to the condition that each must reach before this service's first
+    /// container is created. Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub depends_on: BTreeMap<String, Condition>,
-    /// How long a container that was started takes until it serves. Without a health check nobody sees the difference.
+    /// Start-up time: from the start of a container until it serves. Only a health check notices it. Default 0 s.
     #[serde(default, skip_serializing_if = "is_default")]
     pub start: Duration,
-    /// How long a container takes to end when it is told to.
+    /// Shutdown time: from the stop signal until a container has ended. Default 0 s.
     #[serde(default, skip_serializing_if = "is_default")]
     pub stop: Duration,
-    /// How it is found out whether a container serves: one that does not is not ready, and is started again. Without it
-    /// and `readiness`, one that was started (and has passed `startup`) counts as ready.
+    /// Health check, both for readiness and liveness: a container that fails it is not ready and is restarted.
+    /// Default: none, so a started container is ready once it passes `startup` and `readiness`, if set.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub health: Option<Health>,
-    /// A check that has to pass before the others begin; a container that fails it is started again.
+    /// Startup probe, which must pass before the other checks begin; a container that fails it is restarted.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub startup: Option<Health>,
-    /// A check that starts a container again when it fails, and says nothing of whether it is ready.
+    /// Liveness probe: a container that fails it is restarted. It does not affect readiness. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub liveness: Option<Health>,
-    /// A check that decides whether a container is ready, and never starts it again.
+    /// Readiness probe, which decides whether a container is ready and never restarts it. Default: none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub readiness: Option<Health>,
-    /// When containers fail by themselves; without it they never do.
+    /// Failure injection for the containers. Default: they never fail.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub fails: Option<Fails>,
-    /// What happens to a container that ended or fails its checks.
+    /// Restart policy and backoff for containers that exit or fail their checks. Default: always restart (a job: on
+    /// failure), with a backoff from 10 s to 300 s.
     #[serde(default, skip_serializing_if = "is_default")]
     pub restart: Restart,
-    /// How its containers are replaced by those of another image.
+    /// Rolling update strategy. Default: 25% surge and 25% unavailable.
     #[serde(default, skip_serializing_if = "is_default")]
     pub update: UpdateStrategy,
-    /// How many containers a drain has to leave ready.
+    /// Disruption budget: the containers that a drain must leave ready. Default: no budget.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub budget: Option<Budget>,
-    /// What its containers are known by. Each also has `service` with the name of its service, unless said otherwise.
+    /// Container labels, for affinities and spread constraints. The label `service` with the service's name is added
+    /// unless it is set here. Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub labels: BTreeMap<String, String>,
-    /// The labels that a node must have.
+    /// Node selector: the labels that a node must have. Default: any node.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub node_selector: BTreeMap<String, String>,
-    /// Which nodes and neighbours its containers want or avoid.
+    /// Node affinity, pod affinity and pod anti-affinity. Default: none.
     #[serde(default, skip_serializing_if = "is_default")]
     pub affinity: Affinity,
-    /// The taints that do not keep its containers away.
+    /// Tolerations, which allow the containers on nodes with matching taints. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tolerations: Vec<Toleration>,
-    /// How evenly its containers lie over the nodes or regions.
+    /// Topology spread constraints, which spread the containers evenly over nodes, zones or regions. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub spread: Vec<Spread>,
-    /// The larger number goes first, and takes the place of smaller ones. (Of tasks, the smaller number goes first.)
+    /// Priority: a larger number is scheduled first and may preempt smaller ones (the opposite of task priorities).
+    /// Default 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub priority: i32,
-    /// Whether its containers take the place of those of a smaller priority; else they wait until there is room.
+    /// Preemption: whether the containers evict those of lower priority instead of waiting for capacity. Default true.
     #[serde(default = "yes", skip_serializing_if = "is_yes")]
     pub preempts: bool,
-    /// How long its containers stay bound to a node that was given up before others take their place, or `never`.
+    /// Eviction delay: the time for which containers stay bound to a node that was declared dead before they are
+    /// replaced, or `never`. Default 0 s.
     #[serde(default, skip_serializing_if = "is_default")]
     pub eviction_delay: EvictionDelay,
-    /// The names of the nodes on which its containers 1, 2, ... run and are ready when the run begins; an empty name for
-    /// one that waits for a node.
+    /// Initial placement: the names of the nodes on which containers 1, 2 and so on are already running and ready; an
+    /// empty name leaves that container pending. Default: all start pending.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub placed_on: Vec<String>,
 }
@@ -186,48 +194,49 @@ impl ServiceSpec {
     }
 }
 
-/// Whether containers go on for ever or come to an end.
+/// Kind of workload.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum ServiceKind {
-    /// They go on for ever.
+    /// Long-running service, like a Deployment.
     #[default]
     Service,
-    /// They do their work and complete.
+    /// Job: each container does its `work` and completes.
     Job,
-    /// They go on for ever, one on each node that takes them, also on those that join later.
+    /// Daemon, like a DaemonSet: 1 long-running container on each eligible node, including nodes that join later.
     Daemon,
 }
 
-/// How far a service has to be before another begins.
+/// Condition that a dependency must reach.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Condition {
-    /// All its containers were started.
+    /// All its containers have started.
     Started,
     /// All its containers pass their health check.
     Healthy,
-    /// All its containers have completed: it is a job.
+    /// All its containers have completed; for jobs only.
     Completed,
 }
 
-/// Amounts of the resources of a node.
+/// Resource amounts per container. An omitted request equals the limit, or 0 without one; an omitted limit means no
+/// limit.
 #[derive(Clone, Debug, Default, PartialEq, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Amounts {
-    /// Processors.
+    /// CPU, in cores. Default: not set.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cpu: Option<f64>,
-    /// Memory, in the unit of the nodes.
+    /// Memory, in the unit of the nodes' `memory`. Default: not set.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub memory: Option<f64>,
-    /// Disk, in the unit of the nodes.
+    /// Disk space, in the unit of the nodes' `disk`. Default: not set.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub disk: Option<f64>,
-    /// Whatever else nodes have a number of, such as `nvidia.com/gpu: 1`.
+    /// Extended resources: the amount of each by name, such as `nvidia.com/gpu: 1`. Default: none.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub extended: BTreeMap<String, u64>,
 }

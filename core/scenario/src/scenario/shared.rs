@@ -1,4 +1,4 @@
-//! A large part that few scenarios or views have.
+//! A shared pointer for large sections that few scenarios or views have.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::Deref;

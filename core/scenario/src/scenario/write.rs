@@ -1,4 +1,4 @@
-//! From a scenario to YAML that a person would write: short maps in one line, everything else a line each.
+//! YAML output of a scenario: short maps on one line, everything else one entry per line.
 //!
 //! What is written reads back to an equal scenario.
 

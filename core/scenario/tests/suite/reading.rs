@@ -45,7 +45,7 @@ fn what_is_no_scenario_is_refused() {
     let nested = format!("{}{}", "[".repeat(100), "]".repeat(100));
     wrong(&nested, "line 1, column 66, 0.0.0.0.0.0.0.0.0.0.0.0....: nested more than 64 deep");
     wrong(&"[".repeat(2_000), "line 1, column 256: this is not YAML: recursion limit exceeded");
-    wrong("version: 1\nversion: 1\n", "line 2, column 1: \"version\" stands here twice, first in line 1");
+    wrong("version: 1\nversion: 1\n", "line 2, column 1: \"version\" is a duplicate key, first in line 1");
     wrong(&" ".repeat(11_000_000), "the text has 11 MB: expected at most 10 MB");
 }
 
@@ -227,7 +227,7 @@ fn names_that_are_nowhere_are_refused() {
     );
     wrong_after_node(
         "expect: {all.turnaround: {max: 3}}",
-        "line 3, column 26, expect.all.turnaround: turnaround has several figures: write turnaround.mean, or another of mean, \
+        "line 3, column 26, expect.all.turnaround: turnaround has several statistics: write turnaround.mean, or another of mean, \
          p50, p90, p95, p99, max",
     );
     wrong_after_node(
@@ -287,7 +287,7 @@ fn overrides_replace_values_and_name_their_path() {
         unknown.starts_with("policies.queue: there is no queue policy \"fifo\": expected one of fcfs"),
         "{unknown}"
     );
-    assert_eq!(error("nodes.1.cpu", "2"), "nodes.1.cpu: \"1\" is not a place in a list of 1: places count from 0");
+    assert_eq!(error("nodes.1.cpu", "2"), "nodes.1.cpu: \"1\" is not an index in a list of 1: indexes start at 0");
     assert_eq!(error("nodes.0.cpu", "-2"), "nodes.0.cpu: -2 is out of range: expected 0.001 to 4000000");
     assert_eq!(error("nodes.0.cpu", "[1"), "nodes.0.cpu: \"[1\": this is not YAML: unclosed bracket '['");
     assert_eq!(error("", "1"), "an override needs a path, such as policies.queue=sjf");

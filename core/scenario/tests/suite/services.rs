@@ -64,7 +64,7 @@ fn dependencies_must_be_there_and_can_come_true() {
     );
     wrong(
         &["name: web, depends_on: {db: healthy}", "name: db"],
-        "line 5, column 32, services.0.depends_on.db: db has no health check, so nobody ever finds it healthy",
+        "line 5, column 32, services.0.depends_on.db: db has no health check, so it never becomes healthy",
     );
     wrong(
         &["name: web, depends_on: {db: completed}", "name: db"],
@@ -108,7 +108,7 @@ fn what_cannot_be_is_refused_in_its_place() {
     );
     wrong(
         &["name: a, update: {surge: 120%}"],
-        "line 5, column 29, services.0.update.surge: \"120%\" is not a part: expected 0% to 100%, or a number",
+        "line 5, column 29, services.0.update.surge: \"120%\" is not a percentage: expected 0% to 100%, or a number",
     );
     wrong(&["name: a, budget: {}"], "line 5, column 21, services.0.budget: expected min_available or max_unavailable");
     wrong(
@@ -152,7 +152,7 @@ fn what_cannot_be_is_refused_in_its_place() {
 #[test]
 fn containers_need_an_end_of_the_run() {
     let error = Scenario::parse("version: 1\nnodes: [{}]\nservices: [{name: a}]\n").unwrap_err();
-    assert_eq!(error.to_string(), "line 1, column 1, until: containers go on for ever: say when the run ends");
+    assert_eq!(error.to_string(), "line 1, column 1, until: containers never stop: set until to end the run");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! What decisions look at: rows of marks and of room, and short ways to the rest.
+//! Per-node arrays of flags and free resources that decisions scan, and accessors for the rest of the state.
 
 use super::{Bound, Cluster, NodeId, Template, TemplateId};
 use crate::kube::demand::{CPU, MEMORY, ResourceId};

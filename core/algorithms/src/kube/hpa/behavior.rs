@@ -1,4 +1,4 @@
-//! From recommendations to steps: bounds, policies and stabilisation.
+//! Scaling behaviour: the bounds, policies and stabilisation that turn recommendations into steps.
 //!
 //! Up goes only what every recommendation of the window asked for at least, down what none of them exceeded; by
 //! default the window is empty on the way up and 5 minutes on the way down. A policy allows a change by some pods, or

@@ -1,4 +1,4 @@
-//! How many bins it takes at least.
+//! Lower bounds on the number of bins.
 
 use super::Kinds;
 

@@ -1,4 +1,4 @@
-//! The linear program over all ways to fill a bin, and packings near its solution.
+//! Column generation: the linear program over all ways to fill a bin, and packings near its solution.
 //!
 //! Gilmore and Gomory, *A Linear Programming Approach to the Cutting-Stock Problem* (1961). Of the patterns, the ways
 //! to fill a bin, only some are known; the prices of the kinds in their program tell, by a knapsack, the pattern that

@@ -1,4 +1,4 @@
-//! Bin by bin: whether items fit into so many bins.
+//! Bin completion: decides, bin by bin, whether items fit into a given number of bins.
 //!
 //! Korf, *An Improved Algorithm for Optimal Bin Packing* (2003). The largest item that is left opens a bin, and every
 //! way to fill that bin is tried, fullest first, that wastes no more than all bins together may. A way is left out

@@ -1,4 +1,4 @@
-//! Edge finding on one machine: who has to be last, or first, of which set.
+//! Edge finding on one machine: the operations that must be first or last in a set.
 //!
 //! Carlier and Pinson (1989); this quadratic form is Nuijten's (1994). When a set of operations and one more cannot all
 //! be done between the earliest head and the set's deadline, that one has to come after the whole set. For tails, read

@@ -1,4 +1,4 @@
-//! The order on each machine, and the times that follow from it.
+//! A job shop schedule: the order on each machine, and the times that follow from it.
 
 use super::{Schedule, Shop};
 use crate::order::Sort as _;

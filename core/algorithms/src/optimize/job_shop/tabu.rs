@@ -1,4 +1,4 @@
-//! From schedule to schedule: the best neighbour that is not forbidden, even when it is worse.
+//! Tabu search: moves to the best neighbouring schedule that is not forbidden, even when it is worse.
 //!
 //! Nowicki and Smutnicki, *A Fast Taboo Search Algorithm for the Job Shop Problem* (1996). Only a change on the
 //! critical path can help: of each run of operations on one machine there, one is taken to an end of the run, or an

@@ -1,4 +1,4 @@
-//! From when and until when each operation can run, if all is to be done by a horizon.
+//! Time windows: the earliest start and latest end of each operation, if all must finish by a horizon.
 //!
 //! An operation's head is a time before which it cannot start, its tail what has to follow its end. Both grow along
 //! jobs, along orders that are decided, and by edge finding; two operations of a machine of which one order does not

@@ -1,4 +1,4 @@
-//! Whether items can be packed into given nodes.
+//! Feasibility search: whether items can be packed into given nodes.
 //!
 //! First the items one by one, the largest first, to the first node with room, from the small nodes up and from the
 //! large ones down. Then node by node, the smallest or the largest first: every way to fill it that could not hold one

@@ -1,4 +1,4 @@
-//! What is free on one machine from now on: an ordered list of steps, in blocks. A change touches the steps of its stretch
+//! The availability profile of one machine: an ordered list of steps, in blocks. A change touches the steps of its stretch
 //! alone; what a block knows of all its steps is worked out when it is asked for.
 
 mod windows;

@@ -1,4 +1,4 @@
-//! Waiting tasks in the order in which they came, and above them a tree that knows the least that any in a stretch asks for:
+//! Waiting tasks in arrival order, under a segment tree of the minimum request in each range,
 //! so the first that fits a gap is found without a look at every one before it.
 //!
 //! A task that leaves leaves its place empty. When most places are, the others move together.
@@ -23,7 +23,7 @@ pub(super) struct Least {
     pub work: Duration,
 }
 
-/// Asked for by nobody.
+/// The minimum over no tasks.
 const NOTHING: Least =
     Least { need: Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX }, work: Duration(u64::MAX) };
 
@@ -70,7 +70,7 @@ impl Line {
         self.places.get_mut(place)?.as_deref_mut()
     }
 
-    /// Where somebody stands, and how many do so before a place.
+    /// The position of a task.
     pub fn place_of(&self, task: TaskId) -> Option<usize> {
         let is = |place: &usize| self.get(*place).is_some_and(|waiting| waiting.item.task == task);
         (self.first..self.places.len()).find(is)
@@ -80,7 +80,7 @@ impl Line {
         self.places[..place].iter().flatten().count()
     }
 
-    /// The least that anybody asks for.
+    /// The minimum request over all waiting tasks.
     pub fn least(&self) -> Least {
         self.tree.first().copied().unwrap_or(NOTHING)
     }
@@ -90,7 +90,7 @@ impl Line {
         self.places.len() < self.width()
     }
 
-    /// Moves everybody to the front, and makes place for as many more.
+    /// Moves all tasks to the front, and makes room for as many more.
     pub fn close_up(&mut self) {
         self.places.retain(Option::is_some);
         self.first = 0;
@@ -141,8 +141,8 @@ impl Line {
         }
     }
 
-    /// The first place from `from` on whose task is so. What is so of somebody is so of the least that some ask for, with
-    /// that one among them.
+    /// The first position from `from` on whose task passes the test. If a task passes, so must the minimum request of any
+    /// set that contains it.
     pub fn find(&self, from: usize, is: impl Fn(&Least) -> bool) -> Option<usize> {
         let row = self.width().checked_sub(1)?;
         let mut at = row + from;

@@ -323,7 +323,7 @@ impl Both {
             });
             assert!(seen[0] == seen[1], "seed {seed} at {:?}: {:#?}", self.now, seen.map(|seen| (seen.1, seen.2)));
             let (Some(head), Some(node)) = (seen[0].1, seen[0].2) else { return };
-            // Now and then nobody acts on it.
+            // Now and then the choice is ignored.
             if !self.machines[node.index()].free.fits(&head.demand) || self.rng.below(20) == 0 {
                 return;
             }

@@ -1,4 +1,4 @@
-//! What is free on each machine from now on, as far as the running tasks' predicted ends tell, with room set aside for
+//! The availability profiles of all machines, from the running tasks' predicted ends, with room set aside for
 //! tasks that wait.
 //!
 //! A task that runs longer than it was predicted to is expected to end at any moment: it is planned to end one

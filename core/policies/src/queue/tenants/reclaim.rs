@@ -1,4 +1,4 @@
-//! Taking borrowed shares back: which running tasks make way for the first task of a tenant.
+//! Reclaiming of borrowed shares: the running tasks that are preempted for the first task of a tenant.
 //!
 //! A task is taken only from a tenant that has more than the waiting one will have, and at least as much when the task is
 //! gone: Kueue's fair-sharing strategy `LessThanOrEqualToFinalShare`. So what was taken back is never taken back again. The

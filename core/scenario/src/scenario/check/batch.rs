@@ -18,7 +18,7 @@ pub(super) fn check(scenario: &Scenario, batch: &Batch, room: &Room, regions: &R
         return Err(Problem::new("policies.binding", "jobs wait until nodes have room: say binding: late"));
     }
     if batch.speculate && scenario.until.is_none() {
-        return Err(Problem::new("until", "speculation looks for as long as a job is open: say when the run ends"));
+        return Err(Problem::new("until", "speculation runs while a job is open: set until to end the run"));
     }
     check_rules(batch).and_then(|()| check_jobs(scenario, batch, room, regions)).map_err(|it| it.within("batch"))
 }
@@ -32,7 +32,7 @@ fn check_rules(batch: &Batch) -> Checked {
                 return Err(Problem::new("name", "another queue has this name"));
             }
             if queue.parent.is_some() && batch.queue(queue.parent.as_deref()).is_none_or(|parent| parent >= place) {
-                return Err(Problem::new("parent", "expected a queue that stands before this one"));
+                return Err(Problem::new("parent", "expected a queue listed before this one"));
             }
             range("weight", queue.weight.into(), 1.0, 1e6).and(range("max", queue.max, 0.0, 1.0))
         };
@@ -87,7 +87,7 @@ fn check_job(batch: &Batch, job: &BatchJob, before: &[BatchJob]) -> Checked {
         return Err(Problem::new("queue", format!("there is no queue {name:?}{}", hint(name, &known))));
     }
     match batch.queues.iter().any(|queue| queue.parent == job.queue) {
-        true => Err(Problem::new("queue", "this queue is divided: name one of its parts")),
+        true => Err(Problem::new("queue", "this queue has child queues: name one of them")),
         false => Ok(()),
     }
 }

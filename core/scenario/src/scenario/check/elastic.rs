@@ -18,7 +18,7 @@ const LOOKS: f64 = 100_000.0;
 #[inline(never)]
 pub(super) fn check(scenario: &Scenario, workers: usize) -> Checked {
     if scenario.until.is_none() {
-        return Err(Problem::new("until", "autoscalers and data never rest: say when the run ends"));
+        return Err(Problem::new("until", "autoscalers and data never stop: set until to end the run"));
     }
     if let Some(autoscale) = &scenario.autoscale {
         check_autoscale(scenario, autoscale, workers).map_err(|problem| problem.within("autoscale"))?;

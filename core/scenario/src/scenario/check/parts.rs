@@ -1,4 +1,4 @@
-//! Checks of the parts that stand in more than one place: nodes, sources, distributions, traits, regions.
+//! Checks that several sections share: nodes, sources, distributions, task attributes, regions.
 
 use super::{Checked, NAME, Problem, TASKS};
 use crate::clock::{Duration, LONGEST, Time};
@@ -77,7 +77,7 @@ impl Source {
             (Some(arrivals), true) => {
                 room.check(&defaults)?;
                 self.check_keys()?;
-                arrivals.check().map_err(|fault| misfit(fault, arrivals.kind()).within("arrivals"))?;
+                arrivals.check().map_err(|fault| distribution_problem(fault, arrivals.kind()).within("arrivals"))?;
                 self.check_drawn(scenario.until)
             }
         }
@@ -159,10 +159,10 @@ impl Source {
 
 /// What [`Distribution::check`] says, with its place.
 pub(super) fn check_distribution(path: &str, distribution: &Distribution) -> Checked {
-    distribution.check().map_err(|fault| misfit(fault, distribution.kind()).within(path))
+    distribution.check().map_err(|fault| distribution_problem(fault, distribution.kind()).within(path))
 }
 
-fn misfit((param, message): Fault, kind: &str) -> Problem {
+fn distribution_problem((param, message): Fault, kind: &str) -> Problem {
     Problem::new(param, message).within(kind)
 }
 

@@ -12,7 +12,7 @@ const CLIENTS: f64 = 100_000.0;
 const LAYERS: usize = 32;
 /// The most units of a redundant service.
 const UNITS: f64 = 1_000.0;
-const ENDLESS: &str = "detectors, healing, alarms and redundancy never rest: say when the run ends";
+const ENDLESS: &str = "detectors, healing, alarms and redundancy never stop: set until to end the run";
 const DEPENDENT: &str = "clients cannot repeat tasks that wait for each other";
 
 /// What decides whether a run takes an input about resilience.
@@ -123,7 +123,7 @@ fn check_source(scenario: &Scenario, source: &Source, setting: &Setting) -> Chec
             Err(Problem::new("calls", "a class that is called needs a service"))
         }
         _ if std::iter::successors(Some(source), next).nth(LAYERS).is_some() => {
-            Err(Problem::new("calls", format!("a chain has at most {LAYERS} layers, and no circle")))
+            Err(Problem::new("calls", format!("a chain has at most {LAYERS} layers, and no cycle")))
         }
         _ => Ok(()),
     }

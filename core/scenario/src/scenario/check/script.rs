@@ -39,10 +39,17 @@ pub(super) fn check(
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
     let stems = open_stems(scenario);
     let specs = scenario.nodes.iter().flat_map(|spec| repeat_n(spec, spec.count.into())).collect();
-    let mut cast =
-        Cast { names, controls, classes, lives: BTreeMap::new(), stems: stems.clone(), specs, pools: scenario.pools() };
-    for name in &cast.names {
-        cast.lives.insert(name.clone(), Life { joined: Time::ZERO, removed: None });
+    let mut roster = Roster {
+        names,
+        controls,
+        classes,
+        lives: BTreeMap::new(),
+        stems: stems.clone(),
+        specs,
+        pools: scenario.pools(),
+    };
+    for name in &roster.names {
+        roster.lives.insert(name.clone(), Life { joined: Time::ZERO, removed: None });
     }
     let mut order: Vec<(usize, &Step)> = steps.iter().enumerate().collect();
     sort_by_key(&mut order, |(_, step)| (step.at.0, 0));
@@ -52,73 +59,73 @@ pub(super) fn check(
             return Err(fault(Problem::new("at", "a time beyond 285 years")));
         }
         match &step.input {
-            Input::SetReplicas { voters, .. } => cast.grow(voters),
-            Input::AddLearner(name) => cast.grow(std::slice::from_ref(name)),
+            Input::SetReplicas { voters, .. } => roster.grow(voters),
+            Input::AddLearner(name) => roster.grow(std::slice::from_ref(name)),
             _ => {}
         }
         if let Input::AddNode(spec) = &step.input {
-            cast.add(spec, step.at).map_err(|problem| fault(problem.within("add_node")))?;
+            roster.add(spec, step.at).map_err(|problem| fault(problem.within("add_node")))?;
         }
     }
     let mut tasks = tasks;
-    let workers: BTreeSet<_> = cast.names.iter().cloned().collect();
+    let workers: BTreeSet<_> = roster.names.iter().cloned().collect();
     let is_worker = |name: &str| workers.contains(name) || has_stem(name, &stems);
     let setting = scenario.setting(workers.len(), &is_worker);
     for (place, step) in order {
         match &step.input {
-            Input::Crash(name) => cast.check_any("crash", name, step.at),
-            Input::Restart(name) => cast.check_any("restart", name, step.at),
-            Input::Pause(name) => cast.check_any("pause", name, step.at),
-            Input::Resume(name) => cast.check_any("resume", name, step.at),
-            Input::Timeout(name) => cast.check_control("timeout", name),
-            Input::Transfer(name) => cast.check_control("transfer", name),
-            Input::Cut(way) => cast
+            Input::Crash(name) => roster.check_any("crash", name, step.at),
+            Input::Restart(name) => roster.check_any("restart", name, step.at),
+            Input::Pause(name) => roster.check_any("pause", name, step.at),
+            Input::Resume(name) => roster.check_any("resume", name, step.at),
+            Input::Timeout(name) => roster.check_control("timeout", name),
+            Input::Transfer(name) => roster.check_control("transfer", name),
+            Input::Cut(way) => roster
                 .check_ends(&way.from, &way.to)
-                .and_then(|()| cast.check_site("from", &way.from, step.at))
-                .and_then(|()| cast.check_site("to", &way.to, step.at))
+                .and_then(|()| roster.check_site("from", &way.from, step.at))
+                .and_then(|()| roster.check_site("to", &way.to, step.at))
                 .map_err(|problem| problem.within("cut")),
-            Input::Partition(groups) => cast.check_groups(groups, step.at),
-            Input::Isolate(name) => cast.check_site("isolate", name, step.at),
-            Input::Impair(impair) => check_impair(&cast, impair, step.at).map_err(|problem| problem.within("impair")),
-            Input::Drift { node, rate } => cast
+            Input::Partition(groups) => roster.check_groups(groups, step.at),
+            Input::Isolate(name) => roster.check_site("isolate", name, step.at),
+            Input::Impair(impair) => check_impair(&roster, impair, step.at).map_err(|problem| problem.within("impair")),
+            Input::Drift { node, rate } => roster
                 .check_control("node", node)
                 .and_then(|()| range("rate", *rate, 0.1, 10.0))
                 .map_err(|problem| problem.within("drift")),
             Input::SlowDisk { node, .. } => {
-                cast.check_control("node", node).map_err(|problem| problem.within("slow_disk"))
+                roster.check_control("node", node).map_err(|problem| problem.within("slow_disk"))
             }
-            Input::LyingDisk { node, writes } => cast
+            Input::LyingDisk { node, writes } => roster
                 .check_control("node", node)
                 .and_then(|()| range("writes", f64::from(*writes), 0.0, LIES_MAX))
                 .map_err(|problem| problem.within("lying_disk")),
             Input::CorruptDisk { node, .. } => {
-                cast.check_control("node", node).map_err(|problem| problem.within("corrupt_disk"))
+                roster.check_control("node", node).map_err(|problem| problem.within("corrupt_disk"))
             }
             Input::CorruptResults(_) if scenario.disks.is_none() => {
                 Err(Problem::new("corrupt_results", "workers keep no results: expected disks.results"))
             }
-            Input::CorruptResults(name) => cast.check("corrupt_results", name, step.at),
-            Input::FillDisk(name) => cast.check_control("fill_disk", name),
-            Input::FreeDisk(name) => cast.check_control("free_disk", name),
-            Input::Snapshot(name) => cast.check_control("snapshot", name),
-            Input::Write(_) => cast.check_control("write", "n1"),
-            Input::Read(name) => cast.check_control("read", name),
+            Input::CorruptResults(name) => roster.check("corrupt_results", name, step.at),
+            Input::FillDisk(name) => roster.check_control("fill_disk", name),
+            Input::FreeDisk(name) => roster.check_control("free_disk", name),
+            Input::Snapshot(name) => roster.check_control("snapshot", name),
+            Input::Write(_) => roster.check_control("write", "n1"),
+            Input::Read(name) => roster.check_control("read", name),
             Input::ReadAs { node, way } => {
                 let lease = |()| check_lease(scenario, *way);
-                cast.check_control("node", node).and_then(lease).map_err(|problem| problem.within("read_as"))
+                roster.check_control("node", node).and_then(lease).map_err(|problem| problem.within("read_as"))
             }
-            Input::AddLearner(name) => cast.check_control("add_learner", name),
-            Input::Promote(name) => cast.check_control("promote", name),
-            Input::RemoveMember(name) => cast.check_control("remove_member", name),
+            Input::AddLearner(name) => roster.check_control("add_learner", name),
+            Input::Promote(name) => roster.check_control("promote", name),
+            Input::RemoveMember(name) => roster.check_control("remove_member", name),
             Input::SetReplicas { voters, .. } => {
-                cast.check_voters(voters).map_err(|problem| problem.within("set_replicas"))
+                roster.check_voters(voters).map_err(|problem| problem.within("set_replicas"))
             }
             Input::Update(rollout) => check_rollout(scenario, rollout).map_err(|problem| problem.within("update")),
             Input::Scale { service, replicas } => service_named(scenario, "service", service)
                 .and_then(|found| check_scale(found, *replicas))
                 .map_err(|problem| problem.within("scale")),
-            Input::Drain(name) => cast.check("drain", name, step.at),
-            Input::Uncordon(name) => cast.check("uncordon", name, step.at),
+            Input::Drain(name) => roster.check("drain", name, step.at),
+            Input::Uncordon(name) => roster.check("uncordon", name, step.at),
             Input::Down(_)
             | Input::Up(_)
             | Input::SplitVote(_)
@@ -128,17 +135,17 @@ pub(super) fn check(
             | Input::Hold(_)
             | Input::Deliver(_)
             | Input::Heal(_) => Ok(()),
-            Input::Slow(slow) => cast.check_slow(slow, step.at).map_err(|problem| problem.within("slow")),
-            Input::RemoveNode(name) => cast.remove(name, step.at),
+            Input::Slow(slow) => roster.check_slow(slow, step.at).map_err(|problem| problem.within("slow")),
+            Input::RemoveNode(name) => roster.remove(name, step.at),
             Input::Submit(submit) => {
                 check_submit(submit, scenario, room, regions, &mut tasks).map_err(|problem| problem.within("submit"))
             }
             Input::SetPlace(policy) => scenario.policies.takes(policy).map_err(|problem| problem.within("set_place")),
             Input::AddNode(_) | Input::SetQueue(_) | Input::SetBalance(_) | Input::SetPredict(_) => Ok(()),
-            Input::Cancel(class) if !cast.classes.contains(class) => {
+            Input::Cancel(class) if !roster.classes.contains(class) => {
                 Err(Problem::new("cancel", format!("there is no class {class:?}")))
             }
-            input @ (Input::Stall(spell) | Input::Warn(spell)) if cast.label(&spell.node).is_some() => cast
+            input @ (Input::Stall(spell) | Input::Warn(spell)) if roster.label(&spell.node).is_some() => roster
                 .check("node", &spell.node, step.at)
                 .and_then(|()| scenario.setting(workers.len(), &|_| true).takes(input))
                 .map_err(|problem| problem.within(input.resilience_key().unwrap_or_default())),
@@ -167,7 +174,7 @@ fn has_stem(name: &str, stems: &[String]) -> bool {
     stems.iter().any(|stem| name.strip_prefix(stem.as_str()).is_some_and(|number| number.parse::<usize>().is_ok()))
 }
 
-struct Cast<'a> {
+struct Roster<'a> {
     /// Every node there ever was, in the order in which they joined.
     names: Vec<String>,
     /// The control nodes.
@@ -181,7 +188,7 @@ struct Cast<'a> {
     pools: &'a [Pool],
 }
 
-impl<'a> Cast<'a> {
+impl<'a> Roster<'a> {
     /// The label that a text is, unless a node has it as its name.
     fn label<'b>(&self, text: &'b str) -> Option<Label<'b>> {
         Label::parse(text).filter(|_| !self.lives.contains_key(text))
@@ -337,7 +344,7 @@ impl<'a> Cast<'a> {
                 let labelled = self.label(name).into_iter().flat_map(|label| self.labelled(label, at));
                 for name in labelled.chain([name]) {
                     if seen.insert(name, place).is_some_and(|other| other != place) {
-                        return Err(fault(Problem::new("", format!("{name} stands in two groups"))));
+                        return Err(fault(Problem::new("", format!("{name} is in two groups"))));
                     }
                 }
             }
@@ -380,21 +387,21 @@ impl<'a> Cast<'a> {
 fn check_lease(scenario: &Scenario, way: ReadWay) -> Checked {
     let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else { return Ok(()) };
     match way == ReadWay::Lease && !abilities.leases {
-        true => Err(Problem::new("way", "nobody holds a lease: the control plane has to be set to reads: lease")),
+        true => Err(Problem::new("way", "there are no leases: set reads: lease on the control plane")),
         false => Ok(()),
     }
 }
 
-fn check_impair(cast: &Cast, impair: &Impair, at: Time) -> Checked {
-    cast.check_ends(&impair.from, &impair.to)?;
+fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> Checked {
+    roster.check_ends(&impair.from, &impair.to)?;
     match (impair.from == ALL, impair.to == ALL) {
         (true, true) => return Err(Problem::new("to", "expected one site at least: not all at both ends")),
         (from, to) => {
             if !from {
-                cast.check_site("from", &impair.from, at)?;
+                roster.check_site("from", &impair.from, at)?;
             }
             if !to {
-                cast.check_site("to", &impair.to, at)?;
+                roster.check_site("to", &impair.to, at)?;
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Checks of services: what each says of itself, what they say of each other, and bounds on all of them together.
+//! Checks of services: their own fields, their dependencies, and limits on all of them together.
 
 use super::parts::{AMOUNT, named, positive, range};
 use super::{CONTAINERS, Checked, Problem, placement};
@@ -19,7 +19,7 @@ pub(super) fn check(scenario: &Scenario) -> Checked {
 fn check_all(scenario: &Scenario) -> Checked {
     let services = &scenario.services;
     if scenario.until.is_none() {
-        return Err(Problem::new("until", "containers go on for ever: say when the run ends"));
+        return Err(Problem::new("until", "containers never stop: set until to end the run"));
     }
     let mut known = BTreeMap::new();
     let mut containers = 0;
@@ -48,7 +48,7 @@ fn check_all(scenario: &Scenario) -> Checked {
             let Some(other) = known.get(name.as_str()) else { return Err(fault(unknown(scenario, name))) };
             match condition {
                 Condition::Healthy if !other.has_readiness() => {
-                    return Err(fault(format!("{name} has no health check, so nobody ever finds it healthy")));
+                    return Err(fault(format!("{name} has no health check, so it never becomes healthy")));
                 }
                 Condition::Completed if other.kind != ServiceKind::Job => {
                     return Err(fault(format!("{name} never completes: it is a service, not a job")));

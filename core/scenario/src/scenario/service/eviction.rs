@@ -1,16 +1,16 @@
-//! How long containers stay bound to a node that was given up.
+//! The eviction delay of containers on a node that was declared dead.
 
 use crate::clock::Duration;
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
 
-/// How long containers stay bound to a node that was given up before others take their place.
+/// Eviction delay: the time for which containers stay bound to a node that was declared dead before they are replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EvictionDelay {
-    /// So long from when it was given up.
+    /// This long after the node was declared dead.
     After(Duration),
-    /// As long as the node is gone.
+    /// No eviction, however long the node is down.
     Never,
 }
 
@@ -33,8 +33,8 @@ impl Serialize for EvictionDelay {
 
 impl<'de> Deserialize<'de> for EvictionDelay {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Word;
-        impl Visitor<'_> for Word {
+        struct DelayVisitor;
+        impl Visitor<'_> for DelayVisitor {
             type Value = EvictionDelay;
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str("a length of time such as 300s, or never")
@@ -56,6 +56,6 @@ impl<'de> Deserialize<'de> for EvictionDelay {
                 self.visit_f64(seconds as f64)
             }
         }
-        deserializer.deserialize_any(Word)
+        deserializer.deserialize_any(DelayVisitor)
     }
 }

@@ -1,111 +1,110 @@
-//! How containers are found healthy, how they fail, and when they are started again.
+//! Health checks, failure injection and restart policies of containers.
 
 use super::{is_default, is_one};
 use crate::clock::Duration;
 use crate::scenario::Distribution;
 use serde::{Deserialize, Serialize};
 
-/// A check of whether a container serves, made by its node again and again. Each but the first is made one `interval`
-/// after the one before was answered or given up.
+/// Health check (probe), which a node runs periodically on a container.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Health {
-    /// From one check to the next. Default 30 s.
+    /// Interval from the answer or timeout of one check to the next check. Default 30 s.
     pub interval: Duration,
-    /// How long a check waits for an answer. Default 30 s.
+    /// Timeout of one check. Default 30 s.
     pub timeout: Duration,
-    /// After so many failures in a row the container is taken for broken. Default 3.
+    /// Failure threshold: the number of consecutive failed checks that make the container unhealthy. Default 3.
     pub retries: u32,
-    /// Failures so soon after the start do not count, until a check has passed. Default 0 s.
+    /// Grace period after the start, in which failed checks do not count until one has passed. Default 0 s.
     pub start_period: Duration,
-    /// When the first check is made: so long after the start, or after `startup` passed. Default: as long as from one
-    /// check to the next.
+    /// Initial delay: the time from the start, or from passing `startup`, to the first check. Default: one check
+    /// interval.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub delay: Option<Duration>,
-    /// From one check to the next during `start_period`, while none has passed. Default `interval`.
+    /// Interval between checks during `start_period`, until one has passed. Default: `interval`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub start_interval: Option<Duration>,
-    /// So many checks in a row have to pass. Default 1.
+    /// Success threshold: the number of consecutive checks that must pass. Default 1.
     #[serde(skip_serializing_if = "is_one")]
     pub successes: u32,
-    /// What happens to a container that is taken for broken. Default: it is started again.
+    /// Action on an unhealthy container; `startup` and `liveness` allow only `restart`. Default `restart`.
     #[serde(skip_serializing_if = "is_default")]
     pub unhealthy: Unhealthy,
 }
 
-/// What happens to a container that is taken for broken.
+/// Action on an unhealthy container.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Unhealthy {
-    /// It is ended, and then as `restart` says.
+    /// Stops the container; the service's `restart` policy then applies.
     #[default]
     Restart,
-    /// It goes on and is not ready, until a check passes.
+    /// Marks the container as not ready until a check passes, and leaves it running.
     Mark,
 }
 
-/// When containers fail by themselves, and how.
+/// Failure injection for containers.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Fails {
-    /// How long after each start.
+    /// Distribution of the time from each start of a container to its failure.
     pub after: Distribution,
-    /// How.
+    /// Failure mode. Default `exit`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub how: Failure,
-    /// How often each container fails at most; without it, each time it is started.
+    /// Maximum number of failures per container. Default: no limit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub times: Option<u32>,
 }
 
-/// How a container fails.
+/// Failure mode of a container.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Failure {
-    /// It ends with an error.
+    /// The container exits with an error.
     #[default]
     Exit,
-    /// It goes on and does not serve any more: only a health check finds out.
+    /// The container keeps running but stops serving, which only a health check detects.
     Hang,
 }
 
-/// What happens to a container that ended or fails its checks: its node waits for a while and starts it again. The wait
-/// doubles with each failure.
+/// Restart policy and backoff for a container that exits or fails its checks. The delay doubles with each consecutive
+/// failure.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Restart {
-    /// Whether it is started again. Default: always; for a job, on failure.
+    /// Restart policy. Default: `always`, or `on_failure` for a job.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub policy: Option<RestartPolicy>,
-    /// The wait before the first restart where it is not `backoff`; `backoff` is then the wait before the second.
+    /// Delay before the first restart; if it is set, `backoff` is the delay before the second. Default: `backoff`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub first: Option<Duration>,
-    /// The wait before the first restart. Default 10 s.
+    /// Initial backoff: the delay before the first restart. Default 10 s.
     pub backoff: Duration,
-    /// The longest wait. Default 300 s.
+    /// Maximum backoff. Default 300 s.
     pub max: Duration,
-    /// A container that ran for so long begins with the first wait again. Default 600 s.
+    /// Running time after which the backoff is reset. Default 600 s.
     pub reset: Duration,
-    /// After so many restarts it is given up; without it, never.
+    /// Maximum number of restarts of a container. Default: no limit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub retries: Option<u32>,
 }
 
-/// Whether a container that ended is started again.
+/// Restart policy of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum RestartPolicy {
-    /// However it ended.
+    /// Restarts it however it ended.
     Always,
-    /// When it ended with an error or failed its checks.
+    /// Restarts it after an error exit or failed checks.
     OnFailure,
-    /// Never.
+    /// Never restarts it.
     Never,
 }
 

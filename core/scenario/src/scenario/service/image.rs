@@ -1,15 +1,15 @@
-//! What containers run: a name, or a name and a size.
+//! Container images: a name, or a name and a size.
 
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
 
-/// What containers run.
+/// Container image.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Image {
-    /// Its name, with its version.
+    /// Image name, with its tag.
     pub name: String,
-    /// How much a node fetches that does not have it, at the network's `bandwidth`.
+    /// Download size, in the data unit of `network.bandwidth`.
     pub size: f64,
 }
 
@@ -34,8 +34,8 @@ impl Serialize for Image {
 
 impl<'de> Deserialize<'de> for Image {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Word;
-        impl<'de> Visitor<'de> for Word {
+        struct ImageVisitor;
+        impl<'de> Visitor<'de> for ImageVisitor {
             type Value = Image;
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.write_str("the name of an image, or its name and size")
@@ -48,6 +48,6 @@ impl<'de> Deserialize<'de> for Image {
                 Ok(Image { name: fields.name, size: fields.size })
             }
         }
-        deserializer.deserialize_any(Word)
+        deserializer.deserialize_any(ImageVisitor)
     }
 }

@@ -1,4 +1,4 @@
-//! Which nodes a container may be placed on, and which it prefers: labels and taints of nodes, and what containers say
+//! Placement constraints and preferences of containers: labels and taints of nodes, and what containers say
 //! of them and of each other. The meaning is that of the kube-scheduler.
 
 use super::{is_default, is_one, one_u16};
@@ -11,262 +11,269 @@ pub const HOSTNAME: &str = crate::kube::HOSTNAME;
 /// The label of a node's region, which every node in a named region has.
 pub const REGION: &str = "topology.kubernetes.io/region";
 
-/// Keeps containers away from a node, except those that tolerate it.
+/// Taint: a mark on a node that repels containers without a matching toleration.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Taint {
-    /// Its name.
+    /// Taint key.
     pub key: String,
-    /// Its value.
+    /// Taint value. Default: empty.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub value: String,
-    /// How it keeps them away.
+    /// Effect on containers that do not tolerate the taint. Default `no_schedule`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub effect: TaintEffect,
 }
 
-/// How a taint keeps containers away.
+/// Effect of a taint on containers that do not tolerate it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum TaintEffect {
-    /// No container is placed there.
+    /// They are not scheduled on the node.
     #[default]
     NoSchedule,
-    /// Other nodes are preferred.
+    /// They prefer other nodes.
     PreferNoSchedule,
-    /// No container is placed there or stays there.
+    /// They are not scheduled on the node. Taints do not change during a run, so no container is evicted by one.
     NoExecute,
 }
 
-/// Lets containers be placed on nodes in spite of taints.
+/// Toleration: allows containers on nodes with a matching taint.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Toleration {
-    /// The taint's name; empty, with the operator `exists`, for every taint.
+    /// Taint key to match; an empty key with the operator `exists` matches every taint. Default: empty.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub key: String,
-    /// Whether the value matters.
+    /// Operator that compares the taint's value. Default `equal`.
     #[serde(skip_serializing_if = "is_default")]
     pub operator: TolerationOperator,
-    /// The taint's value.
+    /// Taint value to match, for the operator `equal`. Default: empty.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub value: String,
-    /// The taint's effect; without it, every effect.
+    /// Taint effect to match. Default: every effect.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub effect: Option<TaintEffect>,
 }
 
-/// Whether a toleration is about one value of a taint.
+/// Operator of a toleration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum TolerationOperator {
-    /// The value must be the same.
+    /// Matches a taint with the same value.
     #[default]
     Equal,
-    /// Any value.
+    /// Matches a taint with any value.
     Exists,
 }
 
 /// Something that a label must be. Several in a list must all hold.
 pub type Match = Vec<Expression>;
 
-/// Something that one label must be.
+/// Label selector requirement: a condition on one label. All requirements in a list must hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Expression {
-    /// The label's name.
+    /// Label key.
     pub key: String,
-    /// How it is compared.
+    /// Operator that compares the label with `values`. Default `in`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub operator: Operator,
-    /// With what.
+    /// Values to compare with: at least 1 for `in` and `not_in`, and exactly 1 quoted integer for `gt` and `lt`.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub values: Vec<String>,
 }
 
-/// How a label is compared.
+/// Operator of a label selector requirement.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Operator {
-    /// It is there and has one of the values.
+    /// The label has one of the values.
     #[default]
     In,
-    /// It has none of the values, or is not there.
+    /// The label has none of the values, or is absent.
     NotIn,
-    /// It is there.
+    /// The label is present.
     Exists,
-    /// It is not there.
+    /// The label is absent.
     DoesNotExist,
-    /// It is a whole number above the one value. Of nodes only.
+    /// The label is an integer greater than the value; for node labels only.
     Gt,
-    /// It is a whole number below the one value. Of nodes only.
+    /// The label is an integer less than the value; for node labels only.
     Lt,
 }
 
-/// Which nodes and neighbours containers want or avoid.
+/// Affinity rules: the nodes and neighbours that containers need, prefer or avoid.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Affinity {
-    /// Nodes that they want.
+    /// Node affinity: the nodes to run on, by their labels. Default: none.
     #[serde(skip_serializing_if = "is_default")]
     pub node: NodeAffinity,
-    /// Containers that they want to be near.
+    /// Pod affinity: the containers to run near. Default: none.
     #[serde(skip_serializing_if = "is_default")]
     pub pod: PodAffinity,
-    /// Containers that they want to be away from.
+    /// Pod anti-affinity: the containers to stay away from. Default: none.
     #[serde(skip_serializing_if = "is_default")]
     pub anti: PodAffinity,
 }
 
-/// Nodes that containers want.
+/// Node affinity: required and preferred node labels.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct NodeAffinity {
-    /// The node must be as one of these says; an empty list asks for nothing.
+    /// Required terms: the node must match at least 1 term, and each term is a list of requirements that must all hold.
+    /// Default: any node.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub required: Vec<Match>,
-    /// Nodes that are as these say are better.
+    /// Preferred terms: nodes that match them score higher. Default: none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub preferred: Vec<NodePreference>,
 }
 
-/// Nodes that are better.
+/// Preferred term of a node affinity.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct NodePreference {
-    /// By how much: 1 to 100.
+    /// Weight of the term in a node's score, from 1 to 100.
     pub weight: u8,
-    /// Which.
+    /// Label selector for nodes: requirements that must all hold.
     pub labels: Match,
 }
 
-/// Containers that others want to be near to, or away from.
+/// Pod affinity or anti-affinity: required and preferred terms about other containers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct PodAffinity {
-    /// All of these must hold.
+    /// Required terms, which must all hold. Default: none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub required: Vec<PodTerm>,
-    /// Nodes where these hold are better.
+    /// Preferred terms: nodes on which they hold score higher. Default: none.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub preferred: Vec<PodPreference>,
 }
 
-/// Containers with these labels, in the same place.
+/// Required term of a pod affinity or anti-affinity: the containers with certain labels in the same topology domain.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PodTerm {
-    /// Which containers.
+    /// Label selector for the other containers: requirements that must all hold.
     pub labels: Match,
-    /// What makes two nodes the same place: a label of nodes. Default: each node is a place of its own.
+    /// Topology key: nodes with the same value of this label form one domain. Default `kubernetes.io/hostname`.
     #[serde(default = "hostname", skip_serializing_if = "is_hostname")]
     pub topology: String,
-    /// Labels that have to be the same as those of the container itself. A label that it does not have asks for nothing.
+    /// Label keys whose values must equal those of the container being placed; keys that it lacks are ignored.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub match_label_keys: Vec<String>,
-    /// Labels that must not be the same as those of the container itself.
+    /// Label keys whose values must differ from those of the container being placed. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mismatch_label_keys: Vec<String>,
 }
 
-/// Containers whose neighbourhood is better.
+/// Preferred term of a pod affinity or anti-affinity.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PodPreference {
-    /// By how much: 1 to 100.
+    /// Weight of the term in a node's score, from 1 to 100.
     pub weight: u8,
-    /// Which containers.
+    /// Label selector for the other containers: requirements that must all hold.
     pub labels: Match,
-    /// What makes two nodes the same place: a label of nodes. Default: each node is a place of its own.
+    /// Topology key: nodes with the same value of this label form one domain. Default `kubernetes.io/hostname`.
     #[serde(default = "hostname", skip_serializing_if = "is_hostname")]
     pub topology: String,
-    /// Labels that have to be the same as those of the container itself. A label that it does not have asks for nothing.
+    /// Label keys whose values must equal those of the container being placed; keys that it lacks are ignored.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub match_label_keys: Vec<String>,
-    /// Labels that must not be the same as those of the container itself.
+    /// Label keys whose values must differ from those of the container being placed. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mismatch_label_keys: Vec<String>,
 }
 
-/// How evenly containers lie over places.
+/// Topology spread constraint: spreads containers evenly over domains such as nodes or zones.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct Spread {
-    /// The most that one place may have more than the one that has the fewest. Default 1.
+    /// Maximum skew: the number of containers by which a domain may exceed the emptiest one. Default 1.
     #[serde(default = "one_u16", skip_serializing_if = "is_one")]
     pub max_skew: u16,
-    /// What makes two nodes the same place: a label of nodes. Default: each node is a place of its own.
+    /// Topology key: nodes with the same value of this label form one domain. Default `kubernetes.io/hostname`.
     #[serde(default = "hostname", skip_serializing_if = "is_hostname")]
     pub topology: String,
-    /// Which containers count. Default: those of the same service.
+    /// Label selector for the containers that are counted. Default: those of the same service.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub labels: Option<Match>,
-    /// What happens when that cannot be.
+    /// Action when the constraint cannot be satisfied. Default `do_not_schedule`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub unsatisfied: Unsatisfied,
-    /// So many places at least there should be; with fewer, the fewest of one place counts as 0.
+    /// Minimum number of domains; with fewer, the emptiest domain counts as having 0 containers. Default 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub min_domains: Option<u16>,
-    /// Labels that have to be the same as those of the container itself. A label that it does not have asks for nothing.
+    /// Label keys whose values must equal those of the container being placed; keys that it lacks are ignored.
+    /// Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub match_label_keys: Vec<String>,
-    /// Whether nodes that the container may not go to by its selector and affinity make places. Default: they do not.
+    /// Node affinity policy: whether nodes that fail the container's node selector or affinity count for the skew.
+    /// Default `honor`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub node_affinity_policy: NodeAffinityPolicy,
-    /// Whether nodes whose taints keep the container away make places. Default: they do.
+    /// Node taints policy: whether nodes with taints that the container does not tolerate count for the skew.
+    /// Default `ignore`.
     #[serde(default, skip_serializing_if = "is_default")]
     pub node_taints_policy: NodeTaintsPolicy,
-    /// Nodes without the label are compared by the other entries, instead of being the last choice. For
-    /// `schedule_anyway` alone.
+    /// Whether nodes without the topology label are scored by the other constraints instead of ranking last; for
+    /// `schedule_anyway` only. Default false.
     #[serde(default, skip_serializing_if = "is_default")]
     pub optional: bool,
 }
 
-/// What happens to a container that cannot be placed as evenly as asked for.
+/// Action when a spread constraint cannot be satisfied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Unsatisfied {
-    /// It waits.
+    /// The container stays pending.
     #[default]
     DoNotSchedule,
-    /// It is placed where that is least uneven.
+    /// The container is scheduled, preferring the nodes that minimise the skew.
     ScheduleAnyway,
 }
 
-/// Whether nodes that a container may not go to by its selector and affinity count.
+/// Node affinity policy of a spread constraint.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum NodeAffinityPolicy {
-    /// They do not count.
+    /// Only nodes that match the container's node selector and affinity count.
     #[default]
     Honor,
-    /// They count.
+    /// Nodes count regardless of the container's node selector and affinity.
     Ignore,
 }
 
-/// Whether nodes whose taints keep a container away count.
+/// Node taints policy of a spread constraint.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum NodeTaintsPolicy {
-    /// They do not count.
+    /// Nodes with taints that the container does not tolerate are left out.
     Honor,
-    /// They count.
+    /// Nodes count regardless of their taints.
     #[default]
     Ignore,
 }

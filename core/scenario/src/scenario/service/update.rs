@@ -1,38 +1,41 @@
-//! How the containers of a service are replaced by others, and how many of them stay while nodes are drained.
+//! Rolling update strategies and disruption budgets.
 
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
 
-/// A number of containers, or a part of those of a service.
+/// Number of containers, or a percentage of a service's replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Portion {
-    /// So many.
+    /// Absolute number.
     Count(u16),
-    /// So many of a hundred, up to a hundred.
+    /// Percentage, from 0 to 100.
     Percent(u8),
 }
 
-/// How the containers of a service are replaced by new ones. Recreating all at once is surge 0, unavailable 100%.
+/// Rolling update strategy. To recreate all containers at once, set `surge: 0` and `unavailable: 100%`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct UpdateStrategy {
-    /// How many more than `replicas` there may be meanwhile; a part is rounded up. Default 25%.
+    /// Maximum surge: the containers allowed above `replicas` during an update; a percentage is rounded up.
+    /// Default 25%.
     pub surge: Portion,
-    /// How many of `replicas` need not be ready meanwhile; a part is rounded down. Default 25%.
+    /// Maximum number of `replicas` that may be unavailable during an update; a percentage is rounded down.
+    /// Default 25%.
     pub unavailable: Portion,
 }
 
-/// How many containers of a service stay ready when nodes are drained: one of the two. Parts are rounded up.
+/// Disruption budget, which limits evictions by drains. It needs exactly one of its 2 fields; percentages are rounded
+/// up.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
 pub struct Budget {
-    /// At least so many stay ready.
+    /// Minimum number or percentage of replicas that stay ready. Default: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub min_available: Option<Portion>,
-    /// At most so many are not ready.
+    /// Maximum number or percentage of replicas that are not ready. Default: none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_unavailable: Option<Portion>,
 }
@@ -113,21 +116,21 @@ impl Serialize for Portion {
 
 impl<'de> Deserialize<'de> for Portion {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Word;
-        impl Visitor<'_> for Word {
+        struct PortionVisitor;
+        impl Visitor<'_> for PortionVisitor {
             type Value = Portion;
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a number of containers such as 2, or a part of them such as 25%")
+                f.write_str("a number of containers such as 2, or a percentage such as 25%")
             }
             fn visit_u64<E: de::Error>(self, count: u64) -> Result<Portion, E> {
                 u16::try_from(count).map(Portion::Count).map_err(|_| E::custom(format!("{count} containers")))
             }
             fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
                 let percent = text.strip_suffix('%').and_then(|number| number.parse().ok());
-                let wrong = || E::custom(format!("{text:?} is not a part: expected 0% to 100%, or a number"));
+                let wrong = || E::custom(format!("{text:?} is not a percentage: expected 0% to 100%, or a number"));
                 percent.filter(|percent| *percent <= 100).map(Portion::Percent).ok_or_else(wrong)
             }
         }
-        deserializer.deserialize_any(Word)
+        deserializer.deserialize_any(PortionVisitor)
     }
 }

@@ -1,4 +1,4 @@
-//! In which order services start: a service after all that it depends on.
+//! The start order of services: a topological order of their dependencies.
 
 use crate::order::Gather as _;
 use crate::scenario::Scenario;
@@ -34,7 +34,7 @@ impl Scenario {
         if let Some(waves) = waves.iter().copied().collect() {
             return Ok(waves);
         }
-        // Whoever has no wave waits for somebody who has none: following that leads round.
+        // A service without a wave depends on another without one: following these leads into a cycle.
         let stuck = |place: usize| needs(place).copied().find(|other| waves[*other].is_none());
         let mut path = Vec::new();
         let mut at = waves.iter().position(Option::is_none);
