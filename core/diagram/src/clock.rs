@@ -1,7 +1,7 @@
 //! Times and durations in words. Those in sentences are exact: two different times never read the same.
 
 use crate::text::{count, say};
-use crate::{Language, Recording, Scale};
+use crate::{Language, Recording, Scale, Span};
 
 /// How a recording's times are written.
 #[derive(Clone, Copy)]
@@ -63,6 +63,15 @@ impl Clock {
             (Scale::Steps, Language::Zh) => format!("{tick} 步"),
             _ => tick,
         }
+    }
+
+    /// The duration of a finished span of a trace, to 3 significant digits. Only traces count nanoseconds.
+    pub fn span_duration(self, span: &Span) -> Option<String> {
+        let is_measured = self.scale == Scale::Nanoseconds && !span.text.en.ends_with(Span::NO_END);
+        is_measured.then(|| match span.to.saturating_sub(span.from) {
+            ..=0 => "0 ns".to_owned(),
+            length => self.rough_tick(length, (0, length)),
+        })
     }
 }
 

@@ -4,10 +4,10 @@
 //! 1994 for sessions; Adya 1999 for isolation.
 
 use crate::{Text, text};
-use switchyard_history::Consistency;
 use switchyard_history::causal::Causal;
 use switchyard_history::session::Guarantee;
 use switchyard_history::transactions::Isolation;
+use switchyard_history::{Consistency, Criterion};
 
 /// The name of a consistency model, and the sentence that defines it.
 #[must_use]
@@ -84,6 +84,28 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
                 "已提交事务的读写结果，与它们按某个顺序逐个执行的结果相同。"
             ),
         ),
+    }
+}
+
+/// The same for any model of [`Criterion::all`].
+#[must_use]
+pub fn definition_of(criterion: Criterion) -> (Text, Text) {
+    match criterion {
+        Criterion::ReadUncommitted => (
+            text!("Read uncommitted", "读未提交"),
+            text!(
+                "Transactions may read uncommitted writes, but no cycle arises from overwriting one another's writes.",
+                "事务可以读到未提交的写，但事务之间的写写依赖不构成环。"
+            ),
+        ),
+        Criterion::StrictSerializable => (
+            text!("Strict serializability", "严格可串行化"),
+            text!(
+                "The committed transactions have a serial order that puts a before b whenever a ended before b began.",
+                "已提交的事务存在一个串行顺序，并且只要 a 在 b 开始之前已经结束，a 就排在 b 之前。"
+            ),
+        ),
+        _ => definition(criterion.consistency()),
     }
 }
 

@@ -6,7 +6,7 @@ use crate::operations::{self, Case, Index};
 use crate::text::say;
 use crate::words::{self, Words};
 use crate::{Drawing, Language, Options, Recording, Story, View, messages, story, window};
-use switchyard_history::{Consistency, Error, Holds, Question, Verdict, judge};
+use switchyard_history::{Consistency, Criterion, Error, Holds, Question, Verdict, Work};
 
 /// A recording with its verdict. It is judged once, and drawn as often as needed.
 #[derive(Clone, Debug)]
@@ -17,6 +17,7 @@ pub struct Judged {
     pub verdict: Option<Verdict>,
     /// The promise that the verdict is about; none without a history.
     pub consistency: Option<Consistency>,
+    criterion: Option<Criterion>,
     index: Index,
     /// The verdict as it is told and drawn.
     told: Option<Verdict>,
@@ -28,26 +29,55 @@ impl Judged {
     /// # Errors
     /// At the first operation for which the promise is not defined.
     pub fn new(recording: Recording, consistency: Option<Consistency>) -> Result<Self, Error> {
+        Self::under(recording, consistency.map(Criterion::Plain))
+    }
+
+    /// The same for any model of [`Criterion::all`].
+    ///
+    /// # Errors
+    /// As [`Self::new`].
+    pub fn under(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
         let Some(history) = &recording.history else {
-            return Ok(Self { recording, verdict: None, consistency: None, index: Index::default(), told: None });
+            let index = Index::default();
+            return Ok(Self { recording, verdict: None, consistency: None, criterion: None, index, told: None });
         };
         let question = recording.question.unwrap_or_else(|| Question::about(history));
-        let consistency = consistency.unwrap_or(question.consistency);
-        let verdict = judge(history, &Question { consistency, ..question })?;
+        let criterion = criterion.unwrap_or(Criterion::Plain(question.consistency));
+        let consistency = criterion.consistency();
+        // Only a recording that asks for eventual consistency has compared its replicas; its `work` holds the result.
+        let work = match [question.consistency, consistency].map(|it| it == Consistency::EVENTUAL) {
+            [false, true] => Work(0),
+            [true, false] => Work::DEFAULT,
+            _ => question.work,
+        };
+        let verdict = criterion.judge(history, &Question { work, ..question })?;
         let index = Index::new(history, consistency, &verdict);
         let told = (consistency == Consistency::Linearizable).then(|| operations::up_to_the_line(history, &verdict));
         let told = told.or_else(|| Some(verdict.clone()));
-        Ok(Self { recording, verdict: Some(verdict), consistency: Some(consistency), index, told })
+        Ok(Self {
+            recording,
+            verdict: Some(verdict),
+            consistency: Some(consistency),
+            criterion: Some(criterion),
+            index,
+            told,
+        })
+    }
+
+    /// The model that the verdict is about, of which [`Self::consistency`] is the nearest; none without a history.
+    #[must_use]
+    pub fn criterion(&self) -> Option<Criterion> {
+        self.criterion
     }
 
     /// The verdict in sentences.
     #[must_use]
     pub fn story(&self, language: Language) -> Story {
         // Replicas that differ are the whole verdict on eventual consistency.
-        let is_told = self.recording.broken.is_none() || self.consistency != Some(Consistency::EVENTUAL);
-        let judged = self.case(language).filter(|_| is_told).map(|case| {
+        let has_diverged = self.recording.broken.is_some() && self.consistency == Some(Consistency::EVENTUAL);
+        let judged = self.case(language).zip(self.criterion).filter(|_| !has_diverged).map(|(case, criterion)| {
             let words = Words { keyed: self.index.keys.len() > 1, ..case.words };
-            story::of_verdict(&words, case.consistency, case.verdict)
+            story::of_verdict(&words, criterion, case.verdict)
         });
         story::tell(&self.recording, judged, language)
     }

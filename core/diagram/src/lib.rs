@@ -45,7 +45,7 @@ mod chances;
 mod judged;
 
 pub use chances::{chances, point_of_no_return};
-pub use definition::definition;
+pub use definition::{definition, definition_of};
 pub use drawing::{Drawing, Options, Stop, Theme, View};
 pub use exploration::{Exploration, Outcome};
 pub use judged::Judged;

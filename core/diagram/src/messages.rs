@@ -142,6 +142,8 @@ impl Diagram<'_> {
                 let span = scene.spans[index];
                 let (from, to, name, text) =
                     (clock.moment(span.from), clock.moment(span.to), name(span.lane), words(&span.text));
+                let duration = clock.span_duration(span).map(|it| say!(language, ", {it}", "，历时 {it}"));
+                let text = text + &duration.unwrap_or_default();
                 Some((
                     Some(span.lane),
                     say!(language, "From {from} to {to}, {name}: {text}.", "{from} 至 {to}，{name}：{text}。"),

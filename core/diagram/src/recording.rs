@@ -105,6 +105,11 @@ pub struct Span {
     pub tone: Tone,
 }
 
+impl Span {
+    /// What ends the text of a trace's span that was still open. Its `to` is the end of the trace.
+    pub(crate) const NO_END: &str = " (no end)";
+}
+
 /// A promise that was not kept.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Broken {

@@ -8,10 +8,10 @@ pub(crate) use misfit::likeliest;
 use crate::clock::Clock;
 use crate::text::{capitalised, count, say};
 use crate::words::Words;
-use crate::{Language, Recording, definition};
+use crate::{Language, Recording, definition_of};
 use serde::{Deserialize, Serialize};
 use switchyard_history::verdict::Caveat;
-use switchyard_history::{Consistency, Holds, Outcome, Verdict};
+use switchyard_history::{Consistency, Criterion, Holds, Outcome, Verdict};
 
 /// What a recording shows, in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -62,10 +62,10 @@ pub(crate) fn tell(recording: &Recording, judged: Option<Story>, language: Langu
 }
 
 /// The story of a history alone.
-pub(crate) fn of_verdict(words: &Words, consistency: Consistency, verdict: &Verdict) -> Story {
-    let language = words.language;
-    let (name, sentence) = definition(consistency);
-    let (name, called) = (name.of(language), consistency.words().1);
+pub(crate) fn of_verdict(words: &Words, criterion: Criterion, verdict: &Verdict) -> Story {
+    let (language, consistency) = (words.language, criterion.consistency());
+    let (name, sentence) = definition_of(criterion);
+    let (name, called) = (name.of(language), criterion.words().1);
     // Most promises have an adjective in English; the others are kept or broken.
     let has_adjective = !matches!(consistency, Consistency::Session([_, ..])) && !called.ends_with("memory");
     let not = match has_adjective {
@@ -114,7 +114,11 @@ fn facts(words: &Words, consistency: Consistency, verdict: &Verdict) -> Vec<Stri
             "这里不考虑真实时间，因此读到的值可能已经过期；线性一致性（即严格可串行化）则会考虑。"
         )
     });
-    [census(words)].into_iter().chain(verdict.caveat.map(|it| caveat(it, language))).chain(timeless).collect()
+    let uncompared = (consistency == Consistency::EVENTUAL && verdict.holds == Holds::Unknown).then(|| {
+        say!(language, "A history does not show whether the replicas converge.", "仅凭历史看不出副本是否最终一致。")
+    });
+    let caveat = verdict.caveat.map(|it| caveat(it, language));
+    [census(words)].into_iter().chain(caveat).chain(timeless).chain(uncompared).collect()
 }
 
 fn traffic(recording: &Recording, language: Language) -> String {

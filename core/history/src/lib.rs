@@ -29,7 +29,7 @@
 //! | [`causal`], [`session`], [`staleness`] | weaker promises, for values that are written once |
 //! | [`fencing`] | tokens of a lock, and the writes that carry them |
 //! | [`transactions`] | Adya's anomalies, by cycles of dependencies |
-//! | [`judge()`], [`tell()`] | any of these by its name; a verdict in sentences |
+//! | [`judge()`], [`Criterion`], [`tell()`] | any of these checkers; the table of their names; a verdict in sentences |
 //! | [`read()`] | histories from Jepsen, Elle, porcupine and tables |
 //! | [`store`] | etcd, ZooKeeper, a lock, quorums and version vectors as state machines |
 //! | [`cases`] | exercises about all of it: JSON in, JSON out |
@@ -48,11 +48,13 @@ pub mod staleness;
 pub mod fencing;
 pub mod transactions;
 mod judge;
+mod criterion;
 mod tell;
 mod read;
 pub mod store;
 pub mod cases;
 
+pub use criterion::Criterion;
 pub use history::{Access, Action, Error, History, Operation, Outcome, Place};
 pub use judge::{Consistency, Question, judge};
 pub use model::Model;

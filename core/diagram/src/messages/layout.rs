@@ -6,7 +6,7 @@
 use super::notes::{self, Note};
 use super::scene::{Columns, Scene};
 use crate::clock::Clock;
-use crate::{Scale, Text, Tone};
+use crate::{Scale, Tone};
 use std::collections::BTreeMap;
 
 /// The least that an arrow falls, and the room for its label.
@@ -88,8 +88,8 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -
                 (y, y)
             }
             Event::Begin(_) | Event::Mark(_) => {
-                let (lane, text, tone) = words(scene, event);
-                let note = notes::place(columns, scene.column(lane), (text.of(clock.language), tone), &mut free);
+                let (lane, text, tone) = words(scene, event, clock);
+                let note = notes::place(columns, scene.column(lane), (&text, tone), &mut free);
                 let span = (note.area.y, note.area.bottom());
                 layout.notes.insert(event, note);
                 span
@@ -106,11 +106,18 @@ pub(super) fn lay_out(scene: &Scene, columns: Columns, top: f64, clock: Clock) -
     layout
 }
 
-/// The lane, text and tone of a mark or of a span's beginning.
-fn words<'r>(scene: &Scene<'r>, event: Event) -> (usize, &'r Text, Tone) {
+/// The lane, text and tone of a mark or of a span's beginning. A duration comes first, since a long text is cut.
+fn words(scene: &Scene, event: Event, clock: Clock) -> (usize, String, Tone) {
     match event {
-        Event::Mark(index) => (scene.marks[index].lane, &scene.marks[index].text, scene.marks[index].tone),
-        Event::Begin(index) => (scene.spans[index].lane, &scene.spans[index].text, scene.spans[index].tone),
+        Event::Mark(index) => {
+            let mark = scene.marks[index];
+            (mark.lane, mark.text.of(clock.language).to_owned(), mark.tone)
+        }
+        Event::Begin(index) => {
+            let span = scene.spans[index];
+            let duration = clock.span_duration(span).map(|duration| duration + " · ").unwrap_or_default();
+            (span.lane, duration + span.text.of(clock.language), span.tone)
+        }
         _ => unreachable!("only marks and beginnings have words"),
     }
 }

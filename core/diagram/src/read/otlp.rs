@@ -116,11 +116,11 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
         });
         let tone = if is(&record.status["code"], 2, "STATUS_CODE_ERROR") { Tone::Fault } else { Tone::Plain };
         let name = tidy(&record.name);
-        let text = match (tone, record.end) {
-            (Tone::Fault, _) => text!("{name} (error)", "{name}（出错）"),
-            (_, None) => text!("{name} (no end)", "{name}（未结束）"),
-            _ => Text::same(name),
-        };
+        let mut text =
+            if tone == Tone::Fault { text!("{name} (error)", "{name}（出错）") } else { Text::same(name) };
+        if record.end.is_none() {
+            text = Text { en: text.en + Span::NO_END, zh: text.zh + "（未结束）" };
+        }
         recording.spans.push(Span { lane, from: record.start.0 - zero, to: end(record) - zero, text, tone });
         recording.marks.extend(record.events.iter().map(|event| {
             let tone = if event.name == "exception" { Tone::Fault } else { Tone::Plain };

@@ -3,7 +3,7 @@
 use crate::samples::{STALE, elections, timed};
 use crate::seen::{at, parse, part, path, rect, stop, words};
 use switchyard_diagram::View::Messages;
-use switchyard_diagram::{Judged, Mark, Message, Recording, Scale, Text, Tone};
+use switchyard_diagram::{Judged, Mark, Message, Recording, Scale, Text, Tone, read};
 
 fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
     Message { from, to, sent, arrived, label: "Ping".to_owned() }
@@ -73,4 +73,15 @@ fn thousands_of_lanes_at_one_instant_make_a_small_picture() {
     let messages = (0..9000).map(|it| message(it % 2, it / 2, 5, Some(5))).collect();
     let drawing = at(&Judged::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(), Messages, 390);
     assert!(drawing.svg.len() < 30_000 && drawing.legend.contains("left out for lack of room"));
+}
+
+#[test]
+fn a_finished_span_of_a_trace_shows_its_duration() {
+    let spans = r#"[{"name": "pay", "startTimeUnixNano": 0, "endTimeUnixNano": 12345678},
+        {"name": "wait", "startTimeUnixNano": 2000, "status": {"code": 2}}]"#;
+    let trace = read(&format!(r#"{{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}"#)).unwrap();
+    let drawing = at(&Judged::new(trace, None).unwrap(), Messages, 700);
+    let labels = words(parse(&drawing).root());
+    assert!(["12.3 ms · pay", "wait (error) (no end)"].iter().all(|it| labels.contains(&it.to_string())), "{labels:?}");
+    assert_eq!(drawing.stops[0].sentence, "From 0 to 12.345678 ms, unknown_service: pay, 12.3 ms.");
 }

@@ -160,3 +160,14 @@ fn the_pages_of_a_long_recording_show_all_of_it() {
         assert_eq!((pages.len(), shown.len()), (4, all));
     }
 }
+
+#[test]
+fn a_long_log_opens_on_its_first_page() {
+    let log: String = (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
+    let judged = Judged::new(read(&log).unwrap(), None).unwrap();
+    let options = Options { view: View::Messages, ..Options::default() };
+    let (drawing, pages) = (judged.draw(&options), judged.pages(&options));
+    assert_eq!((pages.len(), drawing.window), (4, pages[0]));
+    assert!(drawing.svg.contains(">event-1-<"));
+    assert!(judged.draw(&Options { window: Some(pages[2]), ..options }).svg.contains(">event-200-<"));
+}

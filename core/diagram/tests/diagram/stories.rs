@@ -3,8 +3,8 @@
 use crate::samples::{self, STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, timed};
 use std::collections::BTreeSet;
 use switchyard_diagram::Language::{En, Zh};
-use switchyard_diagram::{Broken, Judged, View, definition, text};
-use switchyard_history::Consistency;
+use switchyard_diagram::{Broken, Judged, View, definition_of, read, text};
+use switchyard_history::{Consistency, Criterion, Question, Work};
 
 #[test]
 fn a_stale_read_is_told_with_what_each_other_order_would_need() {
@@ -74,9 +74,36 @@ fn a_promise_that_the_recording_reports_broken_leads_story_and_views() {
 
 #[test]
 fn every_model_has_a_name_and_a_sentence_of_its_own_in_both_languages() {
-    let definitions = Consistency::ALL.map(|(_, consistency, _)| definition(consistency));
+    let definitions: Vec<_> = Criterion::all().map(definition_of).collect();
     let all = definitions.iter().flat_map(|(name, sentence)| [&name.en, &name.zh, &sentence.en, &sentence.zh]);
-    assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 15);
+    assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 18);
+}
+
+#[test]
+fn the_weakest_and_the_strongest_isolation_level_have_verdicts_of_their_own() {
+    let aborted = "{:process 0 :type :fail :value [[:append :x 1]]}\n{:process 1 :type :ok :value [[:r :x [1]]]}";
+    let cases = [
+        (aborted, "read-uncommitted", "Read uncommitted."),
+        (aborted, "read-committed", "Not read committed: an aborted read (G1a)."),
+        (WRITE_SKEW, "strong-serializable", "Not strictly serializable: "),
+    ];
+    for (history, name, expected) in cases {
+        let headline = Judged::under(read(history).unwrap(), Criterion::named(name)).unwrap().story(En).headline;
+        assert!(headline.starts_with(expected), "{name}: {headline}");
+    }
+}
+
+#[test]
+fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
+    let mut recording = read(STALE).unwrap();
+    let story = Judged::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().story(En);
+    assert_eq!((story.holds, &*story.facts[1]), (None, "A history does not show whether the replicas converge."));
+    let usual = Question::about(recording.history.as_ref().unwrap());
+    for (work, eventual) in [(Work::DEFAULT, Some(true)), (Work(0), None)] {
+        recording.question = Some(Question { consistency: Consistency::EVENTUAL, work, ..usual });
+        let holds = |consistency| Judged::new(recording.clone(), Some(consistency)).unwrap().story(En).holds;
+        assert_eq!([Consistency::EVENTUAL, Consistency::Linearizable].map(holds), [eventual, Some(false)]);
+    }
 }
 
 #[test]
