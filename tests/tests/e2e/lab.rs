@@ -1,4 +1,4 @@
-//! The laboratory: verdicts, the reader's own histories, the story by keyboard, both searches, a phone, and a figure elsewhere.
+//! The laboratory: verdicts, the reader's own histories, keyboard, paging, both searches, a phone, an embedded figure.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -93,7 +93,7 @@ async fn a_dropped_history_is_judged_told_by_keyboard_edited_and_shared() -> Res
         click(page, "picture-words").await?;
         page.says("picture-list", &[&first, &last]).await?;
 
-        page.choose("promise", "sequential").await?;
+        page.choose("consistency", "sequential").await?;
         let verdict = page.says("headline", &["Sequentially consistent"]).await?;
         let address = page.client.current_url().await?;
         page.client.goto("about:blank").await?;
@@ -106,6 +106,31 @@ async fn a_dropped_history_is_judged_told_by_keyboard_edited_and_shared() -> Res
         page.says("editor-error", &["line 2"]).await?;
         page.says("wrong-line", &["2"]).await?;
         is_sound(page, "the editor with an error").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
+    visit("lab_pages", async |page| {
+        // A page has 80 events at any width.
+        let log: String = (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
+        open(page, "").await?;
+        page.ask::<()>(DROP, vec![json!("long.log"), json!(log)]).await?;
+        page.says("picture", &["event-1-"]).await?;
+        page.says("page-status", &["Page 1 of 4"]).await?;
+
+        page.ask::<()>("document.querySelector('[data-testid=next-page]').focus()", Vec::new()).await?;
+        page.press(&[Key::Enter, Key::Enter]).await?;
+        page.says("picture", &["event-200-"]).await?;
+        page.says("page-status", &["Page 3 of 4"]).await?;
+
+        page.fill("page", "4").await?;
+        page.press(&[Key::Enter]).await?;
+        page.says("picture", &["event-300-"]).await?;
+        ensure!(count(page, "[data-testid=next-page][aria-disabled=true]").await? == 1, "a page follows the last");
+        is_sound(page, "the last page").await?;
         Ok(())
     })
     .await

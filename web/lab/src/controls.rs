@@ -3,7 +3,8 @@
 use switchyard_diagram::Language;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::{
-    AttrValue, Callback, Event, Html, NodeRef, Properties, TargetCast, component, html, use_effect, use_node_ref,
+    AttrValue, Callback, Event, Html, MouseEvent, NodeRef, Properties, TargetCast, component, html, use_effect,
+    use_node_ref,
 };
 
 /// A drop-down list.
@@ -72,6 +73,14 @@ pub fn count(number: u64) -> String {
 /// A sign of one stroke, beside words or a label.
 pub fn icon(path: &'static str) -> Html {
     html! { <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
+}
+
+/// A button with an icon for its label. Without `onclick` it is `aria-disabled`: a `disabled` one would lose the focus.
+pub fn icon_button(id: &'static str, label: String, path: &'static str, onclick: Option<Callback<MouseEvent>>) -> Html {
+    let disabled = onclick.is_none().to_string();
+    html! {
+        <button data-testid={id} title={label.clone()} aria-label={label} aria-disabled={disabled} {onclick}>{ icon(path) }</button>
+    }
 }
 
 /// A tick, a cross or a question mark.

@@ -7,7 +7,7 @@
 //! | [`protocol`], `line` | requests and replies, and the page's end of a worker |
 //! | `address` | what the address says, and the snippet for other pages |
 //! | `app` | the state of the page, and its frame |
-//! | `picture`, `window` | a drawing with its stops, and the part of time that it shows |
+//! | `picture`, `window`, `pager` | a drawing with its stops; zoom and pan; paging |
 //! | `editor`, `share` | the text of the subject, and what leaves the page |
 //! | `hunt`, `explore`, `futures` | the three searches |
 //! | `host` | messages to and from the page around an embedded figure |
@@ -29,6 +29,7 @@ mod address;
 mod app;
 mod picture;
 mod window;
+mod pager;
 mod editor;
 mod share;
 mod hunt;

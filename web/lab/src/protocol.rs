@@ -41,7 +41,7 @@ pub enum Request {
 /// How a source is to be shown. What is `None` is the worker's choice.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Wish {
-    /// The key of a [`Promise`].
+    /// The key of a [`ConsistencyModel`].
     pub consistency: Option<String>,
     /// Operations or messages.
     pub view: Option<View>,
@@ -88,12 +88,12 @@ pub struct Catalogue {
     /// The title of each group, with the name and the title of each built-in.
     pub groups: Vec<(Text, Vec<(String, Text)>)>,
     /// The consistency models.
-    pub promises: Vec<Promise>,
+    pub models: Vec<ConsistencyModel>,
 }
 
 /// A consistency model.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Promise {
+pub struct ConsistencyModel {
     /// As the command line and the address write it.
     pub key: String,
     /// Its name.
@@ -130,13 +130,15 @@ pub struct Shown {
     pub story: Option<Story>,
     /// None where there is nothing to draw.
     pub drawing: Option<Drawing>,
+    /// Time windows that show all of the view, one after the other; none where the drawing shows all of it.
+    pub pages: Vec<(i64, i64)>,
     /// The views that have something to show.
     pub views: Vec<View>,
     /// The view of the drawing.
     pub view: Option<View>,
     /// The history's first keys, the misfit's before all; none where the picture has all keys.
     pub keys: Vec<String>,
-    /// The key of the promise that the history was held against; none without a history.
+    /// The key of the model that the history was checked against; none without a history.
     pub consistency: Option<String>,
 }
 

@@ -3,7 +3,8 @@
 use super::{Lab, Message, Origin, Seen};
 use crate::address::{Query, view_key};
 use crate::browser;
-use crate::controls::{Select, icon, verdict_sign};
+use crate::controls::{Select, icon_button, verdict_sign};
+use crate::pager::Pager;
 use crate::picture::Picture;
 use crate::window::Move;
 use std::rc::Rc;
@@ -95,24 +96,17 @@ impl Lab {
 
     fn choices(&self, cx: &Context<Self>, seen: &Seen) -> Html {
         let (language, shown) = (self.language, &seen.shown);
-        let choose = |change: fn(&mut Query, String)| {
-            let query = self.wished.query.clone();
-            cx.link().callback(move |value| {
-                let mut query = query.clone();
-                change(&mut query, value);
-                Message::Choose(query)
-            })
-        };
-        let consistency =
-            shown.consistency.as_ref().map(|judged| self.wished.query.consistency.as_ref().unwrap_or(judged));
-        let promise = self.catalogue.promises.iter().find(|promise| Some(&promise.key) == consistency);
-        // Under some promises the summary is the definition.
+        // The address may have an alias, which the worker resolves.
+        let model = [&self.wished.query.consistency, &shown.consistency]
+            .into_iter()
+            .find_map(|key| self.catalogue.models.iter().find(|model| Some(&model.key) == key.as_ref()))
+            .filter(|_| shown.consistency.is_some());
+        // Under some models the summary is the definition.
         let summary = shown.story.as_ref().map_or("", |story| &story.summary);
-        let definition =
-            promise.map(|it| it.definition.of(language)).filter(|definition| !summary.contains(definition));
-        let key = self.wished.query.key.as_ref().filter(|key| shown.keys.contains(key)).cloned().unwrap_or_default();
+        let definition = model.map(|it| it.definition.of(language)).filter(|definition| !summary.contains(definition));
         let moves = seen.drawing.as_ref().and_then(|drawing| self.moves(cx, drawing));
-        if shown.views.len() < 2 && promise.is_none() && moves.is_none() {
+        let pager = seen.drawing.as_ref().and_then(|it| Pager::new(&shown.pages, self.wished.window, it.window));
+        if shown.views.len() < 2 && model.is_none() && moves.is_none() {
             return Html::default();
         }
         html! {
@@ -123,27 +117,43 @@ impl Lab {
                             { for shown.views.iter().map(|view| self.view_button(cx, *view, shown.view)) }
                         </div>
                     }
-                    if let Some(promise) = promise {
-                        <span class="field">
-                            <label for="promise">{ say!(language, "Promise", "承诺") }</label>
-                            <Select id="promise" value={promise.key.clone()} choose={choose(|query, key| query.consistency = Some(key))}>
-                                { for self.catalogue.promises.iter().map(|it| html! { <option value={it.key.clone()}>{ it.name.of(language) }</option> }) }
-                            </Select>
-                        </span>
-                    }
-                    if shown.keys.len() > 1 && shown.view == Some(View::Operations) {
-                        <span class="field">
-                            <label for="key">{ say!(language, "Key", "键") }</label>
-                            <Select id="key" value={key} choose={choose(|query, key| query.key = Some(key).filter(|key| !key.is_empty()))}>
-                                <option value="">{ say!(language, "automatic", "自动") }</option>
-                                { for shown.keys.iter().map(|key| html! { <option value={key.clone()}>{ key }</option> }) }
-                            </Select>
-                        </span>
-                    }
+                    if let Some(model) = model { { self.model_field(cx, &model.key) } }
+                    if shown.keys.len() > 1 && shown.view == Some(View::Operations) { { self.key_field(cx, &shown.keys) } }
                     { moves }
                 </div>
                 if let Some(definition) = definition { <p class="soft" data-testid="definition">{ definition }</p> }
+                if let Some(pager) = pager { { pager.view(language, &cx.link().callback(|page| Message::Window(Some(page)))) } }
             </div>
+        }
+    }
+
+    fn model_field(&self, cx: &Context<Self>, chosen: &str) -> Html {
+        let (language, query) = (self.language, self.wished.query.clone());
+        let choose = cx.link().callback(move |key| Message::Choose(Query { consistency: Some(key), ..query.clone() }));
+        html! {
+            <span class="field">
+                <label for="consistency">{ say!(language, "Consistency model", "一致性模型") }</label>
+                <Select id="consistency" value={chosen.to_owned()} {choose}>
+                    { for self.catalogue.models.iter().map(|it| html! { <option value={it.key.clone()}>{ it.name.of(language) }</option> }) }
+                </Select>
+            </span>
+        }
+    }
+
+    fn key_field(&self, cx: &Context<Self>, keys: &[String]) -> Html {
+        let (language, query) = (self.language, self.wished.query.clone());
+        let value = query.key.clone().filter(|key| keys.contains(key)).unwrap_or_default();
+        let choose = cx.link().callback(move |key: String| {
+            Message::Choose(Query { key: Some(key).filter(|key| !key.is_empty()), ..query.clone() })
+        });
+        html! {
+            <span class="field">
+                <label for="key">{ say!(language, "Key", "键") }</label>
+                <Select id="key" {value} {choose}>
+                    <option value="">{ say!(language, "automatic", "自动") }</option>
+                    { for keys.iter().map(|key| html! { <option value={key.clone()}>{ key }</option> }) }
+                </Select>
+            </span>
         }
     }
 
@@ -163,18 +173,14 @@ impl Lab {
         if is_whole && drawing.stops.len() <= FEW && self.wished.window.is_none() {
             return None;
         }
-        // A button that is `disabled` would lose the focus at the end of the history.
-        let button = |id: &'static str, label: String, path, window: Option<Option<(i64, i64)>>| {
-            let onclick = cx.link().batch_callback(move |_| window.map(Message::Window));
-            html! {
-                <button data-testid={id} title={label.clone()} aria-label={label} aria-disabled={window.is_none().to_string()} {onclick}>{ icon(path) }</button>
-            }
+        let button = |id, label, path, window: Option<Option<(i64, i64)>>| {
+            icon_button(id, label, path, window.map(|window| cx.link().callback(move |_| Message::Window(window))))
         };
         let after = |change: Move| change.of(drawing.window, drawing.whole).map(Some);
         Some(html! {
             <div class="moves" role="group" aria-label={say!(language, "Time", "时间")}>
-                { button("earlier", say!(language, "Earlier", "更早"), "M10 3 5 8l5 5", after(Move::Earlier)) }
-                { button("later", say!(language, "Later", "更晚"), "M6 3l5 5-5 5", after(Move::Later)) }
+                { button("earlier", say!(language, "Earlier", "更早"), "M7 4 3 8l4 4M3 8h10", after(Move::Earlier)) }
+                { button("later", say!(language, "Later", "更晚"), "M9 4l4 4-4 4M13 8H3", after(Move::Later)) }
                 { button("wider", say!(language, "Zoom out", "缩小"), "M3 8h10", after(Move::Wider)) }
                 { button("closer", say!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::Closer)) }
                 { button("reset", say!(language, "As at first", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.wished.window.map(|_| None)) }

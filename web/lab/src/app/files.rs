@@ -12,8 +12,8 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, Event, File};
 use yew::Context;
 
-/// The most bytes of a file. The command line reads longer histories.
-const FILE_MAX: f64 = 10_000_000.0;
+/// The largest file, in megabytes: the limit of the history reader in wasm. 100,000 list-append transactions take 28.
+const FILE_MB_MAX: u32 = 64;
 /// How many bytes of a file tell which program reads it.
 const HEAD: i32 = 131_072;
 /// The width of a picture that is saved.
@@ -70,11 +70,11 @@ async fn hand_over(file: &File) -> Option<JsValue> {
 
 async fn read(file: File, language: Language) -> Message {
     let name = file.name();
-    if file.size() > FILE_MAX {
+    if file.size() > f64::from(FILE_MB_MAX) * 1e6 {
         return Message::Unreadable(say!(
             language,
-            "{name}: the file has more than 10 MB.",
-            "{name}：文件超过 10 MB。"
+            "{name}: the file has more than {FILE_MB_MAX} MB. The command line reads longer histories.",
+            "{name}：文件超过 {FILE_MB_MAX} MB。更长的历史请用命令行检查。"
         ));
     }
     match JsFuture::from(file.text()).await {

@@ -2,9 +2,9 @@
 
 use crate::search;
 use switchyard::lab::{Group, Subject, builtins};
-use switchyard_diagram::{Chance, Judged, Options, Scale, Story, View, chances, definition, text};
-use switchyard_history::{Consistency, Question};
-use switchyard_lab::protocol::{About, Catalogue, Promise, Reply, Request, Shown, Wish};
+use switchyard_diagram::{Chance, Judged, Options, Scale, Story, View, chances, definition_of, text};
+use switchyard_history::{Criterion, Question};
+use switchyard_lab::protocol::{About, Catalogue, ConsistencyModel, Reply, Request, Shown, Wish};
 
 /// What the page opens with.
 const FIRST: &str = "lock-without-fencing";
@@ -23,13 +23,13 @@ pub fn catalogue() -> Catalogue {
         let members = builtins().filter(|builtin| builtin.group == group);
         (group.title(), members.map(|builtin| (builtin.name.to_owned(), builtin.title())).collect::<Vec<_>>())
     };
-    let promise = |(key, consistency, _): (&str, Consistency, &str)| {
-        let (name, definition) = definition(consistency);
-        Promise { key: key.to_owned(), name, definition }
+    let model = |criterion: Criterion| {
+        let (name, definition) = definition_of(criterion);
+        ConsistencyModel { key: criterion.words().0.to_owned(), name, definition }
     };
     Catalogue {
         groups: Group::ALL.into_iter().map(group).filter(|(_, members)| !members.is_empty()).collect(),
-        promises: Consistency::ALL.map(promise).into(),
+        models: Criterion::all().map(model).collect(),
     }
 }
 
@@ -38,7 +38,7 @@ pub struct Desk {
     subject: Subject,
     about: About,
     /// The promise that was asked for last, with what came of it.
-    judged: Option<(Option<Consistency>, Judgement)>,
+    judged: Option<(Option<Criterion>, Judgement)>,
     /// The condition that was asked for last, with its curve.
     curve: Option<(String, Vec<Chance>, Scale)>,
 }
@@ -48,7 +48,7 @@ enum Judgement {
     Nothing,
     Judged(Box<Judged>),
     /// The promise is not defined for this history, and why.
-    Undefined(Consistency, String),
+    Undefined(Criterion, String),
 }
 
 impl Desk {
@@ -96,7 +96,7 @@ impl Desk {
     }
 
     fn show(&mut self, wish: &Wish) -> Result<Shown, String> {
-        let wished = wish.consistency.as_deref().map(promise).transpose()?;
+        let wished = wish.consistency.as_deref().map(criterion).transpose()?;
         let judgement = match self.judged.take() {
             Some((known, judgement)) if known == wished => judgement,
             _ => self.judge(wished)?,
@@ -111,23 +111,26 @@ impl Desk {
                 shown.story = Some(Story { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
             }
             Judgement::Judged(judged) => {
-                shown.consistency = judged.consistency.map(|it| it.words().0.to_owned());
+                shown.consistency = judged.criterion().map(|it| it.words().0.to_owned());
                 shown.story = Some(judged.story(wish.language));
                 shown.views = judged.views();
                 shown.view = wish.view.filter(|view| shown.views.contains(view)).or(shown.views.first().copied());
                 shown.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
                 shown.keys.truncate(KEYS_MAX);
-                shown.drawing = shown.view.map(|view| judged.draw(&options(wish, view)));
+                if let Some(options) = shown.view.map(|view| options(wish, view)) {
+                    let drawing = shown.drawing.insert(judged.draw(&options));
+                    shown.pages = if drawing.window == drawing.whole { Vec::new() } else { judged.pages(&options) };
+                }
             }
         }
         self.judged = Some((wished, judgement));
         Ok(shown)
     }
 
-    fn judge(&self, wished: Option<Consistency>) -> Result<Judgement, String> {
+    fn judge(&self, wished: Option<Criterion>) -> Result<Judgement, String> {
         let Some(recording) = self.subject.recording()? else { return Ok(Judgement::Nothing) };
         let asked = asked(&recording, wished);
-        match (Judged::new(recording, wished), asked) {
+        match (Judged::under(recording, wished), asked) {
             (Ok(judged), _) => Ok(Judgement::Judged(Box::new(judged))),
             (Err(error), Some(asked)) => Ok(Judgement::Undefined(asked, error.to_string())),
             (Err(error), None) => Err(error.to_string()),
@@ -136,14 +139,15 @@ impl Desk {
 }
 
 /// The promise that a recording's history is held against.
-fn asked(recording: &switchyard_diagram::Recording, wished: Option<Consistency>) -> Option<Consistency> {
+fn asked(recording: &switchyard_diagram::Recording, wished: Option<Criterion>) -> Option<Criterion> {
     let history = recording.history.as_ref()?;
-    Some(wished.unwrap_or_else(|| recording.question.unwrap_or_else(|| Question::about(history)).consistency))
+    wished
+        .or_else(|| Some(Criterion::Plain(recording.question.unwrap_or_else(|| Question::about(history)).consistency)))
 }
 
-fn promise(key: &str) -> Result<Consistency, String> {
-    let keys = || Consistency::ALL.map(|(key, ..)| key).join(", ");
-    Consistency::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
+fn criterion(key: &str) -> Result<Criterion, String> {
+    let keys = || Criterion::all().map(|it| it.words().0).collect::<Vec<_>>().join(", ");
+    Criterion::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
 }
 
 fn options(wish: &Wish, view: View) -> Options {
@@ -183,6 +187,28 @@ mod tests {
             assert_eq!(shown.drawing.map(|drawing| drawing.stops.len()), Some(3));
         }
         assert!(desk.show(&wish(Some("strong"))).is_err_and(|error| error.contains("linearizable, sequential")));
+        Ok(())
+    }
+
+    #[test]
+    fn every_model_of_the_chooser_can_be_chosen() -> Result<(), String> {
+        let (mut desk, keys) =
+            (Desk::open(STALE)?, catalogue().models.into_iter().map(|it| it.key).collect::<Vec<_>>());
+        for key in ["eventual", "read-uncommitted", "strict-serializable"] {
+            assert!(keys.iter().any(|known| known == key), "{key}");
+        }
+        for key in keys {
+            assert_eq!(desk.show(&wish(Some(&key)))?.consistency, Some(key));
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn only_a_long_history_has_pages_and_it_opens_on_the_first() -> Result<(), String> {
+        assert_eq!(Desk::open(STALE)?.show(&wish(None))?.pages, []);
+        let long: String = (1..=200).map(|it| format!("A,write,x,{it},{it}0,{it}5\n")).collect();
+        let Shown { pages, drawing, .. } = Desk::open(&long)?.show(&wish(None))?;
+        assert_eq!((pages.len(), drawing.map(|it| it.window)), (8, Some(pages[0])));
         Ok(())
     }
 

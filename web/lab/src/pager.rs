@@ -1,0 +1,125 @@
+//! The pager of a long history or trace. A page is a time window; the worker chooses them so that each fills a picture.
+
+use crate::controls::{count, icon_button};
+use switchyard_diagram::Language;
+use web_sys::HtmlInputElement;
+use yew::{Callback, Event, Html, TargetCast, html};
+
+type Window = (i64, i64);
+
+/// The pages, and the window that is shown. After a zoom, or around a violation, that is not one of the pages.
+#[derive(Clone, Copy)]
+pub struct Pager<'p> {
+    /// Invariant: there are at least 2, and each begins where the one before ends.
+    pages: &'p [Window],
+    window: Window,
+}
+
+impl<'p> Pager<'p> {
+    /// `None` where there is nothing to page through. A `requested` page counts even while it is not drawn yet, so that no
+    /// key press is lost, and where it is drawn narrower because it holds too much.
+    pub fn new(pages: &'p [Window], requested: Option<Window>, drawn: Window) -> Option<Self> {
+        let window = requested.filter(|window| pages.contains(window)).unwrap_or(drawn);
+        (pages.len() > 1).then_some(Self { pages, window })
+    }
+
+    /// The nearest page that has something before the window, so that paging skips nothing.
+    fn previous(self) -> Option<Window> {
+        self.pages.iter().rev().find(|page| page.0 < self.window.0).copied()
+    }
+
+    fn next(self) -> Option<Window> {
+        self.pages.iter().find(|page| page.1 > self.window.1).copied()
+    }
+
+    /// The numbers, from 1, of the first and the last page that the window overlaps.
+    fn numbers(self) -> (usize, usize) {
+        let first = self.pages.partition_point(|page| page.0 <= self.window.0).max(1);
+        (first, self.pages.partition_point(|page| page.0 < self.window.1).max(first))
+    }
+
+    fn is_on_a_page(self) -> bool {
+        self.pages[self.numbers().0 - 1] == self.window
+    }
+
+    /// The position, for a screen reader.
+    fn describe(self, language: Language) -> String {
+        let ((first, last), all) = (self.numbers(), count(self.pages.len() as u64));
+        if self.is_on_a_page() {
+            say!(language, "Page {first} of {all}", "第 {first} 页，共 {all} 页")
+        } else if first == last {
+            say!(language, "Part of page {first} of {all}", "第 {first} 页的一部分，共 {all} 页")
+        } else {
+            say!(language, "Pages {first} to {last} of {all}", "第 {first} 至 {last} 页，共 {all} 页")
+        }
+    }
+
+    /// A field for the page number, and the two buttons. They come last, one Shift+Tab from the picture.
+    pub fn view(self, language: Language, show: &Callback<Window>) -> Html {
+        let ((first, last), all) = (self.numbers(), count(self.pages.len() as u64));
+        let value = if self.is_on_a_page() { first.to_string() } else { String::new() };
+        let placeholder = if first == last { first.to_string() } else { format!("{first}–{last}") };
+        let pages = self.pages.to_vec();
+        let onchange = show.filter_reform(move |event: Event| {
+            numbered(&pages, event.target_unchecked_into::<HtmlInputElement>().value_as_number())
+        });
+        let button = |id, label, path, page: Option<Window>| {
+            icon_button(id, label, path, page.map(|page| show.reform(move |_| page)))
+        };
+        html! {
+            <div class="pager" role="group" aria-label={say!(language, "Pages", "分页")}>
+                <label>
+                    { say!(language, "Page ", "第 ") }
+                    <input type="number" min="1" max={self.pages.len().to_string()} data-testid="page" {value} {placeholder} {onchange} />
+                    { say!(language, " of {all}", " 页，共 {all} 页") }
+                </label>
+                <div class="moves">
+                    { button("previous-page", say!(language, "Previous page", "上一页"), "M10 3 5 8l5 5", self.previous()) }
+                    { button("next-page", say!(language, "Next page", "下一页"), "M6 3l5 5-5 5", self.next()) }
+                </div>
+                <span class="unseen" role="status" data-testid="page-status">{ self.describe(language) }</span>
+            </div>
+        }
+    }
+}
+
+/// The page nearest to a typed number; `None` for an empty field.
+fn numbered(pages: &[Window], number: f64) -> Option<Window> {
+    (!number.is_nan()).then(|| pages[(number as usize).clamp(1, pages.len()) - 1])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PAGES: [Window; 3] = [(0, 10), (10, 20), (20, 30)];
+
+    #[test]
+    fn paging_from_any_window_skips_nothing() {
+        let cases = [
+            ((0, 10), None, Some((10, 20)), "Page 1 of 3"),
+            ((10, 20), Some((0, 10)), Some((20, 30)), "Page 2 of 3"),
+            ((20, 30), Some((10, 20)), None, "Page 3 of 3"),
+            ((12, 15), Some((10, 20)), Some((10, 20)), "Part of page 2 of 3"),
+            ((30, 30), Some((20, 30)), None, "Part of page 3 of 3"),
+            ((5, 25), Some((0, 10)), Some((20, 30)), "Pages 1 to 3 of 3"),
+        ];
+        for (window, previous, next, position) in cases {
+            let pager = Pager::new(&PAGES, None, window).unwrap();
+            assert_eq!((pager.previous(), pager.next(), &*pager.describe(Language::En)), (previous, next, position));
+        }
+        assert!(Pager::new(&PAGES[..1], None, (0, 5)).is_none());
+    }
+
+    #[test]
+    fn a_requested_page_counts_before_it_is_drawn_and_a_requested_zoom_does_not() {
+        let position = |requested| Pager::new(&PAGES, Some(requested), (0, 10)).unwrap().describe(Language::Zh);
+        assert_eq!([(10, 20), (0, 25)].map(position), ["第 2 页，共 3 页", "第 1 页，共 3 页"]);
+    }
+
+    #[test]
+    fn a_typed_number_leads_to_the_nearest_page() {
+        let pages = [-4.0, 2.0, 1e30, f64::NAN].map(|number| numbered(&PAGES, number));
+        assert_eq!(pages, [Some((0, 10)), Some((10, 20)), Some((20, 30)), None]);
+    }
+}
