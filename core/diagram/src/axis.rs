@@ -1,4 +1,4 @@
-//! Time from left to right: to scale, or with equal room between the moments at which something happens.
+//! The time axis: to scale, or with equal room between the moments at which something happens.
 
 use crate::canvas::Canvas;
 use crate::clock::Clock;

@@ -1,4 +1,4 @@
-//! The chance that a run goes wrong, by the moment from which its futures were sampled.
+//! The probability that a run goes wrong, by the moment from which its futures were sampled.
 
 use crate::axis::Axis;
 use crate::canvas::Canvas;
@@ -8,14 +8,14 @@ use crate::svg::{Area, Font, Ink, Look};
 use crate::text::{say, shortened};
 use crate::{Chance, Drawing, Language, Options, Scale, Stop, Story};
 
-/// The most moments that are drawn, and the most causes that are told of one.
+/// The most moments that are drawn, and the most causes that are listed for one.
 const MOMENTS_MAX: usize = 200;
 const CAUSES_MAX: usize = 6;
 const TOP: f64 = 28.0;
 const BOTTOM: f64 = 178.0;
 
 /// The place in a curve of the first moment from which all sampled futures go wrong, at that moment and every later one.
-/// Where there is none, that of the end of the steepest rise between two moments; none if the chance never rises.
+/// Where there is none, that of the end of the steepest rise between two moments; none if the probability never rises.
 #[must_use]
 pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
     let certain = curve.iter().rev().take_while(|chance| is_certain(chance)).count();
@@ -26,7 +26,7 @@ pub fn point_of_no_return(curve: &[Chance]) -> Option<usize> {
     (1..curve.len()).rev().filter(|&place| rise(place) > 0.0).max_by(|&one, &other| rise(one).total_cmp(&rise(other)))
 }
 
-/// The chance over time, with the point of no return marked. Each moment is a stop that tells its causes.
+/// The probability over time, with the point of no return marked. Each moment is a stop that lists its causes.
 #[must_use]
 pub fn chances(curve: &[Chance], scale: Scale, options: &Options) -> Drawing {
     let (language, clock) = (options.language, Clock { scale, decimals: 0, language: options.language });
@@ -100,7 +100,7 @@ fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Story {
     let Some(turn) = turn else {
         let headline = match curve.is_empty() {
             true => say!(language, "No futures were sampled.", "没有抽样任何后续运行。"),
-            false => say!(language, "The chance never rises.", "出错的概率始终没有上升。"),
+            false => say!(language, "The probability never rises.", "出错的概率始终没有上升。"),
         };
         return Story { headline, ..Story::default() };
     };
@@ -111,7 +111,9 @@ fn story(curve: &[Chance], turn: Option<usize>, clock: Clock) -> Story {
             "From {moment} on, every sampled future goes wrong.",
             "从 {moment} 起，抽样的后续运行全部出错。"
         ),
-        false => say!(language, "The chance rises most just before {moment}.", "出错的概率在 {moment} 之前升幅最大。"),
+        false => {
+            say!(language, "The probability rises most just before {moment}.", "出错的概率在 {moment} 之前升幅最大。")
+        }
     };
     let before = turn.checked_sub(1).map(|before| odds(&curve[before], clock));
     let summary = language.paragraph(before.into_iter().chain([odds(chance, clock)]));
@@ -135,14 +137,15 @@ fn since(chance: &Chance, language: Language) -> String {
 }
 
 fn causes(chance: &Chance, language: Language) -> String {
-    let told = chance
+    let listed = chance
         .causes
         .iter()
         .take(CAUSES_MAX)
         .map(|cause| shortened(cause.of(language).trim_end_matches(['.', '。']), 200));
     let more = chance.causes.len().saturating_sub(CAUSES_MAX);
-    let told: Vec<_> = told.chain((more > 0).then(|| say!(language, "and {more} more", "另有 {more} 件"))).collect();
-    told.join(&say!(language, "; ", "；")) + &say!(language, ".", "。")
+    let listed: Vec<_> =
+        listed.chain((more > 0).then(|| say!(language, "and {more} more", "另有 {more} 件"))).collect();
+    listed.join(&say!(language, "; ", "；")) + &say!(language, ".", "。")
 }
 
 fn is_certain(chance: &Chance) -> bool {

@@ -1,4 +1,4 @@
-//! Each promise by its name, and in one sentence.
+//! The name and the definition of each consistency model.
 //!
 //! Sources: Herlihy and Wing 1990; Lamport 1979; Bouajjani et al. 2017 for the three meanings of causal; Terry et al.
 //! 1994 for sessions; Adya 1999 for isolation.
@@ -59,7 +59,7 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
         Consistency::Fencing => (
             text!("Fencing", "防护令牌"),
             text!(
-                "Each grant of a lock has a higher token than those before it, and no write is taken after one with a higher token.",
+                "Each grant of a lock has a higher token than those before it, and no write is accepted after one with a higher token.",
                 "锁每次授予的令牌都大于此前的令牌，且资源接受了某个令牌的写之后，不再接受令牌更小的写。"
             ),
         ),
@@ -114,8 +114,8 @@ fn session(guarantees: &[Guarantee]) -> (Text, Text) {
         [] => (
             text!("Eventual consistency", "最终一致性"),
             text!(
-                "Once the writes have ended and every fault is mended, all replicas become equal. Nothing is promised of single answers.",
-                "写入结束且故障全部恢复之后，所有副本终将一致；对单次应答不作任何承诺。"
+                "Once the writes have ended and all faults have healed, all replicas converge. Single reads have no guarantee.",
+                "写入结束且故障全部恢复之后，所有副本终将一致；对单次应答不作任何保证。"
             ),
         ),
         [Guarantee::ReadYourWrites] => (

@@ -1,4 +1,4 @@
-//! What is asked of a picture, and what comes back.
+//! The options of a picture, and the finished drawing.
 
 use crate::Language;
 use serde::{Deserialize, Serialize};

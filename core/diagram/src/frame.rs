@@ -1,4 +1,4 @@
-//! What surrounds a picture: in a page only the `svg` element, alone also the story and the legend.
+//! A picture's frame: in a page only the `svg` element, in a file also the story and the legend.
 
 use crate::canvas::Canvas;
 use crate::svg::{Area, FACE, Font, Ink, Look, escaped, number};
@@ -54,10 +54,10 @@ pub(crate) fn finish(picture: Picture, story: &Story, options: &Options) -> Draw
         let mut ground = Canvas::new(options.theme, width);
         ground.rect(Area::new(0.0, 0.0, width, height.ceil()), 0.0, Look::fill(Ink::Ground));
         let reasons = story.reasons.iter().flat_map(|(question, answer)| [question.clone(), answer.clone()]);
-        let told = escaped(&options.language.paragraph([story.summary.clone()].into_iter().chain(reasons)));
+        let description = escaped(&options.language.paragraph([story.summary.clone()].into_iter().chain(reasons)));
         let (ground, words, inside, top) = (ground.written(), pen.written(), picture.pen.written(), number(top));
         let content = format!(
-            "<title>{title}</title>\n<desc>{told}</desc>\n{ground}\n<g transform=\"translate({MARGIN} 0)\">{words}</g>\n\
+            "<title>{title}</title>\n<desc>{description}</desc>\n{ground}\n<g transform=\"translate({MARGIN} 0)\">{words}</g>\n\
              <g transform=\"translate({MARGIN} {top})\">{inside}</g>"
         );
         (height, String::new(), content)

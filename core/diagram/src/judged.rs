@@ -15,19 +15,19 @@ pub struct Judged {
     pub recording: Recording,
     /// None without a history.
     pub verdict: Option<Verdict>,
-    /// The promise that the verdict is about; none without a history.
+    /// The model that the verdict is about; none without a history.
     pub consistency: Option<Consistency>,
     criterion: Option<Criterion>,
     index: Index,
-    /// The verdict as it is told and drawn.
-    told: Option<Verdict>,
+    /// The verdict as it is explained and drawn.
+    explained: Option<Verdict>,
 }
 
 impl Judged {
     /// Judges the recording's history, if it has one. `consistency` overrides the recording's question.
     ///
     /// # Errors
-    /// At the first operation for which the promise is not defined.
+    /// At the first operation for which the model is not defined.
     pub fn new(recording: Recording, consistency: Option<Consistency>) -> Result<Self, Error> {
         Self::under(recording, consistency.map(Criterion::Plain))
     }
@@ -39,7 +39,7 @@ impl Judged {
     pub fn under(recording: Recording, criterion: Option<Criterion>) -> Result<Self, Error> {
         let Some(history) = &recording.history else {
             let index = Index::default();
-            return Ok(Self { recording, verdict: None, consistency: None, criterion: None, index, told: None });
+            return Ok(Self { recording, verdict: None, consistency: None, criterion: None, index, explained: None });
         };
         let question = recording.question.unwrap_or_else(|| Question::about(history));
         let criterion = criterion.unwrap_or(Criterion::Plain(question.consistency));
@@ -52,15 +52,16 @@ impl Judged {
         };
         let verdict = criterion.judge(history, &Question { work, ..question })?;
         let index = Index::new(history, consistency, &verdict);
-        let told = (consistency == Consistency::Linearizable).then(|| operations::up_to_the_line(history, &verdict));
-        let told = told.or_else(|| Some(verdict.clone()));
+        let explained =
+            (consistency == Consistency::Linearizable).then(|| operations::up_to_the_line(history, &verdict));
+        let explained = explained.or_else(|| Some(verdict.clone()));
         Ok(Self {
             recording,
             verdict: Some(verdict),
             consistency: Some(consistency),
             criterion: Some(criterion),
             index,
-            told,
+            explained,
         })
     }
 
@@ -79,10 +80,10 @@ impl Judged {
             let words = Words { keyed: self.index.keys.len() > 1, ..case.words };
             story::of_verdict(&words, criterion, case.verdict)
         });
-        story::tell(&self.recording, judged, language)
+        story::of_recording(&self.recording, judged, language)
     }
 
-    /// The views that have something to show, the most telling first.
+    /// The views that have something to show, the most informative first.
     #[must_use]
     pub fn views(&self) -> Vec<View> {
         let Recording { marks, messages, spans, broken, .. } = &self.recording;
@@ -145,7 +146,7 @@ impl Judged {
 
     fn case(&self, language: Language) -> Option<Case<'_>> {
         let (history, verdict, consistency) =
-            (self.recording.history.as_ref()?, self.told.as_ref()?, self.consistency?);
+            (self.recording.history.as_ref()?, self.explained.as_ref()?, self.consistency?);
         let keyed = self.index.keys.len() > 1 && words::spans_keys(consistency);
         let words = Words { history, clock: Clock::of(&self.recording, language), language, keyed };
         Some(Case { words, consistency, verdict, index: &self.index })

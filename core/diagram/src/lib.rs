@@ -1,4 +1,4 @@
-//! Draws what happened in a distributed system, and tells it in English and Chinese.
+//! Diagrams of histories, runs and traces, with their verdicts explained in English and Chinese.
 //!
 //! ```
 //! use switchyard_diagram::{Judged, Language, Options, read};
@@ -15,12 +15,12 @@
 //!
 //! | module | what it is |
 //! | --- | --- |
-//! | [`Text`], [`Recording`], [`Drawing`], [`Exploration`] | words in both languages; what goes in; what comes out; the result of a model check |
+//! | [`Text`], [`Recording`], [`Drawing`], [`Exploration`] | text in both languages; the input; the output; the result of a model check |
 //! | [`read()`] | histories, ShiViz logs, and traces of OpenTelemetry and Jaeger |
-//! | `clock`, `words`, [`definition()`], [`Story`] | times, operations, promises and verdicts in words |
-//! | `svg`, `canvas`, `frame`, `axis`, `window` | the pen; places for labels; what surrounds a picture; time in pixels; how much is shown |
+//! | `clock`, `words`, [`definition()`], [`Story`] | times, operations, consistency models and verdicts in words |
+//! | `svg`, `canvas`, `frame`, `axis`, `window` | the SVG writer; label placement; title and legend; the time axis; the time window and pages |
 //! | `operations`, `messages`, [`chances()`] | the three pictures |
-//! | [`Judged`] | a recording with its verdict, from which stories and pictures are asked |
+//! | [`Judged`] | a recording with its verdict, which makes stories and pictures |
 
 mod text;
 mod recording;
@@ -31,7 +31,7 @@ mod clock;
 mod words;
 mod definition;
 mod story;
-// Public for the playground and the command line; it promises nothing.
+// Public for the playground and the command line; it is not a stable interface.
 #[doc(hidden)]
 #[allow(missing_docs, clippy::must_use_candidate, clippy::return_self_not_must_use)]
 pub mod svg;

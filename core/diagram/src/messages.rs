@@ -100,7 +100,7 @@ impl Diagram<'_> {
     fn draw_stops(&self, pen: &mut Canvas) -> Vec<Stop> {
         let (mut events, mut stops) = (Vec::new(), Vec::new());
         for &(at, event) in &self.layout.events {
-            if let Some((lane, sentence)) = self.told(event) {
+            if let Some((lane, sentence)) = self.describe(event) {
                 let row = lane.map_or(0, |lane| self.scene.column(lane));
                 stops.push(Stop { id: stops.len(), row, at, sentence });
                 events.push(event);
@@ -122,7 +122,7 @@ impl Diagram<'_> {
     }
 
     /// The lane and the sentence of an event that is a stop.
-    fn told(&self, event: Event) -> Option<(Option<usize>, String)> {
+    fn describe(&self, event: Event) -> Option<(Option<usize>, String)> {
         let (scene, clock, language) = (&self.scene, self.clock, self.clock.language);
         let name = |lane: usize| shortened(&self.recording.lanes[lane], 60);
         let words = |text: &Text| shortened(text.of(language).trim_end_matches(['.', '。']), 300);
@@ -169,7 +169,7 @@ impl Diagram<'_> {
 
     fn draw_broken(&self, pen: &mut Canvas) {
         let y = self.layout.heights[&Event::Broken];
-        let words = say!(self.clock.language, "here the promise is broken", "承诺在此被打破");
+        let words = say!(self.clock.language, "property violated here", "性质在此被违反");
         let width = pen.width;
         pen.polyline(&[(self.columns.left, y), (width, y)], Look::line(Ink::Bad, 2.5));
         pen.tag(&[(f64::midpoint(self.columns.left, pen.width), y + 11.0)], Font::bold(12.5), Ink::Bad, &words);
@@ -202,13 +202,11 @@ impl Diagram<'_> {
         let cut_off = say!(language, "Stub: its other end is outside the picture.", "短线：另一端在图外。");
         legend.extend(scene.messages.iter().any(is_cut_off).then_some(cut_off));
         legend.extend(has_stubs.then(|| say!(language, "Stub with a ring: not delivered.", "带圆圈的短线：未送达。")));
-        legend.extend(
-            (!scene.spans.is_empty()).then(|| say!(language, "Bar: something that lasts.", "竖条：持续一段时间的事。")),
-        );
+        legend.extend((!scene.spans.is_empty()).then(|| say!(language, "Bar: a span of time.", "竖条：一段时间。")));
         let tones = || scene.marks.iter().map(|it| it.tone).chain(scene.spans.iter().map(|it| it.tone));
         let used = [Tone::Good, Tone::Fault, Tone::Bad].into_iter().filter(|tone| tones().any(|it| it == *tone));
         legend.extend(used.map(|tone| notes::meaning(tone, language)));
-        legend.push(window::told(self.clock, scene.window, scene.whole));
+        legend.push(window::describe(self.clock, scene.window, scene.whole));
         if undelivered > 0 {
             legend.push(say!(
                 language,

@@ -1,7 +1,7 @@
 //! A history as bars: a row for each client, the order as points, and the object's value as a band.
 //!
 //! In a crowded picture the bars lose their labels first, and then the points their numbers. The line, the operations
-//! that break the promise and the band always stay.
+//! that violate the model and the band always stay.
 
 mod index;
 mod scene;
@@ -50,7 +50,7 @@ impl<'h> Case<'h> {
         asked.or(keys.first()).filter(|_| keys.len() == 1 || !spans_keys(self.consistency))
     }
 
-    /// The calls of the operations that the story names, and last the answer that breaks the promise.
+    /// The calls of the operations that the story names, and last the answer that violates the model.
     pub fn focus(&self) -> Vec<i64> {
         let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };
         let named = || self.index.witnesses.iter().chain(&self.index.culprits).map(|&it| self.words.operation(it));

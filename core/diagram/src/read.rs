@@ -1,4 +1,4 @@
-//! Other people's files. The content says which format it is.
+//! Readers of histories, logs and traces. The content says which format a file has.
 //!
 //! | has | is |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-//! What happened in a run or stands in a trace, as plain data.
+//! A recording: the events of a run or a trace, as plain data.
 
 use crate::Text;
 use serde::{Deserialize, Serialize};
@@ -22,11 +22,11 @@ pub struct Recording {
     pub spans: Vec<Span>,
     /// What clients asked and were answered, on the same scale.
     pub history: Option<History>,
-    /// The promise that the history is held against; without one, the history's own default. A recording with neither
+    /// The model that the history is checked against; without one, the history's own default. A recording with neither
     /// was not checked at all.
     #[serde(skip)]
     pub question: Option<Question>,
-    /// A broken promise that the history does not show, such as two leaders in one term.
+    /// A violation that the history does not show, such as two leaders in one term.
     pub broken: Option<Broken>,
     /// Sentences about the whole, such as how many writes were lost.
     pub facts: Vec<Text>,
@@ -58,7 +58,7 @@ pub enum Tone {
     Good,
     /// As a fault that the system is meant to survive: a crash, a pause, a refusal.
     Fault,
-    /// As the breach of a promise.
+    /// As a violation.
     Bad,
 }
 
@@ -110,10 +110,10 @@ impl Span {
     pub(crate) const NO_END: &str = " (no end)";
 }
 
-/// A promise that was not kept.
+/// A violated property.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Broken {
-    /// The promise's key, such as `election_safety`.
+    /// The property's key, such as `election_safety`.
     pub promise: &'static str,
     /// When it showed.
     pub at: i64,

@@ -1,4 +1,4 @@
-//! A verdict as a headline, a summary, and the objections that a reader has, each with its answer.
+//! The explanation of a verdict: a headline, a summary, and questions with their answers.
 
 mod misfit;
 mod findings;
@@ -16,7 +16,7 @@ use switchyard_history::{Consistency, Criterion, Holds, Outcome, Verdict};
 /// What a recording shows, in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Story {
-    /// None when no promise was checked, or the checker cannot tell.
+    /// None when nothing was checked, or the checker cannot tell.
     pub holds: Option<bool>,
     /// The verdict and its plainest reason.
     pub headline: String,
@@ -28,12 +28,12 @@ pub struct Story {
     pub facts: Vec<String>,
 }
 
-/// A promise that the recording itself reports as broken leads; the history's verdict is then one of the facts.
-pub(crate) fn tell(recording: &Recording, judged: Option<Story>, language: Language) -> Story {
+/// A violation that the recording itself reports leads; the history's verdict is then one of the facts.
+pub(crate) fn of_recording(recording: &Recording, judged: Option<Story>, language: Language) -> Story {
     let mut story = match (&recording.broken, judged) {
         (Some(broken), judged) => {
             let moment = Clock::of(recording, language).moment(broken.at);
-            let summary = say!(language, "The promise breaks at {moment}.", "承诺在 {moment} 被打破。");
+            let summary = say!(language, "The violation occurs at {moment}.", "性质在 {moment} 被违反。");
             let (reasons, facts) = judged.map_or_else(Default::default, |story| {
                 (story.reasons, [story.headline].into_iter().chain(story.facts).collect::<Vec<_>>())
             });
@@ -47,11 +47,11 @@ pub(crate) fn tell(recording: &Recording, judged: Option<Story>, language: Langu
         }
         (None, None) => {
             let summary = match recording.question {
-                Some(_) => say!(language, "No broken promise is recorded.", "记录中没有被打破的承诺。"),
+                Some(_) => say!(language, "No property is violated in this run.", "这次运行没有违反任何性质。"),
                 None => say!(
                     language,
-                    "Nothing was checked: a trace states no promise.",
-                    "未做任何检查：追踪记录本身不含承诺。"
+                    "Nothing was checked: a trace specifies no property.",
+                    "未做任何检查：追踪记录本身不含待检查的性质。"
                 ),
             };
             Story { headline: traffic(recording, language), summary, ..Story::default() }
@@ -66,11 +66,11 @@ pub(crate) fn of_verdict(words: &Words, criterion: Criterion, verdict: &Verdict)
     let (language, consistency) = (words.language, criterion.consistency());
     let (name, sentence) = definition_of(criterion);
     let (name, called) = (name.of(language), criterion.words().1);
-    // Most promises have an adjective in English; the others are kept or broken.
+    // Most models have an adjective in English; the others are satisfied or violated.
     let has_adjective = !matches!(consistency, Consistency::Session([_, ..])) && !called.ends_with("memory");
     let not = match has_adjective {
         true => say!(language, "Not {called}", "不满足{name}"),
-        false => say!(language, "{name} is broken", "不满足{name}"),
+        false => say!(language, "{name} is violated", "不满足{name}"),
     };
     let not = if consistency == Consistency::Fencing { say!(language, "Not fenced", "防护失效") } else { not };
     let mut story = Story { summary: sentence.of(language).to_owned(), ..Story::default() };
@@ -87,7 +87,7 @@ pub(crate) fn of_verdict(words: &Words, criterion: Criterion, verdict: &Verdict)
     story.headline = match (verdict.holds, because) {
         (Holds::Yes, _) if consistency == Consistency::Fencing => say!(language, "Fenced.", "防护有效。"),
         (Holds::Yes, _) if has_adjective => capitalised(&say!(language, "{called}.", "满足{name}。")),
-        (Holds::Yes, _) => say!(language, "{name} is kept.", "满足{name}。"),
+        (Holds::Yes, _) => say!(language, "{name} is satisfied.", "满足{name}。"),
         (Holds::Unknown, _) => say!(language, "{name}: the checker cannot tell.", "{name}：检查器无法判定。"),
         (Holds::No, Some(because)) => say!(language, "{not}: {because}.", "{not}：{because}。"),
         (Holds::No, None) => say!(language, "{not}.", "{not}。"),
@@ -110,8 +110,8 @@ fn facts(words: &Words, consistency: Consistency, verdict: &Verdict) -> Vec<Stri
     let timeless = is_timeless.then(|| {
         say!(
             language,
-            "Real time is left out, so a read may be stale. Linearizability, here strict serializability, includes it.",
-            "这里不考虑真实时间，因此读到的值可能已经过期；线性一致性（即严格可串行化）则会考虑。"
+            "Real time is left out, so a read may be stale. Strict serializability includes it.",
+            "这里不考虑真实时间，因此读到的值可能已经过期；严格可串行化则会考虑。"
         )
     });
     let uncompared = (consistency == Consistency::EVENTUAL && verdict.holds == Holds::Unknown).then(|| {
@@ -162,7 +162,7 @@ fn caveat(caveat: Caveat, language: Language) -> String {
         ),
         Caveat::WritesByCall => say!(
             language,
-            "The store is taken to order writes as they were called.",
+            "This assumes that the store orders writes as they were called.",
             "这里假定存储按调用的先后排列各次写。"
         ),
     }

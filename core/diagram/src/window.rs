@@ -1,4 +1,4 @@
-//! How much of a long recording is shown.
+//! The time window of a long recording, and its pages.
 
 use crate::clock::Clock;
 use crate::text::say;
@@ -60,7 +60,7 @@ pub(crate) fn pages(mut starts: Vec<i64>, size: usize, whole: (i64, i64)) -> Vec
 }
 
 /// A sentence for the legend; empty when all is shown.
-pub(crate) fn told(clock: Clock, window: (i64, i64), whole: (i64, i64)) -> String {
+pub(crate) fn describe(clock: Clock, window: (i64, i64), whole: (i64, i64)) -> String {
     let (from, to, end) = (clock.moment(window.0), clock.moment(window.1), clock.moment(whole.1));
     match window == whole {
         true => String::new(),

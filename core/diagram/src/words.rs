@@ -18,7 +18,7 @@ pub(crate) struct Words<'h> {
     pub keyed: bool,
 }
 
-/// True for a promise that cannot be judged one key at a time.
+/// True for a model that cannot be judged one key at a time.
 pub(crate) fn spans_keys(consistency: Consistency) -> bool {
     !matches!(consistency, Consistency::Linearizable | Consistency::BoundedStaleness)
 }

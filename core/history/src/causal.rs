@@ -1,4 +1,4 @@
-//! The three meanings of "causal", by the bad patterns of Bouajjani, Enea, Guerraoui and Hamza, *On Verifying Causal
+//! Causal consistency in its 3 variants, by the bad patterns of Bouajjani, Enea, Guerraoui and Hamza, *On Verifying Causal
 //! Consistency* (POPL 2017).
 //!
 //! The causal order is each client's order and each write before its reads. A *rival* of a read is another write of its

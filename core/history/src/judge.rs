@@ -1,4 +1,4 @@
-//! Any checker by the name of its promise.
+//! Consistency models, and the dispatch to their checkers.
 
 use crate::causal::{self, Causal};
 use crate::session::{self, Guarantee};
@@ -10,7 +10,7 @@ use crate::{Access, Action, Error, History, Holds, Model, Operation, Value, Verd
 /// Up to so many transactions, a search adds an order or a misfit to what cycles say, or decides what they leave open.
 const SEARCHED_MAX: usize = 200;
 
-/// A promise about histories.
+/// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Consistency {
     /// One order that keeps real time. Of transactions, that is strict serializability.
@@ -23,25 +23,26 @@ pub enum Consistency {
     Session(&'static [Guarantee]),
     /// Reads lag within [`Question::bound`].
     BoundedStaleness,
-    /// No write is taken after one with a higher token.
+    /// No write is accepted after one with a higher token.
     Fencing,
     /// A level of isolation between transactions.
     Isolation(Isolation),
 }
 
 impl Consistency {
-    /// Every promise by its name, with what a history that keeps it is called.
+    /// The models by name, each with the adjective for a history that satisfies it. [`Criterion::all`](crate::Criterion::all)
+    /// has 3 more.
     pub const ALL: [(&str, Self, &str); 15] = [
         ("linearizable", Self::Linearizable, "linearizable"),
         ("sequential", Self::Sequential, "sequentially consistent"),
         ("causal", Self::Causal(Causal::Weak), "causally consistent"),
         ("causal-convergence", Self::Causal(Causal::Convergent), "causally convergent"),
         ("causal-memory", Self::Causal(Causal::Memory), "causal memory"),
-        ("read-your-writes", Self::Session(&[Guarantee::ReadYourWrites]), "true to read your writes"),
-        ("monotonic-reads", Self::Session(&[Guarantee::MonotonicReads]), "true to monotonic reads"),
-        ("monotonic-writes", Self::Session(&[Guarantee::MonotonicWrites]), "true to monotonic writes"),
-        ("writes-follow-reads", Self::Session(&[Guarantee::WritesFollowReads]), "true to writes follow reads"),
-        ("session", Self::Session(&Guarantee::ALL), "true to all four session guarantees"),
+        ("read-your-writes", Self::Session(&[Guarantee::ReadYourWrites]), "read-your-writes consistent"),
+        ("monotonic-reads", Self::Session(&[Guarantee::MonotonicReads]), "monotonic-read consistent"),
+        ("monotonic-writes", Self::Session(&[Guarantee::MonotonicWrites]), "monotonic-write consistent"),
+        ("writes-follow-reads", Self::Session(&[Guarantee::WritesFollowReads]), "writes-follow-reads consistent"),
+        ("session", Self::Session(&Guarantee::ALL), "session consistent"),
         ("bounded-staleness", Self::BoundedStaleness, "within the bound on staleness"),
         ("fencing", Self::Fencing, "fenced"),
         ("read-committed", Self::Isolation(Isolation::ReadCommitted), "read committed"),
@@ -49,11 +50,11 @@ impl Consistency {
         ("serializable", Self::Isolation(Isolation::Serializable), "serializable"),
     ];
 
-    /// No session guarantee at all: any answer keeps it. It is a claim about replicas, which a history does not show, so who
-    /// asks for it vouches for them, and asks with no [`Work`] if it cannot.
+    /// Eventual consistency, which every answer satisfies. It is a claim about replicas, which a history does not show: a
+    /// caller that has not seen them converge passes no [`Work`], and the verdict is unknown.
     pub const EVENTUAL: Self = Self::Session(&[]);
 
-    /// The promise of a name in [`Self::ALL`], or of Elle's name for it. Without predicates, repeatable read is serializable.
+    /// The model of a name in [`Self::ALL`], or of Elle's name for it. Without predicates, repeatable read is serializable.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         let name = match name {
@@ -64,21 +65,21 @@ impl Consistency {
         Self::ALL.iter().find(|(known, ..)| *known == name).map(|(_, consistency, _)| *consistency)
     }
 
-    /// Its name, and what a history that keeps it is called.
+    /// Its name, and the adjective for a history that satisfies it.
     #[must_use]
     pub fn words(self) -> (&'static str, &'static str) {
         if self == Self::EVENTUAL {
             return ("eventual", "eventually consistent");
         }
         let found = Self::ALL.iter().find(|(_, known, _)| *known == self);
-        found.map_or(("session", "true to these session guarantees"), |(name, _, called)| (name, called))
+        found.map_or(("session", "consistent with these session guarantees"), |(name, _, called)| (name, called))
     }
 }
 
 /// What is asked about a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// The promise.
+    /// The model to check.
     pub consistency: Consistency,
     /// The bound of bounded staleness.
     pub bound: Bound,
@@ -105,7 +106,7 @@ impl Question {
 /// Answers a question about a history.
 ///
 /// # Errors
-/// At the first operation for which the promise is not defined.
+/// At the first operation for which the model is not defined.
 pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     let work = question.work;
     let verdict = match question.consistency {
@@ -137,7 +138,7 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     {
         return Ok(serial);
     }
-    // A sequential order keeps every weaker promise, and needs neither values that are written once nor the store's order.
+    // A sequential order satisfies every weaker model, and needs neither values that are written once nor the store's order.
     order::sequential(history, work).ok().filter(|stronger| stronger.holds == Holds::Yes).map_or(verdict, Ok)
 }
 

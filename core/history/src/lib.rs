@@ -1,4 +1,4 @@
-//! Judges histories: who asked what and when, and what was answered.
+//! Consistency checkers for histories: the operations of clients, with their calls and answers.
 //!
 //! The same history gives the same verdict everywhere. Nothing here knows a clock, a thread, a file or the simulator,
 //! and every search ends at a bound of [`Work`] with the verdict "unknown".
@@ -23,16 +23,16 @@
 //!
 //! | module | what it is |
 //! | --- | --- |
-//! | [`Value`], [`History`], [`Model`] | what is stored; what clients did; what one object would answer, asked in turn |
-//! | [`Work`], [`verdict`] | the bound on a search, and what comes of it as plain data |
-//! | [`order`] | one order for all: linearizability and sequential consistency |
-//! | [`causal`], [`session`], [`staleness`] | weaker promises, for values that are written once |
-//! | [`fencing`] | tokens of a lock, and the writes that carry them |
-//! | [`transactions`] | Adya's anomalies, by cycles of dependencies |
-//! | [`judge()`], [`Criterion`], [`tell()`] | any of these checkers; the table of their names; a verdict in sentences |
+//! | [`Value`], [`History`], [`Model`] | stored values; the operations of clients; sequential specifications |
+//! | [`Work`], [`verdict`] | the bound on a search; a checker's result |
+//! | [`order`] | linearizability and sequential consistency |
+//! | [`causal`], [`session`], [`staleness`] | weaker models, for values that are written once |
+//! | [`fencing`] | fencing tokens |
+//! | [`transactions`] | isolation levels: Adya's anomalies, by cycles of dependencies |
+//! | [`judge()`], [`Criterion`], [`describe()`] | any of these checkers; the table of their names; a verdict in sentences |
 //! | [`read()`] | histories from Jepsen, Elle, porcupine and tables |
 //! | [`store`] | etcd, ZooKeeper, a lock, quorums and version vectors as state machines |
-//! | [`cases`] | exercises about all of it: JSON in, JSON out |
+//! | [`cases`] | exercises: JSON in, JSON out |
 
 mod value;
 mod history;
@@ -49,17 +49,19 @@ pub mod fencing;
 pub mod transactions;
 mod judge;
 mod criterion;
-mod tell;
+mod describe;
 mod read;
 pub mod store;
 pub mod cases;
 
 pub use criterion::Criterion;
+pub use describe::{describe, describe_as};
 pub use history::{Access, Action, Error, History, Operation, Outcome, Place};
 pub use judge::{Consistency, Question, judge};
 pub use model::Model;
 pub use read::{Reading, read, read_all};
-pub use tell::{tell, tell_as};
+// The released names.
+pub use describe::{describe as tell, describe_as as tell_as};
 pub use value::Value;
 pub use verdict::{Holds, Verdict};
 pub use work::Work;

@@ -22,7 +22,7 @@ pub enum Model {
     Set,
     /// A sum.
     Counter,
-    /// Free or held; anybody may release it.
+    /// Free or held; any client may release it.
     Lock,
     /// All keys as one object, changed by transactions.
     Transactions,

@@ -1,4 +1,4 @@
-//! Is there one order of all operations that explains every answer?
+//! Linearizability and sequential consistency: one order of all operations has to explain every answer.
 //!
 //! *Linearizable* (Herlihy and Wing 1990): the order keeps a before b when a was answered before b was called. That is
 //! local, so each key is searched alone (Horn and Kroening 2015). *Sequential* (Lamport 1979): it keeps only each

@@ -1,4 +1,4 @@
-//! Other people's histories. The content says which format it is, and the operations say which model.
+//! Readers of history files. The content says which format it is, and the operations say which model.
 //!
 //! | begins with | is |
 //! | --- | --- |
@@ -37,8 +37,8 @@ impl Reading {
         let (lines, more) = (lines.join(", "), if self.left_out.len() > 5 { ", …" } else { "" });
         match self.left_out.len() {
             0 => None,
-            1 => Some(format!("Line {lines} has something that is no operation of a client; that is left out.")),
-            count => Some(format!("{count} lines have no operation of a client, and are left out: {lines}{more}.")),
+            1 => Some(format!("Line {lines} is not a client operation, and is left out.")),
+            count => Some(format!("{count} lines are not client operations, and are left out: {lines}{more}.")),
         }
     }
 }
@@ -114,7 +114,7 @@ fn with_operations(history: History) -> Result<History, Error> {
 fn model_of(operations: &[Operation]) -> Model {
     let has = |test: &dyn Fn(&Operation) -> bool| operations.iter().any(test);
     let reads_a_number = |it: &Operation| it.action == Action::Read && matches!(it.answer(), Some(Value::Int(_)));
-    let telling = operations.iter().find_map(|operation| match (&operation.action, operation.name) {
+    let implied = operations.iter().find_map(|operation| match (&operation.action, operation.name) {
         (Action::Transaction(_), _) => Some(Model::Transactions),
         (Action::Acquire | Action::Release, _) => Some(Model::Lock),
         (Action::Append(_), _) | (_, "get" | "put") => Some(Model::KeyValue),
@@ -123,9 +123,9 @@ fn model_of(operations: &[Operation]) -> Model {
         (Action::Add(_) | Action::Remove(_) | Action::Contains(_), _) => Some(Model::Set),
         _ => None,
     });
-    match telling {
+    match implied {
         Some(Model::Set) if has(&reads_a_number) => Model::Counter,
-        telling => telling.unwrap_or(Model::Register),
+        implied => implied.unwrap_or(Model::Register),
     }
 }
 

@@ -9,7 +9,7 @@ use crate::verdict::Finding;
 use crate::work::Exhausted;
 use crate::{Error, History, Verdict, Work};
 
-/// What a client is promised.
+/// A session guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guarantee {
     /// The set has the client's earlier writes.
@@ -74,7 +74,7 @@ struct Set {
 }
 
 impl Checker<'_> {
-    /// The writes that `operation` stands for: itself if `own` is promised, and those that it read if `read` is.
+    /// The writes that `operation` stands for: itself if `own` is guaranteed, and those that it read if `read` is.
     fn brings(&self, operation: usize, [own, read]: [Guarantee; 2]) -> impl Iterator<Item = usize> {
         let own = self.traced.writes[operation].filter(|_| self.guarantees.contains(&own)).map(|_| operation);
         let reads = if self.guarantees.contains(&read) { &self.traced.reads[operation][..] } else { &[] };

@@ -1,4 +1,4 @@
-//! How old a read is: in versions (Bailis et al., *Probabilistically Bounded Staleness*, 2012) and in time (Golab, Li
+//! Bounded staleness: in versions (Bailis et al., *Probabilistically Bounded Staleness*, 2012) and in time (Golab, Li
 //! and Shah, *Analyzing Consistency Properties for Fun and Profit*, 2011).
 //!
 //! A read misses the writes that are newer than its value and were answered before it began. Of two writes that
@@ -38,7 +38,7 @@ pub struct Lag {
 pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error> {
     let traced = Traced::new(history)?;
     if let Some(Finding::ThinAir { read }) = traced.thin_air {
-        return Err(history.operations[read].place.error("a value is read that nobody wrote"));
+        return Err(history.operations[read].place.error("a value is read that no operation wrote"));
     }
     Ok(measure(history, &traced, &mut work).ok())
 }

@@ -1,4 +1,4 @@
-//! What is written and read: the data of EDN and JSON, with one order over all of it.
+//! Values that are written and read: the data of EDN and JSON, with one order over all of it.
 //!
 //! Values are compared and never computed with, so a fraction is kept as its text, a keyword as its name and a set as a
 //! list.

@@ -1,7 +1,7 @@
-//! What a checker finds, as plain data from which bars, points and arrows can be drawn.
+//! Verdicts: the results of the checkers, as plain data from which bars, points and arrows can be drawn.
 //!
 //! Every `usize` here is a place in [`History::operations`](crate::History::operations). There are no sentences: those
-//! are [`tell`](crate::tell())'s.
+//! come from [`describe`](crate::describe()).
 
 use crate::Value;
 use crate::work::Exhausted;
@@ -16,19 +16,19 @@ pub struct Verdict {
     pub order: Vec<Point>,
     /// Where no order is left.
     pub misfit: Option<Misfit>,
-    /// What else speaks against the promise: one example of each kind.
+    /// Other violations: one example of each kind.
     pub findings: Vec<Finding>,
     /// What the verdict rests on, or why there is none.
     pub caveat: Option<Caveat>,
 }
 
-/// Whether a promise was kept.
+/// Whether the history satisfies the model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Holds {
-    /// It was.
+    /// It does.
     Yes,
-    /// It was not.
+    /// It does not.
     No,
     /// The checker cannot tell; the caveat says why.
     Unknown,
@@ -91,14 +91,14 @@ pub enum Obstacle {
     OtherAnswers,
 }
 
-/// Operations that break a promise together.
+/// Operations that violate the model together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "camelCase")]
 #[expect(missing_docs, reason = "a variant's sentence names its fields")]
 pub enum Finding {
     /// `read` returns a value that no operation had written.
     ThinAir { read: usize },
-    /// `read` has to know of `missed`, and returns something older.
+    /// `read` must see `missed`, but returns an older value.
     Missed { read: usize, missed: usize },
     /// The store keeps `later` before `earlier`, which its client had written or read by then.
     Reordered { earlier: usize, later: usize },

@@ -77,7 +77,7 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_dropped_history_is_judged_told_by_keyboard_edited_and_shared() -> Result<()> {
+async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Result<()> {
     visit("lab_history", async |page| {
         open(page, "").await?;
         page.ask::<()>(DROP, vec![json!("stale.csv"), json!(STALE)]).await?;
@@ -137,7 +137,7 @@ async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_catch() -> Result<()> {
+async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_counterexample() -> Result<()> {
     visit("lab_hunt", async |page| {
         open(page, "#lock-with-fencing").await?;
         page.fill("seeds", "1000000000").await?;
@@ -165,7 +165,7 @@ async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_catch() -> Result
         page.says("hunt-result", &["Found with seed"]).await?;
         page.find("back").await?;
         page.says("headline", &["Not linearizable"]).await?;
-        is_sound(page, "a catch").await?;
+        is_sound(page, "a counterexample").await?;
         click(page, "futures").await?;
         page.find("curve").await?;
         Ok(())

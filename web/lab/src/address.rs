@@ -9,7 +9,7 @@ use switchyard_diagram::{Language, View, escaped};
 pub struct Query {
     /// Operations or messages.
     pub view: Option<View>,
-    /// The key of a promise.
+    /// The key of a consistency model.
     pub consistency: Option<String>,
     /// One key of the history.
     pub key: Option<String>,
@@ -60,11 +60,11 @@ impl Query {
         let spoken = say!(language, "en", "zh");
         let pairs = self.pairs();
         let frame = format!("{page}?embed&language={spoken}{}{pairs}#{link}", if pairs.is_empty() { "" } else { "&" });
-        let promise = self.consistency.as_deref().map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
-        let (view, promise) = (view_key(self.view.unwrap_or(View::Operations)), promise.unwrap_or_default());
+        let model = self.consistency.as_deref().map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
+        let (view, model) = (view_key(self.view.unwrap_or(View::Operations)), model.unwrap_or_default());
         let [site, link, title, frame] = [site, link, title, &frame].map(escaped);
         format!(
-            "<div data-switchyard=\"{link}\" data-views=\"{view}\"{promise} data-language=\"{spoken}\" data-autoplay=\"true\">\n\
+            "<div data-switchyard=\"{link}\" data-views=\"{view}\"{model} data-language=\"{spoken}\" data-autoplay=\"true\">\n\
              <details><summary>{title}</summary><iframe src=\"{frame}\" title=\"{title}\" width=\"100%\" height=\"640\" loading=\"lazy\"></iframe></details>\n\
              <script async src=\"{site}embed.js\"></script>\n</div>"
         )

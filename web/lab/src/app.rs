@@ -1,6 +1,6 @@
-//! The state of the page: what is wished for, and what is shown.
+//! The state of the page: what is requested, and what is shown.
 //!
-//! One request for a picture is on its way at a time. Wishes that change meanwhile, as when a window is resized, become one
+//! One request for a picture is on its way at a time. Changes in the meantime, as when a window is resized, become one
 //! further request. A source that is refused leaves the last picture in its place.
 
 mod location;
@@ -10,10 +10,10 @@ mod frame;
 
 use crate::address::Query;
 use crate::browser::{self, Resizing};
+use crate::connection::{Connection, Source};
 use crate::controls::lost;
 use crate::host;
-use crate::line::{Line, Source};
-use crate::protocol::{About, Catalogue, Reply, Request, Shown, Wish};
+use crate::protocol::{About, Catalogue, DrawOptions, Reply, Request, Shown};
 use files::{dragged, open};
 use gloo_events::{EventListener, EventListenerOptions};
 use location::addressed;
@@ -89,13 +89,13 @@ pub struct Lab {
     embedded: bool,
     editing: bool,
     catalogue: Catalogue,
-    wished: Look,
+    requested: Look,
     /// The request for a picture that is on its way.
-    asked: Option<(Look, Wish)>,
+    pending: Option<(Look, DrawOptions)>,
     seen: Option<Seen>,
     searched: Option<Searched>,
     error: Option<(Origin, String)>,
-    line: Option<Line>,
+    connection: Option<Connection>,
     /// The element whose width the picture has.
     sheet: NodeRef,
     width: u32,
@@ -127,12 +127,12 @@ impl Component for Lab {
             embedded: browser::is_embedded(),
             editing: false,
             catalogue: Catalogue::default(),
-            wished: addressed(),
-            asked: None,
+            requested: addressed(),
+            pending: None,
             seen: None,
             searched: None,
             error: None,
-            line: None,
+            connection: None,
             sheet: NodeRef::default(),
             width: 0,
             focus: None,
@@ -143,18 +143,18 @@ impl Component for Lab {
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Open(source, Origin::Search) if source == self.wished.source => self.focus = Some("#headline"),
+            Message::Open(source, Origin::Search) if source == self.requested.source => self.focus = Some("#headline"),
             Message::Open(source, origin) => {
-                // An edited history is held against the same promise.
-                let consistency = self.wished.query.consistency.clone().filter(|_| origin == Origin::Editor);
+                // An edited history is checked against the same model.
+                let consistency = self.requested.query.consistency.clone().filter(|_| origin == Origin::Editor);
                 let query = Query { consistency, ..Query::default() };
-                self.wish(cx, Look { source, origin, query, window: None });
+                self.request_look(cx, Look { source, origin, query, window: None });
             }
             Message::OpenFile(file) => cx.link().send_future_batch(open(file, self.language, self.embedded)),
             Message::Unreadable(error) => self.error = Some((Origin::Chooser, error)),
-            Message::Navigated => self.wish(cx, addressed()),
-            Message::Choose(query) => self.wish(cx, Look { query, window: None, ..self.wished.clone() }),
-            Message::Window(window) => self.wish(cx, Look { window, ..self.wished.clone() }),
+            Message::Navigated => self.request_look(cx, addressed()),
+            Message::Choose(query) => self.request_look(cx, Look { query, window: None, ..self.requested.clone() }),
+            Message::Window(window) => self.request_look(cx, Look { window, ..self.requested.clone() }),
             Message::Condition((condition, typed)) => {
                 if let Some(searched) = &mut self.searched {
                     (searched.condition, searched.typed) = (condition, typed);
@@ -198,39 +198,39 @@ impl Component for Lab {
             browser::focus_first(selector);
         }
         if self.embedded {
-            host::tell_height();
+            host::report_height();
         }
     }
 }
 
 impl Lab {
-    fn wish(&mut self, cx: &Context<Self>, look: Look) {
-        self.wished = look;
+    fn request_look(&mut self, cx: &Context<Self>, look: Look) {
+        self.requested = look;
         self.error = None;
         self.ask(cx);
     }
 
-    fn request(&self, look: &Look) -> Wish {
+    fn draw_options(&self, look: &Look) -> DrawOptions {
         let Query { view, consistency, key } = look.query.clone();
         let (window, width, language) = (look.window, self.width, self.language);
-        Wish { consistency, view, key, window, width, language, theme: Theme::Page }
+        DrawOptions { consistency, view, key, window, width, language, theme: Theme::Page }
     }
 
-    fn line(&mut self, cx: &Context<Self>) -> &Line {
-        self.line.get_or_insert_with(|| Line::open(cx.link().callback(Message::Heard)))
+    fn connection(&mut self, cx: &Context<Self>) -> &Connection {
+        self.connection.get_or_insert_with(|| Connection::open(cx.link().callback(Message::Heard)))
     }
 
     fn ask(&mut self, cx: &Context<Self>) {
-        if self.asked.is_none() {
-            let (look, wish) = (self.wished.clone(), self.request(&self.wished));
-            self.line(cx).ask(&Request::Show(wish.clone()), &look.source);
-            self.asked = Some((look, wish));
+        if self.pending.is_none() {
+            let (look, options) = (self.requested.clone(), self.draw_options(&self.requested));
+            self.connection(cx).ask(&Request::Show(options.clone()), &look.source);
+            self.pending = Some((look, options));
         }
     }
 
     fn on_resize(&mut self, cx: &Context<Self>) -> bool {
         if self.embedded {
-            host::tell_height();
+            host::report_height();
         }
         let width = self.sheet.cast::<Element>().map_or(0, |sheet| sheet.client_width()).max(240).unsigned_abs();
         let changed = std::mem::replace(&mut self.width, width) != width;
@@ -247,14 +247,15 @@ impl Lab {
             Reply::Shown(shown) => Ok(*shown),
             Reply::Refused(error) => Err(error),
             Reply::Lost(reason) => {
-                self.line = None;
+                self.connection = None;
                 Err(lost(self.language, &reason))
             }
             _ => return,
         };
-        let (look, wish) = self.asked.take().unwrap_or_else(|| (self.wished.clone(), self.request(&self.wished)));
-        let outdated = look != self.wished;
-        let redraw = outcome.is_ok() && wish != self.request(&self.wished);
+        let (look, options) =
+            self.pending.take().unwrap_or_else(|| (self.requested.clone(), self.draw_options(&self.requested)));
+        let outdated = look != self.requested;
+        let redraw = outcome.is_ok() && options != self.draw_options(&self.requested);
         match outcome {
             _ if outdated => {}
             Ok(shown) => self.show(look, shown),
@@ -281,7 +282,7 @@ impl Lab {
             });
         }
         if self.embedded && self.seen.is_none() {
-            host::tell_ready(shown.story.as_ref());
+            host::report_ready(shown.story.as_ref());
         }
         let entry = is_new && look.origin != Origin::Address;
         let drawing = shown.drawing.take().map(Rc::new);
@@ -297,8 +298,8 @@ impl Lab {
     fn refuse(&mut self, origin: Origin, error: String) {
         let error = if let Origin::File(name) = &origin { format!("{name}: {error}") } else { error };
         match &self.seen {
-            Some(seen) => self.wished = seen.look.clone(),
-            None if self.embedded => host::tell_failure(&error),
+            Some(seen) => self.requested = seen.look.clone(),
+            None if self.embedded => host::report_failure(&error),
             None => {}
         }
         self.error = Some((origin, error));

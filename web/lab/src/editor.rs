@@ -1,4 +1,4 @@
-//! The subject's text, to be changed and run again.
+//! The editor of the subject's text.
 
 use crate::controls::problem;
 use switchyard_diagram::Language;

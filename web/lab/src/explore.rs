@@ -1,7 +1,7 @@
-//! The explorer: a worker of its own visits every order of a small setting.
+//! The model checker: a web worker of its own visits every interleaving of a small system.
 
+use crate::connection::{Connection, Source};
 use crate::controls::{Number, count, lost, number, problem, verdict_sign};
-use crate::line::{Line, Source};
 use crate::protocol::{Exploration, Outcome, Reply, Request};
 use switchyard_diagram::Language;
 use yew::{Callback, Component, Context, Html, NodeRef, Properties, SubmitEvent, html};
@@ -43,7 +43,7 @@ enum State {
     #[default]
     Idle,
     Running {
-        _line: Line,
+        _connection: Connection,
         seen: Exploration,
     },
     Cancelled(u64),
@@ -63,7 +63,9 @@ impl Component for Explore {
         self.state = match (std::mem::take(&mut self.state), message) {
             (State::Running { seen, .. }, Message::Pressed) => State::Cancelled(seen.states),
             (_, Message::Pressed) => self.start(cx),
-            (State::Running { _line, .. }, Message::Heard(Reply::Exploring(seen))) => State::Running { _line, seen },
+            (State::Running { _connection, .. }, Message::Heard(Reply::Exploring(seen))) => {
+                State::Running { _connection, seen }
+            }
             (_, Message::Heard(Reply::Explored(exploration))) => State::Over(exploration),
             (_, Message::Heard(Reply::Refused(error))) => State::Failed(error),
             (_, Message::Heard(Reply::Lost(reason))) => State::Failed(lost(cx.props().language, &reason)),
@@ -89,11 +91,11 @@ impl Component for Explore {
         };
         html! {
             <section aria-labelledby="explore-title">
-                <h2 id="explore-title">{ say!(language, "Explore every order", "遍历所有次序") }</h2>
+                <h2 id="explore-title">{ say!(language, "Explore all interleavings", "遍历所有交错") }</h2>
                 <p class="soft">{ say!(
                     language,
-                    "Visits every state that can be reached, nearest first, so a counterexample is a shortest one.",
-                    "由近及远访问所有可达的状态，因此找到的反例一定最短。"
+                    "Model checking: visits every reachable state, breadth first, so a counterexample is a shortest one.",
+                    "模型检验：按广度优先访问所有可达的状态，因此找到的反例一定最短。"
                 ) }</p>
                 <form class="fields" {onsubmit} novalidate={running}>
                     <Number node={&self.states} id="states" label={say!(language, "States", "状态数")} usual={count(STATES)} most={STATES_MAX} />
@@ -114,9 +116,9 @@ impl Explore {
     fn start(&self, cx: &Context<Self>) -> State {
         let depth = number(&self.depth).map(|depth| depth.min(DEPTH_MAX) as u32);
         let states = number(&self.states).unwrap_or(STATES).min(STATES_MAX);
-        let line = Line::open(cx.link().callback(Message::Heard));
-        line.ask(&Request::Explore { depth, states }, &cx.props().source);
-        State::Running { _line: line, seen: Exploration::default() }
+        let connection = Connection::open(cx.link().callback(Message::Heard));
+        connection.ask(&Request::Explore { depth, states }, &cx.props().source);
+        State::Running { _connection: connection, seen: Exploration::default() }
     }
 }
 

@@ -1,9 +1,9 @@
-//! "Since when was it bound to happen?": the chance of a condition, from futures that are sampled at earlier moments.
+//! Sampled futures: the probability of a condition, when the run is continued from earlier moments with other seeds.
 
+use crate::connection::{Connection, Source};
 use crate::controls::{lost, problem};
-use crate::line::{Line, Source};
 use crate::picture::Picture;
-use crate::protocol::{Reply, Request, Wish};
+use crate::protocol::{DrawOptions, Reply, Request};
 use std::rc::Rc;
 use switchyard_diagram::Drawing;
 use yew::{Component, Context, Html, Properties, html};
@@ -18,7 +18,7 @@ pub struct Props {
     /// The same in the reader's language, where that is known.
     pub worded: String,
     /// How the curve is drawn.
-    pub wish: Wish,
+    pub options: DrawOptions,
 }
 
 /// What happens to the curve.
@@ -33,14 +33,14 @@ pub enum Message {
 #[derive(Default)]
 pub struct Futures {
     /// It keeps the samples, and draws them again for another width or language.
-    line: Option<Line>,
+    connection: Option<Connection>,
     curve: Option<Result<Rc<Drawing>, String>>,
 }
 
 impl Futures {
-    fn ask(&self, Props { source, condition, wish, .. }: &Props) {
-        if let Some(line) = &self.line {
-            line.ask(&Request::Futures { condition: condition.clone(), wish: wish.clone() }, source);
+    fn ask(&self, Props { source, condition, options, .. }: &Props) {
+        if let Some(connection) = &self.connection {
+            connection.ask(&Request::Futures { condition: condition.clone(), options: options.clone() }, source);
         }
     }
 }
@@ -57,32 +57,32 @@ impl Component for Futures {
         let new = cx.props();
         if new.source != old.source || new.condition != old.condition {
             *self = Self::default();
-        } else if (new.wish.width, new.wish.language) != (old.wish.width, old.wish.language) {
+        } else if (new.options.width, new.options.language) != (old.options.width, old.options.language) {
             self.ask(new);
         }
         true
     }
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
-        let failed = |error| Self { line: None, curve: Some(Err(error)) };
+        let failed = |error| Self { connection: None, curve: Some(Err(error)) };
         match message {
-            Message::Pressed if self.line.is_some() => *self = Self::default(),
+            Message::Pressed if self.connection.is_some() => *self = Self::default(),
             Message::Pressed => {
-                *self = Self { line: Some(Line::open(cx.link().callback(Message::Heard))), curve: None };
+                *self = Self { connection: Some(Connection::open(cx.link().callback(Message::Heard))), curve: None };
                 self.ask(cx.props());
             }
             Message::Heard(Reply::Futures(drawing)) => self.curve = Some(Ok(Rc::new(drawing))),
             Message::Heard(Reply::Refused(error)) => *self = failed(error),
-            Message::Heard(Reply::Lost(reason)) => *self = failed(lost(cx.props().wish.language, &reason)),
+            Message::Heard(Reply::Lost(reason)) => *self = failed(lost(cx.props().options.language, &reason)),
             Message::Heard(_) => return false,
         }
         true
     }
 
     fn view(&self, cx: &Context<Self>) -> Html {
-        let (language, worded) = (cx.props().wish.language, &cx.props().worded);
+        let (language, worded) = (cx.props().options.language, &cx.props().worded);
         let title = say!(language, "Since when was it bound to happen?", "从何时起已无法避免？");
-        let button = match (&self.line, &self.curve) {
+        let button = match (&self.connection, &self.curve) {
             (None, _) => say!(language, "Sample futures", "模拟其他可能"),
             (Some(_), None) => say!(language, "Cancel", "取消"),
             (Some(_), Some(_)) => say!(language, "Close", "关闭"),
@@ -94,7 +94,7 @@ impl Component for Futures {
                         <h2 id="futures-title">{ &title }</h2>
                         <p class="soft">{ say!(
                             language,
-                            "The run goes on from earlier moments with other luck, and the curve counts how often this comes true: {worded}.",
+                            "The run is continued from earlier moments with other seeds, and the curve counts how often this comes true: {worded}.",
                             "从较早的各个时刻起，换一组随机数继续运行。曲线表示其中有多少次出现“{worded}”。"
                         ) }</p>
                     </div>
@@ -105,7 +105,7 @@ impl Component for Futures {
                         <Picture id="curve" label={title.clone()} drawing={Rc::clone(drawing)} {language} />
                     },
                     Some(Err(error)) => problem("futures-error", error),
-                    None if self.line.is_some() => html! { <progress aria-labelledby="futures-title" /> },
+                    None if self.connection.is_some() => html! { <progress aria-labelledby="futures-title" /> },
                     None => Html::default(),
                 } }
             </section>

@@ -1,6 +1,6 @@
 //! Messages between an embedded figure and the page around it, in the form that `static/figure.js` reads.
 //!
-//! The figure tells `ready`, `height` and `error`. It has no time that passes, so `state` is the only order that it takes.
+//! The figure reports `ready`, `height` and `error`. It has no time that passes, so `state` is the only order that it takes.
 
 use crate::browser;
 use js_sys::{JSON, Object, Reflect};
@@ -9,19 +9,19 @@ use switchyard_diagram::Story;
 use web_sys::MessageEvent;
 
 /// The picture is there.
-pub fn tell_ready(story: Option<&Story>) {
-    tell(json!({ "event": "ready", "state": state(story) }));
+pub fn report_ready(story: Option<&Story>) {
+    post(json!({ "event": "ready", "state": state(story) }));
 }
 
 /// There will be no picture.
-pub fn tell_failure(message: &str) {
-    tell(json!({ "event": "error", "fatal": true, "message": message }));
+pub fn report_failure(message: &str) {
+    post(json!({ "event": "error", "fatal": true, "message": message }));
 }
 
 /// How high the frame has to be, with its border.
-pub fn tell_height() {
+pub fn report_height() {
     let height = browser::element("#lab").map(|page| page.get_bounding_client_rect().height().ceil() + 2.0);
-    tell(json!({ "event": "height", "height": height }));
+    post(json!({ "event": "height", "height": height }));
 }
 
 /// Answers a message, if it is an order of the page around the figure.
@@ -32,7 +32,7 @@ pub fn answer(event: &MessageEvent, story: Option<&Story>) -> Option<()> {
         return None;
     }
     let id = field("id")?.as_f64()?;
-    tell(match field("do")?.as_string()?.as_str() {
+    post(match field("do")?.as_string()?.as_str() {
         "state" => json!({ "id": id, "ok": true, "state": state(story) }),
         _ => json!({ "id": id, "ok": false, "error": "a figure of the laboratory takes only the order state" }),
     });
@@ -43,7 +43,7 @@ fn state(story: Option<&Story>) -> String {
     json!({ "holds": story.and_then(|story| story.holds), "headline": story.map(|story| &story.headline) }).to_string()
 }
 
-fn tell(mut message: Value) {
+fn post(mut message: Value) {
     message["switchyard"] = json!(1);
     if let (Ok(Some(parent)), Ok(message)) = (browser::window().parent(), JSON::parse(&message.to_string())) {
         // The page around a figure gave it its subject, so nothing here is a secret from that page.

@@ -1,11 +1,11 @@
-//! The seed hunter: workers try ranges of seeds side by side until a condition comes true.
+//! The seed search: threads (web workers) try ranges of seeds in parallel until a condition comes true.
 
 mod ranges;
 
 use crate::browser;
+use crate::connection::{Connection, Source};
 use crate::controls::{Number, Select, count, lost, number, problem};
-use crate::line::{Line, Source};
-use crate::protocol::{Catch, Reply, Request};
+use crate::protocol::{Counterexample, Reply, Request};
 use js_sys::Date;
 use ranges::Ranges;
 use switchyard_diagram::{Language, Text};
@@ -15,8 +15,8 @@ use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, Properties, S
 /// How many seeds are tried unless the reader says otherwise, and at most.
 const SEEDS: u64 = 100_000;
 const SEEDS_MAX: u64 = 1_000_000_000;
-/// Each worker has a copy of the core in memory.
-const WORKERS_MAX: usize = 8;
+/// Each thread has a copy of the core in memory.
+const THREADS_MAX: usize = 8;
 
 /// What is hunted.
 #[derive(PartialEq, Properties)]
@@ -33,7 +33,7 @@ pub struct Props {
     pub language: Language,
     /// Another condition was chosen, or typed (true).
     pub choose: Callback<(String, bool)>,
-    /// A catch is to be shown.
+    /// A counterexample is to be shown.
     pub show: Callback<String>,
 }
 
@@ -41,7 +41,7 @@ pub struct Props {
 pub enum Message {
     /// The button: it starts a hunt, or cancels the one that runs.
     Pressed,
-    /// A worker's reply.
+    /// A thread's reply.
     Heard(usize, Reply),
 }
 
@@ -49,7 +49,7 @@ pub enum Message {
 #[derive(Default)]
 pub struct Hunt {
     seeds: NodeRef,
-    workers: NodeRef,
+    threads: NodeRef,
     state: State,
 }
 
@@ -58,7 +58,7 @@ enum State {
     #[default]
     Idle,
     Running {
-        lines: Vec<Line>,
+        connections: Vec<Connection>,
         ranges: Ranges,
         condition: String,
         began: f64,
@@ -71,11 +71,11 @@ enum State {
 }
 
 fn cores() -> usize {
-    (browser::window().navigator().hardware_concurrency() as usize).clamp(1, WORKERS_MAX)
+    (browser::window().navigator().hardware_concurrency() as usize).clamp(1, THREADS_MAX)
 }
 
 /// One core is left to the page.
-fn usual_workers() -> usize {
+fn usual_threads() -> usize {
     (cores() - 1).max(1)
 }
 
@@ -91,7 +91,7 @@ impl Component for Hunt {
         match message {
             Message::Pressed if matches!(self.state, State::Running { .. }) => self.end(),
             Message::Pressed => self.start(cx),
-            Message::Heard(worker, reply) => self.on_reply(cx, worker, reply),
+            Message::Heard(thread, reply) => self.on_reply(cx, thread, reply),
         }
         true
     }
@@ -109,13 +109,13 @@ impl Component for Hunt {
                 <p class="soft">{ say!(
                     language,
                     "Tries seed after seed, and shrinks the run that it finds.",
-                    "逐个尝试随机种子，再把找到的运行尽量缩短。"
+                    "逐个尝试随机种子，再收缩找到的运行。"
                 ) }</p>
                 <form {onsubmit} novalidate={running}>
                     { conditions(cx.props(), running) }
                     <div class="fields">
                         <Number node={&self.seeds} id="seeds" label={say!(language, "Seeds", "种子数")} usual={count(SEEDS)} most={SEEDS_MAX} />
-                        <Number node={&self.workers} id="workers" label={say!(language, "Threads", "线程数")} usual={usual_workers().to_string()} most={cores() as u64} />
+                        <Number node={&self.threads} id="threads" label={say!(language, "Threads", "线程数")} usual={usual_threads().to_string()} most={cores() as u64} />
                         <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
                             { if running { say!(language, "Cancel", "取消") } else { say!(language, "Hunt", "搜寻") } }
                         </button>
@@ -131,37 +131,37 @@ impl Component for Hunt {
 
 impl Hunt {
     fn start(&mut self, cx: &Context<Self>) {
-        let workers = number(&self.workers).map_or_else(usual_workers, |workers| (workers as usize).clamp(1, cores()));
-        let line = |worker| Line::open(cx.link().callback(move |reply| Message::Heard(worker, reply)));
+        let threads = number(&self.threads).map_or_else(usual_threads, |threads| (threads as usize).clamp(1, cores()));
+        let connect = |thread| Connection::open(cx.link().callback(move |reply| Message::Heard(thread, reply)));
         self.state = State::Running {
-            lines: (0..workers).map(line).collect(),
-            ranges: Ranges::new(number(&self.seeds).unwrap_or(SEEDS).min(SEEDS_MAX), workers),
+            connections: (0..threads).map(connect).collect(),
+            ranges: Ranges::new(number(&self.seeds).unwrap_or(SEEDS).min(SEEDS_MAX), threads),
             condition: cx.props().condition.clone(),
             began: Date::now(),
         };
     }
 
-    fn on_reply(&mut self, cx: &Context<Self>, worker: usize, reply: Reply) {
-        let State::Running { lines, ranges, condition, .. } = &mut self.state else { return };
+    fn on_reply(&mut self, cx: &Context<Self>, thread: usize, reply: Reply) {
+        let State::Running { connections, ranges, condition, .. } = &mut self.state else { return };
         match reply {
             Reply::Ready(_) => {}
-            Reply::Hunted(catch) => ranges.finish(worker, catch),
-            Reply::Tried(tried) => return ranges.advance(worker, tried),
+            Reply::Hunted(counterexample) => ranges.finish(thread, counterexample),
+            Reply::Tried(tried) => return ranges.advance(thread, tried),
             Reply::Refused(error) => return self.state = State::Failed(error),
             Reply::Lost(reason) => return self.state = State::Failed(lost(cx.props().language, &reason)),
             _ => return,
         }
-        if let Some(seeds) = ranges.assign(worker) {
-            lines[worker].ask(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
+        if let Some(seeds) = ranges.assign(thread) {
+            connections[thread].ask(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
         } else if ranges.is_over() {
-            if let Some(catch) = ranges.best() {
-                cx.props().show.emit(catch.text.clone());
+            if let Some(counterexample) = ranges.best() {
+                cx.props().show.emit(counterexample.text.clone());
             }
             self.end();
         }
     }
 
-    /// Ends the workers.
+    /// Ends the threads.
     fn end(&mut self) {
         if let State::Running { ranges, began, .. } = std::mem::take(&mut self.state) {
             self.state = State::Over { ranges, seconds: (Date::now() - began) / 1000.0 };
@@ -172,10 +172,10 @@ impl Hunt {
         let State::Over { ranges, seconds } = &self.state else { return Html::default() };
         let (language, tried) = (props.language, count(ranges.tried()));
         let words = match (ranges.is_over(), ranges.best()) {
-            (true, Some(catch)) => return caught(props, catch, *seconds),
+            (true, Some(counterexample)) => return found(props, counterexample, *seconds),
             (true, None) => say!(
                 language,
-                "Not found. Seeds tried: {tried}, in {seconds:.1} s. That is evidence, and no proof.",
+                "Not found. Seeds tried: {tried}, in {seconds:.1} s. This is evidence, not proof.",
                 "没有找到。已尝试 {tried} 个种子，用时 {seconds:.1} 秒。这是证据，但不是证明。"
             ),
             (false, _) => say!(language, "Cancelled. Seeds tried: {tried}.", "已取消。已尝试 {tried} 个种子。"),
@@ -216,22 +216,22 @@ fn progress(ranges: &Ranges, language: Language) -> Html {
     }
 }
 
-fn caught(props: &Props, catch: &Catch, seconds: f64) -> Html {
-    let Catch { seed, steps_before, steps, .. } = catch;
-    let (language, text) = (props.language, catch.text.clone());
+fn found(props: &Props, counterexample: &Counterexample, seconds: f64) -> Html {
+    let Counterexample { seed, steps_before, steps, .. } = counterexample;
+    let (language, text) = (props.language, counterexample.text.clone());
     html! {
         <div class="result">
             <h3>{ say!(language, "Found with seed {seed}", "用种子 {seed} 找到了") }</h3>
             <dl class="measured">
                 <div><dt>{ say!(language, "seeds", "种子数") }</dt><dd>{ count(seed + 1) }</dd></div>
                 <div><dt>{ say!(language, "seconds", "秒") }</dt><dd>{ format!("{seconds:.1}") }</dd></div>
-                <div><dt>{ say!(language, "steps, shrunk", "步数（缩短前后）") }</dt><dd>{ format!("{steps_before} → {steps}") }</dd></div>
+                <div><dt>{ say!(language, "steps after shrinking", "步数（收缩前后）") }</dt><dd>{ format!("{steps_before} → {steps}") }</dd></div>
             </dl>
-            <ol class="storyboard">{ for catch.storyboard.iter().map(|step| html! { <li>{ step.of(language) }</li> }) }</ol>
-            if let Some(link) = &catch.playground {
-                <a class="button main" data-testid="catch" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在演练场中打开") }</a>
+            <ol class="storyboard">{ for counterexample.storyboard.iter().map(|step| html! { <li>{ step.of(language) }</li> }) }</ol>
+            if let Some(link) = &counterexample.playground {
+                <a class="button main" data-testid="found" href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在演练场中打开") }</a>
             } else {
-                <button data-testid="catch" onclick={props.show.reform(move |_| text.clone())}>{ say!(language, "Show this run", "显示这次运行") }</button>
+                <button data-testid="found" onclick={props.show.reform(move |_| text.clone())}>{ say!(language, "Show this run", "显示这次运行") }</button>
             }
         </div>
     }

@@ -4,11 +4,11 @@
 //!
 //! | module | job |
 //! | --- | --- |
-//! | [`protocol`], `line` | requests and replies, and the page's end of a worker |
-//! | `address` | what the address says, and the snippet for other pages |
+//! | [`protocol`], `connection` | requests and replies; the connection to a web worker |
+//! | `address` | the URL, and the snippet for other pages |
 //! | `app` | the state of the page, and its frame |
 //! | `picture`, `window`, `pager` | a drawing with its stops; zoom and pan; paging |
-//! | `editor`, `share` | the text of the subject, and what leaves the page |
+//! | `editor`, `share` | the text editor; links, downloads and the embedding snippet |
 //! | `hunt`, `explore`, `futures` | the three searches |
 //! | `host` | messages to and from the page around an embedded figure |
 //! | `controls`, `browser` | shared fields, and the browser's interfaces |
@@ -24,7 +24,7 @@ macro_rules! say {
 }
 
 pub mod protocol;
-mod line;
+mod connection;
 mod address;
 mod app;
 mod picture;

@@ -1,4 +1,4 @@
-//! What the page asks of a worker, and what a worker replies.
+//! The protocol between the page and its web workers.
 //!
 //! A message to a worker is an array: a [`Request`] as JSON, and the source that it is about (a built-in's name, a link or a
 //! file's text). Each request is complete, so a worker can be ended and replaced at any moment. A reply is JSON.
@@ -12,9 +12,9 @@ pub use switchyard_diagram::{Exploration, Outcome};
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Request {
     /// Its story and its picture: [`Reply::Shown`].
-    Show(Wish),
+    Show(DrawOptions),
     /// Its picture as a file: [`Reply::Figure`].
-    Figure(Wish),
+    Figure(DrawOptions),
     /// The lowest of these seeds with which the condition comes true: [`Reply::Hunted`].
     Hunt {
         /// A sentence in English.
@@ -22,25 +22,25 @@ pub enum Request {
         /// Tried in order.
         seeds: Range<u64>,
     },
-    /// All orders within these limits: [`Reply::Explored`].
+    /// All interleavings within these limits: [`Reply::Explored`].
     Explore {
         /// The most steps.
         depth: Option<u32>,
         /// The most states.
         states: u64,
     },
-    /// The chance of the condition over time: [`Reply::Futures`].
+    /// The probability of the condition over time: [`Reply::Futures`].
     Futures {
         /// A sentence in English.
         condition: String,
         /// How the curve is drawn.
-        wish: Wish,
+        options: DrawOptions,
     },
 }
 
 /// How a source is to be shown. What is `None` is the worker's choice.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Wish {
+pub struct DrawOptions {
     /// The key of a [`ConsistencyModel`].
     pub consistency: Option<String>,
     /// Operations or messages.
@@ -69,12 +69,12 @@ pub enum Reply {
     /// So many seeds of the range are tried.
     Tried(u64),
     /// The range is done.
-    Hunted(Option<Catch>),
+    Hunted(Option<Counterexample>),
     /// The explorer is this far; the properties are still empty.
     Exploring(Exploration),
     /// The explorer is done.
     Explored(Exploration),
-    /// The curve of the chance.
+    /// The curve of the probability.
     Futures(Drawing),
     /// The request cannot be answered, and why.
     Refused(String),
@@ -117,7 +117,7 @@ pub struct About {
     pub playground: Option<String>,
     /// Conditions to hunt for; none if it cannot be hunted.
     pub conditions: Vec<Text>,
-    /// Whether all its orders can be explored.
+    /// Whether all its interleavings can be explored.
     pub explorable: bool,
 }
 
@@ -142,9 +142,9 @@ pub struct Shown {
     pub consistency: Option<String>,
 }
 
-/// A run in which the condition came true, made small.
+/// A run in which the condition came true, after shrinking.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Catch {
+pub struct Counterexample {
     /// The seed that found it.
     pub seed: u64,
     /// Its steps as it was found.

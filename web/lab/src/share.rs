@@ -1,4 +1,4 @@
-//! What leaves the page: the link, the picture, the text, and the snippet for other pages.
+//! Sharing: the link, the picture, the text, and the snippet for other pages.
 
 use crate::browser;
 use switchyard_diagram::Language;

@@ -1,4 +1,4 @@
-//! The part of a long history that is drawn: earlier, later, closer and wider.
+//! Zooming and panning the time window of a long history.
 
 /// A change of the window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

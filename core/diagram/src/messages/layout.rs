@@ -1,4 +1,4 @@
-//! How far down everything stands.
+//! The vertical layout of a space-time diagram.
 //!
 //! Height keeps the order of time and not its scale: each moment begins below all of the one before, and takes the room
 //! that its words need. Within a moment, what arrives comes before what it causes.

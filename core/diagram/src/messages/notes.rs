@@ -1,4 +1,4 @@
-//! The words of marks and spans, each in an outline that shows its tone.
+//! The labels of marks and spans, each in an outline that shows its tone.
 
 use super::scene::Columns;
 use crate::canvas::Canvas;
@@ -85,8 +85,8 @@ pub(super) fn outline(look: Look, tone: Tone) -> Look {
 pub(super) fn meaning(tone: Tone, language: Language) -> String {
     match tone {
         Tone::Plain => String::new(),
-        Tone::Good => say!(language, "Filled: achieved.", "实心：达成。"),
+        Tone::Good => say!(language, "Filled: a success.", "实心：成功。"),
         Tone::Fault => say!(language, "Dashed edge: a fault.", "虚线框：故障。"),
-        Tone::Bad => say!(language, "Thick red edge: breaks the promise.", "红色粗框：违反承诺。"),
+        Tone::Bad => say!(language, "Thick red edge: a violation.", "红色粗框：违反性质。"),
     }
 }

@@ -1,4 +1,4 @@
-//! Which lanes, messages, marks and spans are shown.
+//! The selection of the lanes, messages, marks and spans that are shown.
 
 use crate::window::Budget;
 use crate::{Mark, Message, Options, Recording, Span, Tone};
@@ -22,7 +22,7 @@ pub(super) struct Scene<'r> {
     /// For each of `marks`, where the recording knows causes: the place in `messages` of the one that led to it.
     pub causes: Vec<Option<usize>>,
     pub spans: Vec<&'r Span>,
-    /// When the promise breaks, if that is within the window.
+    /// The time of the violation, if that is within the window.
     pub broken: Option<i64>,
     pub undelivered_left_out: usize,
     pub others_left_out: usize,

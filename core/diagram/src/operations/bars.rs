@@ -142,7 +142,9 @@ pub(super) fn sentence(case: &Case, bar: &Bar) -> String {
     let place = bar.place.map(|(number, _)| say!(language, "Number {number} in the order.", "排在第 {number} 位。"));
     let role = match &case.verdict.misfit {
         Some(misfit) if misfit.operation == bar.operation => say!(language, "It fits nowhere.", "它无处可排。"),
-        _ if case.index.culprits.contains(&bar.operation) => say!(language, "It breaks the promise.", "它违反了承诺。"),
+        _ if case.index.culprits.contains(&bar.operation) => {
+            say!(language, "It violates the model.", "它违反了一致性模型。")
+        }
         _ if case.index.names(bar.operation) => say!(language, "The explanation names it.", "解释中提到了它。"),
         _ => String::new(),
     };

@@ -1,4 +1,4 @@
-//! What every picture of a history needs to know, gathered once.
+//! An index of a history and its verdict, built once for all its pictures.
 
 use crate::story::likeliest;
 use crate::svg::Ink;
@@ -18,7 +18,7 @@ pub(crate) struct Index {
     pub inks: Vec<Ink>,
     /// By operation, the fencing token that a write carries, and the operation that got it.
     pub tokens: BTreeMap<usize, (i64, usize)>,
-    /// The operations that break the promise; the headline's is the first.
+    /// The operations that violate the model; the headline's is the first.
     pub culprits: Vec<usize>,
     /// Other operations that the story names.
     pub witnesses: BTreeSet<usize>,

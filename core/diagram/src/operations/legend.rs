@@ -1,4 +1,4 @@
-//! What the shapes in a picture of operations mean, and what it leaves out.
+//! The legend of a picture of operations: its shapes, and what it leaves out.
 
 use super::Case;
 use super::bars::{self, Kind};
@@ -14,13 +14,13 @@ pub(super) fn shapes(case: &Case, scene: &Scene, plan: &Plan) -> Vec<String> {
     let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(case, scene, bar)).collect();
     let explain = |kind| match kind {
         Kind::Changes => say!(language, "Filled: changes the state.", "实心：改变状态。"),
-        Kind::Looks => say!(language, "Outlined: only looks.", "空心：不改变状态。"),
+        Kind::Looks => say!(language, "Outlined: changes nothing.", "空心：不改变状态。"),
         Kind::Open if scene.line.is_some() => {
             say!(language, "Dashed: no answer yet at the line.", "虚线框：到红线时尚无应答。")
         }
         Kind::Open => say!(language, "Dashed: never answered.", "虚线框：没有应答。"),
         Kind::Failed => say!(language, "Struck out: failed.", "斜线：失败。"),
-        Kind::Culprit => say!(language, "Thick red edge: breaks the promise.", "红色粗框：违反承诺。"),
+        Kind::Culprit => say!(language, "Thick red edge: violates the model.", "红色粗框：违反一致性模型。"),
     };
     let points = match plan.has_numbers {
         true => say!(language, "Number: place in the order.", "数字：在顺序中的位置。"),
@@ -34,9 +34,9 @@ pub(super) fn omissions(case: &Case, scene: &Scene) -> Vec<String> {
     let key = scene.key.filter(|_| keys > 1).map(key_name);
     let sentences = [
         (!scene.axis.is_to_scale())
-            .then(|| say!(language, "Time keeps its order, not its scale.", "时间轴只保持先后，不按比例。")),
+            .then(|| say!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")),
         key.map(|key| say!(language, "Key {key}, one of {keys}.", "图中为键 {key}，共 {keys} 个键。")),
-        Some(window::told(case.words.clock, scene.window, scene.whole)),
+        Some(window::describe(case.words.clock, scene.window, scene.whole)),
         (left_out > 0).then(|| say!(language, "Operations left out: {left_out}.", "另有 {left_out} 个操作未画出。")),
     ];
     sentences.into_iter().flatten().collect()

@@ -1,4 +1,4 @@
-//! What there is room for, and the heights that follow from it.
+//! The vertical layout: which labels fit, and the heights of the rows.
 
 use super::Case;
 use super::bars::{self, LINE_HEIGHT};

@@ -1,4 +1,4 @@
-//! Which operations are shown, and where.
+//! The selection of the operations that are shown, and their horizontal layout.
 
 use super::Case;
 use crate::Options;

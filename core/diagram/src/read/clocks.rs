@@ -102,7 +102,7 @@ impl Log {
         recording.marks.sort_by_key(|mark| mark.at);
         recording.messages.sort_by_key(|message| message.sent);
         recording.facts.push(text!(
-            "Steps and messages follow from the vector clocks, which do not show a message that brings no news.",
+            "Steps and messages follow from the vector clocks, which do not show a message that advances no clock entry.",
             "步骤和消息由向量时钟推出；没有带来新信息的消息不会在时钟中体现。"
         ));
         Ok(recording)

@@ -133,7 +133,7 @@ pub(super) fn recording(services: &[String], mut records: Vec<(usize, Record)>) 
     let (spans, traces) = (records.len(), records.iter().map(|record| &record.trace).collect::<BTreeSet<_>>().len());
     let (all, of) = (count(spans, "span"), count(traces, "trace"));
     recording.facts.push(Text {
-        en: format!("{all} of {of}. Times count from the first, and messages follow from parents and children."),
+        en: format!("{all} in {of}. Times count from the first span, and messages are inferred from parent spans."),
         zh: format!("{traces} 条追踪，共 {spans} 个跨度。时间从第一个跨度算起，消息由父子关系推出。"),
     });
     Ok(recording)

@@ -1,18 +1,18 @@
-//! What the checkers of weaker promises, of fencing and of transactions find.
+//! Sentences for the findings of the weaker models, of fencing and of transactions.
 
 use crate::Language;
 use crate::text::{count, say};
 use crate::words::{Words, key_name};
 use switchyard_history::verdict::{Anomaly, Dependency, Edge, Finding};
 
-/// The most steps of a cycle that are told.
+/// The most steps of a cycle that are described.
 const STEPS_MAX: usize = 8;
 
-/// One cycle can be an example of several anomalies. It is told once, as the first and most particular of them.
+/// One cycle can be an example of several anomalies. It is described once, as the first and most particular of them.
 pub(super) fn distinct(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     let repeats = |finding: &Finding, earlier: &Finding| match (finding, earlier) {
-        (Finding::Anomaly { edges, .. }, Finding::Anomaly { edges: told, .. }) => {
-            edges.len() == told.len() && edges.iter().take(STEPS_MAX).all(|edge| told.contains(edge))
+        (Finding::Anomaly { edges, .. }, Finding::Anomaly { edges: known, .. }) => {
+            edges.len() == known.len() && edges.iter().take(STEPS_MAX).all(|edge| known.contains(edge))
         }
         _ => false,
     };
@@ -81,8 +81,8 @@ pub(super) fn reasons(words: &Words, finding: &Finding) -> Vec<(String, String)>
             let (read, missed) = (words.name(read), words.name(missed));
             let answer = say!(
                 language,
-                "No: the promise makes {missed} visible to {read}, which returns something older.",
-                "不可以：按照承诺，{read}必须看到 {missed}，却返回了更旧的值。"
+                "No: {read} must see {missed}, but returns an older value.",
+                "不可以：{read}必须看到 {missed}，却返回了更旧的值。"
             );
             (say!(language, "May the read lag?", "这次读可以滞后吗？"), answer)
         }

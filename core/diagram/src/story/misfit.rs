@@ -1,4 +1,4 @@
-//! Why an operation fits nowhere, and what each other order would have needed.
+//! Sentences for an operation that fits in no order, and for what rules out each alternative.
 
 use crate::Scale;
 use crate::text::{count, say};
@@ -87,15 +87,19 @@ pub(super) fn summary(words: &Words, consistency: Consistency, verdict: &Verdict
             let fit = count(length, "operation");
             say!(
                 language,
-                "The longest order that keeps each client's own has {fit}. This one cannot follow.",
+                "The longest order that keeps each client's program order has {fit}. This one cannot follow.",
                 "保持各客户端自身顺序的最长序列有 {length} 个操作，这个操作无法接在其后。"
             )
         }
-        (1, _) => say!(language, "One operation fits. The next fits nowhere.", "第一个操作可以排入，下一个无处可排。"),
+        (1, _) => say!(
+            language,
+            "The first operation is valid. The next fits nowhere.",
+            "第一个操作可以排入，下一个无处可排。"
+        ),
         _ => say!(
             language,
-            "The first {length} operations fit in the order 1 to {length}. The next fits nowhere.",
-            "前 {length} 个操作可按 1 到 {length} 排序，下一个无处可排。"
+            "The first {length} operations have a valid order. The next fits nowhere.",
+            "前 {length} 个操作可以排成合法的顺序，下一个无处可排。"
         ),
     }
 }
@@ -110,7 +114,7 @@ pub(super) fn reasons(words: &Words, consistency: Consistency, misfit: &Misfit) 
             "Orders that come this far end with {states}. None of them explains {name}.",
             "能排到这里的顺序结束于 {states}，都无法解释 {name}。"
         );
-        let question = say!(language, "What is there to find?", "此时的状态是什么？");
+        let question = say!(language, "What is the state by then?", "此时的状态是什么？");
         return Vec::from_iter((!misfit.states.is_empty()).then_some((question, answer)));
     };
     let value = words.state(&Value::Nil, needs);
@@ -122,13 +126,13 @@ pub(super) fn reasons(words: &Words, consistency: Consistency, misfit: &Misfit) 
                 say!(language, "{value} from {source} at {at}?", "{value} 来自 {source}（{at}）？")
             }
             Some((source, _)) => say!(language, "{value} from {source}?", "{value} 来自 {source}？"),
-            None => say!(language, "{value} from the start?", "{value} 是初始值？"),
+            None => say!(language, "{value} from the initial state?", "{value} 是初始值？"),
         };
         (question, objection(words, consistency, misfit.operation, alternative))
     };
     let mut reasons: Vec<_> = misfit.alternatives.iter().map(reason).collect();
     if reasons.is_empty() {
-        let answer = say!(language, "No operation brings it about.", "没有任何操作产生这个值。");
+        let answer = say!(language, "No operation produces it.", "没有任何操作产生这个值。");
         reasons.push((say!(language, "Where is {value} from?", "{value} 从何而来？"), answer));
     } else if misfit.alternatives.iter().all(|it| it.source.is_none()) {
         let answer =

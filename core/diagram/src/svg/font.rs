@@ -1,4 +1,4 @@
-//! How wide a text is, without a font at hand.
+//! Text widths, estimated without a font.
 //!
 //! The widths are those of a broad sans-serif face, so that a text that is reckoned to fit does in the usual ones.
 

@@ -1,4 +1,4 @@
-//! How shapes and texts look.
+//! The fill and stroke of shapes and texts.
 
 use super::Ink;
 

@@ -47,7 +47,7 @@ fn a_schedule_is_shown_whole_with_its_words_on_a_phone() {
 }
 
 #[test]
-fn a_long_run_shows_a_window_up_to_the_broken_promise() {
+fn a_long_run_shows_a_window_up_to_the_violation() {
     let drawing = at(&elections(5, 3000), Messages, 700);
     assert!(drawing.stops.len() < 130 && drawing.window.0 > 2900 && drawing.window.1 == 3000);
     assert_eq!(drawing.stops.last().unwrap().sentence, "Two nodes lead in one term.");

@@ -105,5 +105,5 @@ fn long_pauses_do_not_crush_the_bars() {
     let drawing = at(&judged("A,write,x,1,0,1\nB,read,x,1,5000,5001\nA,read,x,1,90000,90001", ""), Operations, 390);
     let document = parse(&drawing);
     assert_eq!([0, 1, 2].map(|id| words(stop(&document, id)).concat()), ["write 1", "read 1", "read 1"]);
-    assert!(drawing.legend.contains("not its scale"));
+    assert!(drawing.legend.contains("not to scale"));
 }

@@ -1,4 +1,4 @@
-//! What holds for every picture.
+//! Properties of every picture.
 
 use crate::samples::{self, Dice, curve, judged};
 use crate::seen::{all, assert_is_tidy, parse, words};
@@ -74,7 +74,7 @@ fn options(dice: &mut Dice, view: View) -> Options {
 }
 
 #[test]
-fn random_histories_are_drawn_tidily_under_every_promise() {
+fn random_histories_are_drawn_tidily_under_every_model() {
     let (mut dice, mut verdicts) = (Dice(1), [0, 0]);
     for round in 0..300 {
         let (mut table, mut free) = ("client,operation,key,value,called,answered,result\n".to_owned(), [0; 4]);

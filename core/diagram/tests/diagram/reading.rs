@@ -119,7 +119,7 @@ fn an_execution_and_an_expression_can_be_chosen_and_what_is_left_out_is_said() {
     (selection.execution, selection.pattern) = (1, Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned()));
     let story = Judged::new(read_with(log, &selection).unwrap(), None).unwrap().story(Language::En);
     assert_eq!(read_with(log, &selection).unwrap().marks[0].text.en, "second");
-    assert_eq!(story.summary, "Nothing was checked: a trace states no promise.");
+    assert_eq!(story.summary, "Nothing was checked: a trace specifies no property.");
     let facts = [
         "This is execution 2 of the log's 2.",
         "Lines of the file that are left out: 1, of which line 3 is the first.",

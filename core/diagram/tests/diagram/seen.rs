@@ -1,4 +1,4 @@
-//! A drawing as a viewer has it.
+//! Helpers that read a drawing back from its SVG.
 
 use roxmltree::{Document, Node};
 use switchyard_diagram::{Drawing, Judged, Options, View};

@@ -7,10 +7,10 @@ use switchyard_diagram::{Broken, Judged, View, definition_of, read, text};
 use switchyard_history::{Consistency, Criterion, Question, Work};
 
 #[test]
-fn a_stale_read_is_told_with_what_each_other_order_would_need() {
+fn a_stale_read_is_described_with_what_each_other_order_would_need() {
     let story = timed(STALE).story(En);
     assert_eq!((story.holds, &*story.headline), (Some(false), "Not linearizable: B reads 2 after it has read 3."));
-    assert_eq!(story.summary, "The first 10 operations fit in the order 1 to 10. The next fits nowhere.");
+    assert_eq!(story.summary, "The first 10 operations have a valid order. The next fits nowhere.");
     let reasons: Vec<_> = story.reasons.iter().map(|(question, answer)| format!("{question} {answer}")).collect();
     let expected = [
         "2 from B's write 2? No: B's read 3 comes later, and was answered 5 ms before B asked.",
@@ -33,8 +33,8 @@ fn the_headline_gives_the_plainest_reason() {
             "Not linearizable: B reads 1 after A has written 2.",
         ),
         (behind, "linearizable", "Not linearizable: A reads 1 after it has written 2."),
-        (behind, "read-your-writes", "Read your writes is broken: A's read 1 misses A's write 2."),
-        (behind, "monotonic-reads", "Monotonic reads is kept."),
+        (behind, "read-your-writes", "Read your writes is violated: A's read 1 misses A's write 2."),
+        (behind, "monotonic-reads", "Monotonic reads is satisfied."),
         (behind, "bounded-staleness", "Not within the bound on staleness: A's read 1 is 1 version behind."),
         (TWO_KEYS, "sequential", "Not sequentially consistent: B's read x = 0 fits nowhere."),
         (UNFENCED, "fencing", "Not fenced: client 0 writes with token 33 after client 1 has written with token 34."),
@@ -55,12 +55,12 @@ fn other_writes_are_ruled_out_only_when_all_are_named() {
 }
 
 #[test]
-fn a_cycle_is_told_once() {
+fn a_cycle_is_described_once() {
     assert_eq!(judged(WRITE_SKEW, "serializable").story(En).reasons.len(), 3);
 }
 
 #[test]
-fn a_promise_that_the_recording_reports_broken_leads_story_and_views() {
+fn a_violation_that_the_recording_reports_leads_story_and_views() {
     let mut recording = samples::elections(3, 7).recording;
     recording.history = timed("A,write,x,1,0,1").recording.history;
     recording.broken = Some(Broken { promise: "one_leader", at: 7, text: text!("Two lead.", "两个领导者。") });

@@ -1,4 +1,4 @@
-//! A part of a case that knows its path, so that every error does.
+//! A JSON value of a case with its path, which errors name.
 
 use super::Problem;
 use crate::Value;

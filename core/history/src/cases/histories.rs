@@ -122,7 +122,7 @@ pub(super) fn anomalies(case: &Given) -> Result<Json, Problem> {
     let verdict =
         built.located(transactions::check(&built.history, Some(&order), Isolation::Serializable, Work::DEFAULT))?;
     if let Some(Finding::ThinAir { read }) = verdict.findings.first() {
-        return Err(built.steps[*read].problem("a value is read that nobody wrote"));
+        return Err(built.steps[*read].problem("a value is read that no operation wrote"));
     }
     let shows = |wanted| {
         let is_found =

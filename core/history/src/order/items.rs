@@ -1,4 +1,4 @@
-//! Operations as the search wants them: the answered ones in lanes, the others apart.
+//! The search's input: the answered ones in lanes, the others apart.
 //!
 //! A lane is a chain of operations that every order keeps, so only its first can be next. Without real time it is one
 //! client's. With real time an operation continues any lane that has ended before its call, so there are only as many

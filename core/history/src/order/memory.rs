@@ -1,8 +1,8 @@
-//! Where the search has been (Lowe 2017).
+//! The cache of positions that the search has visited (Lowe 2017).
 //!
 //! A position is the set of answered operations that are placed, with the states that they leave. It is kept as a
 //! fingerprint of 128 bits, whatever the length of the history; two of a hundred million positions share one with a
-//! chance below 10^-22. Beside it stands which operations without an answer were used up on the way: a visit that used
+//! probability below 10^-22. Beside it stands which operations without an answer were used up on the way: a visit that used
 //! up fewer can do all that this one can.
 
 /// The exclusive or of the [`print`]s of all parts of a position (Zobrist 1970).

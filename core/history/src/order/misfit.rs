@@ -1,4 +1,4 @@
-//! What each other order would have needed.
+//! The explanation of a violation: what each other order would have needed.
 //!
 //! The search has shown that there is none. This names, for every operation from which the misfit could have had its
 //! value, the plainest thing that stands in the way.

@@ -44,7 +44,7 @@ pub(super) fn maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Err
     if reader.has_more(None, 0)? {
         return Err(reader.place().error("expected nothing after the list of events"));
     }
-    // A run in which only the nemesis acted is a history, and keeps every promise. Knossos's test data has one.
+    // A run in which only the nemesis acted is a history, and satisfies every model. Knossos's test data has one.
     let has_only_faults = events.is_empty() && !left_out.is_empty();
     name_anonymous_clients(&mut events)?;
     let history = pair(events, left_out)?;

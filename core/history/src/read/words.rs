@@ -1,4 +1,4 @@
-//! The words that files have for operations, and what each makes of its argument.
+//! The names of operations in files, and how each reads its argument.
 
 use crate::{Access, Action, Value};
 

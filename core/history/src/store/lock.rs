@@ -6,7 +6,7 @@
 /// The number of a grant, from 1.
 pub type Token = u64;
 
-/// The service. It is not reentrant: a holder who asks again is refused like anybody.
+/// The service. It is not reentrant: a holder that asks again is refused like any other client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lock<Client> {
     ttl_ms: u64,

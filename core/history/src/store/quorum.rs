@@ -1,4 +1,4 @@
-//! One key on N replicas without a leader: W take a write, R answer a read, the last writer wins (Gifford 1979; Dynamo).
+//! Quorum replication of one key on N replicas: W take a write, R answer a read, the last writer wins (Gifford 1979; Dynamo).
 //!
 //! R + W > N makes every read meet every acknowledged write, and that is all: a write that failed stays where it arrived,
 //! and an acknowledged one loses to an older one with a faster clock. Hinted hand-off is left out.

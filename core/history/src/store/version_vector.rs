@@ -1,4 +1,4 @@
-//! Versions of one key that know what they replace (Dynamo 2007; Preguiça et al., *Dotted Version Vectors*, 2010).
+//! Version vectors for one key (Dynamo 2007; Preguiça et al., *Dotted Version Vectors*, 2010).
 //!
 //! A plain vector counts the writes through each node, so two blind writes through one node look like successors and the
 //! first is lost. A dotted one keeps the write itself apart from what its client had read, and keeps both.

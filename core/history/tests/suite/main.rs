@@ -1,10 +1,10 @@
 //! One program for all tests, since each costs a link.
 
-mod chance;
+mod random;
 mod cases;
 mod order;
 mod weaker;
 mod transactions;
 mod reading;
-mod telling;
+mod describing;
 mod stores;

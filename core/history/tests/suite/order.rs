@@ -1,6 +1,6 @@
 //! Linearizability and sequential consistency against their definitions: every order is tried, nothing is remembered.
 
-use crate::chance::{Rng, Seen, history, operation};
+use crate::random::{Rng, Seen, history, operation};
 use std::collections::BTreeMap;
 use switchyard_history::order::{linearizable, sequential};
 use switchyard_history::verdict::Caveat;

@@ -1,7 +1,7 @@
 //! Every format says the same, and what is none of them is an error with its place.
 
-use crate::chance::Rng;
-use switchyard_history::{Consistency, Holds, Model, Question, Value, judge, read, read_all, tell};
+use crate::random::Rng;
+use switchyard_history::{Consistency, Holds, Model, Question, Value, describe, judge, read, read_all};
 
 /// A write of 1, a compare-and-set to 2 without an answer, a failed write of 3, and a read of 2.
 const SPELLINGS: [&str; 8] = [
@@ -81,12 +81,12 @@ fn the_operations_say_the_model_and_how_it_starts() {
 }
 
 #[test]
-fn a_run_in_which_only_the_nemesis_acted_keeps_every_promise() {
+fn a_run_in_which_only_the_nemesis_acted_satisfies_every_model() {
     let history = read("[{:process :nemesis, :type :info, :f :kill, :value nil}]").unwrap();
     for (name, consistency, _) in Consistency::ALL {
         let verdict = judge(&history, &Question { consistency, ..Question::about(&history) }).unwrap();
         assert_eq!(verdict.holds, Holds::Yes, "{name}");
-        assert!(tell(&history, consistency, &verdict)[1].starts_with("0 operations"), "{name}");
+        assert!(describe(&history, consistency, &verdict)[1].starts_with("0 operations"), "{name}");
     }
 }
 
@@ -119,8 +119,8 @@ fn an_error_names_line_and_column() {
         (&deep, "line 1, column 73: this is nested too deeply"),
         (&tags, "line 1, column 137: this is nested too deeply"),
     ] {
-        let told = read(text).unwrap_err().to_string();
-        assert!(told.starts_with(error), "{told}");
+        let described = read(text).unwrap_err().to_string();
+        assert!(described.starts_with(error), "{described}");
     }
 }
 
@@ -135,21 +135,21 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
             text.splice(place..place + rng.below(2), [letters[rng.below(letters.len())]]);
         }
         let consistency = Consistency::ALL[rng.below(Consistency::ALL.len())].1;
-        let told = read(&text.iter().collect::<String>()).and_then(|history| {
+        let described = read(&text.iter().collect::<String>()).and_then(|history| {
             let verdict = judge(&history, &Question { consistency, ..Question::about(&history) })?;
             judged += 1;
-            Ok(tell(&history, consistency, &verdict).concat())
+            Ok(describe(&history, consistency, &verdict).concat())
         });
-        let told = told.unwrap_or_else(|error| error.to_string());
-        assert!(!told.contains(char::is_control), "{told:?}");
+        let described = described.unwrap_or_else(|error| error.to_string());
+        assert!(!described.contains(char::is_control), "{described:?}");
     }
     assert!(judged > 500, "{judged}");
 }
 
-fn told(text: &str) -> String {
+fn described(text: &str) -> String {
     let history = read(text).expect("the text is a history");
     let question = Question::about(&history);
-    tell(&history, question.consistency, &judge(&history, &question).expect("it can be judged")).remove(0)
+    describe(&history, question.consistency, &judge(&history, &question).expect("it can be judged")).remove(0)
 }
 
 #[test]
@@ -163,7 +163,7 @@ WARN n1 :closed - jepsen.util final :invoke :read nil
 final :ok :read 2
  {:process 1 :type :ok :f :read :value 2}";
     assert_eq!(read_all(log).unwrap().left_out, [3, 6, 8]);
-    assert_eq!(told(log), "Not linearizable: final's read → 2 (line 5) fits nowhere.");
+    assert_eq!(described(log), "Not linearizable: final's read → 2 (line 5) fits nowhere.");
     assert_eq!(read_all("Run 3\nclient,op,value,called,answered\nA,write,1,0,1\nTotal,,1,,").unwrap().left_out, [1, 4]);
 }
 
@@ -171,7 +171,7 @@ final :ok :read 2
 fn operations_on_one_line_are_told_apart_by_their_columns() {
     let text =
         "[{:type :invoke :f :write :value 1} {:type :ok :f :write} {:type :invoke :f :read} {:type :ok :f :read}]";
-    assert_eq!(told(text), "Not linearizable: T2's read → nil (line 1, column 59) fits nowhere.");
+    assert_eq!(described(text), "Not linearizable: T2's read → nil (line 1, column 59) fits nowhere.");
 }
 
 #[test]
@@ -185,6 +185,6 @@ fn a_drain_takes_every_item_in_order() {
         ("0 :invoke :drain nil\n0 :ok :drain [1]\n1 :ok :drain [2]", true),
         ("0 :invoke :drain nil\n0 :ok :drain [2]\n1 :ok :drain [1 2]", false),
     ] {
-        assert_eq!(told(&format!("{filled}{end}")) == "Linearizable.", holds, "{end}");
+        assert_eq!(described(&format!("{filled}{end}")) == "Linearizable.", holds, "{end}");
     }
 }

@@ -1,4 +1,4 @@
-//! What the state machines do that no exercise asks.
+//! The stores, in cases that no exercise covers.
 
 use switchyard_history::Value;
 use switchyard_history::store::etcd::{Command, Etcd, Refusal, Request};

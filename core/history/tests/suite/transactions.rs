@@ -1,10 +1,10 @@
 //! Levels of isolation against running the transactions: in every order, each on every snapshot that its level allows.
 
-use crate::chance::{Rng, Seen, close, history, operation, permutations};
+use crate::random::{Rng, Seen, close, history, operation, permutations};
 use switchyard_history::transactions::{self, Isolation};
 use switchyard_history::verdict::{Anomaly, Finding};
 use switchyard_history::{
-    Access, Action, Consistency, History, Holds, Model, Question, Value, Verdict, Work, judge, order, read, tell,
+    Access, Action, Consistency, History, Holds, Model, Question, Value, Verdict, Work, describe, judge, order, read,
 };
 
 const COUNT: usize = 4;
@@ -123,7 +123,7 @@ fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> His
 fn judged(history: &History, name: &str) -> Verdict {
     judge(
         history,
-        &Question { consistency: Consistency::named(name).expect("a known promise"), ..Question::about(history) },
+        &Question { consistency: Consistency::named(name).expect("a known model"), ..Question::about(history) },
     )
     .expect("it can be judged")
 }
@@ -139,8 +139,8 @@ fn a_stale_read_in_a_long_history_is_named_with_the_write_that_it_misses() {
         let verdict = judged(&with(stale), "strict-serializable");
         assert_eq!(verdict.findings[0].elle_name().unwrap(), "G-single-realtime");
         assert_eq!(verdict.findings[0].real_time(), [(7, 1_000)]);
-        let told = tell(&with(stale), Consistency::Linearizable, &verdict).concat();
-        assert!(told.contains("(line 15) was answered before line 2001 was called"), "{told}");
+        let described = describe(&with(stale), Consistency::Linearizable, &verdict).concat();
+        assert!(described.contains("(line 15) was answered before line 2001 was called"), "{described}");
     }
 }
 

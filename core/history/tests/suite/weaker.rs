@@ -1,6 +1,6 @@
 //! The causal models, the session guarantees, staleness and fencing against their definitions.
 
-use crate::chance::{Rng, Seen, close, history, operation, permutations};
+use crate::random::{Rng, Seen, close, history, operation, permutations};
 use switchyard_history::causal::{self, Causal};
 use switchyard_history::session::{self, Guarantee};
 use switchyard_history::{Access, Action, History, Holds, Model, Operation, Value, Work, fencing, staleness};

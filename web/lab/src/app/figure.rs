@@ -15,7 +15,7 @@ use yew::{Context, Html, classes, html};
 const FEW: usize = 40;
 
 impl Lab {
-    /// What stands on the sheet.
+    /// The content of the main card.
     pub(super) fn figure(&self, cx: &Context<Self>) -> Html {
         let language = self.language;
         let Some(seen) = &self.seen else {
@@ -84,7 +84,7 @@ impl Lab {
                         <button class="main" onclick={|_| browser::press("#hunt.main")}>{ say!(language, "Hunt for a run", "搜寻一次运行") }</button>
                     }
                     if offered && about.explorable {
-                        <button class={(!hunted).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ say!(language, "Explore every order", "遍历所有次序") }</button>
+                        <button class={(!hunted).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ say!(language, "Explore all interleavings", "遍历所有交错") }</button>
                     }
                     if let Some(link) = &about.playground {
                         <a class={classes!("button", is_finding.then_some("main"))} href={format!("../play/#{link}")}>{ say!(language, "Open in the playground", "在演练场中打开") }</a>
@@ -97,7 +97,7 @@ impl Lab {
     fn choices(&self, cx: &Context<Self>, seen: &Seen) -> Html {
         let (language, shown) = (self.language, &seen.shown);
         // The address may have an alias, which the worker resolves.
-        let model = [&self.wished.query.consistency, &shown.consistency]
+        let model = [&self.requested.query.consistency, &shown.consistency]
             .into_iter()
             .find_map(|key| self.catalogue.models.iter().find(|model| Some(&model.key) == key.as_ref()))
             .filter(|_| shown.consistency.is_some());
@@ -105,7 +105,7 @@ impl Lab {
         let summary = shown.story.as_ref().map_or("", |story| &story.summary);
         let definition = model.map(|it| it.definition.of(language)).filter(|definition| !summary.contains(definition));
         let moves = seen.drawing.as_ref().and_then(|drawing| self.moves(cx, drawing));
-        let pager = seen.drawing.as_ref().and_then(|it| Pager::new(&shown.pages, self.wished.window, it.window));
+        let pager = seen.drawing.as_ref().and_then(|it| Pager::new(&shown.pages, self.requested.window, it.window));
         if shown.views.len() < 2 && model.is_none() && moves.is_none() {
             return Html::default();
         }
@@ -128,7 +128,7 @@ impl Lab {
     }
 
     fn model_field(&self, cx: &Context<Self>, chosen: &str) -> Html {
-        let (language, query) = (self.language, self.wished.query.clone());
+        let (language, query) = (self.language, self.requested.query.clone());
         let choose = cx.link().callback(move |key| Message::Choose(Query { consistency: Some(key), ..query.clone() }));
         html! {
             <span class="field">
@@ -141,7 +141,7 @@ impl Lab {
     }
 
     fn key_field(&self, cx: &Context<Self>, keys: &[String]) -> Html {
-        let (language, query) = (self.language, self.wished.query.clone());
+        let (language, query) = (self.language, self.requested.query.clone());
         let value = query.key.clone().filter(|key| keys.contains(key)).unwrap_or_default();
         let choose = cx.link().callback(move |key: String| {
             Message::Choose(Query { key: Some(key).filter(|key| !key.is_empty()), ..query.clone() })
@@ -158,7 +158,7 @@ impl Lab {
     }
 
     fn view_button(&self, cx: &Context<Self>, view: View, shown: Option<View>) -> Html {
-        let query = Query { view: Some(view), ..self.wished.query.clone() };
+        let query = Query { view: Some(view), ..self.requested.query.clone() };
         let onclick = cx.link().callback(move |_| Message::Choose(query.clone()));
         let name = match view {
             View::Operations => say!(self.language, "Operations", "操作"),
@@ -170,7 +170,7 @@ impl Lab {
     fn moves(&self, cx: &Context<Self>, drawing: &Drawing) -> Option<Html> {
         let language = self.language;
         let is_whole = Move::Wider.of(drawing.window, drawing.whole).is_none();
-        if is_whole && drawing.stops.len() <= FEW && self.wished.window.is_none() {
+        if is_whole && drawing.stops.len() <= FEW && self.requested.window.is_none() {
             return None;
         }
         let button = |id, label, path, window: Option<Option<(i64, i64)>>| {
@@ -183,7 +183,7 @@ impl Lab {
                 { button("later", say!(language, "Later", "更晚"), "M9 4l4 4-4 4M13 8H3", after(Move::Later)) }
                 { button("wider", say!(language, "Zoom out", "缩小"), "M3 8h10", after(Move::Wider)) }
                 { button("closer", say!(language, "Zoom in", "放大"), "M3 8h10M8 3v10", after(Move::Closer)) }
-                { button("reset", say!(language, "As at first", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.wished.window.map(|_| None)) }
+                { button("reset", say!(language, "Reset zoom", "恢复初始范围"), "M3 2.5V6h3.5M3.4 6A5 5 0 1 1 3.2 9.5", self.requested.window.map(|_| None)) }
             </div>
         })
     }

@@ -2,8 +2,8 @@
 
 use super::{Lab, Message, Origin, Seen};
 use crate::browser;
-use crate::line::Source;
-use crate::protocol::{Request, Wish};
+use crate::connection::Source;
+use crate::protocol::{DrawOptions, Request};
 use js_sys::{Array, Uint8Array};
 use switchyard_diagram::{Language, Theme};
 use switchyard_places::Place;
@@ -14,7 +14,7 @@ use yew::Context;
 
 /// The largest file, in megabytes: the limit of the history reader in wasm. 100,000 list-append transactions take 28.
 const FILE_MB_MAX: u32 = 64;
-/// How many bytes of a file tell which program reads it.
+/// How many bytes of a file decide which program reads it.
 const HEAD: i32 = 131_072;
 /// The width of a picture that is saved.
 const SAVED_WIDTH: u32 = 960;
@@ -23,9 +23,9 @@ impl Lab {
     pub(super) fn ask_for_figure(&mut self, cx: &Context<Self>) {
         let Some(seen) = &self.seen else { return };
         let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
-        let wish = Wish { theme, width: SAVED_WIDTH, ..self.request(&seen.look) };
+        let options = DrawOptions { theme, width: SAVED_WIDTH, ..self.draw_options(&seen.look) };
         let source = seen.look.source.clone();
-        self.line(cx).ask(&Request::Figure(wish), &source);
+        self.connection(cx).ask(&Request::Figure(options), &source);
     }
 
     pub(super) fn save_text(&mut self) {

@@ -1,4 +1,4 @@
-//! Where the parts of the page stand: the bar on top, the subject, the figure, and the searches beside it.
+//! The page's layout: the header, the subject, the figure, and the searches beside it.
 
 use super::{Lab, Message, Origin, Searched, Seen};
 use crate::address::Query;
@@ -32,7 +32,7 @@ impl Lab {
                         { self.subject(cx) }
                         if let Some(error) = elsewhere { { problem("error", error) } }
                         if self.editing { <Editor {text} error={in_editor} {language} {run} /> }
-                        <section class="card" aria-labelledby="headline" aria-busy={self.asked.is_some().to_string()}>
+                        <section class="card" aria-labelledby="headline" aria-busy={self.pending.is_some().to_string()}>
                             <div ref={&self.sheet}>{ self.figure(cx) }</div>
                         </section>
                         if let (Some(seen), Some(searched)) = (&self.seen, &self.searched) { { self.futures(seen, searched) } }
@@ -98,8 +98,8 @@ impl Lab {
         let group = |(title, lines): &(Text, Vec<(String, Text)>)| {
             html! { <optgroup label={title.of(language).to_owned()}>{ for lines.iter().map(line) }</optgroup> }
         };
-        let chosen = match self.wished.origin {
-            Origin::Chooser => self.wished.source.as_string(),
+        let chosen = match self.requested.origin {
+            Origin::Chooser => self.requested.source.as_string(),
             _ => self.link().map(str::to_owned),
         };
         let mut builtins = self.catalogue.groups.iter().flat_map(|(_, lines)| lines);
@@ -160,8 +160,8 @@ impl Lab {
         }
     }
 
-    /// Futures are sampled from a run that has chance in it. The first condition is a broken promise, so a run that keeps its
-    /// promises has no curve for that one.
+    /// Futures are sampled from a run that has randomness in it. The first condition is a violation, so a run without one
+    /// has no curve for that one.
     fn futures(&self, seen: &Seen, Searched { about, condition, .. }: &Searched) -> Html {
         let holds = seen.shown.story.as_ref().map_or(seen.look.origin != Origin::Search, |it| it.holds != Some(false));
         let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
@@ -170,7 +170,7 @@ impl Lab {
         }
         let suggested = about.conditions.iter().find(|it| it.en == *condition);
         let worded = suggested.map_or(condition.as_str(), |it| it.of(self.language)).to_owned();
-        html! { <Futures source={seen.look.source.clone()} condition={condition.clone()} {worded} wish={self.request(&seen.look)} /> }
+        html! { <Futures source={seen.look.source.clone()} condition={condition.clone()} {worded} options={self.draw_options(&seen.look)} /> }
     }
 
     fn share(&self, cx: &Context<Self>, seen: &Seen) -> Html {
@@ -188,8 +188,8 @@ impl Lab {
                 <h2 id="files-title">{ say!(self.language, "Your own files", "你自己的文件") }</h2>
                 <p class="soft">{ say!(
                     self.language,
-                    "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV table, a ShiViz log, an OpenTelemetry trace, or a scenario. A cluster or a workload goes on to the playground. It is read in this browser and sent nowhere.",
-                    "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 表格，ShiViz 日志，OpenTelemetry 追踪数据，或者场景文件。集群和工作负载文件会转到演练场打开。文件只在本浏览器中读取，不会发往别处。"
+                    "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV table, a ShiViz log, an OpenTelemetry or Jaeger trace, or a scenario. A cluster or a workload goes on to the playground. It is read in this browser and sent nowhere.",
+                    "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 表格，ShiViz 日志，OpenTelemetry 或 Jaeger 追踪数据，或者场景文件。集群和工作负载文件会转到演练场打开。文件只在本浏览器中读取，不会发往别处。"
                 ) }</p>
             </section>
         }

@@ -1,9 +1,9 @@
-//! Which worker tries which seeds, and when a catch is final.
+//! The assignment of seed ranges to threads.
 //!
-//! Ranges are handed out in order, and a catch stands once no lower seed is still being tried. So the result is the lowest
-//! seed that catches, whatever the number and the speed of the workers.
+//! Ranges are handed out in order, and a counterexample is final once no lower seed is still being tried. So the result is the lowest
+//! seed with a counterexample, whatever the number and the speed of the threads.
 
-use crate::protocol::Catch;
+use crate::protocol::Counterexample;
 use std::ops::Range;
 
 /// Ranges begin short, since a seed of the scheduler takes long, and grow with the seeds that are behind them.
@@ -12,47 +12,47 @@ const LENGTH: Range<u64> = 4..2048;
 /// The seeds of one hunt.
 #[derive(Debug)]
 pub struct Ranges {
-    /// The first seed that no worker has been given.
+    /// The first seed that no thread has been given.
     next: u64,
     end: u64,
-    /// For each worker its range, and how many seeds of it are tried.
+    /// For each thread its range, and how many seeds of it are tried.
     running: Vec<Option<(Range<u64>, u64)>>,
     /// Seeds of ranges that are done.
     done: u64,
-    best: Option<Catch>,
+    best: Option<Counterexample>,
 }
 
 impl Ranges {
-    /// The seeds from 0 up to `end`, for so many workers.
-    pub fn new(end: u64, workers: usize) -> Self {
-        Self { next: 0, end, running: vec![None; workers], done: 0, best: None }
+    /// The seeds from 0 up to `end`, for so many threads.
+    pub fn new(end: u64, threads: usize) -> Self {
+        Self { next: 0, end, running: vec![None; threads], done: 0, best: None }
     }
 
-    /// The next range for a worker that has none; `None` when nothing is left that could win.
-    pub fn assign(&mut self, worker: usize) -> Option<Range<u64>> {
+    /// The next range for a thread that has none; `None` when nothing is left that could win.
+    pub fn assign(&mut self, thread: usize) -> Option<Range<u64>> {
         if self.best.is_some() || self.next == self.end {
             return None;
         }
         let length = (self.next / (4 * self.running.len() as u64)).clamp(LENGTH.start, LENGTH.end);
         let range = self.next..self.end.min(self.next + length);
         self.next = range.end;
-        self.running[worker] = Some((range.clone(), 0));
+        self.running[thread] = Some((range.clone(), 0));
         Some(range)
     }
 
-    /// A worker has tried so many seeds of its range.
-    pub fn advance(&mut self, worker: usize, tried: u64) {
-        if let Some((range, before)) = &mut self.running[worker] {
+    /// A thread has tried so many seeds of its range.
+    pub fn advance(&mut self, thread: usize, tried: u64) {
+        if let Some((range, before)) = &mut self.running[thread] {
             *before = tried.min(range.end - range.start);
         }
     }
 
-    /// A worker is done with its range.
-    pub fn finish(&mut self, worker: usize, catch: Option<Catch>) {
-        if let Some((range, _)) = self.running[worker].take() {
+    /// A thread is done with its range.
+    pub fn finish(&mut self, thread: usize, counterexample: Option<Counterexample>) {
+        if let Some((range, _)) = self.running[thread].take() {
             self.done += range.end - range.start;
         }
-        self.best = self.best.take().into_iter().chain(catch).min_by_key(|catch| catch.seed);
+        self.best = self.best.take().into_iter().chain(counterexample).min_by_key(|counterexample| counterexample.seed);
     }
 
     /// How many seeds are tried.
@@ -74,8 +74,8 @@ impl Ranges {
         }
     }
 
-    /// The catch with the lowest seed so far.
-    pub fn best(&self) -> Option<&Catch> {
+    /// The counterexample with the lowest seed so far.
+    pub fn best(&self) -> Option<&Counterexample> {
         self.best.as_ref()
     }
 }
@@ -84,23 +84,23 @@ impl Ranges {
 mod tests {
     use super::*;
 
-    fn catch(seed: u64) -> Option<Catch> {
-        Some(Catch { seed, ..Catch::default() })
+    fn counterexample(seed: u64) -> Option<Counterexample> {
+        Some(Counterexample { seed, ..Counterexample::default() })
     }
 
     #[test]
-    fn a_catch_waits_for_lower_seeds_and_not_for_higher_ones() {
+    fn a_counterexample_waits_for_lower_seeds_and_not_for_higher_ones() {
         let mut ranges = Ranges::new(100, 3);
-        assert_eq!([0, 1, 2].map(|worker| ranges.assign(worker)), [Some(0..4), Some(4..8), Some(8..12)]);
-        ranges.finish(1, catch(5));
+        assert_eq!([0, 1, 2].map(|thread| ranges.assign(thread)), [Some(0..4), Some(4..8), Some(8..12)]);
+        ranges.finish(1, counterexample(5));
         assert!(!ranges.is_over() && ranges.assign(1).is_none());
-        ranges.finish(0, catch(3));
+        ranges.finish(0, counterexample(3));
         assert!(ranges.is_over());
-        assert_eq!(ranges.best(), catch(3).as_ref());
+        assert_eq!(ranges.best(), counterexample(3).as_ref());
     }
 
     #[test]
-    fn without_a_catch_every_seed_is_tried_once() {
+    fn without_a_counterexample_every_seed_is_tried_once() {
         let (mut ranges, mut seeds) = (Ranges::new(10_001, 1), Vec::new());
         while let Some(range) = ranges.assign(0) {
             ranges.advance(0, 1);

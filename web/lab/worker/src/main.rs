@@ -1,10 +1,10 @@
-//! The laboratory's background worker: reads requests, and posts what the [`Desk`] replies.
+//! The laboratory's background worker: reads requests, and posts what the [`Handler`] replies.
 
-mod desk;
+mod handler;
 mod search;
 
-use desk::Desk;
 use gloo_events::EventListener;
+use handler::Handler;
 use js_sys::{Array, Date};
 use switchyard_lab::protocol::Reply;
 use wasm_bindgen::{JsCast, JsValue};
@@ -14,14 +14,14 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 const PAUSE_MS: f64 = 100.0;
 
 fn main() {
-    // The desk of the last source: a long history is read and judged once, and drawn many times.
-    let mut open: Option<(JsValue, Result<Desk, String>)> = None;
+    // The handler of the last source: a long history is read and judged once, and drawn many times.
+    let mut open: Option<(JsValue, Result<Handler, String>)> = None;
     let listener = EventListener::new(&scope(), "message", move |event| {
         let message: Array = event.unchecked_ref::<MessageEvent>().data().unchecked_into();
         let (request, source) = (message.get(0).as_string().unwrap_or_default(), message.get(1));
         open.take_if(|(known, _)| *known != source);
-        let (_, desk) =
-            open.get_or_insert_with(|| (source.clone(), Desk::open(&source.as_string().unwrap_or_default())));
+        let (_, handler) =
+            open.get_or_insert_with(|| (source.clone(), Handler::open(&source.as_string().unwrap_or_default())));
         let mut reported = Date::now();
         let mut report = |progress: Reply| {
             if Date::now() - reported >= PAUSE_MS {
@@ -29,15 +29,15 @@ fn main() {
                 post(&progress);
             }
         };
-        let reply = match (desk, serde_json::from_str(&request)) {
-            (Ok(desk), Ok(request)) => desk.answer(request, &mut report),
+        let reply = match (handler, serde_json::from_str(&request)) {
+            (Ok(handler), Ok(request)) => handler.answer(request, &mut report),
             (Err(error), _) => Err(error.clone()),
             (_, Err(error)) => Err(error.to_string()),
         };
         post(&reply.unwrap_or_else(Reply::Refused));
     });
     listener.forget();
-    post(&Reply::Ready(desk::catalogue()));
+    post(&Reply::Ready(handler::catalogue()));
 }
 
 fn scope() -> DedicatedWorkerGlobalScope {

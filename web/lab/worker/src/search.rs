@@ -3,7 +3,7 @@
 use std::ops::Range;
 use switchyard::lab::{self, Subject};
 use switchyard_explore::{Limits, Progress};
-use switchyard_lab::protocol::{Catch, Exploration, Reply};
+use switchyard_lab::protocol::{Counterexample, Exploration, Reply};
 
 /// The lowest of the seeds with which the condition comes true.
 pub fn hunt(
@@ -11,22 +11,17 @@ pub fn hunt(
     condition: &str,
     seeds: Range<u64>,
     report: &mut dyn FnMut(Reply),
-) -> Result<Option<Catch>, String> {
-    let catch = subject.hunt(condition, seeds, &mut |tried| {
+) -> Result<Option<Counterexample>, String> {
+    let found = subject.hunt(condition, seeds, &mut |tried| {
         report(Reply::Tried(tried));
         true
     })?;
-    Ok(catch.map(|lab::Catch { seed, steps_before, steps, text, link, on_playground, storyboard, .. }| Catch {
-        seed,
-        steps_before,
-        steps,
-        text,
-        playground: on_playground.then_some(link),
-        storyboard,
+    Ok(found.map(|lab::Catch { seed, steps_before, steps, text, link, on_playground, storyboard, .. }| {
+        Counterexample { seed, steps_before, steps, text, playground: on_playground.then_some(link), storyboard }
     }))
 }
 
-/// Every order within the limits.
+/// Every interleaving within the limits.
 pub fn explore(
     subject: &Subject,
     depth: Option<u32>,

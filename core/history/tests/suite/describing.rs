@@ -1,17 +1,17 @@
 //! Verdicts as a reader gets them.
 
-use switchyard_history::{Consistency, Question, judge, read, tell};
+use switchyard_history::{Consistency, Question, describe, judge, read};
 
-fn told(consistency: &str, text: &str) -> String {
+fn described(consistency: &str, text: &str) -> String {
     let (history, consistency) = (read(text).expect("a history"), Consistency::named(consistency).expect("a name"));
     let verdict = judge(&history, &Question { consistency, ..Question::about(&history) }).expect("a verdict");
-    tell(&history, consistency, &verdict).join("\n")
+    describe(&history, consistency, &verdict).join("\n")
 }
 
 const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,2,32,38\nB,read,x,1,40.5,50\nC,write,x,1,60,70";
 
 #[test]
-fn a_misfit_is_told_with_each_other_order() {
+fn a_misfit_is_described_with_each_other_order() {
     let expected = "\
 Not linearizable: B's read x → 1 (line 4) fits nowhere.
 5 operations of 3 clients. Model: register, starting empty.
@@ -25,11 +25,11 @@ Orders that come this far end with x = 2.
 It needs x = 1. Where could that come from?
   From A's write x = 1 (line 1)? No: B's read x → 2 (line 3) has to lie between the two.
   From C's write x = 1 (line 5)? No: that one was called only after the answer.";
-    assert_eq!(told("linearizable", STALE), expected);
+    assert_eq!(described("linearizable", STALE), expected);
 }
 
 #[test]
-fn each_promise_says_what_broke_it() {
+fn each_model_names_its_violation() {
     let once = STALE.rsplit_once('\n').unwrap().0;
     let skew =
         "{:process 0 :type :ok :value [[:r :x nil] [:w :y 1]]}\n{:process 1 :type :ok :value [[:r :y nil] [:w :x 1]]}";
@@ -38,19 +38,15 @@ fn each_promise_says_what_broke_it() {
         ("sequential", STALE, "Sequentially consistent."),
         ("causal", STALE, "Causally consistent."),
         ("sequential", once, "the longest order ends before B's read x → 1 (line 4)."),
-        (
-            "causal",
-            once,
-            "B's read x → 1 (line 4) has to know of A's write x = 2 (line 2), and returns something older.",
-        ),
-        ("read-your-writes", once, "True to read your writes."),
-        ("monotonic-reads", once, "This takes the store to keep writes in the order of their calls."),
+        ("causal", once, "B's read x → 1 (line 4) must see A's write x = 2 (line 2), but returns an older value."),
+        ("read-your-writes", once, "Read-your-writes consistent."),
+        ("monotonic-reads", once, "This assumes that the store orders writes as they were called."),
         ("bounded-staleness", once, "is 1 version behind: A's write x = 2 (line 2) was answered 10.5 before it began."),
-        ("linearizable", "A,read,x,7,0,1", "It needs x = 7, and no operation brings that about."),
+        ("linearizable", "A,read,x,7,0,1", "It needs x = 7, and no operation produces that."),
         (
             "fencing",
             "A,acquire,l,1,0,1\nB,acquire,l,2,5,6\nB,write,f,b,7,8\nA,write,f,a,9,10",
-            "A's write f = a (line 4) was taken with token 1, after B's write f = b (line 3) with token 2.",
+            "A's write f = a (line 4) was accepted with token 1, after B's write f = b (line 3) with token 2.",
         ),
         (
             "serializable",
@@ -60,7 +56,7 @@ fn each_promise_says_what_broke_it() {
         ("snapshot-isolation", skew, "Snapshot isolated."),
         ("snapshot-isolation", &open, "Unknown whether the history is snapshot isolated."),
     ] {
-        let told = told(consistency, text);
-        assert!(told.contains(sentence), "{consistency}: {told}");
+        let described = described(consistency, text);
+        assert!(described.contains(sentence), "{consistency}: {described}");
     }
 }

@@ -15,33 +15,33 @@ const ACCESSES_MAX: usize = 6;
 
 /// Lines for a reader: the answer first, then what it rests on.
 #[must_use]
-pub fn tell(history: &History, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
-    tell_as(history, consistency, consistency.words().1, verdict)
+pub fn describe(history: &History, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
+    describe_as(history, consistency, consistency.words().1, verdict)
 }
 
-/// The same with another word for a history that keeps the promise, such as "strictly serializable".
+/// The same with another word for a history that satisfies the model, such as "strictly serializable".
 #[must_use]
-pub fn tell_as(history: &History, consistency: Consistency, called: &str, verdict: &Verdict) -> Vec<String> {
+pub fn describe_as(history: &History, consistency: Consistency, called: &str, verdict: &Verdict) -> Vec<String> {
     let mut pairs = history.operations.windows(2).map(|pair| (pair[0].place, pair[1].place));
-    let teller = Teller { history, shares_lines: pairs.any(|(one, next)| one.line == next.line && one != next) };
+    let describer = Describer { history, shares_lines: pairs.any(|(one, next)| one.line == next.line && one != next) };
     let capital: String = called.chars().take(1).flat_map(char::to_uppercase).chain(called.chars().skip(1)).collect();
     let mut lines = vec![match (verdict.holds, &verdict.misfit) {
         (Holds::Yes, _) => format!("{capital}."),
         (Holds::Unknown, _) => format!("Unknown whether the history is {called}."),
         (Holds::No, None) => format!("Not {called}."),
         (Holds::No, Some(misfit)) if consistency == Consistency::Linearizable => {
-            format!("Not {called}: {} fits nowhere.", teller.name(misfit.operation))
+            format!("Not {called}: {} fits nowhere.", describer.name(misfit.operation))
         }
         (Holds::No, Some(misfit)) => {
-            format!("Not {called}: the longest order ends before {}.", teller.name(misfit.operation))
+            format!("Not {called}: the longest order ends before {}.", describer.name(misfit.operation))
         }
     }];
-    lines.push(teller.summary());
+    lines.push(describer.summary());
     lines.extend(verdict.caveat.map(|caveat| self::caveat(history, caveat).to_owned()));
     let mut paragraph = |more: Vec<String>| lines.extend((!more.is_empty()).then(String::new).into_iter().chain(more));
-    paragraph(teller.order(verdict));
-    paragraph(verdict.misfit.iter().flat_map(|misfit| teller.misfit(misfit)).collect());
-    verdict.findings.iter().for_each(|finding| paragraph(teller.finding(finding)));
+    paragraph(describer.order(verdict));
+    paragraph(verdict.misfit.iter().flat_map(|misfit| describer.misfit(misfit)).collect());
+    verdict.findings.iter().for_each(|finding| paragraph(describer.finding(finding)));
     lines
 }
 
@@ -54,7 +54,7 @@ fn caveat(history: &History, caveat: Caveat) -> &'static str {
         Caveat::VersionsOpen => {
             "No anomaly was found, but registers leave the order of their versions open: lists show it."
         }
-        Caveat::WritesByCall => "This takes the store to keep writes in the order of their calls.",
+        Caveat::WritesByCall => "This assumes that the store orders writes as they were called.",
     }
 }
 
@@ -62,13 +62,13 @@ fn count(number: usize, what: &str) -> String {
     format!("{number} {what}{}", if number == 1 { "" } else { "s" })
 }
 
-struct Teller<'h> {
+struct Describer<'h> {
     history: &'h History,
     /// True where a line does not tell operations apart, as in JSON on one line.
     shares_lines: bool,
 }
 
-impl Teller<'_> {
+impl Describer<'_> {
     fn summary(&self) -> String {
         let History { operations, clients, model, initial, .. } = self.history;
         let mut text = format!("{} of {}", count(operations.len(), "operation"), count(clients.len(), "client"));
@@ -88,7 +88,9 @@ impl Teller<'_> {
             _ if length == 0 => return Vec::new(),
             Holds::Yes if length > ORDER_MAX => return vec![format!("One order of {fit} explains every answer.")],
             Holds::Yes => (0, "This order explains every answer:".to_owned()),
-            _ if length > ORDER_MAX => (length - TAIL, format!("Up to there {fit} fit in an order, which ends so:")),
+            _ if length > ORDER_MAX => {
+                (length - TAIL, format!("Up to there {fit} have a valid order, which ends with:"))
+            }
             _ => (0, "Up to there this order explains the answers:".to_owned()),
         };
         let (mut states, mut rows) = (BTreeMap::new(), Vec::new());
@@ -115,7 +117,7 @@ impl Teller<'_> {
         let Some(needs) = &misfit.needs else { return lines };
         let needs = self.state(key, needs);
         lines.push(match misfit.alternatives.is_empty() {
-            true => format!("It needs {needs}, and no operation brings that about."),
+            true => format!("It needs {needs}, and no operation produces that."),
             false => format!("It needs {needs}. Where could that come from?"),
         });
         for &Alternative { source, obstacle } in &misfit.alternatives {
@@ -125,7 +127,10 @@ impl Teller<'_> {
                 Obstacle::Between(other) => format!("{} has to lie between the two", self.name(other)),
                 Obstacle::OtherAnswers => "every such order leaves another answer unexplained".to_owned(),
             };
-            lines.push(format!("  From {}? No: {why}.", source.map_or("the start".to_owned(), |it| self.name(it))));
+            lines.push(format!(
+                "  From {}? No: {why}.",
+                source.map_or("the initial state".to_owned(), |it| self.name(it))
+            ));
         }
         lines
     }

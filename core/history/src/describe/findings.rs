@@ -1,21 +1,21 @@
 //! Findings in English.
 
-use super::{Teller, count, duration, key_name};
+use super::{Describer, count, duration, key_name};
 use crate::verdict::{Anomaly, Dependency, Edge, Finding};
 
 /// The most steps of a cycle that are shown.
 const STEPS_MAX: usize = 12;
 
-impl Teller<'_> {
+impl Describer<'_> {
     pub(super) fn finding(&self, finding: &Finding) -> Vec<String> {
         let name = |operation: &usize| self.name(*operation);
         let line = match finding {
-            Finding::ThinAir { read } => format!("{} returns what nobody had written.", name(read)),
+            Finding::ThinAir { read } => format!("{} returns a value that no operation had written.", name(read)),
             Finding::Missed { read, missed } => {
-                format!("{} has to know of {}, and returns something older.", name(read), name(missed))
+                format!("{} must see {}, but returns an older value.", name(read), name(missed))
             }
             Finding::Reordered { earlier, later } => {
-                format!("The store keeps {} before {}, which its client knew by then.", name(later), name(earlier))
+                format!("The store orders {} before {}, which its client had already seen.", name(later), name(earlier))
             }
             Finding::Stale { read, missed, versions, behind } => format!(
                 "{} is {} behind: {} was answered {} before it began.",
@@ -28,7 +28,7 @@ impl Teller<'_> {
                 format!("{} got no higher token than {}.", name(later), name(earlier))
             }
             Finding::NotFenced { write, token, newer, highest } => {
-                format!("{} was taken with token {token}, after {} with token {highest}.", name(write), name(newer))
+                format!("{} was accepted with token {token}, after {} with token {highest}.", name(write), name(newer))
             }
             Finding::Circle { operations } => {
                 let head = "Each of these has to come before the next, and the last before the first:";
@@ -76,7 +76,7 @@ fn timed(name: &str, anomaly: Anomaly) -> String {
         Anomaly::G0 => "a write comes before that of a transaction which had ended",
         Anomaly::G1c => "a transaction sees the effect of one that was called after its end",
         Anomaly::GSingle => "a stale read misses a write that real time puts before it",
-        _ => "each transaction has to come before the next, in a circle",
+        _ => "each transaction has to come before the next, in a cycle",
     };
     format!("{name}: {what}.")
 }
@@ -86,7 +86,7 @@ fn meaning(anomaly: Anomaly) -> &'static str {
         Anomaly::G0 => "G0, dirty write: the writes of transactions interleave.",
         Anomaly::G1a => "G1a, aborted read: a write was read whose transaction failed.",
         Anomaly::G1b => "G1b, intermediate read: a write was read that its own transaction went on to change.",
-        Anomaly::G1c => "G1c, circular information flow: each transaction depends on the one before, in a circle.",
+        Anomaly::G1c => "G1c, circular information flow: each transaction depends on the one before, in a cycle.",
         Anomaly::IncompatibleOrder => "Incompatible order: two reads of a list disagree on how it began.",
         Anomaly::Duplicate => "Duplicate: a list has an item twice that was appended once.",
         Anomaly::Internal => "Internal: a read contradicts the writes of its own transaction.",
@@ -94,6 +94,6 @@ fn meaning(anomaly: Anomaly) -> &'static str {
         Anomaly::GSingle => "G-single, read skew: a transaction comes after another, and misses one of its writes.",
         Anomaly::GNonadjacent => "G-nonadjacent, long fork: transactions see writes in orders that no snapshots give.",
         Anomaly::WriteSkew => "Write skew: each of two transactions overwrites what the other read.",
-        Anomaly::G2 => "G2, anti-dependency cycle: each transaction has to come before the next, in a circle.",
+        Anomaly::G2 => "G2, anti-dependency cycle: each transaction has to come before the next, in a cycle.",
     }
 }

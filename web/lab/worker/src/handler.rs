@@ -1,10 +1,10 @@
-//! An open subject, with what was computed about it last. Nothing here needs a browser.
+//! The request handler for one subject, which caches its last verdict and curve. Nothing here needs a browser.
 
 use crate::search;
 use switchyard::lab::{Group, Subject, builtins};
 use switchyard_diagram::{Chance, Judged, Options, Scale, Story, View, chances, definition_of, text};
 use switchyard_history::{Criterion, Question};
-use switchyard_lab::protocol::{About, Catalogue, ConsistencyModel, Reply, Request, Shown, Wish};
+use switchyard_lab::protocol::{About, Catalogue, ConsistencyModel, DrawOptions, Reply, Request, Shown};
 
 /// What the page opens with.
 const FIRST: &str = "lock-without-fencing";
@@ -17,7 +17,7 @@ const KEYS_MAX: usize = 200;
 /// How many futures are sampled from each moment.
 const SAMPLES: u32 = 40;
 
-/// The built-ins and the promises.
+/// The built-ins and the consistency models.
 pub fn catalogue() -> Catalogue {
     let group = |group: Group| {
         let members = builtins().filter(|builtin| builtin.group == group);
@@ -33,11 +33,11 @@ pub fn catalogue() -> Catalogue {
     }
 }
 
-/// A subject.
-pub struct Desk {
+/// An open subject.
+pub struct Handler {
     subject: Subject,
     about: About,
-    /// The promise that was asked for last, with what came of it.
+    /// The model that was asked for last, with what came of it.
     judged: Option<(Option<Criterion>, Judgement)>,
     /// The condition that was asked for last, with its curve.
     curve: Option<(String, Vec<Chance>, Scale)>,
@@ -47,11 +47,11 @@ enum Judgement {
     /// A scenario of the scheduler has no recording.
     Nothing,
     Judged(Box<Judged>),
-    /// The promise is not defined for this history, and why.
+    /// The model is not defined for this history, and why.
     Undefined(Criterion, String),
 }
 
-impl Desk {
+impl Handler {
     /// Opens a built-in's name, a link or a file's text; nothing at all stands for the first built-in.
     pub fn open(source: &str) -> Result<Self, String> {
         let first = builtins().find(|builtin| builtin.name == FIRST).or_else(|| builtins().next());
@@ -74,63 +74,64 @@ impl Desk {
     /// The last reply to a request; `report` gets those before it.
     pub fn answer(&mut self, request: Request, report: &mut dyn FnMut(Reply)) -> Result<Reply, String> {
         Ok(match request {
-            Request::Show(wish) => Reply::Shown(Box::new(self.show(&wish)?)),
-            Request::Figure(wish) => Reply::Figure(self.show(&wish)?.drawing.ok_or("there is no picture")?.svg),
+            Request::Show(options) => Reply::Shown(Box::new(self.show(&options)?)),
+            Request::Figure(options) => Reply::Figure(self.show(&options)?.drawing.ok_or("there is no picture")?.svg),
             Request::Hunt { condition, seeds } => {
                 Reply::Hunted(search::hunt(&self.subject, &condition, seeds, report)?)
             }
             Request::Explore { depth, states } => {
                 Reply::Explored(search::explore(&self.subject, depth, states, report)?)
             }
-            Request::Futures { condition, wish } => {
+            Request::Futures { condition, options } => {
                 let (curve, scale) = match self.curve.take() {
                     Some((known, curve, scale)) if known == condition => (curve, scale),
                     _ => self.subject.futures(&condition, SAMPLES)?,
                 };
-                let drawing =
-                    chances(&curve, scale, &Options { key: None, window: None, ..options(&wish, View::Operations) });
+                let options = Options { key: None, window: None, ..for_view(&options, View::Operations) };
+                let drawing = chances(&curve, scale, &options);
                 self.curve = Some((condition, curve, scale));
                 Reply::Futures(drawing)
             }
         })
     }
 
-    fn show(&mut self, wish: &Wish) -> Result<Shown, String> {
-        let wished = wish.consistency.as_deref().map(criterion).transpose()?;
+    fn show(&mut self, options: &DrawOptions) -> Result<Shown, String> {
+        let requested = options.consistency.as_deref().map(criterion).transpose()?;
         let judgement = match self.judged.take() {
-            Some((known, judgement)) if known == wished => judgement,
-            _ => self.judge(wished)?,
+            Some((known, judgement)) if known == requested => judgement,
+            _ => self.judge(requested)?,
         };
         let mut shown = Shown { about: self.about.clone(), ..Shown::default() };
         match &judgement {
             Judgement::Nothing => {}
             Judgement::Undefined(consistency, reason) => {
                 shown.consistency = Some(consistency.words().0.to_owned());
-                let headline = text!("This promise cannot be checked on this history.", "无法用这一承诺检查这段历史。");
-                let (headline, summary) = (headline.of(wish.language).to_owned(), reason.clone());
+                let headline =
+                    text!("This consistency model does not apply to this history.", "该一致性模型不适用于这段历史。");
+                let (headline, summary) = (headline.of(options.language).to_owned(), reason.clone());
                 shown.story = Some(Story { holds: None, headline, summary, reasons: Vec::new(), facts: Vec::new() });
             }
             Judgement::Judged(judged) => {
                 shown.consistency = judged.criterion().map(|it| it.words().0.to_owned());
-                shown.story = Some(judged.story(wish.language));
+                shown.story = Some(judged.story(options.language));
                 shown.views = judged.views();
-                shown.view = wish.view.filter(|view| shown.views.contains(view)).or(shown.views.first().copied());
+                shown.view = options.view.filter(|view| shown.views.contains(view)).or(shown.views.first().copied());
                 shown.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
                 shown.keys.truncate(KEYS_MAX);
-                if let Some(options) = shown.view.map(|view| options(wish, view)) {
+                if let Some(options) = shown.view.map(|view| for_view(options, view)) {
                     let drawing = shown.drawing.insert(judged.draw(&options));
                     shown.pages = if drawing.window == drawing.whole { Vec::new() } else { judged.pages(&options) };
                 }
             }
         }
-        self.judged = Some((wished, judgement));
+        self.judged = Some((requested, judgement));
         Ok(shown)
     }
 
-    fn judge(&self, wished: Option<Criterion>) -> Result<Judgement, String> {
+    fn judge(&self, requested: Option<Criterion>) -> Result<Judgement, String> {
         let Some(recording) = self.subject.recording()? else { return Ok(Judgement::Nothing) };
-        let asked = asked(&recording, wished);
-        match (Judged::under(recording, wished), asked) {
+        let asked = asked(&recording, requested);
+        match (Judged::under(recording, requested), asked) {
             (Ok(judged), _) => Ok(Judgement::Judged(Box::new(judged))),
             (Err(error), Some(asked)) => Ok(Judgement::Undefined(asked, error.to_string())),
             (Err(error), None) => Err(error.to_string()),
@@ -138,10 +139,10 @@ impl Desk {
     }
 }
 
-/// The promise that a recording's history is held against.
-fn asked(recording: &switchyard_diagram::Recording, wished: Option<Criterion>) -> Option<Criterion> {
+/// The model that a recording's history is checked against.
+fn asked(recording: &switchyard_diagram::Recording, requested: Option<Criterion>) -> Option<Criterion> {
     let history = recording.history.as_ref()?;
-    wished
+    requested
         .or_else(|| Some(Criterion::Plain(recording.question.unwrap_or_else(|| Question::about(history)).consistency)))
 }
 
@@ -150,8 +151,8 @@ fn criterion(key: &str) -> Result<Criterion, String> {
     Criterion::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
 }
 
-fn options(wish: &Wish, view: View) -> Options {
-    let Wish { key, window, width, language, theme, .. } = wish.clone();
+fn for_view(options: &DrawOptions, view: View) -> Options {
+    let DrawOptions { key, window, width, language, theme, .. } = options.clone();
     Options { view, width, language, theme, key, window }
 }
 
@@ -162,9 +163,9 @@ mod tests {
 
     const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50\n";
 
-    fn wish(consistency: Option<&str>) -> Wish {
+    fn options(consistency: Option<&str>) -> DrawOptions {
         let consistency = consistency.map(str::to_owned);
-        Wish {
+        DrawOptions {
             consistency,
             view: None,
             key: None,
@@ -176,45 +177,45 @@ mod tests {
     }
 
     #[test]
-    fn a_history_is_judged_again_under_another_promise() -> Result<(), String> {
-        let mut desk = Desk::open(STALE)?;
+    fn a_history_is_judged_again_under_another_model() -> Result<(), String> {
+        let mut handler = Handler::open(STALE)?;
         for (asked, judged, holds) in [(None, "linearizable", false), (Some("sequential"), "sequential", true)] {
-            let shown = desk.show(&wish(asked))?;
+            let shown = handler.show(&options(asked))?;
             assert_eq!(
                 (shown.consistency.as_deref(), shown.story.and_then(|it| it.holds)),
                 (Some(judged), Some(holds))
             );
             assert_eq!(shown.drawing.map(|drawing| drawing.stops.len()), Some(3));
         }
-        assert!(desk.show(&wish(Some("strong"))).is_err_and(|error| error.contains("linearizable, sequential")));
+        assert!(handler.show(&options(Some("strong"))).is_err_and(|error| error.contains("linearizable, sequential")));
         Ok(())
     }
 
     #[test]
     fn every_model_of_the_chooser_can_be_chosen() -> Result<(), String> {
-        let (mut desk, keys) =
-            (Desk::open(STALE)?, catalogue().models.into_iter().map(|it| it.key).collect::<Vec<_>>());
+        let (mut handler, keys) =
+            (Handler::open(STALE)?, catalogue().models.into_iter().map(|it| it.key).collect::<Vec<_>>());
         for key in ["eventual", "read-uncommitted", "strict-serializable"] {
             assert!(keys.iter().any(|known| known == key), "{key}");
         }
         for key in keys {
-            assert_eq!(desk.show(&wish(Some(&key)))?.consistency, Some(key));
+            assert_eq!(handler.show(&options(Some(&key)))?.consistency, Some(key));
         }
         Ok(())
     }
 
     #[test]
     fn only_a_long_history_has_pages_and_it_opens_on_the_first() -> Result<(), String> {
-        assert_eq!(Desk::open(STALE)?.show(&wish(None))?.pages, []);
+        assert_eq!(Handler::open(STALE)?.show(&options(None))?.pages, []);
         let long: String = (1..=200).map(|it| format!("A,write,x,{it},{it}0,{it}5\n")).collect();
-        let Shown { pages, drawing, .. } = Desk::open(&long)?.show(&wish(None))?;
+        let Shown { pages, drawing, .. } = Handler::open(&long)?.show(&options(None))?;
         assert_eq!((pages.len(), drawing.map(|it| it.window)), (8, Some(pages[0])));
         Ok(())
     }
 
     #[test]
     fn an_empty_address_opens_a_built_in_by_its_name() -> Result<(), String> {
-        let link = Desk::open("")?.about.link;
+        let link = Handler::open("")?.about.link;
         assert!(
             catalogue().groups.iter().flat_map(|(_, members)| members).any(|(name, _)| Some(name) == link.as_ref())
         );

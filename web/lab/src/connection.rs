@@ -1,4 +1,4 @@
-//! The page's end of a worker. Dropping it ends the worker, so cancelling never waits.
+//! The connection to a web worker. Dropping it ends the worker, so cancelling never waits.
 
 use crate::protocol::{Reply, Request};
 use js_sys::{Array, JsString};
@@ -11,9 +11,9 @@ use yew::Callback;
 pub type Source = JsString;
 
 /// A worker, which answers requests in their order; `None` where the browser refused to start one.
-pub struct Line(Option<Worker>);
+pub struct Connection(Option<Worker>);
 
-impl Line {
+impl Connection {
     /// Starts a worker. Its failure to start is a [`Reply::Lost`] like any later one.
     pub fn open(hear: Callback<Reply>) -> Self {
         let (heard, lost) = (hear.clone(), hear.clone());

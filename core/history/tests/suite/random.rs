@@ -1,4 +1,4 @@
-//! Seeded chance and small histories for the tests that compare a checker with its definition.
+//! Seeded randomness and small histories for the tests that compare a checker with its definition.
 
 use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
 
