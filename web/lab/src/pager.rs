@@ -59,10 +59,12 @@ impl<'p> Pager<'p> {
         let ((first, last), all) = (self.numbers(), count(self.pages.len() as u64));
         let value = if self.is_on_a_page() { first.to_string() } else { String::new() };
         let placeholder = if first == last { first.to_string() } else { format!("{first}–{last}") };
-        let pages = self.pages.to_vec();
-        let onchange = show.filter_reform(move |event: Event| {
-            numbered(&pages, event.target_unchecked_into::<HtmlInputElement>().value_as_number())
-        });
+        let (pages, go) = (self.pages.to_vec(), show.clone());
+        let onchange = move |event: Event| {
+            if let Some(page) = numbered(&pages, event.target_unchecked_into::<HtmlInputElement>().value_as_number()) {
+                go.emit(page);
+            }
+        };
         let button = |id, label, path, page: Option<Window>| {
             icon_button(id, label, path, page.map(|page| show.reform(move |_| page)))
         };
