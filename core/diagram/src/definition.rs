@@ -1,13 +1,13 @@
-//! Each promise by its name, and in one sentence.
+//! The name and the definition of each consistency model.
 //!
 //! Sources: Herlihy and Wing 1990; Lamport 1979; Bouajjani et al. 2017 for the three meanings of causal; Terry et al.
 //! 1994 for sessions; Adya 1999 for isolation.
 
 use crate::{Text, text};
-use switchyard_history::Consistency;
 use switchyard_history::causal::Causal;
 use switchyard_history::session::Guarantee;
 use switchyard_history::transactions::Isolation;
+use switchyard_history::{Consistency, Criterion};
 
 /// The name of a consistency model, and the sentence that defines it.
 #[must_use]
@@ -59,7 +59,7 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
         Consistency::Fencing => (
             text!("Fencing", "防护令牌"),
             text!(
-                "Each grant of a lock has a higher token than those before it, and no write is taken after one with a higher token.",
+                "Each grant of a lock has a higher token than those before it, and no write is accepted after one with a higher token.",
                 "锁每次授予的令牌都大于此前的令牌，且资源接受了某个令牌的写之后，不再接受令牌更小的写。"
             ),
         ),
@@ -87,13 +87,35 @@ pub fn definition(consistency: Consistency) -> (Text, Text) {
     }
 }
 
+/// The same for any model of [`Criterion::all`].
+#[must_use]
+pub fn definition_of(criterion: Criterion) -> (Text, Text) {
+    match criterion {
+        Criterion::ReadUncommitted => (
+            text!("Read uncommitted", "读未提交"),
+            text!(
+                "Transactions may read uncommitted writes, but no cycle arises from overwriting one another's writes.",
+                "事务可以读到未提交的写，但事务之间的写写依赖不构成环。"
+            ),
+        ),
+        Criterion::StrictSerializable => (
+            text!("Strict serializability", "严格可串行化"),
+            text!(
+                "The committed transactions have a serial order that puts a before b whenever a ended before b began.",
+                "已提交的事务存在一个串行顺序，并且只要 a 在 b 开始之前已经结束，a 就排在 b 之前。"
+            ),
+        ),
+        _ => definition(criterion.consistency()),
+    }
+}
+
 fn session(guarantees: &[Guarantee]) -> (Text, Text) {
     match guarantees {
         [] => (
             text!("Eventual consistency", "最终一致性"),
             text!(
-                "Once the writes have ended and every fault is mended, all replicas become equal. Nothing is promised of single answers.",
-                "写入结束且故障全部恢复之后，所有副本终将一致；对单次应答不作任何承诺。"
+                "Once the writes have ended and all faults have healed, all replicas converge. Single reads have no guarantee.",
+                "写入结束且故障全部恢复之后，所有副本终将一致；对单次应答不作任何保证。"
             ),
         ),
         [Guarantee::ReadYourWrites] => (

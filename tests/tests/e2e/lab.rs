@@ -1,4 +1,4 @@
-//! The laboratory: verdicts, the reader's own histories, the story by keyboard, both searches, a phone, and a figure elsewhere.
+//! The laboratory: verdicts, the reader's own histories, keyboard, paging, both searches, a phone, an embedded figure.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -77,7 +77,7 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
 }
 
 #[tokio::test]
-async fn a_dropped_history_is_judged_told_by_keyboard_edited_and_shared() -> Result<()> {
+async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Result<()> {
     visit("lab_history", async |page| {
         open(page, "").await?;
         page.ask::<()>(DROP, vec![json!("stale.csv"), json!(STALE)]).await?;
@@ -93,7 +93,7 @@ async fn a_dropped_history_is_judged_told_by_keyboard_edited_and_shared() -> Res
         click(page, "picture-words").await?;
         page.says("picture-list", &[&first, &last]).await?;
 
-        page.choose("promise", "sequential").await?;
+        page.choose("consistency", "sequential").await?;
         let verdict = page.says("headline", &["Sequentially consistent"]).await?;
         let address = page.client.current_url().await?;
         page.client.goto("about:blank").await?;
@@ -112,7 +112,32 @@ async fn a_dropped_history_is_judged_told_by_keyboard_edited_and_shared() -> Res
 }
 
 #[tokio::test]
-async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_catch() -> Result<()> {
+async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
+    visit("lab_pages", async |page| {
+        // A page has 80 events at any width.
+        let log: String = (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
+        open(page, "").await?;
+        page.ask::<()>(DROP, vec![json!("long.log"), json!(log)]).await?;
+        page.says("picture", &["event-1-"]).await?;
+        page.says("page-status", &["Page 1 of 4"]).await?;
+
+        page.ask::<()>("document.querySelector('[data-testid=next-page]').focus()", Vec::new()).await?;
+        page.press(&[Key::Enter, Key::Enter]).await?;
+        page.says("picture", &["event-200-"]).await?;
+        page.says("page-status", &["Page 3 of 4"]).await?;
+
+        page.fill("page", "4").await?;
+        page.press(&[Key::Enter]).await?;
+        page.says("picture", &["event-300-"]).await?;
+        ensure!(count(page, "[data-testid=next-page][aria-disabled=true]").await? == 1, "a page follows the last");
+        is_sound(page, "the last page").await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_counterexample() -> Result<()> {
     visit("lab_hunt", async |page| {
         open(page, "#lock-with-fencing").await?;
         page.fill("seeds", "1000000000").await?;
@@ -140,7 +165,7 @@ async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_catch() -> Result
         page.says("hunt-result", &["Found with seed"]).await?;
         page.find("back").await?;
         page.says("headline", &["Not linearizable"]).await?;
-        is_sound(page, "a catch").await?;
+        is_sound(page, "a counterexample").await?;
         click(page, "futures").await?;
         page.find("curve").await?;
         Ok(())

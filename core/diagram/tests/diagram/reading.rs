@@ -119,7 +119,7 @@ fn an_execution_and_an_expression_can_be_chosen_and_what_is_left_out_is_said() {
     (selection.execution, selection.pattern) = (1, Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned()));
     let story = Judged::new(read_with(log, &selection).unwrap(), None).unwrap().story(Language::En);
     assert_eq!(read_with(log, &selection).unwrap().marks[0].text.en, "second");
-    assert_eq!(story.summary, "Nothing was checked: a trace states no promise.");
+    assert_eq!(story.summary, "Nothing was checked: a trace specifies no property.");
     let facts = [
         "This is execution 2 of the log's 2.",
         "Lines of the file that are left out: 1, of which line 3 is the first.",
@@ -159,4 +159,15 @@ fn the_pages_of_a_long_recording_show_all_of_it() {
         let shown: std::collections::BTreeSet<_> = stops.map(|stop| stop.at).collect();
         assert_eq!((pages.len(), shown.len()), (4, all));
     }
+}
+
+#[test]
+fn a_long_log_opens_on_its_first_page() {
+    let log: String = (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
+    let judged = Judged::new(read(&log).unwrap(), None).unwrap();
+    let options = Options { view: View::Messages, ..Options::default() };
+    let (drawing, pages) = (judged.draw(&options), judged.pages(&options));
+    assert_eq!((pages.len(), drawing.window), (4, pages[0]));
+    assert!(drawing.svg.contains(">event-1-<"));
+    assert!(judged.draw(&Options { window: Some(pages[2]), ..options }).svg.contains(">event-200-<"));
 }

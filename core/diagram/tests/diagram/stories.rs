@@ -3,14 +3,14 @@
 use crate::samples::{self, STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, timed};
 use std::collections::BTreeSet;
 use switchyard_diagram::Language::{En, Zh};
-use switchyard_diagram::{Broken, Judged, View, definition, text};
-use switchyard_history::Consistency;
+use switchyard_diagram::{Broken, Judged, View, definition_of, read, text};
+use switchyard_history::{Consistency, Criterion, Question, Work};
 
 #[test]
-fn a_stale_read_is_told_with_what_each_other_order_would_need() {
+fn a_stale_read_is_described_with_what_each_other_order_would_need() {
     let story = timed(STALE).story(En);
     assert_eq!((story.holds, &*story.headline), (Some(false), "Not linearizable: B reads 2 after it has read 3."));
-    assert_eq!(story.summary, "The first 10 operations fit in the order 1 to 10. The next fits nowhere.");
+    assert_eq!(story.summary, "The first 10 operations have a valid order. The next fits nowhere.");
     let reasons: Vec<_> = story.reasons.iter().map(|(question, answer)| format!("{question} {answer}")).collect();
     let expected = [
         "2 from B's write 2? No: B's read 3 comes later, and was answered 5 ms before B asked.",
@@ -33,8 +33,8 @@ fn the_headline_gives_the_plainest_reason() {
             "Not linearizable: B reads 1 after A has written 2.",
         ),
         (behind, "linearizable", "Not linearizable: A reads 1 after it has written 2."),
-        (behind, "read-your-writes", "Read your writes is broken: A's read 1 misses A's write 2."),
-        (behind, "monotonic-reads", "Monotonic reads is kept."),
+        (behind, "read-your-writes", "Read your writes is violated: A's read 1 misses A's write 2."),
+        (behind, "monotonic-reads", "Monotonic reads is satisfied."),
         (behind, "bounded-staleness", "Not within the bound on staleness: A's read 1 is 1 version behind."),
         (TWO_KEYS, "sequential", "Not sequentially consistent: B's read x = 0 fits nowhere."),
         (UNFENCED, "fencing", "Not fenced: client 0 writes with token 33 after client 1 has written with token 34."),
@@ -55,12 +55,12 @@ fn other_writes_are_ruled_out_only_when_all_are_named() {
 }
 
 #[test]
-fn a_cycle_is_told_once() {
+fn a_cycle_is_described_once() {
     assert_eq!(judged(WRITE_SKEW, "serializable").story(En).reasons.len(), 3);
 }
 
 #[test]
-fn a_promise_that_the_recording_reports_broken_leads_story_and_views() {
+fn a_violation_that_the_recording_reports_leads_story_and_views() {
     let mut recording = samples::elections(3, 7).recording;
     recording.history = timed("A,write,x,1,0,1").recording.history;
     recording.broken = Some(Broken { promise: "one_leader", at: 7, text: text!("Two lead.", "两个领导者。") });
@@ -74,9 +74,36 @@ fn a_promise_that_the_recording_reports_broken_leads_story_and_views() {
 
 #[test]
 fn every_model_has_a_name_and_a_sentence_of_its_own_in_both_languages() {
-    let definitions = Consistency::ALL.map(|(_, consistency, _)| definition(consistency));
+    let definitions: Vec<_> = Criterion::all().map(definition_of).collect();
     let all = definitions.iter().flat_map(|(name, sentence)| [&name.en, &name.zh, &sentence.en, &sentence.zh]);
-    assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 15);
+    assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 18);
+}
+
+#[test]
+fn the_weakest_and_the_strongest_isolation_level_have_verdicts_of_their_own() {
+    let aborted = "{:process 0 :type :fail :value [[:append :x 1]]}\n{:process 1 :type :ok :value [[:r :x [1]]]}";
+    let cases = [
+        (aborted, "read-uncommitted", "Read uncommitted."),
+        (aborted, "read-committed", "Not read committed: an aborted read (G1a)."),
+        (WRITE_SKEW, "strong-serializable", "Not strictly serializable: "),
+    ];
+    for (history, name, expected) in cases {
+        let headline = Judged::under(read(history).unwrap(), Criterion::named(name)).unwrap().story(En).headline;
+        assert!(headline.starts_with(expected), "{name}: {headline}");
+    }
+}
+
+#[test]
+fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
+    let mut recording = read(STALE).unwrap();
+    let story = Judged::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().story(En);
+    assert_eq!((story.holds, &*story.facts[1]), (None, "A history does not show whether the replicas converge."));
+    let usual = Question::about(recording.history.as_ref().unwrap());
+    for (work, eventual) in [(Work::DEFAULT, Some(true)), (Work(0), None)] {
+        recording.question = Some(Question { consistency: Consistency::EVENTUAL, work, ..usual });
+        let holds = |consistency| Judged::new(recording.clone(), Some(consistency)).unwrap().story(En).holds;
+        assert_eq!([Consistency::EVENTUAL, Consistency::Linearizable].map(holds), [eventual, Some(false)]);
+    }
 }
 
 #[test]

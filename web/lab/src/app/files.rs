@@ -2,8 +2,8 @@
 
 use super::{Lab, Message, Origin, Seen};
 use crate::browser;
-use crate::line::Source;
-use crate::protocol::{Request, Wish};
+use crate::connection::Source;
+use crate::protocol::{DrawOptions, Request};
 use js_sys::{Array, Uint8Array};
 use switchyard_diagram::{Language, Theme};
 use switchyard_places::Place;
@@ -12,9 +12,9 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{DragEvent, Event, File};
 use yew::Context;
 
-/// The most bytes of a file. The command line reads longer histories.
-const FILE_MAX: f64 = 10_000_000.0;
-/// How many bytes of a file tell which program reads it.
+/// The largest file, in megabytes: the limit of the history reader in wasm. 100,000 list-append transactions take 28.
+const FILE_MB_MAX: u32 = 64;
+/// How many bytes of a file decide which program reads it.
 const HEAD: i32 = 131_072;
 /// The width of a picture that is saved.
 const SAVED_WIDTH: u32 = 960;
@@ -23,9 +23,9 @@ impl Lab {
     pub(super) fn ask_for_figure(&mut self, cx: &Context<Self>) {
         let Some(seen) = &self.seen else { return };
         let theme = if browser::is_dark() { Theme::Dark } else { Theme::Light };
-        let wish = Wish { theme, width: SAVED_WIDTH, ..self.request(&seen.look) };
+        let options = DrawOptions { theme, width: SAVED_WIDTH, ..self.draw_options(&seen.look) };
         let source = seen.look.source.clone();
-        self.line(cx).ask(&Request::Figure(wish), &source);
+        self.connection(cx).ask(&Request::Figure(options), &source);
     }
 
     pub(super) fn save_text(&mut self) {
@@ -70,11 +70,11 @@ async fn hand_over(file: &File) -> Option<JsValue> {
 
 async fn read(file: File, language: Language) -> Message {
     let name = file.name();
-    if file.size() > FILE_MAX {
+    if file.size() > f64::from(FILE_MB_MAX) * 1e6 {
         return Message::Unreadable(say!(
             language,
-            "{name}: the file has more than 10 MB.",
-            "{name}：文件超过 10 MB。"
+            "{name}: the file has more than {FILE_MB_MAX} MB. The command line reads longer histories.",
+            "{name}：文件超过 {FILE_MB_MAX} MB。更长的历史请用命令行检查。"
         ));
     }
     match JsFuture::from(file.text()).await {
