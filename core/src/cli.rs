@@ -1,6 +1,6 @@
-//! What the command line takes, and how it ends: 0 when all went well, 1 for a bad file or an unmet claim, 2 for a
-//! call that makes no sense, 3 for the answer no about a cluster, a history or a promise, 4 for one that cannot be decided. A
-//! reader that goes away (`| head`) changes none of these.
+//! The commands and exit codes: 0 for success, 1 for invalid input or an unmet expectation, 2 for a usage error, 3 for the
+//! answer no about a cluster, a history or a safety property, 4 for an undecided one. A closed pipe (`| head`) changes none
+//! of these.
 
 mod backlog;
 mod check;
@@ -30,7 +30,7 @@ use std::process::ExitCode;
 use switchyard::import::Format;
 use switchyard::scenario::TEXT_LIMIT;
 
-/// The exit codes of the answers no and unknown. A script can tell them from 1, a bad file, and 2, a bad call.
+/// The exit codes of the answers no and unknown. A script can tell them from 1, invalid input, and 2, a usage error.
 const NO: u8 = 3;
 const UNKNOWN: u8 = 4;
 
@@ -40,41 +40,41 @@ const UNKNOWN: u8 = 4;
 struct Cli {
     #[command(subcommand)]
     command: Command,
-    /// The most memory that a run may take beyond what its input needs. The limits on logs and scenarios grow with it
+    /// Memory limit on top of what the input needs, such as 500MB or 8GB. The size limits of logs and scenarios grow with it
     #[arg(long, global = true, value_name = "SIZE", default_value_t = memory::DEFAULT, help_heading = "Limits")]
     max_memory: memory::Size,
 }
 
 #[derive(Subcommand)]
 enum Command {
-    /// Run a scenario and tell what came of it
+    /// Run a scenario and print its summary, metrics or trace
     #[command(after_help = manual::RUN)]
     Run(run::Options),
-    /// Run the same tasks under several policies and compare
+    /// Run the same tasks under several policies and compare the results
     #[command(after_help = manual::RACE)]
     Race(race::Options),
-    /// Run settings under many seeds, on all cores or on a cluster, and compare with confidence intervals
+    /// Run a parameter sweep over many seeds, on all cores or on a cluster, and compare with confidence intervals
     #[command(after_help = manual::SWEEP)]
     Sweep(sweep::Options),
-    /// Join the databases of the parts of a sweep
+    /// Merge the databases of the parts of a sweep
     #[command(after_help = manual::MERGE)]
     Merge(sweep::merge::Options),
-    /// List the runs and sweeps that a database keeps, or show or delete one
+    /// List the runs and sweeps in a database, or show or delete one
     #[command(after_help = manual::SHOW)]
     Show(store::show::Options),
     /// Ask about a Kubernetes cluster: why a pod is pending, what a drain does, how much more fits
     Cluster(cluster::Options),
-    /// Judge a history of operations: is it linearizable, causal, serializable?
+    /// Check a history of operations: is it linearizable, causal, serializable?
     Check(check::Options),
-    /// Search seeds, faults and orders of messages for a run in which a condition holds, and shrink it
+    /// Search seeds, faults and message orders for a counterexample, or any run that meets a condition, and shrink it
     Hunt(lab::Hunt),
-    /// Visit every order of a small setting of a protocol
+    /// Model-check a small configuration of a protocol: visit every interleaving
     Explore(lab::Explore),
-    /// Since when was it bound to happen? Sample other futures from earlier moments of a run
+    /// Find when an outcome became inevitable, by sampling other futures from earlier moments of a run
     Futures(lab::Futures),
     /// Draw a history, a trace or an experiment as SVG
     Draw(lab::Draw),
-    /// Turn a workload of another format into a scenario
+    /// Convert a workload in another format into a scenario
     Import(Import),
     /// Solve textbook exercises: JSON in, JSON out
     #[command(after_help = manual::SOLVE)]
@@ -83,13 +83,13 @@ enum Command {
         #[arg(default_value = "-")]
         file: String,
     },
-    /// Check the completion code of an exercise, or the link of a run that is to solve one
+    /// Check the completion code of an exercise, or grade the link of a run that attempts one
     VerifyCode(verify::Options),
     /// Print the JSON Schema of scenarios
     Schema,
     /// Print a Grafana dashboard for the metrics of a run
     Dashboard,
-    /// List what there is to choose from
+    /// List policies, protocols, built-in scenarios and experiments, import formats or metrics
     List {
         /// What to list
         what: list::What,
@@ -97,14 +97,14 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Print the script that completes commands in a shell
+    /// Print a completion script for a shell
     Completions {
-        /// The shell
+        /// The shell that will read the script
         shell: clap_complete::Shell,
     },
-    /// Print the manual page, or write one for each command into a folder
+    /// Print the man page, or write one for each command into a folder
     Man {
-        /// Such as /usr/local/share/man/man1
+        /// The folder for the pages, such as /usr/local/share/man/man1 [default: print the main page]
         folder: Option<PathBuf>,
     },
 }
@@ -113,10 +113,10 @@ enum Command {
 struct Import {
     /// The file's format
     format: Foreign,
-    /// The file, `-` for standard input
+    /// The file to convert, `-` for standard input
     file: String,
-    /// Where the scenario goes; standard output without it
-    #[arg(short, long)]
+    /// Write the scenario to this file [default: standard output]
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
 }
 
@@ -132,14 +132,14 @@ enum Foreign {
     Kubernetes,
     /// A workflow of WfCommons
     Wfcommons,
-    /// A graph in DOT
+    /// A graph in DOT whose arrows mean "runs before"
     Dot,
     /// A graph in DOT whose arrows mean "depends on"
     Dependencies,
 }
 
 pub fn main() -> ExitCode {
-    // Clap ends the program by itself for --help, --version and calls that make no sense.
+    // Clap ends the program by itself for --help, --version and usage errors.
     let Cli { command, max_memory } = Cli::parse();
     memory::limit_to(max_memory);
     if command.has_own_bounds() && max_memory == memory::DEFAULT {

@@ -1,7 +1,7 @@
 //! Switchyard simulates a distributed scheduler: clients, a control plane with its ledger, a network and workers.
 //!
-//! The same scenario, seed and inputs give the same trace, byte for byte, natively and in a browser. Nothing in this
-//! library knows a browser, a clock, a thread or a file.
+//! The same scenario, seed and inputs give the same trace, byte for byte, natively and in a browser. This
+//! library uses no browser API, wall clock, thread or file. The manual for users is in `static/manual`.
 //!
 //! ```
 //! use switchyard::{clock::Time, scenario::Scenario, trace::Fingerprint, world::World};
@@ -22,7 +22,7 @@
 //!
 //! This crate is a facade, and the command line. The code is in the crates `switchyard-NAME`, in the folders `core/NAME`, so that the
 //! compiler enforces the layers and an edit is tested by its own crate. Each re-exports the crates below it. Only the paths of the
-//! facade are promised to stay; an item with `#[doc(hidden)]` is public only because it crosses a crate.
+//! facade are stable; an item with `#[doc(hidden)]` is public only because it crosses a crate.
 //!
 //! ```text
 //! base ─┬─ consensus ─────────────┐                     ┌─ import ── cluster ──┐
@@ -32,22 +32,22 @@
 //!
 //! | crate | modules | what they are | it must not know |
 //! | --- | --- | --- | --- |
-//! | `base` | [`clock`], [`ids`], [`rng`], [`dist`], [`pending`], [`graph`], [`failure`], [`hint`], [`policy`] | time, identifiers, random streams, distributions, the event queue, dependency graphs, YAML with places, tables of policies | any policy, protocol or scenario |
+//! | `base` | [`clock`], [`ids`], [`rng`], [`dist`], [`pending`], [`graph`], [`failure`], [`hint`], [`policy`] | time, identifiers, random streams, distributions, the event queue, dependency graphs, YAML with source positions, policy tables | any policy, protocol or scenario |
 //! | `consensus` | [`consensus`] | Raft, Paxos, Multi-Paxos, Zab, Viewstamped Replication and primary-backup, as pure state machines | a clock, a network, a disk, the scheduler |
 //! | `algorithms` | [`optimize`], [`kube`] | packing, assignment and shop schedules; the rules of the kube-scheduler and the horizontal autoscaler | policies, the passing of time |
-//! | `policies` | [`queue`], [`balance`], [`place`], [`predict`], [`retry`], [`guard`], [`admit`], [`detect`], [`heal`], [`standby`], [`scale`], [`partition`], [`batch`] | the families: a trait, a table, and a leaf for each policy | traces, scenarios, the world |
+//! | `policies` | [`queue`], [`balance`], [`place`], [`predict`], [`retry`], [`guard`], [`admit`], [`detect`], [`heal`], [`standby`], [`scale`], [`partition`], [`batch`] | the policy families: for each a trait, a table, and one file per policy | traces, scenarios, the world |
 //! | `trace` | [`trace`], [`predicate`], [`check`] | events with their reasons, sinks, the fingerprint; predicates and invariants | scenarios, the world |
-//! | `scenario` | [`scenario`] | everything that decides a run, read from YAML and checked | how it runs, other formats |
-//! | `world` | [`world`], [`ledger`], [`stats`], [`swarm`], [`view`], [`expect`], [`progress`] | the simulation; its replicated state machine, statistics and random faults; one moment as plain data, claims about it, work left undone | built-in scenarios, rewinding, file formats |
+//! | `scenario` | [`scenario`] | the configuration of a run, parsed from YAML and validated | how it runs, other formats |
+//! | `world` | [`world`], [`ledger`], [`stats`], [`swarm`], [`view`], [`expect`], [`progress`] | the simulation; its replicated state machine, statistics and random faults; read models, expectations and their metrics, liveness | built-in scenarios, rewinding, file formats |
 //! | `import` | [`import`] | scenarios from tables, logs, graphs, Compose files and manifests | the world |
 //! | `cluster` | [`cluster`] | a cluster as `kubectl` printed it: why a pod is pending, what if, how much more fits | the world |
 //! | `session` | [`session`], [`builtin`], [`link`], [`causality`], [`race`], [`cost`], [`exercise`], [`export`] | runs that are rewound, branched, shared, explained, raced, graded and exported; the built-in scenarios | importers |
 //! | `solve` | [`solve`] | textbook exercises: cases in, answers out | sessions, importers |
-//! | `laboratory` | [`lab`] | stores with their histories, protocols step by step, searches for counterexamples | importers |
-//! | `playground` | [`jobs`], [`subject`] | a table of jobs on one processor; what a scenario is about; the page is built on this crate | `solve` and `lab`, so the page does not wait for them |
-//! | `history`, `diagram`, `explore` | their own | checkers of histories, their pictures, a model checker | the simulator |
+//! | `laboratory` | [`lab`] | simulated key-value stores, protocols step by step, searches for counterexamples | importers |
+//! | `playground` | [`jobs`], [`subject`] | a table of jobs on one processor; the subject of a scenario, which selects its picture; the page is built on this crate | `solve` and `lab`, so the page does not wait for them |
+//! | `history`, `diagram`, `explore` | their own | consistency checkers, space-time diagrams, a model checker | the simulator |
 //!
-//! A leaf sees its family's trait and plain values, nothing of the world. To add a policy, write one file with an
+//! A policy sees its family's trait and plain values, nothing of the world. To add a policy, write one file with an
 //! `ENTRY` and the trait's methods, and add its `mod` line and its place in the family's table; choosers, `switchyard
 //! list`, scenario reading, the schema and the tests take it from there.
 

@@ -1,4 +1,4 @@
-//! Runs under random faults, many of them: what must hold in each, and what has to have happened in some.
+//! Soak tests: many runs under random faults, with invariants for each and coverage goals for all.
 //!
 //! A seed gives two runs. In `load` the scheduler works through faults and has to finish every task after them. In `storm`
 //! faults come every few milliseconds, and only safety counts.

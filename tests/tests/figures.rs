@@ -105,7 +105,7 @@ fn figures_are_valid_and_load_nothing() {
     }
 }
 
-/// Where the numbers of marks that have a place go beyond the figure, which nobody would see.
+/// Where the numbers of marks that have a place go beyond the figure, and so are invisible.
 #[test]
 fn words_stand_within_the_figure() {
     for (name, drawn) in every_figure().filter(|(name, _)| !name.contains("storyboard") && !name.contains("charts")) {

@@ -1,4 +1,4 @@
-//! What strangers send: links, attributes, messages and scenarios, random ones and good ones in which something was
+//! Untrusted input: links, attributes, messages and scenarios, random ones and good ones in which something was
 //! changed. Each gives a sentence that says what is wrong, or a state that holds together; never a panic, never markup.
 //!
 //! A run is followed for a moment only: that long runs are bounded is tested where the bound is.

@@ -1,4 +1,4 @@
-//! What must be the same on every host: each test here runs natively and in the browser.
+//! Determinism across hosts: each test here runs natively and in the browser.
 //!
 //! Equal fingerprints show that the core's other tests would repeat in wasm; `cargo xtask test --all` runs them there. What a
 //! fingerprint does not show is reading, where `usize` has 32 bits, the stack is small, and memory ends at 4 GB.

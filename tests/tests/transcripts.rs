@@ -14,7 +14,7 @@ use switchyard::scenario::Scenario;
 use switchyard::trace::{Candidate, Event, Sink};
 use switchyard::world::World;
 
-/// More events than this are no longer read by anybody.
+/// The most events in a transcript that is still readable.
 const LINES: usize = 1_500;
 
 #[derive(Default)]

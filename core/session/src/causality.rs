@@ -1,4 +1,4 @@
-//! What led to what: the causal order of a trace, and why one thing happened, back to where that came from outside.
+//! Causality: the happened-before order of a trace, and the chain of causes from an event back to an input.
 //!
 //! Both are read off a trace that is kept, and never change it. An event names the one that led to it; messages lead from
 //! where they were sent to where they arrive; and what happens at one place happens after what happened there before

@@ -1,5 +1,5 @@
-//! What a system of another size costs in messages: a scenario with more or fewer workers under the same load for each,
-//! and the messages that it sends in a second.
+//! Message complexity by cluster size: a scenario with more or fewer workers under the same load for each,
+//! and the messages that it sends per second.
 //!
 //! Heartbeats grow with the workers, messages about tasks with the tasks, and consensus with neither: what is decided at
 //! once goes into the log together. Measured, not computed: the scenario runs for a short while.

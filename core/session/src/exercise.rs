@@ -1,4 +1,4 @@
-//! Exercises: what a learner has to bring about in a scenario, and a short code that proves that somebody did.
+//! Exercises: what a learner has to bring about in a scenario, and a short code that proves it.
 //!
 //! An exercise is a scenario, the inputs that may be given, and sentences ([`crate::predicate`]) about the run: those that
 //! must become true one after the other, those that never may, and those that must hold at its end. Grading replays the
@@ -6,20 +6,20 @@
 //!
 //! # What a code proves
 //!
-//! A code carries the inputs themselves. Whoever checks it replays them, offline, and sees the exercise solved or not; there
+//! A code carries the inputs themselves. The verifier replays them, offline, and sees the exercise solved or not; there
 //! is no secret in it, and none is needed. It proves that these inputs solve this exercise. It does not prove who found
 //! them: codes can be copied, as answers can.
 //!
 //! # For how long
 //!
-//! For ever, though exercises are improved and the simulation is corrected. Anybody can write a fingerprint or a hash into a
+//! For ever, though exercises are improved and the simulation is corrected. A forger can write a fingerprint or a hash into a
 //! code, so a verifier trusts nothing but what it replays:
 //!
 //! 1. The inputs are replayed in the version of the exercise that the code names, as it was released. When they solve
 //!    that, the code holds, whether the run is the one that the code was given for or not.
 //! 2. When they do not, and the run is that one, the code is no proof.
-//! 3. When the run is another one, the program has changed since. Its chance falls differently, or an event comes a little
-//!    earlier. Then the inputs are replayed in runs that are near: the same tasks under other chance, and the inputs a little
+//! 3. When the run is another one, the program has changed since. Its random draws differ, or an event comes a little
+//!    earlier. Then the inputs are replayed in runs that are near: the same tasks with other random draws, and the inputs a little
 //!    earlier or later. The code holds when they solve one that does not solve itself.
 //! 4. `tests/released` keeps codes of every release. When a correction moves a figure so far that one of them does not hold,
 //!    the bound in the released version of its exercise moves with the figure.

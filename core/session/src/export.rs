@@ -1,4 +1,4 @@
-//! What a run leaves behind, in formats that other programs and people read.
+//! Output formats of a run: summaries, tables, traces and database rows.
 //!
 //! Each format is one file here and writes to any [`std::io::Write`]; where it is written is the caller's business.
 //! Formats that follow a run are sinks: they take the events as they come and keep no more than they need.
@@ -26,7 +26,7 @@ pub mod tasks;
 
 pub use cell::text_cell;
 #[doc(hidden)]
-pub use control::drifts_too_far;
+pub use control::{drifts_too_far, invariant_name};
 
 use crate::clock::Time;
 use crate::expect::{Claim, claims};
@@ -68,7 +68,7 @@ pub struct Report<'a> {
     /// The rule of the protocol that is broken on purpose.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub mistake: Option<&'static str>,
-    /// The first promise that was broken.
+    /// The first safety violation.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub broken: Option<Violation>,
     /// The scenario's claims, and what became of them.
@@ -137,7 +137,7 @@ impl fmt::Display for Seconds {
     }
 }
 
-/// The error beneath, so that the caller sees when nobody reads any more.
+/// The underlying I/O error, so that the caller can detect a closed pipe.
 fn io_error(error: csv::Error) -> std::io::Error {
     match error.into_kind() {
         csv::ErrorKind::Io(error) => error,

@@ -2,7 +2,7 @@
 //!
 //! `v2.640.eNqd...`: the format's version, how many characters follow, and those characters: base64url of JSON packed
 //! by zlib, whose checksum tells a changed link from a good one, as the count tells a cut one. A built-in scenario
-//! that nobody changed goes by its key, which keeps its links short. The link stands in a page's fragment, so no
+//! that is unchanged goes by its key, which keeps its links short. The link stands in a page's fragment, so no
 //! server ever sees it.
 
 pub use crate::limit::LINK_LIMIT;

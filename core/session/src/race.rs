@@ -1,4 +1,4 @@
-//! A race: the same tasks under two to six settings, in lockstep, and what came of each side by side.
+//! A race: the same tasks under 2 to 6 settings, run in lockstep, with the results side by side.
 //!
 //! The lanes of a race differ in policies and in whatever else is set, never in their tasks. Named random streams see to
 //! that (common random numbers: [`crate::rng`]), and it is checked as the tasks arrive. So a difference between two lanes

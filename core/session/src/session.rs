@@ -1,4 +1,4 @@
-//! One person's run of a scenario: a world that can go forward and back, take input, and branch.
+//! A session: an interactive run of a scenario that can go forward and back, take input, and branch.
 //!
 //! Going back is restoring a checkpoint and simulating forward, so a moment is the same however it was reached.
 //! Checkpoints are sparse and bounded in number: when there are too many, every other one goes. What was seen once
@@ -21,7 +21,9 @@ mod shared;
 
 pub use beside::Parting;
 pub use contrast::{Contrast, Differs, contrast};
-pub use history::{Deed, UNDO_MAX};
+/// The released name of [`UserAction`].
+pub use history::UserAction as Deed;
+pub use history::{UNDO_MAX, UserAction};
 pub use shared::{Departure, MARKS_MAX, Mark, Offshoot, Tree};
 pub use tree::{BRANCHES_MAX, BranchId, BranchView, NAME_MAX};
 pub use watch::{Advanced, Hit, Watch};
@@ -155,7 +157,7 @@ impl Session {
         self.moment.world.graph_progress()
     }
 
-    /// When the run ends; [`Time::NEVER`] when nobody said.
+    /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
     #[must_use]
     pub fn until(&self) -> Time {
         self.moment.world.until()

@@ -159,7 +159,7 @@ pub fn kinds() -> impl Iterator<Item = &'static str> {
     KINDS.iter().map(|(kind, _)| *kind)
 }
 
-/// Solves every document in `text`. What is not JSON is answered by one error and ends it: nobody can tell where the
+/// Solves every document in `text`. What is not JSON is answered by one error and ends it: the parser cannot tell where the
 /// next document would begin.
 ///
 /// ```

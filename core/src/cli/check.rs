@@ -1,4 +1,4 @@
-//! `switchyard check`: judges a recorded history.
+//! `switchyard check`: checks a recorded history against a consistency model.
 
 use super::{NO, UNKNOWN, input, lab, output};
 use anyhow::{Context as _, Result};
@@ -19,7 +19,7 @@ const STRICT: &str = "strict-serializable";
 const UNCOMMITTED: &str = "read-uncommitted";
 
 const HELP: &str = "\
-A table has a row for each operation; an empty `answered` is one that never came back:
+A table has a row for each operation; an empty `answered` is one that never returned:
   client,operation,key,value,called,answered
   A,write,x,1,0,10
   B,read,x,1,5,20
@@ -29,44 +29,44 @@ Examples:
   switchyard check operations.csv --consistency sequential
   switchyard check history.edn --consistency snapshot-isolation
 
-Exit codes: 0 it holds, 3 it does not, 4 unknown, 1 a bad file, 2 a bad call.";
+Exit codes: 0 it holds, 3 it does not, 4 unknown, 1 invalid input, 2 usage error.";
 
 #[derive(Args)]
 #[command(after_help = HELP)]
 pub struct Options {
-    /// Jepsen's log, events of Jepsen, Elle or porcupine in EDN or JSON, or a table; `-` for standard input
+    /// The history: a Jepsen log, events of Jepsen, Elle or Porcupine in EDN or JSON, or a CSV table; `-` for standard input
     file: String,
-    /// What each key is: register, key-value, queue, stack, set, counter, lock or transactions [default: by the
-    /// operations]
+    /// The data type of each key: register, key-value, queue, stack, set, counter, lock or transactions
+    /// [default: inferred from the operations]
     #[arg(long, value_parser = model)]
     model: Option<Model>,
-    /// The promise: linearizable, sequential, causal, causal-convergence, causal-memory, read-your-writes,
+    /// The consistency model: linearizable, sequential, causal, causal-convergence, causal-memory, read-your-writes,
     /// monotonic-reads, monotonic-writes, writes-follow-reads, session, bounded-staleness, fencing, read-uncommitted,
     /// read-committed, snapshot-isolation, serializable or strict-serializable [default: linearizable; serializable for Elle's
     /// lists; fencing for writes under a lock]
     #[arg(long, value_parser = promise)]
     consistency: Option<Promise>,
-    /// What each key holds at first, such as nil, 0 or '{:x 1 :y 2}' [default: 0 if that is read and nil is not, else
+    /// The initial value of each key, such as nil, 0 or '{:x 1 :y 2}' [default: 0 if that is read and nil is not, else
     /// nil]
     #[arg(long, value_name = "VALUE", value_parser = Value::read, allow_negative_numbers = true)]
     initial: Option<Value>,
-    /// Bounded staleness: the most writes that a read may miss
+    /// For bounded-staleness: the most writes that a read may miss
     #[arg(long, value_name = "COUNT")]
     max_versions: Option<usize>,
-    /// Bounded staleness: for how long a read may miss a write, in the file's unit of time (Jepsen: milliseconds)
+    /// For bounded-staleness: how long a read may miss a write, in the file's unit of time (Jepsen: milliseconds)
     #[arg(long, value_name = "TIME", value_parser = duration)]
     max_behind: Option<f64>,
-    /// How long a search may go on: each step is about a second and up to 400 MB
+    /// The search budget, 1 to 100: each unit is about 1 s and up to 400 MB
     #[arg(long, default_value = "1", value_parser = clap::value_parser!(u64).range(1..=100))]
     effort: u64,
-    /// How the verdict is written
+    /// The output format
     #[arg(long, value_enum, default_value = "text")]
     format: Format,
 }
 
 #[derive(Clone, Copy, ValueEnum)]
 enum Format {
-    /// Sentences
+    /// The verdict in sentences
     Text,
     /// One JSON document, with the history and the order
     Json,
@@ -91,7 +91,7 @@ impl Promise {
         }
     }
 
-    /// The nearest promise that the library has a name for.
+    /// The nearest consistency model that the library has a name for.
     fn consistency(self) -> Consistency {
         match self {
             Self::Known(consistency) => consistency,
@@ -166,14 +166,16 @@ impl Options {
         Question { consistency: self.consistency.map_or(question.consistency, Promise::consistency), ..question }
     }
 
-    /// Isolation allows stale reads. Who has named no promise is told whether there is one.
+    /// Isolation allows stale reads. Without `--consistency`, a note reports whether there is one.
     fn real_time(&self, history: &History, question: Question) -> String {
         let strict =
             self.consistency.is_none().then(|| transactions::strictly_serializable(history, question.work).ok());
         match strict.flatten().map(|verdict| (verdict.holds, verdict.findings.first().and_then(Finding::elle_name))) {
-            Some((Holds::Yes, _)) => "It keeps real time as well: it is strictly serializable.".to_owned(),
-            Some((_, Some(name))) => format!("It does not keep real time ({name}): see --consistency {STRICT}."),
-            _ => format!("Real time is left out: --consistency {STRICT} includes it."),
+            Some((Holds::Yes, _)) => "It also respects real-time order: it is strictly serializable.".to_owned(),
+            Some((_, Some(name))) => {
+                format!("It does not respect real-time order ({name}): see --consistency {STRICT}.")
+            }
+            _ => format!("Real-time order is not checked: --consistency {STRICT} checks it."),
         }
     }
 }

@@ -21,16 +21,16 @@ Examples:
   switchyard cluster dump.yaml drain zone=eu-west-1a
   switchyard cluster example fits checkout --at-least 2
 
-Exit codes: 0 yes, 3 no (a pod cannot run, a drain does not end well, too few fit) or not checked in full, 1 a bad file or
-name, 2 a bad call.";
+Exit codes: 0 yes, 3 no (a pod cannot run, a drain fails, too few fit) or not fully checked, 1 invalid input or an
+unknown name, 2 usage error.";
 
 #[derive(Args)]
 #[command(subcommand_precedence_over_arg = true, after_help = HELP)]
 pub struct Options {
-    /// Files or folders in YAML or JSON, a cluster's link, `-` for standard input, or `example`
+    /// The output of kubectl get as files or folders of YAML or JSON, a cluster's link, `-` for standard input, or `example`
     #[arg(required = true, value_name = "FILE")]
     files: Vec<String>,
-    /// How the answer is written
+    /// The output format
     #[arg(long, global = true, value_enum, default_value = "text")]
     format: Format,
     #[command(subcommand)]
@@ -48,33 +48,33 @@ enum Format {
 
 #[derive(Subcommand)]
 enum Question {
-    /// Why a pod is pending, and the smallest changes that let it run
+    /// Explain why a pod is pending, and list the smallest changes that let it run
     Why {
-        /// A pod or a workload, with its namespace where that is needed; all pending pods without it
+        /// A pod or a workload, with its namespace if the name is ambiguous [default: all pending pods]
         pod: Option<String>,
     },
-    /// What follows when nodes are drained
+    /// Simulate draining nodes
     Drain(Nodes),
-    /// What follows when nodes stop answering
+    /// Simulate the failure of nodes
     Lose(Nodes),
-    /// What follows when nodes are drained and restarted one by one
+    /// Simulate a rolling upgrade: nodes are drained and restarted one by one
     Upgrade(Nodes),
-    /// What follows when a workload gets other replicas
+    /// Simulate scaling a workload
     Scale {
-        /// Such as web, deployment/web or shop/deployment/web
+        /// The workload, such as web, deployment/web or shop/deployment/web
         workload: String,
-        /// Twice as many without it
+        /// The new number of replicas [default: twice the current number]
         replicas: Option<u32>,
     },
-    /// How many more of a pod fit, and where room is stranded
+    /// Count how many more replicas of a pod fit, and show where capacity is stranded
     Fits {
         /// A manifest of a pod or a workload, or the name of one in the cluster
         pod: String,
-        /// The answer is no when fewer fit
+        /// Exit with 3 when fewer replicas fit
         #[arg(long, default_value_t = 1, value_name = "COUNT")]
         at_least: usize,
     },
-    /// Which nodes can be emptied within the disruption budgets, move by move
+    /// Find the nodes that can be emptied within the disruption budgets, move by move
     Repack,
     /// Print the cluster with anonymous names, and only the fields that answers depend on
     Anonymize,
@@ -82,7 +82,7 @@ enum Question {
 
 #[derive(Args)]
 struct Nodes {
-    /// Names, zone=NAME, pool=NAME or LABEL=VALUE
+    /// The nodes: names, zone=NAME, pool=NAME or LABEL=VALUE
     #[arg(required = true, value_name = "NODE")]
     nodes: Vec<String>,
 }

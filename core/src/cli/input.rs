@@ -1,4 +1,4 @@
-//! Reading files and standard input, and finding the scenario that a person named.
+//! Reading files and standard input, and resolving the name of a scenario.
 
 mod bounds;
 mod several;
@@ -101,13 +101,13 @@ pub fn text(file: &str) -> Result<String> {
 /// What of a scenario is replaced before it runs.
 #[derive(Args)]
 pub struct Overrides {
-    /// The seed of all chance
+    /// The random seed [default: the scenario's]
     #[arg(long)]
     seed: Option<String>,
-    /// When the run ends, such as 90s or 2h
-    #[arg(long)]
+    /// The simulated time at which the run ends, such as 90s or 2h [default: the scenario's]
+    #[arg(long, value_name = "TIME")]
     until: Option<String>,
-    /// Override a value: queue=sjf (short for policies.queue=sjf), nodes.0.count=4, ...
+    /// Override a field of the scenario, such as nodes.0.count=4 or queue=sjf (short for policies.queue=sjf). Repeatable
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = assignment)]
     sets: Vec<(String, String)>,
 }
@@ -227,7 +227,7 @@ fn folder(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
         return Found::imported(several::import(&[source.to_owned()])?, sets);
     };
     let mut found = scenario(&file, sets)?;
-    found.notes.insert(0, format!("of the folder, {file} is run"));
+    found.notes.insert(0, format!("running {file} from the folder"));
     Ok(found)
 }
 

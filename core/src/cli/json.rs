@@ -1,4 +1,4 @@
-//! `--json` and `--format json` are one request. A command declares either, and gets the other here.
+//! `--json` and `--format json` are synonyms. A command declares either, and gets the other here.
 
 use clap::{Arg, ArgAction, Command};
 
@@ -15,7 +15,9 @@ pub fn in_both_spellings(command: Command) -> Command {
         }
         (None, true) => {
             let format = Arg::new("format").long("format").value_name("FORMAT").value_parser(["text", "json"]);
-            let command = command.arg(format.help("What to print; json is the same as --json").conflicts_with("json"));
+            let command = command.arg(
+                format.help("The output format; json is the same as --json [default: text]").conflicts_with("json"),
+            );
             command.mut_args(
                 |arg| if arg.get_id() == "json" { arg.default_value_if("format", "json", "true") } else { arg },
             )

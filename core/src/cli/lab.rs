@@ -5,7 +5,7 @@ mod explore;
 mod futures;
 mod hunt;
 
-pub use draw::{Draw, tell};
+pub use draw::{Draw, report};
 pub use explore::Explore;
 pub use futures::Futures;
 pub use hunt::Hunt;
@@ -88,13 +88,13 @@ fn threads(asked: Option<NonZero<usize>>) -> usize {
 }
 
 /// `data` as JSON, or `lines` without the control characters that a terminal would obey.
-fn told(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<String> {
+fn format_output(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<String> {
     let plain = |line: String| line.replace(|letter: char| letter.is_control(), " ") + "\n";
     Ok(if as_json { output::json(data)? + "\n" } else { lines().into_iter().map(plain).collect() })
 }
 
 fn print(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<()> {
-    output::write(None, &told(as_json, data, lines)?)
+    output::write(None, &format_output(as_json, data, lines)?)
 }
 
 fn save(file: Option<&Path>, text: &str) -> Result<()> {

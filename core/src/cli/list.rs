@@ -1,4 +1,4 @@
-//! What there is to choose from, read from the tables.
+//! `switchyard list`: policies, built-in scenarios, formats and metrics, read from their tables.
 
 use super::output;
 use anyhow::Result;
@@ -11,41 +11,42 @@ use switchyard::balance::Balance;
 use switchyard::builtin;
 use switchyard::consensus::Consensus;
 use switchyard::detect::Detection;
+use switchyard::expect::{METRICS, Metric};
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
 use switchyard::import::FORMATS;
 use switchyard::lab;
 use switchyard::place::Place;
 use switchyard::policy::{Family, Param};
+use switchyard::predicate::plain_name;
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
-use switchyard::scenario::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES};
 use switchyard::standby::Standby;
 
 #[derive(Clone, Copy, ValueEnum)]
 pub enum What {
     /// Queue disciplines
     Queue,
-    /// Balancers
+    /// Load balancers
     Balance,
     /// Placement rules
     Place,
-    /// Predictors of work
+    /// Predictors of task length
     Predict,
-    /// Control planes
+    /// Consensus and replication protocols of the control plane
     Consensus,
     /// Retry policies
     Retry,
-    /// Guards of clients: budgets, breakers, limits
+    /// Client-side guards: retry budgets, circuit breakers, concurrency limits
     Guard,
-    /// Admission rules
+    /// Admission control: rate limits and load shedding
     Admit,
     /// Failure detectors
     Detect,
-    /// Healing rules
+    /// Self-healing rules
     Heal,
-    /// Kinds of spares
+    /// Standby policies for spares
     Standby,
     /// Built-in scenarios
     Scenario,
@@ -53,7 +54,9 @@ pub enum What {
     Experiment,
     /// Formats that can be imported
     Format,
-    /// Figures that a scenario can make claims about
+    /// Metrics for `expect` and conditions. NAME and REASON are placeholders; STAT is mean, p50, p90, p95, p99 or max
+    Metric,
+    /// The metrics that have no placeholder
     Figure,
 }
 
@@ -81,7 +84,8 @@ pub fn list(what: What, as_json: bool) -> Result<ExitCode> {
         What::Scenario => scenarios(),
         What::Experiment => lab::builtins().map(|it| plain(it.name, &it.title().en)).collect(),
         What::Format => formats(),
-        What::Figure => figures(),
+        What::Metric => METRICS.iter().map(metric).collect(),
+        What::Figure => METRICS.iter().filter(|it| !it.key.contains(char::is_uppercase)).map(metric).collect(),
     };
     let mut out = output::open(None)?;
     if as_json {
@@ -147,14 +151,14 @@ fn scenarios() -> Vec<Item> {
     builtin::SCENARIOS.iter().map(item).collect()
 }
 
-fn figures() -> Vec<Item> {
-    let optional = RESILIENCE_FIGURES
-        .iter()
-        .chain(&ELASTIC_FIGURES)
-        .chain(&BATCH_FIGURES)
-        .chain(&DISK_FIGURES)
-        .flat_map(|(prefix, names)| names.iter().map(move |name| format!("{prefix}.{name}")));
-    FIGURES.iter().map(|name| (*name).to_owned()).chain(optional).map(|name| plain(&name, "")).collect()
+/// The text shows the plain name; JSON has the released `key`, and the plain `name` beside it.
+fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
+    let name = plain_name(key);
+    let alias = if name == key { String::new() } else { format!(", also {key}") };
+    Item {
+        json: json!({"key": key, "name": name, "summary": label, "unit": unit.name()}),
+        ..plain(&name, &format!("{label} [{}]{alias}", unit.name()))
+    }
 }
 
 fn formats() -> Vec<Item> {

@@ -1,4 +1,4 @@
-//! What made an output, and where each format says it.
+//! Provenance: the version, source and overrides of an output, in each format.
 
 use super::input::Overrides;
 use super::output;

@@ -1,4 +1,4 @@
-//! What tells of the command line: examples for `--help`, completion scripts, manual pages.
+//! Documentation of the command line: examples for `--help`, completion scripts, man pages.
 
 use super::{Cli, output};
 use anyhow::{Context as _, Result};
@@ -12,7 +12,9 @@ pub const EXAMPLES: &str = "Examples:
   switchyard list scenario
   switchyard run convoy-fcfs
   switchyard race convoy-fcfs --policy queue=fcfs,sjf
-  switchyard help sweep";
+  switchyard help sweep
+
+The manual is on the site, under manual/.";
 
 pub const RUN: &str = "Examples:
   switchyard run convoy-fcfs --format csv -o tasks.csv
@@ -37,11 +39,11 @@ pub const SWEEP: &str = "A plan:
   set: {until: 60s}
   vary: {queue: [fcfs, sjf, srtf]}
   seeds: 1000
-  figures: [turnaround_mean, turnaround_p99]
+  metrics: [turnaround_mean, turnaround_p99]
   stop: {within: 0.01}
 
 Examples:
-  switchyard sweep plan.yaml --no-claims --chart plan.svg
+  switchyard sweep plan.yaml --no-expect --chart plan.svg
   switchyard sweep plan.yaml --part 3/40
   switchyard sweep plan.yaml --on slurm --parts 40
   switchyard sweep plan.yaml --on kubernetes --image switchyard --volume results";

@@ -1,4 +1,4 @@
-//! Where results go: a file or standard output. Notes go to standard error.
+//! Output: results go to a file or standard output, notes to standard error.
 //!
 //! A closed pipe (`| head`) is no error of a write: the rest is dropped, so that a command still comes to its exit code.
 

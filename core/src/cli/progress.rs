@@ -1,4 +1,4 @@
-//! A bar on a terminal for what takes longer than a moment; nothing elsewhere.
+//! Progress bars for long operations, shown only on a terminal.
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use std::io::{self, IsTerminal as _};

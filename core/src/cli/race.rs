@@ -17,26 +17,26 @@ pub struct Options {
     /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input, the key of a built-in
     /// scenario, or a shared link
     scenario: String,
-    /// A lane for each value: queue=fcfs,sjf. Given again, a lane for each combination; at most 6. Without this and
-    /// --lane, the lanes of a link that was shared as a race, those under `lanes`, or the protocols under `compare`
+    /// Add a lane for each value, such as queue=fcfs,sjf. If repeated, a lane for each combination; at most 6 lanes
+    /// [default: the lanes of a shared race, the scenario's `lanes`, or the protocols under its `compare`]
     #[arg(long = "policy", value_name = "PATH=VALUES", value_parser = race::axis)]
     axes: Vec<Axis>,
-    /// One more lane: queue=sjf,balance=geo; as-is for the scenario as it is
+    /// Add one lane, such as queue=sjf,balance=geo, or as-is for the unchanged scenario. Repeatable
     #[arg(long = "lane", value_name = "PATH=VALUE,...", value_parser = race::setting)]
     lanes: Vec<Setting>,
-    /// Race at rising load: rho=0.1..0.95, rho=0.1..0.95/10 for 10 loads, rho=0.5,0.8. Only for drawn arrivals
+    /// Repeat the race at rising offered load: rho=0.1..0.95, rho=0.1..0.95/10 for 10 loads, rho=0.5,0.8. Needs random arrivals
     #[arg(long, value_name = "rho=LOADS", value_parser = loads)]
     sweep: Option<Loads>,
-    /// How many seeds, from the scenario's own on: figures are means over them. 1 without it, 5 for a sweep
+    /// The number of seeds, 1 to 1000, starting at the scenario's. Metrics are means over them [default: 1; 5 with --sweep]
     #[arg(long, value_parser = clap::value_parser!(u32).range(1..=1_000))]
     seeds: Option<u32>,
     #[command(flatten)]
     overrides: Overrides,
-    /// What to print
+    /// The output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// Where it goes; standard output without it
-    #[arg(short, long)]
+    /// Write to this file [default: standard output]
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
 }
 
@@ -49,7 +49,7 @@ enum Format {
     Text,
     /// A row for each lane, and for each load
     Csv,
-    /// Everything that is known
+    /// All results as one JSON document
     Json,
 }
 

@@ -1,4 +1,4 @@
-//! `switchyard run`: a scenario to its end, and what came of it.
+//! `switchyard run`: runs a scenario and writes its summary, metrics or trace.
 
 mod drive;
 
@@ -22,8 +22,8 @@ use switchyard::export::gantt::Bars;
 use switchyard::export::ndjson::Lines;
 use switchyard::export::shiviz::Clocks;
 use switchyard::export::tasks::Table;
-use switchyard::export::{Report, alert_rules, metrics, summary};
-use switchyard::predicate::Predicate;
+use switchyard::export::{Report, alert_rules, invariant_name, metrics, summary};
+use switchyard::predicate::{Predicate, released_name};
 use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
@@ -37,19 +37,19 @@ pub struct Options {
     sources: Vec<String>,
     #[command(flatten)]
     overrides: Overrides,
-    /// Stop as soon as this holds, such as 'two leaders', 'queue of w3 > 10' or 'on leader change'
-    #[arg(long, value_name = "SENTENCE")]
+    /// Stop as soon as this condition holds, such as 'two leaders', 'queue of w3 > 10' or 'on leader change'
+    #[arg(long, value_name = "CONDITION")]
     stop_when: Option<String>,
-    /// What to print
+    /// The output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// Where it goes; standard output without it
-    #[arg(short, long)]
+    /// Write to this file [default: standard output]
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// Keep the run in this SQLite database, beside those that it has
+    /// Add the run to this SQLite database, which is created if it is missing
     #[arg(long, value_name = "FILE")]
     store: Option<PathBuf>,
-    /// Keep every event there, also those of each task and message: many times as large and slow
+    /// With --store: also store the events of each task and message, which is many times larger and slower
     #[arg(long, requires = "store")]
     all_events: bool,
     #[command(flatten)]
@@ -58,21 +58,21 @@ pub struct Options {
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum Format {
-    /// A page of figures
+    /// A summary for the terminal
     Text,
-    /// The same figures as JSON
+    /// The summary's metrics as JSON
     Json,
-    /// The trace: one event a line in JSON
+    /// The trace: one JSON event per line
     Ndjson,
-    /// One row for each task
+    /// CSV with a row for each task
     Csv,
-    /// One row for each stretch that a task ran
+    /// CSV with a row for each interval in which a task ran
     GanttCsv,
     /// Every placement by the kube-scheduler's rules: filtered, scored, weighted, chosen
     Funnels,
     /// The trace with vector clocks, as ShiViz reads it
     Shiviz,
-    /// Figures over time as a table
+    /// Metrics over time as CSV
     Metrics,
     /// The scenario's alarms as Prometheus alerting rules; nothing is run
     AlertRules,
@@ -92,7 +92,7 @@ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
     match options.format {
         Format::Text | Format::Json => {
             let made_by = MadeBy::new(source, &options.overrides, None);
-            lab::tell(&subject, &made_by, options.format == Format::Json, file)
+            lab::report(&subject, &made_by, options.format == Format::Json, file)
         }
         Format::EtcdTrace => {
             let trace = subject.etcd_trace().context("only a schedule of Raft has such a trace")?;
@@ -101,7 +101,7 @@ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
             );
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
         }
-        _ => bail!("an experiment is told as text or JSON: for a picture there is switchyard draw"),
+        _ => bail!("an experiment is printed as text or JSON: for a diagram, use switchyard draw"),
     }
 }
 
@@ -201,7 +201,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
         let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = keeper.finish(&run.world, run.fingerprint, &end)?;
-        output::say(format_args!("kept as run {number} of {}", file.display()));
+        output::say(format_args!("stored as run {number} of {}", file.display()));
     }
     match options.format {
         Format::Text => out.write_all(text().as_bytes())?,
@@ -222,7 +222,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     if let Some(sentence) = &run.stop {
         let (now, next) = (run.world.now(), run.world.next_seq().0);
         if !run.stopped {
-            output::say(format_args!("never: {}, until {now}", sentence.text()));
+            output::say(format_args!("condition never met: {}, until {now}", sentence.text()));
             return Ok(ExitCode::FAILURE);
         }
         output::say(format_args!("stopped at {now}, after event #{}: {}", next.saturating_sub(1), sentence.text()));
@@ -239,7 +239,7 @@ impl Options {
 
     fn keeper(&self, source: &str, scenario: &Scenario) -> Result<Option<Keeper>> {
         let Some(file) = &self.store else { return Ok(None) };
-        ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could keep");
+        ensure!(self.format != Format::AlertRules, "--format alert-rules runs nothing that --store could save");
         let is_same = |other: &PathBuf| output::is_same(other, file);
         ensure!(!self.output.as_ref().is_some_and(is_same), "--output would replace the database of --store");
         let overrides = &self.overrides.pairs();
@@ -247,7 +247,7 @@ impl Options {
     }
 }
 
-/// A sentence about the run, or where it goes wrong.
+/// The parsed condition, or an error that points into it.
 fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
     let read = Predicate::parse(text).and_then(|sentence| sentence.check(&scenario.names()).map(|()| sentence));
     read.map_err(|mistake| {
@@ -259,17 +259,20 @@ fn sentence(text: &str, scenario: &Scenario) -> Result<Predicate> {
     })
 }
 
-/// Whether every claim was met and every promise kept, unless a claim expects its breach. What was not is told where the text
-/// does not tell it.
+/// The exit code: whether every expectation was met and no property violated, unless a violation is expected. Failures go to
+/// standard error when the summary is not on standard output.
 fn verdict(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
-    let is_expected = report.claims.iter().any(|claim| claim.name == "control.broken" && claim.bounds.min > Some(0.0));
+    let mut violations = report.claims.iter().filter(|claim| released_name(&claim.name) == "control.broken");
+    let is_expected = violations.any(|claim| claim.bounds.min > Some(0.0));
     let is_broken = (report.broken.is_some() || is_stalled) && !is_expected;
     if options.format != Format::Text || options.output.is_some() {
         for claim in report.claims.iter().filter(|claim| !claim.is_met()) {
             output::say(format_args!("unmet: {claim}"));
         }
-        if is_broken {
-            output::say(format_args!("a promise is broken"));
+        match report.broken {
+            _ if !is_broken => {}
+            Some(violation) => output::say(format_args!("safety violated: {}", invariant_name(violation.invariant))),
+            None => output::say("liveness violated: no progress"),
         }
     }
     match (report.is_met(), is_broken) {

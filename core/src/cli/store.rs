@@ -94,7 +94,7 @@ fn use_log(db: &Connection) -> Result<()> {
             done => return Ok(done?),
         }
     }
-    bail!("another program keeps it locked")
+    bail!("it is locked by another program")
 }
 
 /// The version of the file's format; 0 for an empty file.

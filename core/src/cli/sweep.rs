@@ -31,24 +31,24 @@ const PARTS_MAX: u32 = 100_000;
 
 #[derive(Args)]
 pub struct Options {
-    /// A file that names a scenario, what to vary, and how many seeds
+    /// The plan: a YAML file that names a scenario, the fields to vary, and the number of seeds
     plan: PathBuf,
-    /// The database; without it the plan's name with .db. Trials that it has are not run again
+    /// The SQLite database. Trials that it already has are not run again [default: the plan's name with .db]
     #[arg(long, value_name = "FILE")]
     store: Option<PathBuf>,
-    /// How many trials run at once; as many as there are cores without it
+    /// The number of trials that run in parallel [default: 1 per core]
     #[arg(long)]
     threads: Option<NonZeroUsize>,
-    /// Claims of the scenario that do not hold are no failure
-    #[arg(long)]
+    /// Exit with 0 even if the scenario's expectations (`expect`) are unmet
+    #[arg(long, visible_alias = "no-expect")]
     no_claims: bool,
-    /// Run only this share of the seeds, such as 3/40, and conclude nothing. 0/40 is 40/40
+    /// Run only part K of N of the seeds, such as 3/40, and print no result. 0/40 is the same as 40/40
     #[arg(long, value_name = "K/N", value_parser = part, conflicts_with_all = ["on", "output", "chart", "format"])]
     part: Option<Part>,
-    /// Run it in parts on a cluster
+    /// Run the sweep in parts on a cluster [default: on this machine]
     #[arg(long, value_enum, conflicts_with = "threads")]
     on: Option<Cluster>,
-    /// Into how many parts it is cut there
+    /// With --on: the number of parts
     #[arg(long, default_value_t = 8, requires = "on", value_parser = clap::value_parser!(u32).range(1..=i64::from(PARTS_MAX)))]
     parts: u32,
     /// For Slurm: write the script and submit nothing
@@ -60,13 +60,13 @@ pub struct Options {
     /// For Kubernetes: the PersistentVolumeClaim to which all parts write
     #[arg(long, value_name = "CLAIM", requires = "on", required_if_eq("on", "kubernetes"))]
     volume: Option<String>,
-    /// What to print
+    /// The output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
-    /// Where it goes; standard output without it
-    #[arg(short, long)]
+    /// Write to this file [default: standard output]
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
-    /// Also draw the intervals into this SVG file
+    /// Also draw the confidence intervals into this SVG file
     #[arg(long, value_name = "FILE")]
     chart: Option<PathBuf>,
 }
@@ -81,13 +81,13 @@ enum Cluster {
 
 #[derive(Clone, Copy, ValueEnum)]
 enum Format {
-    /// A table for each figure
+    /// A table for each metric
     Text,
-    /// A row for each figure and setting
+    /// CSV with a row for each metric and setting
     Csv,
-    /// The same with the design
+    /// The results and the sweep's design as JSON
     Json,
-    /// A row for each trial
+    /// CSV with a row for each trial
     TrialsCsv,
 }
 
@@ -133,7 +133,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     let mut trials = Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(named)?;
     let ran = work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(named)?;
-    output::say(format_args!("ran {ran} trials, kept in {}", file.display()));
+    output::say(format_args!("ran {ran} trials, stored in {}", file.display()));
     if options.part.is_some() {
         // Claims are judged with the whole: to a cluster, a part that fails is one to be done again.
         return Ok(ExitCode::SUCCESS);
@@ -160,7 +160,9 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     match conclusion.first_unmet.filter(|_| !options.no_claims) {
         Some(first) => {
             let (count, first) = (conclusion.unmet, output::harmless(&first));
-            output::say(format_args!("unmet in {count} trials, first in {first}\nwith --no-claims that is no failure"));
+            output::say(format_args!(
+                "expectations unmet in {count} trials, first in {first}\nuse --no-expect to ignore them"
+            ));
             Ok(ExitCode::FAILURE)
         }
         None => Ok(ExitCode::SUCCESS),

@@ -1,4 +1,4 @@
-//! `switchyard verify-code`: what somebody hands in as solved, replayed here and now.
+//! `switchyard verify-code`: replays a completion code or a run's link, and grades it.
 
 use super::output;
 use anyhow::{Context as _, Result, bail};
@@ -22,7 +22,7 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
     }
     let Solved { exercise, inputs, grade, replayed } = exercise::verify(text)?;
     writeln!(out, "{}: solved", exercise.key)?;
-    tell(&exercise, &grade, &mut out)?;
+    write_grade(&exercise, &grade, &mut out)?;
     for step in &inputs {
         writeln!(out, "  by     {}", serde_json::to_string(step)?)?;
     }
@@ -32,7 +32,7 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
             Some("an earlier version of the program gave the code; the same inputs solve the exercise")
         }
         Replayed::Near => Some(
-            "an earlier version of the program gave the code; the inputs solve the exercise when chance falls differently, or \
+            "an earlier version of the program gave the code; the inputs solve the exercise with other random draws, or \
              a little earlier or later",
         ),
     };
@@ -43,7 +43,7 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// How far the run of a link came, with the code for it when it came to the end.
+/// Grades the run of a link, and prints the completion code if it solves the exercise.
 fn graded(text: &str, out: &mut dyn Write) -> Result<ExitCode> {
     let link = link::decode(text)?;
     let Some(exercise) = exercise::of_scenario(&link.scenario) else {
@@ -52,7 +52,7 @@ fn graded(text: &str, out: &mut dyn Write) -> Result<ExitCode> {
     let grade = exercise.grade(link.inputs()).map_err(|foul| anyhow::anyhow!("{}: {foul}", exercise.key))?;
     let solved = grade.is_solved(&exercise);
     writeln!(out, "{}: {}", exercise.key, if solved { "solved" } else { "not solved yet" })?;
-    tell(&exercise, &grade, out)?;
+    write_grade(&exercise, &grade, out)?;
     if solved {
         let code = exercise::code(&exercise, link.inputs()).context("it is solved")?;
         writeln!(out, "  code   {code}")?;
@@ -61,15 +61,15 @@ fn graded(text: &str, out: &mut dyn Write) -> Result<ExitCode> {
     Ok(if solved { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Every sentence with what became of it.
-fn tell(exercise: &Exercise, grade: &Grade, out: &mut dyn Write) -> Result<()> {
+/// Writes each condition of the exercise with its result.
+fn write_grade(exercise: &Exercise, grade: &Grade, out: &mut dyn Write) -> Result<()> {
     for (place, sentence) in exercise.reach.iter().enumerate() {
         let when = grade.reached.get(place).map_or("not yet".to_owned(), |at| format!("at {at}"));
         writeln!(out, "  reach  {}: {when}", sentence.text())?;
     }
     for (place, sentence) in exercise.never.iter().enumerate() {
         let broken = grade.broken.filter(|(broken, _)| *broken == place);
-        let when = broken.map_or("kept".to_owned(), |(_, at)| format!("broken at {at}"));
+        let when = broken.map_or("holds".to_owned(), |(_, at)| format!("violated at {at}"));
         writeln!(out, "  never  {}: {when}", sentence.text())?;
     }
     for (sentence, holds) in exercise.end.iter().zip(&grade.end) {

@@ -1,4 +1,4 @@
-//! The host's clock. It paces what is written and served, and never reaches a run.
+//! The wall clock. It paces what is written and served, and never reaches a run.
 
 #![allow(clippy::disallowed_types)]
 

@@ -1,4 +1,4 @@
-//! A run for the tools that watch real systems: Prometheus, Grafana, and readers of OpenTelemetry's traces.
+//! Monitoring: a run exported to Prometheus, Grafana and OpenTelemetry.
 
 pub mod dashboard;
 mod families;
@@ -27,19 +27,19 @@ const BACKFILL_AGE_SECONDS: u64 = 4 * 3_600;
 #[group(id = "watching")]
 #[command(next_help_heading = "Monitoring")]
 pub struct Options {
-    /// Serve the run to Prometheus at this address, such as 127.0.0.1:9464, and pace it by the clock
+    /// Serve the run's metrics to Prometheus at this address, such as 127.0.0.1:9464, and run in real time
     #[arg(long, value_name = "ADDRESS")]
     pub metrics: Option<SocketAddr>,
-    /// Simulated seconds in a real one
+    /// With --metrics: simulated seconds per real second
     #[arg(long, default_value_t = 1.0, requires = "metrics", value_parser = speed)]
     speed: f64,
-    /// How long the last values are served after the run, such as 30s
+    /// With --metrics: how long to serve the final values after the run, in real time, such as 30s
     #[arg(long, value_name = "TIME", default_value = "0s", requires = "metrics")]
     linger: Duration,
     /// For openmetrics: simulated time between samples. It doubles whenever a run has too many
     #[arg(long, value_name = "TIME", default_value = "1s", value_parser = interval)]
     every: Duration,
-    /// For openmetrics and otlp: when the run begins, in seconds since 1970. Without it, traces end now, and
+    /// For openmetrics and otlp: when the run begins, as Unix time in seconds. By default, traces end now, and
     /// metrics 4 hours ago: newer ones would make Prometheus drop its own recent samples
     #[arg(long, value_name = "SECONDS", value_parser = clap::value_parser!(u64).range(..=START_MAX))]
     start: Option<u64>,

@@ -29,7 +29,7 @@ fn the_exit_code_is_the_verdict() {
     let lists = "{:type :invoke :value [[:append :x 1]]} {:type :ok :value [[:append :x 1]]}
                  {:type :invoke :value [[:r :x nil]]} {:type :ok :value [[:r :x []]]}";
     for (words, text, code, said) in [
-        ("check -", lists, 0, "It does not keep real time (G-single-realtime)"),
+        ("check -", lists, 0, "It does not respect real-time order (G-single-realtime)"),
         ("check - --consistency strict-serializable", lists, 3, "Not strictly serializable"),
         ("check - --consistency strict-serializable --json", lists, 3, r#""anomalies":["G-single-realtime"]"#),
         ("check - --consistency read-uncommitted", lists, 0, "Read uncommitted."),

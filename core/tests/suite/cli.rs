@@ -162,7 +162,7 @@ fn the_times_of_a_trace_are_numbers_too() {
 #[test]
 fn a_summary_has_the_figures_of_the_protocol() {
     let page = good(&["run", "leader-crash"], "");
-    assert!(page.contains("raft: 3 leaders up to period 3, ") && page.contains(", 288 entries committed"), "{page}");
+    assert!(page.contains("Raft: 3 leaders, term 3, ") && page.contains(", 288 entries committed"), "{page}");
     assert!(!good(&["run", "-"], SMALL).contains("leader"));
 }
 
@@ -190,14 +190,14 @@ fn values_can_be_replaced() {
 #[test]
 fn a_claim_that_is_not_met_fails_the_run() {
     let claim = |bounds: &str| format!("{SMALL}expect: {{makespan: {bounds}}}\n");
-    assert!(good(&["run", "-"], &claim("{max: 5}")).contains("✓ makespan is 5.0000, expected at most 5"));
+    assert!(good(&["run", "-"], &claim("{max: 5}")).contains("✓ makespan: 5 s, expected at most 5 s"));
     let output = call(&["run", "-"], claim("{max: 4}").as_bytes());
     assert_eq!(output.status.code(), Some(1));
-    assert!(text(&output.stdout).contains("✗ makespan is 5.0000, expected at most 4"));
+    assert!(text(&output.stdout).contains("✗ makespan: 5 s, expected at most 4 s"));
     let output = call(&["run", "-", "--format", "csv"], claim("{max: 4}").as_bytes());
     assert_eq!(
         (output.status.code(), text(&output.stderr).as_str()),
-        (Some(1), "unmet: makespan is 5.0000, expected at most 4\n")
+        (Some(1), "unmet: makespan: 5 s, expected at most 4 s\n")
     );
 }
 
@@ -210,9 +210,13 @@ fn a_run_stops_when_a_sentence_becomes_true() {
     assert!(text(&output.stderr).starts_with("stopped at "), "{}", text(&output.stderr));
     let output = call("queue of w1 > 1000000");
     assert_eq!(output.status.code(), Some(1));
-    assert!(text(&output.stderr).starts_with("never: queue of w1 > 1000000, until "), "{}", text(&output.stderr));
+    assert!(
+        text(&output.stderr).starts_with("condition never met: queue of w1 > 1000000, until "),
+        "{}",
+        text(&output.stderr)
+    );
     let output = call("two leeders");
-    let complaint = "error: --stop-when: character 5: \"leeders\" stands where a comparison";
+    let complaint = "error: --stop-when: character 5: \"leeders\" was found where a comparison";
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stderr).starts_with(complaint), "{}", text(&output.stderr));
     let output = call(&format!("two{0}leeders{0}", " ".repeat(9_000)));
@@ -235,7 +239,7 @@ fn a_shared_link_runs() {
     let inputs = &session.branches()[0].inputs;
     let hash = session.fingerprint().value();
     let played = link::encode(session.scenario(), inputs, session.now(), Some(hash));
-    assert!(good(&["run", &played], "").contains("given out anew"), "the run comes to the fingerprint that was shared");
+    assert!(good(&["run", &played], "").contains("requeued"), "the run comes to the fingerprint that was shared");
     let other = link::encode(&scenario, &[], Time(1_000_000), Some(1));
     // A link of a run that went otherwise is run all the same, and ends as the run does.
     let noted = |link: &str| {
@@ -361,7 +365,7 @@ fn placements_are_told_as_funnels() {
 #[test]
 fn the_tables_and_the_schema_are_printed() {
     assert!(good(&["list", "queue"], "").starts_with("fcfs"));
-    for what in ["queue", "balance", "scenario", "format", "figure"] {
+    for what in ["queue", "balance", "scenario", "format", "figure", "metric"] {
         let list: serde_json::Value = serde_json::from_str(&good(&["list", what, "--json"], "")).expect("JSON");
         assert!(list[0]["key"].is_string(), "{what}");
     }
@@ -458,7 +462,7 @@ fn a_sweep_is_told_in_every_format() {
         good(&[&words[..], &["--format", format]].concat(), FAST_OR_TWO)
     };
     let page = call("text");
-    assert!(page.contains("at rising load, 6 seeds from 0 on") && page.contains("turnaround p99"), "{page}");
+    assert!(page.contains("at rising load, 6 seeds starting at 0") && page.contains("turnaround p99"), "{page}");
     let json: serde_json::Value = serde_json::from_str(&call("json")).expect("JSON");
     assert_eq!(json["mean"]["winners"], serde_json::json!([0, 1]));
     assert_eq!(json["mean"]["clear_winners"], json["mean"]["winners"]);
@@ -477,7 +481,7 @@ fn a_sweep_is_told_in_every_format() {
 fn a_sweep_names_no_winner_within_chance() {
     let words = ["race", "bursts", "--policy", "queue=fcfs,sjf", "--sweep", "rho=0.2,0.5", "--seeds", "2"];
     let page = good(&words, "");
-    assert_eq!(page.matches("no lane is best beyond chance at any load").count(), 2, "{page}");
+    assert_eq!(page.matches("no lane is significantly better at any load").count(), 2, "{page}");
     assert_eq!(page.matches('*').count(), 1, "only the legend has one: {page}");
 }
 

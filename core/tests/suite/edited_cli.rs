@@ -53,7 +53,7 @@ fn a_deleted_run_or_sweep_leaves_no_row_and_takes_no_other() {
 fn nothing_inherits_the_rows_that_a_deletion_with_sql_has_left() {
     let folder = filled("orphans");
     change(&folder, "DELETE FROM runs WHERE run = 2; DELETE FROM sweeps");
-    assert!(folder.call("run convoy-fcfs --store a.db").2.contains("kept as run 3"));
+    assert!(folder.call("run convoy-fcfs --store a.db").2.contains("stored as run 3"));
     folder.write("plan.yaml", &PLAN.replace("fcfs, sjf", "sjf, fcfs"));
     assert_eq!(folder.ok("sweep plan.yaml --store a.db"), folder.ok("sweep plan.yaml"));
     folder.ok("show a.db 2 --delete");

@@ -1,4 +1,4 @@
-//! No name becomes a formula in a table of CSV.
+//! CSV injection: no name becomes a spreadsheet formula.
 
 #![cfg(not(target_arch = "wasm32"))]
 

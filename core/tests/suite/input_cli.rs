@@ -32,10 +32,10 @@ fn manifests_are_run_together() {
     let folder = application("manifests");
     folder.write("more.yaml", &format!("%YAML 1.2\n---\n{}", deployment("api", "5")));
     for (words, ready, noted) in [
-        ("app", 8, "app/lint.yaml is no manifest: it is left out"),
+        ("app", 8, "app/lint.yaml is not a manifest: it is skipped"),
         ("app/api.yaml app/mail.yml", 7, ""),
         ("app app/mail.yml", 8, ""),
-        ("app/jobs", 1, "cron.json is run"),
+        ("app/jobs", 1, "cron.json from the folder"),
         ("app more.yaml", 11, "Deployment api stands in app/api.yaml and in more.yaml: the later counts"),
     ] {
         let (code, page, notes) = folder.call(&format!("run {words}"));
@@ -84,7 +84,7 @@ fn other_mixtures_are_refused() {
     folder.fails("run app compose.yaml", "compose.yaml is a Compose file, and app/api.yaml is a Kubernetes manifest");
     folder.fails("run app own.yaml", "own.yaml is a scenario: only Kubernetes manifests, or Compose files, are run");
     folder.fails("run jobs.csv app", "jobs.csv is a table: only");
-    folder.fails("run app/api.yaml app/lint.yaml", "app/lint.yaml is no manifest: only");
+    folder.fails("run app/api.yaml app/lint.yaml", "app/lint.yaml is not a manifest: only");
     folder.fails("run app gone.yaml", "gone.yaml cannot be opened");
     folder.fails("run nothing", "there are no Kubernetes manifests or Compose files in nothing");
 }

@@ -17,7 +17,7 @@ fn the_exit_code_says_whether_a_promise_is_broken() {
         ("run leader-crash --format etcd-trace", 1, "a schedule of Raft"),
         ("hunt zab-no-trunc", 3, "Found with seed 64"),
         ("hunt zab-no-trunc --seeds 64", 0, "Not found in 64 seeds"),
-        ("hunt raft-two-campaigns --time-limit 50ms", 0, "at the limit of time. No run met"),
+        ("hunt raft-two-campaigns --time-limit 50ms", 0, "time limit reached. No run met"),
         ("hunt zab-no-trunc --format json", 3, "\"storyboard\""),
         ("run eventual --json", 0, "\"Eventually consistent.\""),
         ("run dynamo --until 20ms", 0, "The time was over"),
@@ -29,7 +29,7 @@ fn the_exit_code_says_whether_a_promise_is_broken() {
         ("hunt two-phase-commit", 1, "cannot be searched"),
         ("explore two-phase-commit", 0, "All 8832 states"),
         ("explore two-phase-commit --depth 3", 4, "The first"),
-        ("explore two-phase-commit-hasty", 3, "broken after 5 steps"),
+        ("explore two-phase-commit-hasty", 3, "violated after 5 steps"),
         ("futures zab-commit-ld-zxid --samples 20", 0, "From step 4 on"),
         ("draw busy-register --width 390 --language zh", 0, "线性一致性"),
         ("draw leader-crash", 1, "the playground draws it"),
@@ -78,5 +78,5 @@ fn a_ballot_is_written_as_round_and_node() {
     let text = "{version: 1, until: 100ms, control: multi_paxos, nodes: [], script: [{at: 10ms, timeout: n3}]}";
     let trace = call("run - --format ndjson", text).1;
     assert!(trace.contains(r#""ballot":"1.3""#));
-    assert!(call("run -", text).1.contains("up to period 1.3,"));
+    assert!(call("run -", text).1.contains(", ballot 1.3,"));
 }

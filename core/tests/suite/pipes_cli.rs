@@ -1,4 +1,4 @@
-//! Commands whose reader is gone, as after `| head`.
+//! Commands whose output pipe is closed, as after `| head`.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]

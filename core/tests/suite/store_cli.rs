@@ -157,7 +157,7 @@ fn the_views_tell_of_waiting_attempts_and_outages() {
           workload: [{class: web, tasks: [{work: 4s}]}], script: [{at: 1s, crash: w1}, {at: 5s, restart: w1}],
           expect: {tally.completed: 2}}",
     );
-    folder.fails("run crash.yaml --store runs.db", "kept as run 1");
+    folder.fails("run crash.yaml --store runs.db", "stored as run 1");
     folder.ok("run leader-crash --store runs.db");
     for (query, rows) in [
         (

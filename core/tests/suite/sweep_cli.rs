@@ -51,7 +51,7 @@ fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_t
     // The order of a queue that does not look at lengths leaves the mean as it is.
     replan(&folder, "vary: {queue: [fcfs, lifo]}, seeds: 12");
     let text = folder.ok("sweep plan.yaml");
-    assert!(text.contains("no setting is clearly best") && text.contains("within the noise"), "{text}");
+    assert!(text.contains("no setting is clearly best") && text.contains("not significant"), "{text}");
     assert_eq!(folder.rows("plan.db", "SELECT sweep, setting FROM estimates WHERE winner"), "1,sjf");
     assert_eq!(folder.ok("show plan.db --sweep 2"), text);
 }
@@ -98,14 +98,24 @@ fn merging_counts_no_trial_twice_and_refuses_one_that_differs() {
     folder.ok("merge plan.2-of-2.db --into all.db");
     assert_eq!(folder.ok("show all.db --sweep 1"), folder.ok("sweep plan.yaml"));
     folder.db("plan.db").execute_batch("UPDATE trial_values SET value = 1").unwrap();
-    folder.fails("merge plan.db --into all.db", "has another result");
+    folder.fails("merge plan.db --into all.db", "has a different result");
 }
 
 #[test]
 fn a_claim_that_does_not_hold_fails_a_sweep_unless_claims_are_off() {
     let folder = planned("claims", "set: {expect: {tally.completed: 31}}, seeds: 2");
     folder.fails("sweep plan.yaml", "unmet in 2 trials");
-    assert!(folder.ok("sweep plan.yaml --no-claims").contains("do not hold in 2 trials"));
+    assert!(folder.ok("sweep plan.yaml --no-claims").contains("are unmet in 2 trials"));
+}
+
+#[test]
+fn plain_names_of_metrics_make_the_same_sweep_as_released_keys() {
+    let folder = planned("aliases", "seeds: 2, figures: [missed]");
+    let released = result(&folder, "sweep plan.yaml");
+    replan(&folder, "seeds: 2, metrics: [missed_deadlines]");
+    assert_eq!(result(&folder, "sweep plan.yaml")["comparisons"], released["comparisons"]);
+    assert!(folder.ok("sweep plan.yaml").contains("\nmissed_deadlines"));
+    folder.fails("show plan.db --sweep 2", "no such sweep");
 }
 
 #[test]
@@ -118,7 +128,7 @@ fn a_bad_plan_is_refused_with_its_place() {
         ("seeds: 2, sedes: 2", "line 1"),
         ("seeds: 2, figures: [turnaround_maen]", "did you mean"),
         ("seeds: 2, vary: {queue: [fcfs, sfj]}", "vary: sfj"),
-        ("seeds: 2, vary: {queue: [sjf, sjf]}", "sjf comes twice"),
+        ("seeds: 2, vary: {queue: [sjf, sjf]}", "sjf occurs twice"),
         ("seeds: 2, vary: {queue: []}", "not 0"),
         ("seeds: 2, vary: {seed: [1, 2]}", "the same seeds"),
         (&format!("seeds: 2, vary: {{a: {eleven}, b: {eleven}, c: {eleven}}}"), "not 1331"),

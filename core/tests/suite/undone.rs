@@ -128,7 +128,7 @@ fn what_containers_reserve_is_not_called_utilisation() {
     let says = |sets: &[(&str, &str)]| {
         let scenario = Scenario::parse_with(THREE, sets).unwrap();
         let text = export::race::text(&scenario, &race(&scenario, &["queue=fcfs", "queue=sjf"]));
-        ["\nutilisation ", "\ncpu reserved "].map(|name| text.contains(name))
+        ["\nutilisation ", "\nCPU requested "].map(|name| text.contains(name))
     };
     assert_eq!(says(&[]), [true, false]);
     assert_eq!(

@@ -1,6 +1,6 @@
-//! What must always hold, looked at after every step.
+//! Invariants, checked after every step.
 //!
-//! A checker keeps as much of the past as it takes to notice the first step that breaks a promise
+//! A checker keeps as much of the past as it takes to notice the first step that violates an invariant
 //! ([`crate::trace::Invariant`]), and never changes what it watches.
 
 mod consensus;

@@ -1,4 +1,4 @@
-//! Sentences about one moment of a run that are true or false: breakpoints, and claims of a scenario.
+//! Predicates: conditions on one moment of a run, for breakpoints, searches and the expectations of a scenario.
 //!
 //! ```
 //! # use switchyard_trace as switchyard;
@@ -8,7 +8,7 @@
 //!     assert!(Predicate::parse(text).is_ok(), "{text}");
 //! }
 //! let mistake = Predicate::parse("queue of w3 >").unwrap_err();
-//! assert_eq!(mistake.to_string(), "character 14: the text ends where a number or a figure was expected");
+//! assert_eq!(mistake.to_string(), "character 14: the text ends where a number or a metric was expected");
 //! ```
 //!
 //! # The language
@@ -17,23 +17,25 @@
 //!
 //! | sentence | examples |
 //! | --- | --- |
-//! | a comparison of figures | `queue of w3 > 10`, `utilisation >= 0.9`, `all.wait.p99 above 250 ms`, `leaders = 1` |
-//! | how many there are | `two leaders` (two or more), `no leader`, `exactly 3 workers down`, `at most 1 candidate` |
-//! | how a node is | `w3 is down`, `n2 leads`, `w1 busy` |
-//! | how a task is | `task T7 finished`, `task "a b" waiting` |
-//! | what just happened | `on commit`, `on leader change` |
+//! | a comparison of metrics | `queue of w3 > 10`, `utilisation >= 0.9`, `all.wait.p99 above 250 ms`, `leaders = 1` |
+//! | a count of nodes | `two leaders` (two or more), `no leader`, `exactly 3 workers down`, `at most 1 candidate` |
+//! | the state of a node | `w3 is down`, `n2 leads`, `w1 busy` |
+//! | the state of a task | `task T7 finished`, `task "a b" waiting` |
+//! | the latest event | `on commit`, `on leader change` |
 //!
-//! Figures are the names that `expect` knows, and `queue of`, `running on`, `finished on`, `utilisation of`, `speed of` a
+//! Metrics are the names that `expect` knows, and `queue of`, `running on`, `finished on`, `utilisation of`, `speed of` a
 //! worker, `term of`, `log of`, `commit of` a control node, `queue` (the central one), `time`, `events`, `leaders`,
-//! `candidates`, `followers`, `workers` and `control nodes`, the last two also with how they are: `workers down`. Numbers
-//! take `s`, `ms`, `us`, `m` and `h`, and are seconds then, or `%`. A name in quotes is a name whatever it says.
+//! `candidates`, `followers`, `workers` and `control nodes`, the last two also with a state: `workers down`. Numbers
+//! take `s`, `ms`, `us`, `m` and `h`, and are seconds then, or `%`. A quoted word is always a name.
 
+mod aliases;
 mod facts;
 mod happening;
 mod names;
 mod parse;
 mod token;
 
+pub use aliases::{plain_name, released_name};
 pub use facts::{Facts, Gauge, NodeState, TaskState, Who};
 pub use happening::{Happened, Happening};
 pub use names::{Knows, Names};

@@ -1,4 +1,4 @@
-//! What happened: the vocabulary of events, and what can be done with a stream of them.
+//! The trace: the event types, and the sinks that consume a stream of them.
 //!
 //! The world emits every event exactly once, in order, to a [`Sink`]. A sink may keep events ([`Trace`]), hash them
 //! ([`Fingerprint`]), or ignore them (`()`, which also lets the compiler leave out the work of making them). Every
@@ -208,7 +208,7 @@ pub enum EventKind {
     TaskBlocked { task: TaskId, node: NodeId, attempt: u32, remaining: Duration, until: Time },
     /// The task's I/O is done: it waits for a processor again.
     TaskUnblocked { task: TaskId },
-    /// The discipline of this queue put everybody on its highest level.
+    /// The discipline of this queue put every task on its highest level.
     QueueBoosted,
     /// A control node's disk calls writes durable that are not, so many at most; 0 when it tells the truth again.
     DiskLies { writes: u32 },
@@ -425,7 +425,7 @@ pub enum DropReason {
     ReceiverDown,
     /// The way is cut.
     Cut,
-    /// Somebody took it out.
+    /// An input removed it.
     Taken,
     /// Too much is on this way already, or waits at the receiver to be read.
     Full,

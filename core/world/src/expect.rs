@@ -1,11 +1,15 @@
-//! Claims of a scenario, held against a run of it.
+//! Expectations: the `expect` section of a scenario, checked against a run.
 //!
-//! A claim names a figure by its path into what a reader sees ([`crate::view`]), or says a sentence about the run
-//! ([`crate::predicate`]), and the bounds that its value must lie between: a sentence is 1 when it is true, else 0.
-//! Which names there are is said in `scenario/figure.rs`; that each stands for a number is tested here.
+//! An expectation names a metric by its path into the [`crate::view`], or states a condition ([`crate::predicate`]), which
+//! is 1 when true and 0 when false, and gives bounds for the value. `scenario/figure.rs` validates the names, and
+//! [`METRICS`] has their labels and units.
+
+mod metrics;
+
+pub use metrics::{METRICS, Metric, Unit};
 
 use crate::failure::Failure;
-use crate::predicate::{Facts, Subject};
+use crate::predicate::{Facts, Predicate, Subject, released_name};
 use crate::scenario::{Bounds, Scenario};
 use crate::view::View;
 use serde::Serialize;
@@ -25,7 +29,7 @@ pub struct Claim {
 }
 
 impl Claim {
-    /// Whether the figure lies between its bounds.
+    /// Whether the value lies within its bounds.
     #[must_use]
     pub fn is_met(&self) -> bool {
         let Bounds { min, max } = self.bounds;
@@ -33,14 +37,23 @@ impl Claim {
     }
 }
 
+/// `leaders elected: 3, expected 3`.
 impl fmt::Display for Claim {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.value {
-            Some(value) => write!(f, "{} is {value:.4}, expected ", self.name)?,
-            None => write!(f, "{} is unknown, expected ", self.name)?,
-        }
-        match (self.bounds.min, self.bounds.max) {
-            (Some(min), Some(max)) if min == max => write!(f, "{min}"),
+        let Bounds { min, max } = self.bounds;
+        let is_condition = Predicate::parse(&self.name).is_ok();
+        let metric = metrics::describe(&released_name(&self.name)).filter(|_| !is_condition);
+        let (label, unit) = metric.unwrap_or_else(|| (self.name.clone(), Unit::Number));
+        let format = |value: f64, decimals| match is_condition && (value == 0.0 || value == 1.0) {
+            true => (value == 1.0).to_string(),
+            false => unit.format(value, decimals),
+        };
+        // Rounding must not make a miss look like a hit.
+        let decimals = if self.is_met() { 3 } else { 6 };
+        let value = self.value.map_or_else(|| "no value".to_owned(), |value| format(value, decimals));
+        write!(f, "{label}: {value}, expected ")?;
+        match (min.map(|min| format(min, 6)), max.map(|max| format(max, 6))) {
+            (Some(min), Some(max)) if min == max => f.write_str(&min),
             (Some(min), Some(max)) => write!(f, "{min} to {max}"),
             (Some(min), None) => write!(f, "at least {min}"),
             (None, Some(max)) => write!(f, "at most {max}"),
@@ -49,8 +62,7 @@ impl fmt::Display for Claim {
     }
 }
 
-/// Holds every claim of `scenario` against the moment that `view` shows and `facts` knows: its end, for claims that mean
-/// the whole run.
+/// Checks every expectation of `scenario` at the moment of `view` and `facts`, usually the end of the run.
 #[must_use]
 pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
     let value = |name: &str| figure(view, name).or_else(|| Subject::parse(name).ok()?.value(facts));
@@ -58,10 +70,12 @@ pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim>
     scenario.expect.iter().map(claim).collect()
 }
 
-/// The number behind a name such as `all.turnaround.mean`, `tally.completed`, `classes.web.wait.p90`,
+/// The value of a metric such as `all.turnaround.mean`, `tasks.completed`, `classes.web.wait.p90`,
 /// `workers.w1.utilisation` or `services.web.ready`; `None` when there is none.
 #[must_use]
 pub fn figure(view: &View, name: &str) -> Option<f64> {
+    let key = released_name(name);
+    let name = key.as_str();
     let (first, rest) = name.split_once('.').unwrap_or((name, ""));
     match first {
         "tally" => walk(&view.tally, rest),
@@ -100,7 +114,7 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
     }
 }
 
-/// The figure of the thing whose name `path` begins with. Names may have dots in them.
+/// The metric of the item whose name `path` begins with. Names may have dots in them.
 fn named<'a, T: Serialize + 'a>(path: &str, mut things: impl Iterator<Item = (&'a str, &'a T)>) -> Option<f64> {
     things.find_map(|(name, thing)| walk(thing, path.strip_prefix(name)?.strip_prefix('.')?))
 }
@@ -113,5 +127,43 @@ fn walk(data: &impl Serialize, path: &str) -> Option<f64> {
     match here {
         Value::Number(number) => number.as_f64(),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::clock::Time;
+    use crate::world::World;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn an_expectation_is_printed_with_its_label_and_unit() {
+        for (name, value, bound, expected) in [
+            ("control.offices", 3.0, 3.0, "leaders elected: 3, expected 3"),
+            ("control.leaders_elected", 0.0, 10.0, "leaders elected: 0, expected 10"),
+            ("classes.web.wait.p99", 0.25, 2.0, "p99 waiting time (web): 250 ms, expected 2 s"),
+            ("workers.w1.utilisation", 0.5, 0.5, "utilisation (w1): 50 %, expected 50 %"),
+            ("failures.timeout", 2.0, 2.0, "requests failed (timeout): 2, expected 2"),
+            ("makespan", 1.2501, 1.25, "makespan: 1.2501 s, expected 1.25 s"),
+            ("two leaders", 0.0, 1.0, "two leaders: false, expected true"),
+            ("all.wait.max above 1", 1.0, 1.0, "all.wait.max above 1: true, expected true"),
+            ("queue of w1", 1.0, 0.0, "queue of w1: 1, expected 0"),
+        ] {
+            let claim = Claim { name: name.to_owned(), bounds: Bounds::exactly(bound), value: Some(value) };
+            assert_eq!(claim.to_string(), expected);
+        }
+    }
+
+    #[test]
+    fn a_plain_name_works_alone_and_in_a_condition() {
+        let text = "version: 1\nnodes: [{}]\nworkload: [{tasks: [{work: 1s}]}]
+expect: {tasks.completed: 1, tasks.completed above 0: true}";
+        let scenario = Scenario::parse(text).unwrap();
+        let mut world = World::new(&scenario).unwrap();
+        world.run(Time::NEVER, &mut ());
+        let met: Vec<_> = claims(&scenario, &world.view(), &world).iter().map(Claim::is_met).collect();
+        assert_eq!(met, [true, true]);
     }
 }

@@ -1,6 +1,6 @@
-//! The ledger: the state that every decision passes through before anybody acts on it.
+//! The ledger: the scheduler's replicated state machine. Every decision is recorded in it before it takes effect.
 //!
-//! [`Ledger::apply`] is pure and total: the same commands in the same order give the same ledger, whoever applies
+//! [`Ledger::apply`] is pure and total: the same commands in the same order give the same ledger on every replica that applies
 //! them, and a command that no longer makes sense is refused with a reason instead of failing. That is what lets a
 //! replicated control plane put a log in front of it.
 //!
@@ -11,19 +11,21 @@
 //! A client that asks a second time, because it heard no answer, is answered as the first time: the ledger keeps the
 //! sessions of clients with what it answered them ([`Ledger::record`]).
 //!
-//! What is believed of the nodes, what a node given up may still be running, and which policies are in force stand here
-//! too: whoever leads next inherits it.
+//! What is believed of the nodes, what a node declared dead may still be running, and the active policies are kept here
+//! too: the next leader inherits them.
 //!
 //! The ledger knows nothing of queues or reasons, and forgets tasks that ended long ago.
 
 mod command;
 mod container;
-mod deed;
+mod container_command;
 mod shards;
 
 pub use command::{Command, NodeRecord, Outcome, Record};
 pub use container::{ContainerRecord, Containers, ServiceRecord, Standing};
-pub use deed::{Deed, Told};
+/// The released name of [`ContainerCommand`].
+pub use container_command::ContainerCommand as Deed;
+pub use container_command::{ContainerCommand, Told};
 pub use shards::ShardMap;
 
 use crate::clock::Duration;
@@ -45,7 +47,7 @@ pub struct Ledger {
     forgotten: u32,
     /// By node.
     nodes: Vec<NodeRecord>,
-    /// What nodes were running when they were last given up: node, task, attempt. They may be running it still.
+    /// What nodes were running when they were last declared dead: node, task, attempt. They may be running it still.
     strays: Vec<(NodeId, TaskId, u32)>,
     /// Of clients, with the place in the log of what they asked for.
     sessions: Sessions<Index>,
@@ -97,7 +99,7 @@ impl Ledger {
         self.sessions.len()
     }
 
-    /// What a node was running when it was last given up, with the attempt numbers.
+    /// What a node was running when it was last declared dead, with the attempt numbers.
     pub fn strays(&self, node: NodeId) -> impl Iterator<Item = (TaskId, u32)> {
         self.strays.iter().filter(move |stray| stray.0 == node).map(|stray| (stray.1, stray.2))
     }
@@ -176,7 +178,7 @@ impl Ledger {
                 self.policies[family as usize] = Some(choice);
                 Outcome::Applied { attempt: 0 }
             }
-            Command::Container(ref deed) => self.apply_deed(deed),
+            Command::Container(ref change) => self.apply_container_command(change),
             Command::Write { .. } => Outcome::Applied { attempt: 0 },
         }
     }
@@ -193,7 +195,7 @@ impl Ledger {
             Command::RemoveNode { node } => self.node(node).removed,
             Command::Register { session } => self.sessions.is_open(session),
             Command::SetPolicy { family, choice } => self.policy(family) >= Some(choice),
-            Command::Container(ref deed) => self.knows_deed(deed),
+            Command::Container(ref change) => self.knows_container_command(change),
             _ => false,
         }
     }
@@ -322,7 +324,7 @@ impl Ledger {
         outcome
     }
 
-    /// A node begins anew: it came back empty, or it is given up again.
+    /// A node begins anew: it came back empty, or it is declared dead again.
     fn forget_strays(&mut self, node: NodeId, outcome: Outcome) -> Outcome {
         if let Outcome::Applied { .. } = outcome {
             self.strays.retain(|stray| stray.0 != node);

@@ -1,8 +1,8 @@
 //! Progress (liveness): what a run has left undone, since when, and why.
 //!
-//! The promise: once the last fault has ended, with a majority up and room for the work, no task waits longer than
+//! The liveness property: once the last fault has ended, with a majority up and room for the work, no task waits longer than
 //! [`Unfinished::bound`] for anything but other tasks that run. So a finite workload ends within its work and that bound for each
-//! task. Where being stuck is right, the [`Cause`] names the reason and the promise is kept.
+//! task. Where being stuck is right, the [`Cause`] names the reason and the property holds.
 //!
 //! ```
 //! # use switchyard_world as switchyard;
@@ -15,7 +15,7 @@
 //! assert_eq!((unfinished.tasks, unfinished.cause, unfinished.broken), (1, Cause::Undetected, false));
 //! ```
 //!
-//! Left out: a task that starves while others keep the workers busy breaks no promise, and neither does one that is started again
+//! Left out: a task that starves while others keep the workers busy is no violation, and neither does one that is started again
 //! and again; the latter has a cause of its own.
 
 use crate::clock::{Duration, Time};
@@ -30,7 +30,7 @@ pub struct Progress {
     pub unfinished: Option<Unfinished>,
     /// Of the tasks that are counted as rejected, those that were withdrawn: copies that lost, attempts that were given up.
     pub cancelled: u64,
-    /// Microseconds in which nothing could be committed: no leader was in office, or it could not reach a quorum that writes.
+    /// Microseconds in which nothing could be committed: there was no leader, or it could not reach a quorum that writes.
     pub unavailable_us: u64,
     /// Times a primary served again in the same view, after its lease had lapsed or it had restarted.
     pub renewals: u64,
@@ -53,7 +53,7 @@ pub struct Unfinished {
     pub subject: String,
     /// The longest that the scenario's timeouts and delays can keep a task waiting for no reason.
     pub bound: Duration,
-    /// True when the promise of progress is broken.
+    /// True when liveness is violated.
     pub broken: bool,
     /// All of this in English.
     pub sentence: String,

@@ -1,4 +1,4 @@
-//! Figures of a run, gathered as it goes in bounded memory.
+//! Statistics of a run, gathered online in bounded memory.
 //!
 //! Means are exact. Percentiles are exact for up to [`EXACT`] tasks of a class (nearest rank) and come from a
 //! histogram with buckets of 1/64 of their value beyond. Averages over time integrate step functions exactly, in

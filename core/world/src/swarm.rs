@@ -1,4 +1,4 @@
-//! Faults that chance picks: from the rates of a scenario to the steps of a script.
+//! Random faults: expands the fault rates of a scenario into the steps of a script.
 //!
 //! The swarm is drawn before the run begins, each kind of fault from a stream of its own, so that another rate of one
 //! kind leaves the others where they are. Every fault ends after a while, and at the end of the swarm everything is

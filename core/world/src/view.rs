@@ -1,4 +1,4 @@
-//! What a reader sees of one moment: plain data in the reader's words.
+//! The view: a read model of one moment of a run, as plain data.
 //!
 //! The page, the command line and the tests read these types; nothing here has behaviour, and nothing of the world
 //! shows through. Colours, words and layout are the reader's business.
@@ -44,7 +44,7 @@ pub struct View {
     pub now: Time,
     /// The number the next event will have: how much has happened.
     pub next: Seq,
-    /// When the run ends; [`Time::NEVER`] when nobody said.
+    /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
     pub until: Time,
     /// True when nothing is left to happen.
     pub over: bool,
@@ -70,7 +70,7 @@ pub struct View {
     pub gateway_leader: Option<ReplicaId>,
     /// Ways that are cut: from one site to another.
     pub cuts: Vec<(Site, Site)>,
-    /// The first promise that was broken, if one was.
+    /// The first safety violation, if there was one.
     pub broken: Option<Violation>,
     /// The event that tells of it.
     pub broken_at: Option<Seq>,
@@ -238,7 +238,7 @@ pub struct TaskView {
     pub predicted: Duration,
     /// How long it has been where it is: waiting in this queue, or running since it was last put to run.
     pub since: Time,
-    /// When it should be done; [`Time::NEVER`] when nobody said, and null where people read.
+    /// Its deadline; [`Time::NEVER`] when it has none, which is null in JSON.
     #[serde(serialize_with = "null_for_never")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Time>"))]
     pub deadline: Time,
@@ -261,7 +261,7 @@ fn null_for_never<S: serde::Serializer>(time: &Time, serializer: S) -> Result<S:
 pub struct TaskDetail {
     /// What it is.
     pub task: TaskView,
-    /// What it is about, when somebody said.
+    /// Its key, if it has one.
     pub key: Option<String>,
     /// Where it stands.
     pub status: TaskStatus,

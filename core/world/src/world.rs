@@ -1,6 +1,7 @@
-//! The world: one clock, one network, clients, a control plane with its ledger and dispatcher, and workers.
+//! The world: the discrete-event simulation. It has one clock, one network, clients, a control plane with its ledger and
+//! dispatcher, and workers.
 //!
-//! The world advances by steps. A step handles the earliest of what is pending, or, once nothing more is pending at
+//! The world advances by steps. A step handles the earliest entry of the event queue, or, once nothing more is due at
 //! this very moment, one decision of a dispatcher or of a worker. Deciding last means that a decision sees everything of
 //! its instant: two tasks that arrive together are both in the queue before the shorter one is chosen.
 //!
@@ -8,23 +9,24 @@
 //!
 //! | folder | holds |
 //! | --- | --- |
-//! | `setup` | what a scenario comes to before the first step, shared by all clones |
-//! | `timer` | what can be due, and which part handles it |
-//! | `clients` | where tasks come from, and the gateway, by which clients find the leader |
+//! | `setup` | the immutable configuration of a run, shared by all clones |
+//! | `timer` | the kinds of entries in the event queue, and their dispatch to handlers |
+//! | `clients` | task sources, and the gateway, which routes clients to the leader |
 //! | `network` | links, reliable streams, datagrams |
-//! | `control` | control nodes, the host of their consensus protocol, the way into the ledger |
+//! | `control` | control nodes, the host of their consensus protocol, proposing and applying commands |
 //! | `scheduler` | policies, dispatching, placement, failure detection |
 //! | `containers` | services and their controller |
 //! | `workers` | queues, running tasks, containers, reports |
-//! | `faults` | what scripts, people and chance do to a run |
-//! | `resilience` | clients that wait and retry, admission, detectors, healing, alarms, spares |
+//! | `faults` | fault injection and other inputs: scripted, interactive or random |
+//! | `chance` | reseeding, to sample other futures of one past |
+//! | `resilience` | clients that wait and retry, admission control, failure detectors, self-healing, alerts, spares |
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
 //! | `batch` | jobs in stages, gangs, queues with guaranteed shares, checkpoints, speculative copies |
-//! | `progress` | what unfinished tasks wait for |
-//! | `view` | what pages and reports read |
+//! | `progress` | liveness: what each unfinished task waits for |
+//! | `view` | read models for the page and for reports |
 //!
 //! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes
-//! through the log first: `control::host` performs what the protocol wants done, `control::apply` leads from a committed entry to
+//! through the log first: `control::host` performs the protocol's effects, `control::apply` leads from a committed entry to
 //! the ledger, and what follows from a command happens where it is applied.
 
 mod setup;
@@ -85,7 +87,7 @@ struct Counts {
     fenced: u64,
     moved: u64,
     offices: u64,
-    /// The last leader with its term, and how often a leader took the same office again.
+    /// The last leader with its term, and how often a leader resumed serving in the same term.
     office: Option<(ReplicaId, Term)>,
     renewals: u64,
     refused: u64,
@@ -113,9 +115,9 @@ pub struct World {
     pending: Pending<Timer>,
     /// How many of `pending` go on for ever by themselves: heartbeats and watching for them.
     housekeeping: usize,
-    /// True while somebody outside has more to do than the script says: the world does not fall quiet then.
+    /// True while the caller may give inputs beyond the script: the world does not fall quiet then.
     awaits: bool,
-    /// True when it would have fallen quiet, had nobody had more to do.
+    /// True when it would have fallen quiet, had no further input been expected.
     strayed: bool,
     script: Vec<Step>,
     sources: Vec<SourceState>,
@@ -152,7 +154,7 @@ pub struct World {
     counts: Counts,
     first_arrival: Option<Time>,
     last_completion: Time,
-    /// The first promise that was broken.
+    /// The first safety violation.
     broken: Option<Violation>,
     /// The event that told of it.
     broken_at: Option<Seq>,
@@ -179,7 +181,7 @@ impl World {
         Self::build(scenario, scenario.seed).map_err(|message| Problem { path: String::new(), message })
     }
 
-    /// The same with the same tasks, where all other chance falls differently: latencies, elections, ties, faults.
+    /// The same with the same tasks, where all other random draws differ: latencies, elections, ties, faults.
     ///
     /// # Errors
     /// As for [`World::new`].
@@ -189,7 +191,7 @@ impl World {
         Self::build(&other, scenario.seed).map_err(|message| Problem { path: String::new(), message })
     }
 
-    /// Lets reports of outdated attempts count from here on. For the test that shows that somebody notices.
+    /// Lets reports of outdated attempts count from here on. For the test that shows that the checker notices.
     #[doc(hidden)]
     pub fn unfence(&mut self) {
         self.controls.iter_mut().for_each(|control| control.ledger.unfence());
@@ -249,7 +251,7 @@ impl World {
         };
         for spec in &scenario.nodes {
             for copy in 0..spec.count {
-                world.add_node(spec, copy)?;
+                world.add_worker(spec, copy)?;
             }
         }
         world.found_services();
@@ -273,7 +275,7 @@ impl World {
         Ok(world)
     }
 
-    /// Schedules the faults that chance picks. They count as scripted: nobody did them by hand.
+    /// Schedules the random faults. They count as scripted, not as the user's inputs.
     fn release_swarm(&mut self, scenario: &Scenario) {
         let controls: Vec<_> =
             self.controls.iter().filter_map(|node| Some(node.replica.as_ref()?.name.to_string())).collect();
@@ -287,7 +289,7 @@ impl World {
         }
     }
 
-    /// The first promise that was broken, if one was.
+    /// The first safety violation, if there was one.
     #[must_use]
     pub fn broken(&self) -> Option<Violation> {
         self.broken
@@ -311,7 +313,7 @@ impl World {
         self.steps
     }
 
-    /// When the run ends; [`Time::NEVER`] when nobody said.
+    /// When the run ends; [`Time::NEVER`] when the scenario sets no end.
     #[must_use]
     pub fn until(&self) -> Time {
         self.setup.until
@@ -471,10 +473,10 @@ impl World {
         !self.awaits && self.rests()
     }
 
-    /// True when only heartbeats are left and nobody is waiting to be found out. Control nodes never rest.
+    /// True when only heartbeats are left and no failure is waiting to be detected. Control nodes never rest.
     #[inline]
     fn rests(&self) -> bool {
-        self.pending.len() == self.housekeeping && (self.housekeeping == 0 || self.knows_the_truth())
+        self.pending.len() == self.housekeeping && (self.housekeeping == 0 || self.detector_is_accurate())
     }
 
     /// Tells what happened, and returns the event's number as the cause of what follows. A call would copy the event twice, which is

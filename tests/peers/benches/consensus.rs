@@ -75,7 +75,7 @@ fn electing<C: Cluster>(group: &mut Group, name: &str, replicas: usize) {
 }
 
 /// Has the allocator keep what is freed. Otherwise it gives the logs of every cluster back to the system when they are
-/// dropped, and whoever comes next pays for getting them again, page by page: as much as for the entries themselves, and
+/// dropped, and the next benchmark pays for getting them again, page by page: as much as for the entries themselves, and
 /// whether it does depends on what was freed before.
 fn warm_up() {
     let room = |bytes| black_box(Vec::<u8>::with_capacity(bytes));

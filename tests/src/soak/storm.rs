@@ -1,4 +1,4 @@
-//! A control plane alone, in a storm.
+//! A control plane alone, under a high rate of faults.
 
 use super::Trial;
 use switchyard::clock::{Duration, Time};

@@ -1,4 +1,4 @@
-//! What has to happen in some run: hard moments of the scheduler, and every reason that a protocol can give.
+//! Coverage goals of the soak: hard cases of the scheduler, and every reason that a protocol can give.
 
 use switchyard::consensus::raft::{self, FollowReason, VoteRule, Why};
 use switchyard::consensus::{Reason as _, profile};

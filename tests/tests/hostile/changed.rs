@@ -1,4 +1,4 @@
-//! Good texts in which something was changed.
+//! Mutations of valid inputs.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

@@ -1,4 +1,4 @@
-//! That nothing which a stranger wrote becomes markup: figures are read as XML, and no source of the page knows a way to
+//! Untrusted text never becomes markup: figures are read as XML, and no source of the page knows a way to
 //! write HTML from a text.
 
 use proptest::prelude::*;

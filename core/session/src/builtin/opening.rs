@@ -1,4 +1,4 @@
-//! The scenario that the page opens on, as values: a page that shows nothing else has no need of the reader of scenarios,
+//! The default scenario, built in code: a page that shows nothing else need not load the scenario parser,
 //! which is a large part of the program. A test holds it to its text.
 
 use crate::balance::BalancePolicy;

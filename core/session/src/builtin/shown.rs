@@ -1,4 +1,4 @@
-//! Which built-in scenario shows which policy: it has the policy, and would not be what it says under those beside it in
+//! The example of each policy: a built-in scenario that uses it, and whose expectations fail under its neighbours in
 //! the table.
 
 use super::{SCENARIOS, scenario};
@@ -171,7 +171,7 @@ mod tests {
 
     #[test]
     fn a_scenario_shows_a_policy_when_its_neighbours_would_break_what_it_says() {
-        // Among equal workers, chances by weight are plain chances.
+        // Among equal workers, weighted random choice is uniform.
         assert!(!shows::<Balance>("sixteen-queues", "random", &["weighted_random"]));
         assert!(shows::<Balance>("sixteen-queues", "random", &["round_robin"]));
         assert!(!shows::<Balance>("sixteen-queues", "greedy", &["round_robin"]));

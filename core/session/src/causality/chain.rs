@@ -1,4 +1,4 @@
-//! Why something happened: the thread of causes from one event back to the workload, to something that a person, the
+//! The causal chain: the causes from one event back to the workload, to something that a person, the
 //! scenario's script or its faults did, or to the start of the run.
 //!
 //! Most events name what led to them. For those that do not, the trace answers: a task starts because of what happened to
@@ -40,7 +40,7 @@ pub enum How {
     Silence,
     /// That was heard last.
     LastHeard,
-    /// A timer ran out, as nobody had won.
+    /// A timer ran out, as no candidate had won.
     Undecided,
     /// It stood in the way.
     Obstacle,

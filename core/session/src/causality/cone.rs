@@ -1,8 +1,8 @@
-//! The causal past and future of one event: what can have led to it, and what it can have led to.
+//! The causal past and future of one event: the events that can have caused it, and those that it can have caused.
 //!
 //! At each site the past is everything up to one event and the future everything from one event on, because what happens
 //! at one place is ordered. So a cone is two events for each site, and to find them is one walk in each direction. A
-//! message that is lost happens to nobody: it belongs to the future of its sending, and leads to nothing.
+//! message that is lost reaches no site: it belongs to the future of its sending, and leads to nothing.
 
 use crate::ids::Seq;
 use crate::trace::{Event, EventKind, Site, Trace};

@@ -1,4 +1,4 @@
-//! What kinds of events come from outside.
+//! External events: the kinds at which a causal chain ends.
 
 use crate::consensus::{Milestone, Role};
 use crate::scenario::Input;

@@ -1,5 +1,5 @@
-//! Why something happened that no event led to: because something else did not happen. A timer fired since nothing was
-//! heard any more, a node was given up since its heartbeats stopped, a message was lost since something stood in its way.
+//! Causes by omission: an event that happened because another did not. A timer fired since nothing was
+//! heard any more, a node was declared dead since its heartbeats stopped, a message was lost since something stood in its way.
 
 use super::chain::How;
 use super::cone::sent_as;
@@ -34,7 +34,7 @@ pub(super) fn of_loss(trace: &Trace, event: &Event) -> Option<Reason> {
     stood.map(|stood| (How::Obstacle, stood.seq, Some((How::Cause, message))))
 }
 
-/// Why a node was given up.
+/// Why a node was declared dead.
 pub(super) fn of_node(trace: &Trace, event: &Event) -> Option<Reason> {
     let EventKind::NodeDown { node, .. } = event.kind else { return None };
     let heard = before(trace, event.seq).find(|earlier| {

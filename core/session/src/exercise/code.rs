@@ -42,7 +42,7 @@ pub enum Replayed {
     Same,
     /// Another one, by the same inputs: the program has changed since.
     Changed,
-    /// One that is near: under other chance, or with the inputs a little earlier or later.
+    /// One that is near: with other random draws, or with the inputs a little earlier or later.
     Near,
 }
 
@@ -138,8 +138,8 @@ pub fn verify(text: &str) -> Result<Solved, Refused> {
     Ok(Solved { exercise, inputs, grade, replayed })
 }
 
-/// The first run near the exercise's own that these inputs solve, and that does not solve itself: one under other chance, then
-/// one with the inputs moved by a hundredth of their time, one under yet other chance, and so on to a tenth.
+/// The first run near the exercise's own that these inputs solve, and that does not solve itself: one with other random draws, then
+/// one with the inputs moved by a hundredth of their time, one with yet other draws, and so on to a tenth.
 fn solved_nearby(exercise: &Exercise, inputs: &[Step]) -> Option<Grade> {
     (1..=NEAR).find_map(|place| {
         let chance = place.div_ceil(2);
@@ -204,7 +204,7 @@ mod tests {
         result
     }
 
-    /// A code as somebody may write it who has not solved anything.
+    /// A forged code.
     fn forged(key: &str, inputs: &str) -> String {
         let mut content = vec![1, 2, 3, 4];
         content.extend(compress_to_vec(inputs.as_bytes(), 9));

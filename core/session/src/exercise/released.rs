@@ -59,7 +59,7 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     /// What decides whether inputs solve it. What its scenario is called does not.
-    fn told(exercise: &Exercise) -> String {
+    fn describe(exercise: &Exercise) -> String {
         let Exercise { may, inputs_max, reach, never, end, .. } = exercise;
         let scenario = Scenario { title: String::new(), summary: String::new(), ..exercise.scenario.clone() };
         format!("{may:?} {inputs_max} {reach:?} {never:?} {end:?}\n{}", scenario.to_yaml())
@@ -72,7 +72,7 @@ mod tests {
             let released = version(key, present.version).unwrap();
             assert_eq!((released.key, released.version), (*key, present.version));
             assert!(
-                told(&released) == told(&present),
+                describe(&released) == describe(&present),
                 "{key}: the exercise or its scenario is another than version {} as it was released: write `version: {}` \
                  into static/learn/exercises/{key}.yaml",
                 present.version,

@@ -1,6 +1,6 @@
 //! Batch jobs and their queues in a summary.
 
-use super::summary::seconds;
+use super::summary::{count, seconds};
 use crate::view::{BatchQueueView, BatchStatus, BatchView, View};
 use std::fmt::{Result, Write as _};
 
@@ -21,15 +21,15 @@ pub(super) fn batch(out: &mut String, view: &View) -> Result {
         };
         write!(out, "{:<20.19}{:>16}{:>12}{end:>12}", job.name, format!("{done} of {tasks}"), seconds(job.wait))?;
         if job.held > 0 {
-            write!(out, "  holds room for {}", job.held)?;
+            write!(out, "  capacity reserved for {}", count(job.held.into(), "task"))?;
         }
         writeln!(out)?;
     }
     if all.jobs.len() > JOBS {
-        writeln!(out, "and {} more; {} of all are done", all.jobs.len() - JOBS, all.done)?;
+        writeln!(out, "and {} more; jobs completed: {}", all.jobs.len() - JOBS, all.done)?;
     }
     if !all.queues.is_empty() {
-        writeln!(out, "\n{:<20}{:>16}{:>12}{:>24}", "queue", "guaranteed", "holds", "longest wait for it")?;
+        writeln!(out, "\n{:<20}{:>16}{:>12}{:>24}", "queue", "guaranteed", "in use", "longest starvation")?;
     }
     for BatchQueueView { name, depth, guaranteed, share, starved } in &all.queues {
         let name = "  ".repeat((*depth).min(4) as usize) + name;
@@ -37,9 +37,12 @@ pub(super) fn batch(out: &mut String, view: &View) -> Result {
         writeln!(out, "{name:<20.19}{guaranteed:>16}{share:>12}{:>24}", seconds(*starved))?;
     }
     let BatchView { preempted, wasted, copies, copies_won, .. } = all;
-    write!(out, "\npreempted {preempted}; copies {copies}, first {copies_won}; wasted {wasted:.0} processor seconds")?;
+    write!(
+        out,
+        "\npreempted {preempted}; speculative copies {copies}, won {copies_won}; CPU time wasted {wasted:.0} s"
+    )?;
     if let Some(local) = all.locality {
-        write!(out, "; {:.0} % local", local * 100.0)?;
+        write!(out, "; {:.0} % data-local", local * 100.0)?;
     }
     writeln!(out, "\n")
 }

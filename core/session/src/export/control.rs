@@ -1,41 +1,42 @@
-//! The control plane in a summary: its figures, a rule that is broken on purpose, a broken promise, and what the probe found.
+//! The control plane in a summary: its metrics, an injected mistake, a safety violation, and the probe's measurements.
 
-use super::summary::seconds;
-use crate::consensus::Term;
+use super::summary::{count, seconds};
+use crate::consensus::{ControlPolicy, Invariant, Numbering, Term, profile};
 use crate::progress::Progress;
 use crate::scenario::{Input, Scenario};
 use crate::view::{ControlTally, ProbeFigures, View};
 use std::fmt::{Result, Write as _};
 
 pub(super) fn mistake(out: &mut String, scenario: &Scenario) -> Result {
-    let broken = scenario.control.as_ref().and_then(|control| Some((control.key(), control.mistake()?)));
-    broken.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "a rule of {protocol} is broken on purpose: {mistake}"))
+    let broken = scenario.control.as_ref().and_then(|control| Some((control.entry().name, control.mistake()?)));
+    broken.map_or(Ok(()), |(protocol, mistake)| writeln!(out, "{protocol} runs with a deliberate mistake: {mistake}"))
 }
 
 pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View, progress: &Progress) -> Result {
     let length = out.len();
     if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
         let ControlTally { term, offices, entries, leaderless_us, .. } = view.control_tally;
-        let (protocol, leaderless) = (control.key(), seconds(leaderless_us as f64 / 1e6));
-        let leaders = if offices == 1 { "leader" } else { "leaders" };
-        let term = control.numbering().label(Term(term));
-        writeln!(
-            out,
-            "{protocol}: {offices} {leaders} up to period {term}, {leaderless} without one, {entries} entries committed"
-        )?;
+        let (protocol, leaderless) = (control.entry().name, seconds(leaderless_us as f64 / 1e6));
+        let (leaders, term) = (count(offices, "leader"), describe_term(control, Term(term)));
+        let noun = if entries == 1 { "entry" } else { "entries" };
+        writeln!(out, "{protocol}: {leaders}, {term}, {leaderless} without a leader, {entries} {noun} committed")?;
         if progress.unavailable_us > leaderless_us {
             let outage = seconds(progress.unavailable_us as f64 / 1e6);
             writeln!(out, "nothing could be committed for {outage}: no leader, or one without a quorum")?;
         }
         if progress.renewals > 0 {
-            let times = if progress.renewals == 1 { "time" } else { "times" };
-            writeln!(out, "a primary lost its lease and regained it {} {times}", progress.renewals)?;
+            writeln!(out, "a primary lost its lease and regained it {}", count(progress.renewals, "time"))?;
         }
     }
     mistake(out, scenario)?;
     if let Some(violation) = view.broken {
         let event = view.broken_at.map_or_else(String::new, |seq| format!(", event {seq}"));
-        writeln!(out, "promise broken: {:?} at n{}{event}", violation.invariant, violation.replica.0 + 1)?;
+        writeln!(
+            out,
+            "safety violated: {} at n{}{event}",
+            invariant_name(violation.invariant),
+            violation.replica.0 + 1
+        )?;
         if drifts_too_far(scenario) {
             writeln!(
                 out,
@@ -45,16 +46,42 @@ pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View, progre
     }
     if let Some(probe @ ProbeFigures { answered, lost, messages, disk_writes, round_trips, .. }) = view.metrics.probe {
         let [longest, total] = [probe.longest_outage, probe.total_outage].map(seconds);
-        writeln!(out, "{answered} writes answered, {lost} of them lost; outages {total}, the longest {longest}")?;
+        let writes = count(answered, "write");
+        writeln!(out, "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}")?;
         writeln!(
             out,
-            "a command takes {messages:.1} messages, {disk_writes:.1} disk writes, {round_trips:.1} round trips"
+            "per command: {messages:.1} messages, {disk_writes:.1} disk writes, {round_trips:.1} round trips"
         )?;
     }
     if out.len() > length {
         out.push('\n');
     }
     Ok(())
+}
+
+/// `term 3`, or the ballot, epoch or view of another protocol.
+fn describe_term(control: &ControlPolicy, term: Term) -> String {
+    let noun = match control.numbering() {
+        Numbering::Ballots => "ballot",
+        _ => profile(control.key()).map_or("term", |profile| profile.rosetta[0]),
+    };
+    format!("{noun} {}", control.numbering().label(term))
+}
+
+/// The name of a safety property in English, as in `safety violated: leader completeness`.
+#[must_use]
+pub fn invariant_name(invariant: Invariant) -> &'static str {
+    match invariant {
+        Invariant::ElectionSafety => "election safety",
+        Invariant::LeaderAppendOnly => "leader append-only",
+        Invariant::LogMatching => "log matching",
+        Invariant::LeaderCompleteness => "leader completeness",
+        Invariant::StateMachineSafety => "state machine safety",
+        Invariant::ExactlyOnce => "exactly-once completion",
+        Invariant::Fencing => "fencing",
+        Invariant::PeriodOrder => "term order",
+        Invariant::OneLease => "one lease at a time",
+    }
 }
 
 /// True when the script or random faults can set a clock to a rate for which the protocol's lease makes no allowance.

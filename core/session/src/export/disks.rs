@@ -8,7 +8,7 @@ pub(super) fn disks(out: &mut String, view: &View) -> Result {
     let DiskFigures { corrupted, repaired, truncated, down, discarded_results, wrong_results, .. } = all;
     writeln!(
         out,
-        "disks: {corrupted} corrupted; entries: {repaired} repaired, {truncated} cut off; nodes kept down: {down}"
+        "disks: {corrupted} corrupted; entries: {repaired} repaired, {truncated} truncated; nodes down: {down}"
     )?;
     writeln!(out, "corrupted results: {discarded_results} discarded, {wrong_results} accepted\n")
 }

@@ -1,4 +1,4 @@
-//! A report with what made it: what `switchyard run --format json` prints, and a database keeps.
+//! A report with its provenance: the JSON that `switchyard run --format json` prints and a database stores.
 
 use super::Report;
 use crate::progress::Progress;

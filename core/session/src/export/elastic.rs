@@ -12,7 +12,7 @@ pub(super) fn elastic(out: &mut String, view: &View) -> Result {
             "autoscaler {name:.20}: replicas {replicas}, peak {peak}; changes {changes}, reversals {reversals}"
         )?;
         if let Some(RequestAdvice { target, lower, upper }) = cpu {
-            writeln!(out, "  a container should request {target:.3} cpu (bounds {lower:.3} to {upper:.3})")?;
+            writeln!(out, "  recommended CPU request: {target:.3} (bounds {lower:.3} to {upper:.3})")?;
         }
     }
     if let Some(PoolFigures { nodes, peak, added, removed, replaced, reclaimed }) = all.pools {
@@ -23,19 +23,22 @@ pub(super) fn elastic(out: &mut String, view: &View) -> Result {
     }
     if let Some(data @ DataFigures { moved, pending, aborted, under_replicated, lost, .. }) = all.data {
         let percent = data.moved_share * 100.0;
-        writeln!(out, "data moved: {moved:.1} ({percent:.2} % of all); copies pending {pending}, aborted {aborted}")?;
+        writeln!(
+            out,
+            "data moved: {moved:.1} ({percent:.2} % of all); shard replicas to move {pending}, aborted {aborted}"
+        )?;
         let DataFigures { failed_reads, misdirected, .. } = data;
         writeln!(
             out,
             "  shards under-replicated {under_replicated}, lost {lost}; reads failed {failed_reads}, misdirected {misdirected}"
         )?;
     }
-    writeln!(out, "\n{:<20}{:>12}{:>15}{:>12}", "bill", "node hours", "price an hour", "amount")?;
+    writeln!(out, "\n{:<20}{:>12}{:>16}{:>12}", "bill", "node hours", "price per hour", "amount")?;
     for BillLine { pool, hours, price } in &all.bill.lines {
         let name = if pool.is_empty() { "fixed nodes" } else { pool };
-        writeln!(out, "{name:<20.19}{hours:>12.4}{price:>15.4}{:>12.2}", hours * price)?;
+        writeln!(out, "{name:<20.19}{hours:>12.4}{price:>16.4}{:>12.2}", hours * price)?;
     }
-    write!(out, "{:<20}{:>12.4}{:>27.2}", "total", all.bill.node_hours, all.bill.total)?;
+    write!(out, "{:<20}{:>12.4}{:>28.2}", "total", all.bill.node_hours, all.bill.total)?;
     if let Some(p99) = view.metrics.p99() {
         write!(out, "  at a p99 of {}", seconds(p99))?;
     }

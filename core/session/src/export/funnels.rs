@@ -60,7 +60,7 @@ impl Funnels {
                         writeln!(out)?;
                     }
                     self.told += 1;
-                    tell(world, &event, &funnel, out)?;
+                    write_funnel(world, &event, &funnel, out)?;
                 }
                 None => self.forgotten += u64::from(first.is_some_and(|first: Seq| event.seq < first)),
             }
@@ -81,7 +81,7 @@ impl Funnels {
     }
 }
 
-fn tell(world: &World, event: &Event, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
+fn write_funnel(world: &World, event: &Event, funnel: &FunnelView, out: &mut impl Write) -> io::Result<()> {
     let node = |id: NodeId| world.node_name(id);
     let (what, attempt) = match event.kind {
         EventKind::ContainerPlaced { container, attempt, .. } => (world.container_name(container), attempt),

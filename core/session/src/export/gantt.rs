@@ -1,4 +1,4 @@
-//! One row for each stretch of time that a task ran on a node: the bars of a Gantt chart. Times in seconds.
+//! Gantt chart data as CSV: a row for each interval in which a task ran on a node. Times in seconds.
 
 use super::{io_error, seconds, text_cell};
 use crate::clock::Time;

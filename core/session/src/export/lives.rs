@@ -1,4 +1,4 @@
-//! Tasks from their arrival to their end, out of the events. Only those that have not been taken are in memory.
+//! Task lifecycles, from arrival to end, built from the events. Only those not yet consumed are in memory.
 
 use crate::balance::Balance;
 use crate::clock::{Duration, Time};
@@ -38,7 +38,7 @@ pub struct Life {
     pub last: Option<Attempt>,
     /// Those before that one, in order.
     pub earlier: Vec<Attempt>,
-    /// Where it runs, since when: on two nodes if one of them was given up for dead.
+    /// Where it runs, since when: on two nodes if one of them was declared dead.
     running: Vec<(NodeId, Time)>,
     io: Option<Duration>,
 }

@@ -1,4 +1,4 @@
-//! Figures over time as a table: a row for each figure of each stretch of time. Times in seconds.
+//! Time series as CSV: a row for each metric and interval. Times in seconds.
 //!
 //! Rows stand by themselves, because percentiles have longer stretches than the rest: `from,to,figure,value`.
 

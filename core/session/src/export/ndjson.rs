@@ -1,4 +1,4 @@
-//! The trace, one event a line in JSON, each with what was compared for its decision.
+//! The trace as NDJSON: one event per line, each with the candidates of its decision.
 //!
 //! A time stands twice: `"at":"12.5ms"` as scenarios write it, and `"at_us":12500`.
 

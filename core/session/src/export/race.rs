@@ -1,4 +1,4 @@
-//! The table of a race: as a page of text, as CSV with a row for each lane, as JSON.
+//! The results of a race: as text, as CSV with a row for each lane, as JSON.
 
 use super::summary::seconds;
 use super::{io_error, text_cell};
@@ -15,8 +15,7 @@ const NAMES: usize = 18;
 const COLUMN: [usize; 2] = [13, 19];
 
 /// What the utilisation is called where containers reserve processors, and what is said of it.
-const RESERVED: [&str; 2] =
-    ["cpu reserved", "the utilisation counts what containers request, whether they use it or not"];
+const RESERVED: [&str; 2] = ["CPU requested", "the utilisation includes the CPU requests of containers, used or not"];
 
 /// The table for a terminal: a column for each lane, `*` beside the best, `!` beside what a lane that falls short cannot win.
 #[must_use]
@@ -62,7 +61,11 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
             }
         }
     }
-    writeln!(out, "\n\n* best{}", if table.seeds > 1 { "; ± half of the 95 % interval of the mean" } else { "" })?;
+    writeln!(
+        out,
+        "\n\n* best{}",
+        if table.seeds > 1 { "; ± is the 95 % confidence interval of the mean" } else { "" }
+    )?;
     undone(out, table, &heads)?;
     if reserves {
         writeln!(out, "{}", RESERVED.join(": "))?;
@@ -76,22 +79,24 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
     let others = || table.lanes.iter().zip(&heads).skip(1);
     // The tasks of jobs are not paired: later stages and copies differ between lanes.
     if scenario.batch.is_none() {
-        writeln!(out, "\nturnaround of each task less that of the same task with {}", heads[0])?;
+        writeln!(out, "\npaired difference in turnaround time from {}", heads[0])?;
         for (lane, head) in others() {
-            let told =
-                lane.paired.map_or_else(|| "no task was done in both lanes".to_owned(), |paired| against(&paired));
-            writeln!(out, "  {head}: {told}")?;
+            let text = lane
+                .paired
+                .map_or_else(|| "no task completed in both lanes".to_owned(), |paired| describe_paired(&paired));
+            writeln!(out, "  {head}: {text}")?;
         }
     }
     writeln!(out, "\nfirst difference from {}", heads[0])?;
     for (lane, head) in others() {
-        let told = lane.parted.as_ref().map_or_else(|| "none".to_owned(), |parted| parts(parted, &heads[0]));
-        writeln!(out, "  {head}: {told}")?;
+        let text =
+            lane.parted.as_ref().map_or_else(|| "none".to_owned(), |parted| describe_difference(parted, &heads[0]));
+        writeln!(out, "  {head}: {text}")?;
     }
     Ok(())
 }
 
-/// What stands beside a figure.
+/// The mark beside a value.
 pub(super) fn mark(is_best: bool, is_barred: bool) -> char {
     match (is_best, is_barred) {
         (true, _) => '*',
@@ -108,17 +113,20 @@ fn undone(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result
         let (undone, offered) = (count(work.undone), count(work.offered));
         let unit = if lane.mean("clients_failed").is_some() { "requests" } else { "tasks" };
         let stuck = if work.is_stuck() { format!(" ({} stuck)", count(work.stuck)) } else { String::new() };
-        writeln!(out, "! {head} leaves {undone} of {offered} {unit} undone{stuck}, so it cannot win these figures")?;
+        writeln!(
+            out,
+            "! {head} leaves {undone} of {offered} {unit} undone{stuck}, so it cannot win the marked metrics"
+        )?;
     }
     Ok(())
 }
 
-/// The lanes from cheap to dear, and which of them no other beats in both figures.
+/// The lanes from cheap to expensive, and which of them are on the Pareto frontier.
 fn cost_against_p99(out: &mut String, table: &Table, heads: &[String]) -> std::fmt::Result {
     let points = table.cost_and_p99();
     let standing = |(is_on, shortfall): (bool, Option<Work>)| match (is_on, shortfall) {
-        (true, _) => "frontier",
-        (false, None) => "beaten",
+        (true, _) => "Pareto frontier",
+        (false, None) => "dominated",
         (false, Some(_)) => "leaves work undone",
     };
     let marked = points.iter().zip(heads).zip(table.frontier().into_iter().zip(table.shortfalls()).map(standing));
@@ -137,11 +145,11 @@ fn cost_against_p99(out: &mut String, table: &Table, heads: &[String]) -> std::f
 pub(super) fn seeds(first: u64, count: u32) -> String {
     match count {
         1 => format!("seed {first}"),
-        _ => format!("{count} seeds from {first} on"),
+        _ => format!("{count} seeds starting at {first}"),
     }
 }
 
-/// What stands over the columns: the lanes' names, or letters for them when a name is too long; these are told first.
+/// The column headings: the lanes' names, or letters when a name is too long. The letters' legend is written to `out`.
 pub(super) fn heads(out: &mut String, names: &[&str], width: usize) -> Result<Vec<String>, std::fmt::Error> {
     if names.iter().all(|name| name.chars().count() < width) {
         return Ok(names.iter().map(|name| (*name).to_owned()).collect());
@@ -195,7 +203,7 @@ pub(super) fn cell(unit: Unit, estimate: Option<Estimate>) -> String {
     }
 }
 
-/// About two digits that matter.
+/// About 2 significant digits.
 fn short(value: f64) -> String {
     match value {
         0.0 => "0".to_owned(),
@@ -206,15 +214,15 @@ fn short(value: f64) -> String {
     }
 }
 
-fn against(paired: &Paired) -> String {
+fn describe_paired(paired: &Paired) -> String {
     let Estimate { mean, interval } = paired.difference;
     let sign = |value: f64| format!("{}{}", if value < 0.0 { "-" } else { "+" }, seconds(value.abs()));
     let sure = interval.map(|[low, high]| format!(" (95 %: {} to {})", sign(low), sign(high))).unwrap_or_default();
     let Paired { faster, alike, slower, .. } = paired;
-    format!("{}{sure}; {faster} sooner, {slower} later, {alike} alike", sign(mean))
+    format!("{}{sure}; {faster} sooner, {slower} later, {alike} equal", sign(mean))
 }
 
-fn parts(parted: &FirstDifference, first: &str) -> String {
+fn describe_difference(parted: &FirstDifference, first: &str) -> String {
     let FirstDifference { difference, here, first: there } = parted;
     let what = match (here.is_empty(), there.is_empty()) {
         (false, false) => format!("it {here}, and {first} {there}"),

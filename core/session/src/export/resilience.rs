@@ -1,6 +1,6 @@
-//! Clients, detection, healing, alarms and availability in a summary.
+//! Clients, failure detection, self-healing, alerts and availability in a summary.
 
-use super::summary::seconds;
+use super::summary::{count, seconds};
 use crate::failure::Failure;
 use crate::view::{AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View};
 use std::fmt::{Result, Write as _};
@@ -12,24 +12,28 @@ pub(super) fn resilience(out: &mut String, view: &View) -> Result {
     }
     if let Some(it @ DetectorFigures { detected, false_alarms, messages, .. }) = &all.detector {
         let after =
-            if *detected > 0 { format!(" after {} in the mean", seconds(it.time_to_detect)) } else { String::new() };
+            if *detected > 0 { format!(" after {} on average", seconds(it.time_to_detect)) } else { String::new() };
         writeln!(
             out,
-            "failures detected: {detected}{after}; false alarms: {false_alarms}; {messages:.2} messages a node and second\n"
+            "failures detected: {detected}{after}; false alarms: {false_alarms}; {messages:.2} messages per node per second\n"
         )?;
     }
     if let Some(healing) = all.healing {
         let done: Vec<_> =
             healing.named().iter().filter(|it| it.1 > 0).map(|(name, count)| format!("{name} {count}")).collect();
-        writeln!(out, "healing: {}\n", if done.is_empty() { "nothing to do".to_owned() } else { done.join(", ") })?;
+        writeln!(
+            out,
+            "self-healing: {}\n",
+            if done.is_empty() { "nothing to do".to_owned() } else { done.join(", ") }
+        )?;
     }
     for alarm in &all.alarms {
         writeln!(
             out,
-            "alarm {}: {}; times fired: {}\n",
+            "alert {}: {}; fired {}\n",
             alarm.name,
-            if alarm.firing { "firing" } else { "quiet" },
-            alarm.fired
+            if alarm.firing { "firing" } else { "inactive" },
+            count(alarm.fired, "time")
         )?;
     }
     all.availability.as_ref().map_or(Ok(()), |figures| availability(out, figures))
@@ -52,7 +56,7 @@ fn clients(out: &mut String, view: &View, figures: &ClientFigures) -> Result {
     let [p50, p99] = [latency.p50, latency.p99].map(seconds);
     writeln!(
         out,
-        "\ngoodput {goodput:.2} a second, latency p50 {p50}, p99 {p99}; {:.1} % of the work wasted",
+        "\ngoodput {goodput:.2} per second, latency p50 {p50}, p99 {p99}; {:.1} % of the work wasted",
         wasted * 100.0
     )?;
     let failures: Vec<_> =
@@ -66,15 +70,18 @@ fn clients(out: &mut String, view: &View, figures: &ClientFigures) -> Result {
 fn availability(out: &mut String, figures: &AvailabilityFigures) -> Result {
     let AvailabilityFigures { measured, formula, downtime, outages, failovers, .. } = figures;
     let nines = figures.nines.map_or_else(String::new, |nines| format!(" ({nines:.2} nines)"));
-    writeln!(out, "availability {measured:.6}{nines}, by formula {formula:.6}; {downtime:.1} minutes down a year")?;
+    writeln!(
+        out,
+        "availability {measured:.6}{nines}, by formula {formula:.6}; {downtime:.1} minutes of downtime per year"
+    )?;
     let [mttr, rpo] = [figures.mttr, figures.rpo].map(seconds);
     writeln!(
         out,
         "outages: {outages}, mean time to recover {mttr}; failovers: {failovers}, data lost at most {rpo}\n"
     )?;
-    writeln!(out, "{:>6}{:>8}{:>16}{:>15}", "spares", "nines", "minutes a year", "price an hour")?;
+    writeln!(out, "{:>6}{:>8}{:>18}{:>16}", "spares", "nines", "minutes per year", "price per hour")?;
     for SpareOption { spares, nines, downtime, price } in &figures.options {
-        writeln!(out, "{spares:>6}{nines:>8.2}{downtime:>16.1}{price:>15.2}")?;
+        writeln!(out, "{spares:>6}{nines:>8.2}{downtime:>18.1}{price:>16.2}")?;
     }
     writeln!(out)
 }

@@ -1,4 +1,4 @@
-//! The services at the end of a run, as lines of text.
+//! Services and containers in a summary.
 
 use super::summary::seconds;
 use crate::scenario::ServiceKind;
@@ -9,7 +9,7 @@ use std::fmt::Write;
 /// The most services, and the most containers, that get a line of their own.
 const LINES: usize = 40;
 
-/// A line for each service, and one for each container that is not where it is to be.
+/// A line for each service, and one for each container that is pending or blocks a drain.
 pub(super) fn services(out: &mut String, view: &View) -> std::fmt::Result {
     if view.services.is_empty() {
         return Ok(());
@@ -24,11 +24,11 @@ pub(super) fn services(out: &mut String, view: &View) -> std::fmt::Result {
     for (count, what) in [
         (tally.completed, "completed"),
         (tally.failed, "failed"),
-        (tally.pending, "waiting for a node"),
-        (tally.restarts, "restarts"),
-        (tally.displaced, "taken from lost nodes"),
+        (tally.pending, "pending"),
+        (tally.restarts, if tally.restarts == 1 { "restart" } else { "restarts" }),
+        (tally.displaced, "moved off lost nodes"),
         (tally.evicted, "evicted"),
-        (tally.blocked, "keep a node from being drained"),
+        (tally.blocked, "blocking a drain"),
     ] {
         if count > 0 {
             write!(out, ", {count} {what}")?;
@@ -36,12 +36,12 @@ pub(super) fn services(out: &mut String, view: &View) -> std::fmt::Result {
     }
     writeln!(out)?;
     for container in view.containers.iter().filter(|it| !it.ruled_out.is_empty()).take(LINES) {
-        writeln!(out, "{} waits for a node: {}", container.name, reasons(container))?;
+        writeln!(out, "{} is pending; nodes ruled out: {}", container.name, reasons(container))?;
     }
     for blocked in view.protected.iter().take(LINES) {
         let container = view.containers.iter().find(|it| it.id == blocked.container).map_or("", |it| &it.name);
         let (ready, must_stay) = (blocked.ready, blocked.must_stay);
-        writeln!(out, "{container} stays where it is: {ready} of its service are ready, {must_stay} have to be")?;
+        writeln!(out, "{container} cannot be evicted: ready replicas {ready}, disruption budget needs {must_stay}")?;
     }
     Ok(())
 }
@@ -61,17 +61,17 @@ fn line(out: &mut String, service: &ServiceView) -> std::fmt::Result {
 /// How many nodes were ruled out, for each reason.
 fn reasons(container: &ContainerView) -> String {
     let words = |verdict: Verdict| match verdict {
-        Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved => "could take it",
+        Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved => "feasible",
         Verdict::Down => "down",
-        Verdict::NoRoom => "without room",
+        Verdict::NoRoom => "with insufficient resources",
         Verdict::TooSmall => "too small",
         Verdict::Excluded => "excluded",
-        Verdict::Cordoned => "being drained",
-        Verdict::Tainted => "with a taint that it does not tolerate",
-        Verdict::Unmatched => "not what it asks for",
-        Verdict::Apart => "away from what it wants to be near",
-        Verdict::TooClose => "too near to what it must avoid",
-        Verdict::Skewed => "with too many alike",
+        Verdict::Cordoned => "cordoned",
+        Verdict::Tainted => "with an untolerated taint",
+        Verdict::Unmatched => "not matching its node selector or affinity",
+        Verdict::Apart => "failing pod affinity",
+        Verdict::TooClose => "failing pod anti-affinity",
+        Verdict::Skewed => "failing topology spread",
     };
     let parts = container.ruled_out.iter().map(|(verdict, count)| format!("{count} {}", words(*verdict)));
     parts.collect::<Vec<_>>().join(", ")

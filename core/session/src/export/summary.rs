@@ -1,4 +1,4 @@
-//! The end of a run as a page of text for a terminal.
+//! The text summary of a run, for a terminal.
 
 use super::Report;
 use super::services::services;
@@ -116,15 +116,15 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
     let reclaims = view.queue_policy.params.contains(&("reclaim", Value::Flag(true)));
     write!(out, "\n{arrived} arrived, {completed} completed")?;
     for (count, what) in [
-        (submitting, "on their way"),
+        (submitting, "in transit"),
         (waiting, "waiting"),
         (running, "running"),
         (progress.cancelled, "cancelled"),
         (rejected.saturating_sub(progress.cancelled), "rejected"),
         (preempted * u64::from(reclaims), "preempted"),
-        (requeued, "given out anew"),
-        (fenced, "refused as out of date"),
-        (moved, "given to another node than the last of their key"),
+        (requeued, "requeued"),
+        (fenced, "fenced off as stale"),
+        (moved, "remapped to another node"),
     ] {
         if count > 0 {
             write!(out, ", {count} {what}")?;
@@ -133,26 +133,26 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
     if let Some(unfinished) = &progress.unfinished {
         write!(out, "\n{}", unfinished.sentence)?;
         if unfinished.broken {
-            write!(out, "\npromise broken: no progress for more than {}", unfinished.bound)?;
+            write!(out, "\nliveness violated: no progress for more than {}", unfinished.bound)?;
         }
     }
     let metrics = &view.metrics;
     let (makespan, throughput) = (seconds(metrics.makespan), metrics.throughput);
     writeln!(
         out,
-        "\nmakespan {makespan}, {throughput:.3} tasks a second, {:.2} tasks in the system",
+        "\nmakespan {makespan}, {throughput:.3} tasks per second, {:.2} tasks in the system on average",
         metrics.mean_in_system
     )?;
     let Summary { due, max_lateness, mean_tardiness, .. } = metrics.all;
     if due > 0 || metrics.missed > 0 {
         let early = if max_lateness < 0.0 { "-" } else { "" };
         let (lateness, tardiness) = (seconds(max_lateness.abs()), seconds(mean_tardiness));
-        let missed = metrics.missed;
-        writeln!(out, "{missed} deadlines missed, lateness at most {early}{lateness}, mean tardiness {tardiness}")?;
+        let missed = count(metrics.missed, "deadline");
+        writeln!(out, "{missed} missed, maximum lateness {early}{lateness}, mean tardiness {tardiness}")?;
     }
     if view.predict_policy.key != "exact" {
         let error = seconds(metrics.prediction_error);
-        writeln!(out, "work predicted by {}, off by {error} in the mean", policy::<Predict>(&view.predict_policy))?;
+        writeln!(out, "work predicted by {}, mean error {error}", policy::<Predict>(&view.predict_policy))?;
     }
     Ok(())
 }
@@ -173,6 +173,11 @@ fn summary(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result 
     Ok(())
 }
 
+/// A number with its noun, which has a regular plural.
+pub(super) fn count(number: u64, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
 /// Seconds with about four digits.
 pub(super) fn seconds(seconds: f64) -> String {
     match seconds {
@@ -185,7 +190,7 @@ pub(super) fn seconds(seconds: f64) -> String {
 }
 
 fn workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std::fmt::Result {
-    let note = if scenario.reserves_cpu() { "with what containers reserve, used or not" } else { "" };
+    let note = if scenario.reserves_cpu() { "includes the CPU requests of containers, used or not" } else { "" };
     writeln!(out, "\n{:<20}{note:<WIDTH$}  {:>6}{:>9}", "utilisation", "", "tasks")?;
     for worker in workers.iter().take(WORKERS) {
         let share = worker.utilisation.clamp(0.0, 1.0);
@@ -197,7 +202,7 @@ fn workers(out: &mut String, scenario: &Scenario, workers: &[WorkerView]) -> std
     if workers.len() > WORKERS {
         let rest = &workers[WORKERS..];
         let mean = rest.iter().map(|worker| worker.utilisation).sum::<f64>() / rest.len() as f64;
-        writeln!(out, "and {} more, {:.1}% in the mean", rest.len(), mean * 100.0)?;
+        writeln!(out, "and {} more, {:.1}% on average", rest.len(), mean * 100.0)?;
     }
     Ok(())
 }
@@ -220,7 +225,7 @@ fn queue(out: &mut String, series: &Series) -> std::fmt::Result {
         false => LEVELS[0],
     };
     let line: String = means.iter().map(level).collect();
-    writeln!(out, "\n{:<20}{line:<WIDTH$}  at most {peak:.1}", "waiting")
+    writeln!(out, "\n{:<20}{line:<WIDTH$}  peak {peak:.1}", "tasks waiting")
 }
 
 const LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];

@@ -1,4 +1,4 @@
-//! The curves of a sweep: as a page of text, as CSV with a row for each load and lane, as JSON.
+//! The curves of a sweep: as text, as CSV with a row for each load and lane, as JSON.
 
 use super::race::{cell, estimate, heads, mark, seeds, share_undone, spread, trimmed};
 use super::{io_error, text_cell};
@@ -46,16 +46,17 @@ fn page(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fmt::Res
             }
         }
         writeln!(out)?;
-        for told in crossings(curves, measure, &heads) {
-            writeln!(out, "{told}")?;
+        for line in crossings(curves, measure, &heads) {
+            writeln!(out, "{line}")?;
         }
         writeln!(out)?;
     }
-    let means = if curves.seeds > 1 { " beyond chance; ± half of the 95 % interval of the mean" } else { "" };
+    let means =
+        if curves.seeds > 1 { " by a significant margin; ± is the 95 % confidence interval of the mean" } else { "" };
     writeln!(out, "* best{means}")?;
     for (lane, head) in heads.iter().enumerate() {
-        let told = |(rho, work): (f64, Work)| format!("{:.1} % at rho {rho}", work.share_undone() * 100.0);
-        let loads: Vec<_> = curves.shortfalls(lane).into_iter().map(told).collect();
+        let describe = |(rho, work): (f64, Work)| format!("{:.1} % at rho {rho}", work.share_undone() * 100.0);
+        let loads: Vec<_> = curves.shortfalls(lane).into_iter().map(describe).collect();
         if !loads.is_empty() {
             writeln!(out, "! {head} leaves work undone, so it cannot win: {}", loads.join(", "))?;
         }
@@ -71,14 +72,14 @@ fn crossings(curves: &Curves, measure: Measure, heads: &[String]) -> Vec<String>
     let winners: Vec<_> = curves.clear_winners(measure).into_iter().flatten().collect();
     match (winners.first(), curves.are_clear(measure)) {
         (None, true) => Vec::new(),
-        (None, false) => vec!["no lane is best beyond chance at any load".to_owned()],
+        (None, false) => vec!["no lane is significantly better at any load".to_owned()],
         (Some(winner), _) if winners.len() == curves.points.len() => {
             vec![format!("{} is best at every load", heads[*winner])]
         }
         (Some(winner), _) => {
             let (won, loads) = (winners.len(), curves.points.len());
             vec![format!(
-                "{} is best at {won} of {loads} loads; at the others no lane is, beyond chance",
+                "{} is best at {won} of {loads} loads; at the others no lane is significantly better",
                 heads[*winner]
             )]
         }
@@ -91,10 +92,10 @@ fn change(crossing: &Crossing, seeds: u32, heads: &[String]) -> String {
     match clear {
         true => format!("from rho {rho:.3} on {to} is better than {from} (between {low} and {high})"),
         false if seeds == 1 => {
-            format!("the curves of {from} and {to} cross at rho {rho:.3}; one seed says nothing of chance")
+            format!("the curves of {from} and {to} cross at rho {rho:.3}; 1 seed cannot show significance")
         }
         false => {
-            format!("the curves of {from} and {to} cross at rho {rho:.3}, where their difference is within chance")
+            format!("the curves of {from} and {to} cross at rho {rho:.3}, where their difference is not significant")
         }
     }
 }
@@ -135,7 +136,7 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
     csv.flush()
 }
 
-/// The curves as JSON. `winners` has the least mean at each load, and `clear_winners` `null` where that is within chance.
+/// The curves as JSON. `winners` has the least mean at each load, and `clear_winners` `null` where that is not significant.
 /// A lane that falls short at a load has its work there as `shortfall`, and is no winner.
 #[must_use]
 pub fn json(scenario: &Scenario, curves: &Curves) -> Value {

@@ -1,4 +1,4 @@
-//! Where two lanes part: the first moment at which their workers do not start and stop the same tasks.
+//! The first divergence of two lanes: the first moment at which their workers do not start and stop the same tasks.
 //!
 //! What happens at one instant is compared as a whole, since the order within it means nothing. Once two lanes have parted,
 //! whatever follows is another history and is not looked at.

@@ -1,4 +1,4 @@
-//! A mean over independent runs and how sure it is: Student's t interval.
+//! A mean over independent runs with its confidence interval, by Student's t.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,15 +1,15 @@
-//! The figures that lanes are compared by. One table: the command line, the page and the tests read it.
+//! The metrics by which lanes and sweeps are compared. One table: the command line, the page and the tests read it.
 
 use super::estimate::Estimate;
 use super::work::Work;
 use crate::view::{Metrics, Tally};
 use serde::Serialize;
 
-/// A figure of a whole run.
+/// A metric of a whole run.
 pub struct Figure {
-    /// How files spell it.
+    /// Its released key, in files, JSON and CSV.
     pub key: &'static str,
-    /// What it is called.
+    /// Its label in the table of a race, at most 17 characters.
     pub name: &'static str,
     /// What it is measured in.
     pub unit: Unit,
@@ -46,7 +46,21 @@ pub enum Better {
     Neither,
 }
 
+/// Released keys that are obscure, each with the plain name that a sweep's plan accepts too.
+const ALIASES: [(&str, &str); 4] = [
+    ("missed", "missed_deadlines"),
+    ("probe_broken", "probe_safety_violations"),
+    ("batch_starved", "batch_longest_starvation"),
+    ("disks_broken", "disks_safety_violations"),
+];
+
 impl Figure {
+    /// The key as it is shown: the plain name where the released key is obscure.
+    #[must_use]
+    pub fn plain_key(&self) -> &'static str {
+        ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, plain)| plain)
+    }
+
     /// True for those that only some scenarios have: of a probe, of clients, of a detector, of redundancy, of
     /// autoscalers and data, of batch jobs, of disks.
     #[must_use]
@@ -156,14 +170,14 @@ pub const FIGURES: &[Figure] = &[
     figure("missed", "missed deadlines", Unit::Count, Better::Less, |m, _| Some(m.missed as f64)),
     figure("rejected", "rejected", Unit::Count, Better::Less, |_, tally| Some(tally.rejected as f64)),
     figure("cost", "cost", Unit::Money, Better::Less, |m, _| Some(m.cost)),
-    figure("cost_used", "cost, used part", Unit::Money, Better::Neither, |m, _| Some(m.cost_used)),
+    figure("cost_used", "cost of busy CPUs", Unit::Money, Better::Neither, |m, _| Some(m.cost_used)),
     figure("probe_longest_outage", "longest outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.longest_outage)),
-    figure("probe_total_outage", "all outages", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.total_outage)),
+    figure("probe_total_outage", "total outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.total_outage)),
     figure("probe_messages", "messages/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.messages)),
     figure("probe_disk_writes", "writes/command", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.disk_writes)),
     figure("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| Some(m.probe?.round_trips)),
-    figure("probe_lost", "answered and lost", Unit::Count, Better::Less, |m, _| Some(m.probe?.lost as f64)),
-    figure("probe_broken", "promises broken", Unit::Count, Better::Less, |m, _| Some(m.probe?.broken.into())),
+    figure("probe_lost", "acked writes lost", Unit::Count, Better::Less, |m, _| Some(m.probe?.lost as f64)),
+    figure("probe_broken", "safety violations", Unit::Count, Better::Less, |m, _| Some(m.probe?.broken.into())),
     figure("clients_recovered", "recovered", Unit::Share, Better::More, |m, _| {
         Some(m.clients()?.has_recovered().into())
     }),
@@ -174,7 +188,7 @@ pub const FIGURES: &[Figure] = &[
         Some(m.clients()?.amplification)
     }),
     figure("clients_wasted", "work wasted", Unit::Share, Better::Less, |m, _| Some(m.clients()?.wasted)),
-    figure("clients_p99", "p99 of answers", Unit::Seconds, Better::Less, |m, _| {
+    figure("clients_p99", "latency p99", Unit::Seconds, Better::Less, |m, _| {
         m.clients().filter(|it| it.answered > 0).map(|it| it.latency.p99)
     }),
     figure("detector_time", "time to detect", Unit::Seconds, Better::Less, |m, _| {
@@ -197,22 +211,22 @@ pub const FIGURES: &[Figure] = &[
     figure("elastic_moved", "data moved", Unit::Share, Better::Less, |m, _| {
         Some(m.elastic.as_ref()?.data?.moved_share)
     }),
-    figure("elastic_imbalance", "fullest node/mean", Unit::Ratio, Better::Less, |m, _| {
+    figure("elastic_imbalance", "shard imbalance", Unit::Ratio, Better::Less, |m, _| {
         Some(m.elastic.as_ref()?.data?.imbalance)
     }),
     figure("batch_done", "jobs done", Unit::Count, Better::More, |m, _| Some(m.batch.as_ref()?.done.into())),
     figure("batch_turnaround", "job turnaround", Unit::Seconds, Better::Less, |m, _| m.batch.as_ref()?.turnaround),
-    figure("batch_starved", "wait for a share", Unit::Seconds, Better::Less, |m, _| {
+    figure("batch_starved", "max starvation", Unit::Seconds, Better::Less, |m, _| {
         m.batch.as_ref()?.queues.iter().map(|queue| queue.starved).reduce(f64::max)
     }),
     figure("batch_preempted", "tasks preempted", Unit::Count, Better::Neither, |m, _| {
         m.batch.as_ref().filter(|it| !it.queues.is_empty()).map(|it| it.preempted as f64)
     }),
-    figure("batch_wasted", "cpu time wasted", Unit::Seconds, Better::Less, |m, _| Some(m.batch.as_ref()?.wasted)),
-    figure("batch_locality", "local starts", Unit::Share, Better::More, |m, _| m.batch.as_ref()?.locality),
-    figure("disks_broken", "promises broken", Unit::Count, Better::Less, |m, _| Some(m.disks?.broken as f64)),
-    figure("disks_down", "nodes kept down", Unit::Count, Better::Less, |m, _| Some(m.disks?.down as f64)),
-    figure("disks_truncated", "entries cut off", Unit::Count, Better::Less, |m, _| Some(m.disks?.truncated as f64)),
+    figure("batch_wasted", "CPU time wasted", Unit::Seconds, Better::Less, |m, _| Some(m.batch.as_ref()?.wasted)),
+    figure("batch_locality", "data-local starts", Unit::Share, Better::More, |m, _| m.batch.as_ref()?.locality),
+    figure("disks_broken", "safety violations", Unit::Count, Better::Less, |m, _| Some(m.disks?.broken as f64)),
+    figure("disks_down", "nodes down", Unit::Count, Better::Less, |m, _| Some(m.disks?.down as f64)),
+    figure("disks_truncated", "entries truncated", Unit::Count, Better::Less, |m, _| Some(m.disks?.truncated as f64)),
     figure("disks_wrong_results", "wrong results", Unit::Count, Better::Less, |m, _| {
         Some(m.disks?.wrong_results as f64)
     }),

@@ -1,4 +1,4 @@
-//! The frontier of price against p99: the lanes that no other lane beats in both.
+//! The Pareto frontier of cost against p99: the lanes that no other lane beats in both.
 
 use super::{Table, Work};
 

@@ -1,4 +1,4 @@
-//! Offered load: what the tasks ask for over what the nodes can do, and a scenario at another load.
+//! Offered load: the tasks' demand divided by the nodes' capacity, and a scenario rescaled to another load.
 //!
 //! ρ is the mean number of processors that tasks would keep busy on nodes of speed 1, over the processors there are, each
 //! counted as often as its speed. It counts the sources as they are while they send, and the nodes as they are at the

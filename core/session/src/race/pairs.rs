@@ -1,4 +1,4 @@
-//! The same task in all lanes: that it is the same, and how long it took in each.
+//! Paired comparison: checks that a task is the same in all lanes, and compares its turnaround times.
 //!
 //! Tasks are numbered in the order of arrival, so the same number is the same task. A task is kept until it has ended in
 //! all lanes, and so long only.

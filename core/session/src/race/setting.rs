@@ -1,4 +1,4 @@
-//! What the lanes of a race are: settings of one scenario, as a person writes them.
+//! Settings: the overrides that define the lanes of a race, parsed from the command line.
 //!
 //! `queue=fcfs,sjf` is an axis: a path and the values it takes. Several axes give every combination. Paths that begin with
 //! a policy (`queue`, `balance`, `place`, `predict`, `binding`, `detect`, `retry`, ...) need no `policies.` before them.

@@ -15,7 +15,7 @@ use crate::world::World;
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
-/// How many loads a sweep has when nobody says.
+/// The default number of loads in a sweep.
 pub const POINTS: usize = 18;
 /// The most loads of a sweep.
 const POINTS_MAX: usize = 200;
@@ -311,7 +311,7 @@ impl Curves {
         winners
     }
 
-    /// The winner at each load where it is better than each other lane beyond chance. One seed says nothing of chance, and
+    /// The winner at each load where it is significantly better than each other lane. One seed cannot show significance, and
     /// its winners all count.
     #[must_use]
     pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {

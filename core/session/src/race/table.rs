@@ -1,4 +1,4 @@
-//! What came of a race: a row of figures for each lane, the best of each marked, and each lane held against the first.
+//! The results of a race: a row of metrics for each lane, the best marked, and each lane compared with the first.
 
 use super::divergence::{Difference, Doing};
 use super::estimate::Estimate;

@@ -1,4 +1,4 @@
-//! Another branch beside the present one: its playhead stands where the present one's does, and where both part is known.
+//! A second branch for comparison: its playhead follows the present branch's, and their first divergence is known.
 
 use super::Session;
 use super::branch::Moment;

@@ -143,7 +143,7 @@ impl Branch {
         let at = step.at;
         self.inputs.push(step);
         if moment.world.is_lull() {
-            // Heartbeats that nobody would have heard of went on after all.
+            // Heartbeats that would have been skipped went on after all.
             *moment = self.restore(|moment| moment.world.now() < at);
         }
         self.advance(moment, Time(at.0 - 1), u64::MAX);
@@ -166,7 +166,7 @@ impl Branch {
         let record = Record { trace: Trace::new(events), spans: Spans::default(), marks: Marks::default(), frontier };
         let inputs = moment.world.scheduled();
         let checkpoints = vec![Rc::new(Checkpoint { moment: moment.clone(), inputs })];
-        // No checkpoints but this one: nobody goes back.
+        // No checkpoints but this one: this run is never rewound.
         Self { record, checkpoints, spacing: u64::MAX / 2, inputs: self.inputs.clone(), ..self.twin() }
     }
 

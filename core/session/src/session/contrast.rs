@@ -1,4 +1,4 @@
-//! What is different in two branches at one moment: nodes, tasks, figures.
+//! The differences between two branches at one moment: nodes, tasks, metrics.
 
 use crate::ids::{NodeId, ReplicaId, TaskId};
 use crate::order::Gather as _;

@@ -1,4 +1,4 @@
-//! Undo and redo of everything a person did to a session.
+//! Undo and redo of the user's actions in a session.
 //!
 //! Remembered are outlines: of each branch its inputs with their times, and where the person was. Going back to an
 //! outline takes the branches that are still as they were, and makes the others anew from those that share their past.
@@ -21,9 +21,9 @@ const SHELF: usize = 6;
 /// The most steps that are taken to know the future of a branch again that came back.
 const STEPS: u64 = 200_000;
 
-/// Something that a person did.
+/// An action that can be undone.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Deed {
+pub enum UserAction {
     /// Gave this input.
     Acted(Box<Input>),
     /// Opened a branch.
@@ -40,8 +40,8 @@ pub enum Deed {
 
 #[derive(Default)]
 pub(super) struct History {
-    undo: VecDeque<(Deed, Outline)>,
-    redo: Vec<(Deed, Outline)>,
+    undo: VecDeque<(UserAction, Outline)>,
+    redo: Vec<(UserAction, Outline)>,
     /// Branches that are no more, of the run with this number, oldest first: what is known of them may be wanted again.
     shelf: VecDeque<(u32, Branch)>,
 }
@@ -87,37 +87,37 @@ pub(super) struct Place {
 
 impl Session {
     /// Goes back to before the last thing that was done, and to the moment in which it was; what that was, or `None`.
-    pub fn undo(&mut self) -> Option<Deed> {
-        let (deed, outline) = self.history.undo.pop_back()?;
-        self.history.redo.push((deed.clone(), self.outline()));
+    pub fn undo(&mut self) -> Option<UserAction> {
+        let (action, outline) = self.history.undo.pop_back()?;
+        self.history.redo.push((action.clone(), self.outline()));
         self.become_again(outline);
-        Some(deed)
+        Some(action)
     }
 
     /// Goes to where the last undo was called; what is done again, or `None`.
-    pub fn redo(&mut self) -> Option<Deed> {
-        let (deed, outline) = self.history.redo.pop()?;
-        self.history.undo.push_back((deed.clone(), self.outline()));
+    pub fn redo(&mut self) -> Option<UserAction> {
+        let (action, outline) = self.history.redo.pop()?;
+        self.history.undo.push_back((action.clone(), self.outline()));
         self.become_again(outline);
-        Some(deed)
+        Some(action)
     }
 
     /// What [`Session::undo`] would undo.
     #[must_use]
-    pub fn undoable(&self) -> Option<&Deed> {
-        self.history.undo.back().map(|(deed, _)| deed)
+    pub fn undoable(&self) -> Option<&UserAction> {
+        self.history.undo.back().map(|(action, _)| action)
     }
 
     /// What [`Session::redo`] would do again.
     #[must_use]
-    pub fn redoable(&self) -> Option<&Deed> {
-        self.history.redo.last().map(|(deed, _)| deed)
+    pub fn redoable(&self) -> Option<&UserAction> {
+        self.history.redo.last().map(|(action, _)| action)
     }
 
     /// Takes note of how things are just before something is done.
-    pub(super) fn remember(&mut self, deed: Deed) {
+    pub(super) fn remember(&mut self, action: UserAction) {
         let outline = self.outline();
-        self.history.undo.push_back((deed, outline));
+        self.history.undo.push_back((action, outline));
         if self.history.undo.len() > UNDO_MAX {
             self.history.undo.pop_front();
         }

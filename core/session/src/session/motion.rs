@@ -1,4 +1,4 @@
-//! The present moment for whoever paints what moves: asked for with every frame of an animation, where a view would cost
+//! Animation state: the moving parts of the present moment, read for every frame, where a view would cost
 //! more than the drawing.
 
 use super::Session;

@@ -1,4 +1,4 @@
-//! What of a session is passed on: its branches, and hashes along the present one by which a receiver sees whether,
+//! The shareable part of a session: its branches, and hashes along the present one by which a receiver sees whether,
 //! and from where on, the run there is another.
 
 use super::history::{Line, Outline, Place};
@@ -16,7 +16,7 @@ pub const MARKS_MAX: usize = 8;
 /// How many events lie between the first of them; it doubles when there are too many.
 const FIRST_SPACING: u64 = 128;
 
-/// The most steps that are taken to reach a shared moment: a link may come from anybody.
+/// The most steps that are taken to reach a shared moment: a link is untrusted input.
 const OPENING_STEPS: u64 = 5_000_000;
 
 /// The branches of a session, as plain data.

@@ -1,7 +1,7 @@
 //! The branches of a session: acting in the past opens one, the old future stays.
 
 use super::branch::{Branch, Moment};
-use super::history::Deed;
+use super::history::UserAction;
 use super::{Rejected, Session};
 use crate::clock::{Duration, Time};
 use crate::hint;
@@ -52,7 +52,7 @@ impl Session {
         if at > ahead.world.until() {
             return Err(Rejected("the run is over".to_owned()));
         }
-        self.remember(Deed::Acted(Box::new(input.clone())));
+        self.remember(UserAction::Acted(Box::new(input.clone())));
         self.moment = ahead;
         if self.moment.world.next_seq() < self.branches[self.current].frontier() || self.has_later_inputs() {
             self.open_branch();
@@ -64,7 +64,7 @@ impl Session {
 
     /// Opens a branch at this moment and goes there: the same past, and nothing done by hand after it.
     pub fn fork(&mut self) -> BranchId {
-        self.remember(Deed::Opened);
+        self.remember(UserAction::Opened);
         let now = self.now();
         self.branches[self.current].advance(&mut self.moment, now, u64::MAX);
         self.open_branch();
@@ -97,7 +97,7 @@ impl Session {
         if place == self.current {
             return;
         }
-        self.remember(Deed::Switched);
+        self.remember(UserAction::Switched);
         let left = self.branch();
         self.go(place);
         // Who compares goes over to the other side.
@@ -118,7 +118,7 @@ impl Session {
         }
         let name = (!name.is_empty()).then(|| Rc::from(name));
         if self.branches[place].name != name {
-            self.remember(Deed::Renamed);
+            self.remember(UserAction::Renamed);
             self.branches[place].name = name;
         }
         Ok(())
@@ -133,7 +133,7 @@ impl Session {
         let Some((parent, _)) = self.branches[place].parent else {
             return Err(Rejected("all other branches hang on the first one".to_owned()));
         };
-        self.remember(Deed::Deleted);
+        self.remember(UserAction::Deleted);
         if place == self.current {
             self.go(self.place_of(parent).unwrap_or(0));
         }
@@ -150,7 +150,7 @@ impl Session {
     /// The first thing that is wrong with the scenario; nothing changed then.
     pub fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
         let moment = Moment::start(&scenario)?;
-        self.remember(Deed::Edited);
+        self.remember(UserAction::Edited);
         self.compare(None);
         let first = Branch::new(BranchId(0), self.next.edition(), moment.clone(), self.events);
         let old = std::mem::replace(&mut self.branches, vec![first]);

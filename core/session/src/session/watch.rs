@@ -1,4 +1,4 @@
-//! Going on until something holds or happens, and to the events before and after.
+//! Breakpoints: running until a condition holds or an event occurs, and stepping to the previous or next event.
 
 use super::Session;
 use crate::clock::Time;

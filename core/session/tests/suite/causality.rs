@@ -1,4 +1,4 @@
-//! Claims about causes: every chain leads to where it came from, and every cone agrees with the causes that are told.
+//! Tests of causes: every chain leads to where it came from, and every cone agrees with the causes that are told.
 
 use switchyard::builtin;
 use switchyard::causality::{Chain, How, Origin, chain, cone};

@@ -1,4 +1,4 @@
-//! Claims about containers: start order, restarts, updates, drains, and that none of it depends on who leads.
+//! Tests of containers: start order, restarts, updates, drains, and that none of it depends on who leads.
 
 use std::collections::BTreeMap;
 use switchyard::clock::Time;

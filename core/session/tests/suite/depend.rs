@@ -1,4 +1,4 @@
-//! Claims about tasks that wait for others: nothing starts before what it waits for is done, whoever fails.
+//! Tests of tasks that wait for others: nothing starts before what it waits for is done, whichever node fails.
 
 use std::collections::BTreeMap;
 use switchyard::clock::Time;

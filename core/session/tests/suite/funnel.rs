@@ -1,4 +1,4 @@
-//! Claims about placement by the kube-scheduler's rules in a world: where containers land, who makes way, and that each
+//! Tests of placement by the kube-scheduler's rules in a world: where containers land, who makes way, and that each
 //! decision can say why.
 
 use switchyard::clock::Time;

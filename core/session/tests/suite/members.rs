@@ -95,7 +95,7 @@ fn what_makes_no_sense_is_not_offered() {
         (Input::Promote("n2".into()), "votes already"),
         (Input::Promote("n4".into()), "there is no control node"),
         (Input::RemoveMember("n4".into()), "there is no control node"),
-        (Input::ReadAs { node: "n1".into(), way: ReadWay::Lease }, "nobody holds a lease"),
+        (Input::ReadAs { node: "n1".into(), way: ReadWay::Lease }, "no node holds a lease"),
     ] {
         let said = session.allows(&input).unwrap_err().0;
         assert!(said.contains(wanted), "{said}");
@@ -104,7 +104,7 @@ fn what_makes_no_sense_is_not_offered() {
     let said = session.allows(&Input::RemoveMember("n3".into())).unwrap_err().0;
     assert_eq!(said, "n3 is no member");
     act(&mut session, Input::Crash("n1".into()));
-    assert_eq!(session.allows(&Input::Promote("n3".into())).unwrap_err().0, "nobody leads");
+    assert_eq!(session.allows(&Input::Promote("n3".into())).unwrap_err().0, "there is no leader");
 }
 
 /// What a read was answered with: by which rule, and whether out of the past.
@@ -135,7 +135,7 @@ fn a_read_is_answered_in_the_way_that_it_is_asked_for() {
         &mut session,
         Input::Partition(vec![vec!["n1".into()], ["n2", "n3", "gateway", "w1", "w2"].map(String::from).to_vec()]),
     );
-    // Cut off, it neither hears a majority nor has a lease, and whoever asks nobody is told the past.
+    // Cut off, it neither hears a majority nor has a lease, and a local read returns stale data.
     assert_eq!(read(&mut session, "n1", ReadWay::ReadIndex), (None, None));
     assert_eq!(read(&mut session, "n1", ReadWay::Lease), (None, None));
     assert_eq!(read(&mut session, "n1", ReadWay::Stale), (Some(ReadRule::Local), Some(true)));

@@ -1,4 +1,4 @@
-//! Claims about placement: no node is ever overfull, every task is placed in the end, and rules differ as they should.
+//! Tests of placement: no node is ever overfull, every task is placed in the end, and rules differ as they should.
 
 use switchyard::clock::Time;
 use switchyard::place::Place;

@@ -1,4 +1,4 @@
-//! Claims about the replicated control plane: no task is lost and none is done twice, however leaders fail.
+//! Tests of the replicated control plane: no task is lost and none is done twice, however leaders fail.
 
 use crate::world::{run, scenario};
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-//! Claims about sentences on a run: what is read, what is refused and where, and that a run stops at exactly the event.
+//! Tests of sentences on a run: what is read, what is refused and where, and that a run stops at exactly the event.
 
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -81,17 +81,17 @@ fn and_binds_more_tightly_than_or() {
 #[test]
 fn mistakes_have_a_place() {
     for (text, at, words) in [
-        ("", 1, "the text ends where a number or a figure was expected"),
+        ("", 1, "the text ends where a number or a metric was expected"),
         ("queue of w3", 12, "the text ends where a comparison such as > 10 was expected"),
         ("queue of", 9, "the name of a node"),
-        ("queue of w3 > > 2", 15, "\">\" stands where a number or a figure was expected"),
-        ("two leaders two", 13, "\"two\" stands where \"and\", \"or\" or the end was expected"),
+        ("queue of w3 > > 2", 15, "\">\" was found where a number or a metric was expected"),
+        ("two leaders two", 13, "\"two\" was found where \"and\", \"or\" or the end was expected"),
         ("two leaders and", 16, "the text ends"),
         ("(two leaders", 13, "\")\" was expected"),
         ("task T7 finishd", 9, "did you mean \"finished\"?"),
         ("on commits", 4, "one of election, leader change, commit"),
-        ("on leader", 4, "\"leader\" stands where one of election"),
-        ("at least 2 of them", 12, "so many of something"),
+        ("on leader", 4, "\"leader\" was found where one of election"),
+        ("at least 2 of them", 12, "a count, such as"),
         ("queue of w3 > 10x", 15, "\"10x\" is no number"),
         ("queue of \"w3 > 10", 10, "the quotation mark \" is never closed"),
         ("queue # 3", 7, "there is no meaning to '#' here"),

@@ -1,4 +1,4 @@
-//! Claims about sessions: a moment is the same however it was reached.
+//! Tests of sessions: a moment is the same however it was reached.
 
 use switchyard::clock::{Duration, Time};
 use switchyard::rng::Rng;

@@ -1,4 +1,4 @@
-//! Claims about the branches of a session: any way of going about in them leads to the state of a straight run, what is
+//! Tests of the branches of a session: any way of going about in them leads to the state of a straight run, what is
 //! undone is as it was, and where two branches part is found.
 
 use switchyard::builtin::SCENARIOS;
@@ -6,7 +6,7 @@ use switchyard::clock::{Duration, Time};
 use switchyard::queue::QueuePolicy;
 use switchyard::rng::Rng;
 use switchyard::scenario::{All, Input, Scenario, Submit};
-use switchyard::session::{BranchId, BranchView, Deed, Session, UNDO_MAX, contrast};
+use switchyard::session::{BranchId, BranchView, Session, UNDO_MAX, UserAction, contrast};
 use switchyard::trace::{EventKind, Fingerprint};
 use switchyard::view::View;
 use switchyard::world::World;
@@ -219,15 +219,15 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
     assert_eq!((session.now(), session.branches().len()), (Time::ZERO, 1));
     session.seek(Time(2_000_000));
     let new = state(&session);
-    assert_eq!(session.undo(), Some(Deed::Edited));
+    assert_eq!(session.undo(), Some(UserAction::Edited));
     assert_eq!(state(&session), old);
     assert_eq!((session.run(), session.edition()), (run, edition), "what was known is still known");
-    assert_eq!(session.redoable(), Some(&Deed::Edited));
+    assert_eq!(session.redoable(), Some(&UserAction::Edited));
     session.redo();
     assert_eq!(state(&session), new);
     assert_ne!(session.run(), run);
     session.undo();
-    assert_eq!(session.undo(), Some(Deed::Acted(Box::new(Input::Crash("w1".to_owned())))));
+    assert_eq!(session.undo(), Some(UserAction::Acted(Box::new(Input::Crash("w1".to_owned())))));
     assert_eq!((session.now(), session.inputs().len()), (Time(5_000_000), 0));
 }
 

@@ -1,4 +1,4 @@
-//! Claims about the world: textbook schedules, conservation laws, failures, exactly once.
+//! Tests of the world: textbook schedules, conservation laws, failures, exactly once.
 
 use switchyard::builtin;
 use switchyard::clock::{Duration, Time};
@@ -339,7 +339,7 @@ workload:
     }
 }
 
-/// A boost that nobody is there for is not waited for.
+/// A run does not wait for a boost when no task is queued.
 #[test]
 fn a_run_ends_with_its_last_task_whatever_is_to_be_boosted() {
     for binding in ["early", "late"] {

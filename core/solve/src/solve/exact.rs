@@ -1,4 +1,4 @@
-//! Fractions: numbers of a case exactly as they are written, and answers as exact.
+//! Exact rational numbers, for the inputs and the answers of a case.
 
 use super::Problem;
 use super::given::Given;

@@ -1,4 +1,4 @@
-//! Fair shares: who gets how much of what many want. Fractions are exact.
+//! Fair-share allocation, in exact fractions.
 
 mod drf;
 mod stride;
@@ -45,7 +45,7 @@ pub(super) fn mesos(case: &Given) -> Result<Answer, Problem> {
 
 /// `capacity`, `demands`, `weights` → `allocation`: weighted max-min.
 ///
-/// Nobody gets more than it demands. Those whose demand for their weight is the smallest are met first, and what is left
+/// No user gets more than it demands. Those whose demand for their weight is the smallest are met first, and what is left
 /// is shared by weight, so that all that are not met have the same for their weight.
 pub(super) fn max_min(case: &Given) -> Result<Answer, Problem> {
     let mut left = fraction(&case.field("capacity", "a number")?)?;

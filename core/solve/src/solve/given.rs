@@ -1,4 +1,4 @@
-//! Reading what a case gives: a JSON value that knows its place, so that every error does.
+//! The input of a case: a JSON value with its path, so that every error has one.
 
 use super::Problem;
 use serde_json::{Map, Value};

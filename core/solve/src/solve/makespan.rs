@@ -1,4 +1,4 @@
-//! Jobs on identical machines: how soon all are done.
+//! Makespan of jobs on identical machines.
 //!
 //! List scheduling and longest-processing-time-first are Graham's (1966, 1969), and both are the greedy balancer given
 //! the jobs one by one. The optimum is searched by packing.

@@ -112,7 +112,7 @@ pub(super) fn ucb1(case: &Given) -> Result<Answer, Problem> {
         }
         rewards.push(row);
     }
-    // Whoever is played so often surely has a reward for each play.
+    // An arm that is played so often surely has a reward for each play.
     let plays = rewards.iter().map(Vec::len).min().unwrap_or(0);
     let (mut arms, mut pulls, mut picks) = (Arms::new(rewards.len()), vec![0; rewards.len()], Vec::new());
     for _ in 0..plays {

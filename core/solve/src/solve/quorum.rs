@@ -1,4 +1,4 @@
-//! Quorums: how far one has come, and whether a vote is decided, by majorities and pairs of them.
+//! Quorums: the committed index and the result of a vote, for majorities and joint configurations.
 
 use super::Problem;
 use super::answer::Answer;
@@ -7,7 +7,7 @@ use crate::consensus::quorum::{self, VoteResult};
 use crate::consensus::{Index, Membership, REPLICAS_MAX, ReplicaSet};
 use crate::ids::ReplicaId;
 
-/// `cfg`, `cfgj` (when joint), `acks` → `want`: the highest index that a quorum has; `inf` when nobody votes.
+/// `cfg`, `cfgj` (when joint), `acks` → `want`: the highest index that a quorum has; `inf` when there are no voters.
 pub(super) fn commit(case: &Given) -> Result<Answer, Problem> {
     let (membership, names) = membership(case)?;
     let mut acks = [Index::ZERO; REPLICAS_MAX];

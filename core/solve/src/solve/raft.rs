@@ -260,7 +260,7 @@ fn started(id: u8, current_term: Term, log: Entries<()>) -> Server {
     Raft::start(boot, &mut Outbox::without_notes())
 }
 
-/// Delivers what `passes`, in the order in which it was sent, until nothing is on the way. Nobody else gets anything.
+/// Delivers what `passes`, in the order in which it was sent, until nothing is on the way. No other message is delivered.
 fn settle(servers: &mut [Server], out: &mut Outbox<Server>, passes: fn(&Message) -> bool) {
     let mut on_the_way = std::collections::VecDeque::new();
     let mut from = ReplicaId(0);

@@ -218,7 +218,7 @@ proptest! {
         prop_assert!(most - least <= 1, "{least} to {most}");
     }
 
-    /// Mirrokni, Thorup and Zadimoghaddam (2018): whatever comes and goes, nobody is given a task beyond the bound.
+    /// Mirrokni, Thorup and Zadimoghaddam (2018): whatever comes and goes, no server is given a task beyond the bound.
     #[test]
     fn bounded_loads_are_never_exceeded(n in 1..9_u16, ends in proptest::collection::vec((0..40_u32, 0..3_u8), 1..200)) {
         let mut bench = Bench::new("bounded_load");
@@ -281,7 +281,7 @@ fn run(text: &str) -> World {
     world
 }
 
-/// Tables are made of what the ledger says, so whoever leads makes the same ones.
+/// Tables are made of what the ledger says, so every leader makes the same ones.
 #[test]
 fn keys_stay_where_they_are_when_another_leads() {
     for policy in ["ketama", "ring_hash", "maglev", "rendezvous", "jump_hash", "modulo_hash"] {

@@ -64,7 +64,7 @@ fn weights_may_have_decimals_and_deadlines_may_have_passed() {
 fn fairness_at_its_edges() {
     let solved =
         |kind: &str, case: Value| answers(&json!({"kind": format!("fairness/{kind}"), "cases": [case]})).remove(0);
-    // Decimals stay exact, and a resource that nobody has shares nothing and fits nobody who needs it.
+    // Decimals stay exact, and a resource with no capacity shares nothing and fits no user who needs it.
     let seen = solved("drf", json!({"capacity": [1, 0], "demands": [[0.1, 0], [0.3, 0], [0, 1]]}));
     assert_eq!((&seen["tasks"], &seen["dominant_shares"]), (&json!([4, 2, 0]), &json!(["2/5", "3/5", "0"])));
     let seen = solved("drf", json!({"capacity": [10], "demands": [[1], [1]], "weights": [3, 1]}));

@@ -314,7 +314,7 @@ fn pods_draw_and_repel_each_other() {
             json!([pod("n0", s("S1"), json!([]))]),
             json!([fits, never, never]),
         ),
-        // Nobody meets it anywhere: the first of its group may go where there is a region.
+        // No pod meets it anywhere: the first of its group may go where there is a region.
         (s("S1"), required("required_affinity", "S1"), json!([s2("n0")]), json!([fits, fits, never])),
         (s("S2"), required("required_affinity", "S1"), json!([s2("n0")]), json!([never, never, never])),
         (s("S1"), required("required_anti", "S2"), json!([s2("n1")]), json!([fits, no, fits])),
@@ -553,14 +553,14 @@ fn preemption_costs_as_little_as_it_can() {
             json!("n2"),
             json!(["n2.0"]),
         ),
-        // Whoever can stay stays, the most important first, then who started earlier.
+        // Every pod that can stay stays, the most important first, then the one that started earlier.
         (200, vec![node("n1", &[(LOW, 200, 0), (MID, 200, 5), (MID, 100, 3)])], json!("n1"), json!(["n1.0"])),
         (300, vec![node("n1", &[(MID, 200, 5), (MID, 200, 3), (MID, 100, 4)])], json!("n1"), json!(["n1.2", "n1.0"])),
         (200, vec![node("n1", &[(-5, 200, 0), (LOW, 200, 9), (MID, 100, 9)])], json!("n1"), json!(["n1.0"])),
         // Two nodes cost the same: the later start.
         (500, vec![node("n1", &[(LOW, 500, 1)]), node("n2", &[(LOW, 500, 2)])], json!("n2"), json!(["n2.0"])),
         (500, vec![node("n1", &[(LOW, 500, 2)]), node("n2", &[(LOW, 500, 2)])], json!("n1"), json!(["n1.0"])),
-        // Nobody has to go; nobody may go; nothing helps.
+        // No pod has to go; no pod may go; nothing helps.
         (500, vec![node("n1", &[(LOW, 500, 2)]), node("n2", &[])], json!("n2"), json!([])),
         (500, vec![node("n1", &[(1_000, 500, 2)])], json!(null), json!([])),
         (501, vec![node("n1", &[(LOW, 500, 2)])], json!(null), json!([])),

@@ -73,7 +73,7 @@ fn every_kind_has_the_fields_that_are_promised() {
         let (seen, all_solved) = answers(kind, std::slice::from_ref(&case));
         assert!(all_solved);
         assert_eq!(seen[0], expected, "{kind}");
-        // The name comes back, and what nobody asked for is ignored.
+        // The name comes back, and unknown fields are ignored.
         case["name"] = json!("n");
         case["remark"] = json!([1]);
         let named = answers(kind, &[case]).0.remove(0);

@@ -151,7 +151,7 @@ proptest! {
         prop_assert_eq!(without_levels(&schedule("mlfq", &mlfq(&[1, 1, 1], 1), &jobs)["trace"]), rr);
     }
 
-    /// Waldspurger (1995), chapter 3: between two clients that always want to run, nobody is ever more than one quantum
+    /// Waldspurger (1995), chapter 3: between two clients that always want to run, neither is ever more than one quantum
     /// away from what is his of the time that both have had.
     #[test]
     fn strides_keep_any_two_within_a_quantum_of_their_shares(tickets in proptest::collection::vec(1..40_u32, 2..7)) {
@@ -174,7 +174,7 @@ proptest! {
         }
     }
 
-    /// Operating Systems: Three Easy Pieces, chapter 9: in the latency everybody has run for its weight, to the granularity.
+    /// Operating Systems: Three Easy Pieces, chapter 9: in the latency every job has run for its weight, to the granularity.
     #[test]
     fn cfs_gives_each_its_weight_of_every_latency(weights in proptest::collection::vec(1..40_u32, 2..7)) {
         let job = |(id, weight): (usize, &u32)| json!({"id": id, "arrival": 0, "length": 1_000, "weight": weight});
@@ -196,7 +196,7 @@ proptest! {
         }
     }
 
-    /// Whoever waits rises, so whoever waits runs: no later than the difference in priority and one job before it takes.
+    /// A waiting job rises, so it runs: no later than the difference in priority and one job before it takes.
     #[test]
     fn aging_lets_every_job_run(length in 1..10_u32, gap in 1..6_i32, interval in 1..8_u32, preemptive: bool) {
         let stream = (0..200).map(|id| json!({"id": id, "arrival": id * length, "length": length, "priority": 0}));
@@ -210,7 +210,7 @@ proptest! {
         prop_assert!(aged <= Some(latest.min(starved)), "{aged:?} {latest}");
     }
 
-    /// Everybody who is there is served alike: of two that arrive together the shorter ends first, and nobody later than
+    /// All jobs present are served alike: of two that arrive together the shorter ends first, and none later than
     /// when all that was there before and came until then is done.
     #[test]
     fn shared_processors_end_the_shorter_first(jobs in jobs()) {

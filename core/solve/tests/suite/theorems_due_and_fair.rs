@@ -274,7 +274,7 @@ proptest! {
         }
     }
 
-    /// Mu'alem and Feitelson (2001): no task starts later than if all were as long as estimated and nobody jumped ahead.
+    /// Mu'alem and Feitelson (2001): no task starts later than if all were as long as estimated and none jumped ahead.
     #[test]
     fn conservative_backfilling_delays_nobody(jobs in batch()) {
         let fcfs = run_batch("fcfs", &jobs, true);
@@ -336,7 +336,7 @@ proptest! {
         }
     }
 
-    /// Bertsekas and Gallager, section 6.5: nobody can have more without someone who has no more for its weight having less.
+    /// Bertsekas and Gallager, section 6.5: no user can have more without one who has no more for its weight having less.
     #[test]
     fn max_min_shares_are_fair(capacity in 0..100_u32, users in vec((0..40_u32, 1..5_u32), 1..8)) {
         let (demands, weights): (Vec<_>, Vec<_>) = users.iter().copied().unzip();

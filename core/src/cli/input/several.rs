@@ -71,10 +71,16 @@ pub(super) fn import(sources: &[String]) -> Result<Imported> {
     for file in &files {
         let is = || format!("{} is {}", name(&file.path), kind(file.format));
         match file.format {
-            None if !file.is_named => notes.push(format!("{}: it is left out", is())),
+            None if !file.is_named => notes.push(format!("{}: it is skipped", is())),
             None if format == Format::Compose => taken.push((name(&file.path), file)),
             Some(own @ (Format::Kubernetes | Format::Compose)) => {
-                ensure!(own == format, "{}, and {} is {}: run them apart", is(), name(&first.path), kind(Some(format)));
+                ensure!(
+                    own == format,
+                    "{}, and {} is {}: run them separately",
+                    is(),
+                    name(&first.path),
+                    kind(Some(format))
+                );
                 // In a folder they are variants of each other as often as parts.
                 ensure!(own != Format::Compose || file.is_named, "{}: name those to be merged, in their order", is());
                 taken.push((name(&file.path), file));
@@ -111,7 +117,7 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
 
 fn kind(format: Option<Format>) -> &'static str {
     match format {
-        None => "no manifest",
+        None => "not a manifest",
         Some(Format::Scenario) => "a scenario",
         Some(Format::Swf) => "a log",
         Some(Format::Csv) => "a table",

@@ -1,6 +1,6 @@
-//! What happens in an experiment, a history or a trace: in sentences for `run`, and as a picture for `draw`.
+//! `switchyard draw`, and `run` of an experiment: an experiment, a history or a trace as a diagram or as text.
 
-use super::{Source, open, told};
+use super::{Source, format_output, open};
 use crate::cli::made_by::MadeBy;
 use crate::cli::{NO, check, output};
 use anyhow::{Context as _, Error, Result};
@@ -18,35 +18,35 @@ use switchyard_history::{Consistency, Question, Verdict, judge};
 pub struct Draw {
     #[command(flatten)]
     source: Source,
-    /// operations or messages [default: the more telling]
+    /// The diagram: operations or messages [default: chosen from the input]
     #[arg(long, value_parser = word::<View>)]
     view: Option<View>,
-    /// The promise that a history is held against, as for `check`
+    /// The consistency model that a history is checked against, as for `check`
     #[arg(long, value_parser = check::consistency)]
     consistency: Option<Consistency>,
     /// The key whose operations are shown [default: that of the violation]
     #[arg(long)]
     key: Option<String>,
-    /// Which part of a long recording is shown, from 1 [default: that of the violation, or the first]
+    /// The page of a long recording to draw, from 1 [default: that of the violation, or the first]
     #[arg(long)]
     page: Option<NonZero<usize>>,
-    /// Which execution of a ShiViz log is shown, from 1
+    /// The execution of a ShiViz log to draw, from 1
     #[arg(long, value_name = "NUMBER")]
     execution: Option<String>,
     /// The regular expression that reads a ShiViz log, with the groups host, clock and event
     #[arg(long, value_name = "REGEX")]
     pattern: Option<String>,
-    /// light, dark or print
+    /// The colour theme: light, dark or print
     #[arg(long, default_value = "light", value_parser = word::<Theme>)]
     theme: Theme,
-    /// en or zh
+    /// The language of the labels: en or zh
     #[arg(long, default_value = "en", value_parser = word::<Language>)]
     language: Language,
-    /// In pixels
+    /// The width in pixels, 280 to 4000
     #[arg(long, default_value_t = 700, value_parser = clap::value_parser!(u32).range(280..=4_000))]
     width: u32,
-    /// Where the SVG goes; standard output without it
-    #[arg(short, long)]
+    /// Write the SVG to this file [default: standard output]
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
 }
 
@@ -66,7 +66,7 @@ impl Draw {
         let own = [("execution", &self.execution), ("pattern", &self.pattern)];
         sets.extend(own.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))));
         let judged = judged(&open(&self.source.subject, &sets)?, self.consistency)?;
-        let view = self.view.or_else(|| judged.views().first().copied()).context("nothing happens in it")?;
+        let view = self.view.or_else(|| judged.views().first().copied()).context("there are no events to draw")?;
         let (width, language, theme, key) = (self.width, self.language, self.theme, self.key.clone());
         let options = Options { view, width, language, theme, key, window: None };
         // Finding the pages draws the recording once more, so it waits until they are needed.
@@ -77,7 +77,10 @@ impl Draw {
         };
         let drawing = judged.draw(&Options { window: self.page.map(page).transpose()?, ..options.clone() });
         if drawing.window != drawing.whole && pages.len() > 1 {
-            output::note(format_args!("this is a part of the recording: --page 1 to {} show all of it", pages.len()));
+            output::note(format_args!(
+                "this is one page of the recording: use --page 1 to {} for the others",
+                pages.len()
+            ));
         }
         output::write(self.output.as_deref(), &(drawing.svg + "\n"))?;
         Ok(ExitCode::SUCCESS)
@@ -85,13 +88,13 @@ impl Draw {
 }
 
 /// Runs an experiment and tells its story; as JSON, with all that was recorded.
-pub fn tell(subject: &Subject, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
+pub fn report(subject: &Subject, made_by: &MadeBy, as_json: bool, file: Option<&Path>) -> Result<ExitCode> {
     let judged = judged(subject, None)?;
     let story = judged.story(Language::En);
     let verdict = as_json.then(|| verdict(&judged)).flatten();
     let data =
         serde_json::json!({"story": story, "verdict": verdict, "recording": judged.recording, "made_by": made_by});
-    let text = told(as_json, &data, || {
+    let text = format_output(as_json, &data, || {
         let reasons = story.reasons.iter().map(|(question, answer)| format!("  {question} {answer}"));
         let head = [story.headline.clone(), story.summary.clone()];
         let foot = story.facts.iter().cloned().chain([made_by.to_string()]);

@@ -1,4 +1,4 @@
-//! `switchyard explore`: every order of a small setting.
+//! `switchyard explore`: model checking of a small configuration.
 
 use super::{Source, print, save, threads};
 use crate::cli::wall::Stopwatch;
@@ -15,24 +15,24 @@ Examples:
   switchyard explore two-phase-commit --set model.two_phase_commit.managers=7
   switchyard explore raft-two-campaigns --set schedule.control.raft.mistake=vote_twice -o found.yaml
 
-Exit codes: 0 every property holds, 3 one does not, 4 the limits left one open, 1 a bad file, 2 a bad call.";
+Exit codes: 0 every property holds, 3 one is violated, 4 one is undecided within the limits, 1 invalid input, 2 usage error.";
 
 #[derive(Args)]
 #[command(after_help = HELP)]
 pub struct Explore {
     #[command(flatten)]
     source: Source,
-    /// The most steps from the start [default: any]
+    /// The maximum depth, in steps from the initial state [default: no limit]
     #[arg(long)]
     depth: Option<u32>,
-    /// The most distinct states
+    /// The maximum number of distinct states to visit
     #[arg(long, default_value_t = Limits::default().states)]
     states: u64,
-    /// How many threads search; the result is the same [default: one a core]
+    /// The number of threads; the result does not depend on it [default: 1 per core]
     #[arg(long)]
     threads: Option<NonZero<usize>>,
-    /// Where the shortest counterexample goes, as a scenario
-    #[arg(short, long)]
+    /// Write the shortest counterexample to this file, as a scenario
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
     /// Print JSON
     #[arg(long)]
@@ -71,7 +71,7 @@ impl Explore {
 fn line(Outcome { name, expect, holds, steps, text }: &Outcome) -> String {
     let sign = holds.map_or('?', |holds| if holds { '✓' } else { '✗' });
     let path = match (holds, text) {
-        (Some(false), Some(_)) => format!(": broken after {steps} steps"),
+        (Some(false), Some(_)) => format!(": violated after {steps} steps"),
         (_, Some(_)) => format!(": after {steps} steps"),
         (_, None) => String::new(),
     };

@@ -1,4 +1,4 @@
-//! `switchyard futures`: since when was it bound to happen?
+//! `switchyard futures`: when an outcome became inevitable.
 
 use super::{Source, condition, print, save};
 use anyhow::{Error, Result};
@@ -12,13 +12,13 @@ use switchyard_diagram::{Chance, Options, Scale, Theme, chances};
 pub struct Futures {
     #[command(flatten)]
     source: Source,
-    /// What happens in the run, such as 'on deadline miss' [default: a promise is broken]
+    /// The outcome: a condition that the run meets, such as 'on deadline miss' [default: any safety violation]
     condition: Option<String>,
-    /// How many futures are sampled from each moment
+    /// The number of futures to sample from each moment, 1 to 10000
     #[arg(long, default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=10_000))]
     samples: u32,
-    /// Where the curve goes, as SVG
-    #[arg(short, long)]
+    /// Write the probability curve to this file, as SVG
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
     /// Print JSON
     #[arg(long)]

@@ -1,4 +1,4 @@
-//! `switchyard hunt`: seeds on all cores until a condition holds.
+//! `switchyard hunt`: a parallel search over seeds for a run that meets a condition.
 
 use super::{Source, condition, print, save, threads};
 use crate::cli::wall::Stopwatch;
@@ -24,29 +24,29 @@ Examples:
   switchyard hunt dynamo 'not linearizable' -o found.yaml
   switchyard hunt leader-crash 'p99 above 2 s' --time-limit 30s
 
-Exit codes: 3 a run was found, 0 none was, 1 a bad file or condition, 2 a bad call.";
+Exit codes: 3 a run was found, 0 none was, 1 invalid input or condition, 2 usage error.";
 
 #[derive(Args)]
 #[command(after_help = HELP)]
 pub struct Hunt {
     #[command(flatten)]
     source: Source,
-    /// What to look for, such as 'two leaders in one term' or 'a read was stale' [default: a promise is broken]
+    /// The condition to search for, such as 'two leaders in one term' or 'a read was stale' [default: any safety violation]
     condition: Option<String>,
-    /// How many seeds are tried at most [default: 100000; any number with --time-limit]
+    /// The maximum number of seeds to try [default: 100000; no limit with --time-limit]
     #[arg(long)]
     seeds: Option<u64>,
-    /// No seed is begun after so much real time, such as 60s or 5m
+    /// Start no new seed after this much real time, such as 60s or 5m [default: no limit]
     #[arg(long, value_name = "TIME", aliases = ["time", "timeout", "max-time", "seconds"], value_parser = time)]
     time_limit: Option<Duration>,
-    /// Leave the protocol's parameters alone; without this, later seeds vary those that are not set
+    /// Keep the protocol's parameters fixed. By default, later seeds vary those that are not set
     #[arg(long)]
     as_given: bool,
-    /// How many threads search; the result is the same [default: one a core]
+    /// The number of threads; the result does not depend on it [default: 1 per core]
     #[arg(long)]
     threads: Option<NonZero<usize>>,
-    /// Where the shrunk scenario goes
-    #[arg(short, long)]
+    /// Write the shrunk scenario to this file
+    #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
     /// Print JSON
     #[arg(long)]
@@ -66,7 +66,7 @@ impl Hunt {
         let (catch, tried) = self.search(&subject, &condition, &began).map_err(Error::msg)?;
         let seconds = began.elapsed().as_secs_f64();
         let Some(found) = &catch else {
-            let limit = if tried < self.seeds() { ", at the limit of time" } else { "" };
+            let limit = if tried < self.seeds() { ", time limit reached" } else { "" };
             let head =
                 format!("Not found in {tried} seeds, {seconds:.2} s{limit}. No run met the condition {condition:?}.");
             if self.json {
@@ -93,8 +93,8 @@ impl Hunt {
         self.seeds.unwrap_or(if self.time_limit.is_some() { u64::MAX / 2 } else { SEEDS })
     }
 
-    /// The catch of the lowest seed, and how many were tried. Until the time is over, a thread gives up only seeds above one
-    /// that has caught.
+    /// The counterexample with the lowest seed, and how many seeds were tried. Within the time limit, a thread skips only
+    /// seeds above one that has a counterexample.
     fn search(&self, subject: &Subject, condition: &str, began: &Stopwatch) -> Result<(Option<Catch>, u64), String> {
         let (next, lowest, tried) = (AtomicU64::new(0), AtomicU64::new(self.seeds()), AtomicU64::new(0));
         let bar = if self.time_limit.is_some() { progress::spinner() } else { progress::bar(self.seeds()) };

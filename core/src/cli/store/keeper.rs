@@ -1,4 +1,4 @@
-//! Keeps a run while it goes: events become rows on the run's thread, and another thread writes them.
+//! Stores a run while it runs: events become rows on the run's thread, and another thread writes them.
 
 use super::insert;
 use crate::cli::wall::Stopwatch;

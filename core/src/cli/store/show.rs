@@ -15,26 +15,26 @@ use switchyard::clock::Time;
 pub struct Options {
     /// A database that `run --store` or `sweep` wrote
     database: PathBuf,
-    /// The number of a run; without it, all are listed
+    /// The number of the run to show [default: list all runs and sweeps]
     run: Option<u32>,
-    /// The number of a sweep, whose result is shown
+    /// Show the result of the sweep with this number
     #[arg(long)]
     sweep: Option<u32>,
     /// Delete that run or sweep with all its rows
     #[arg(long, requires = "one", conflicts_with = "format")]
     delete: bool,
-    /// What to print
+    /// The output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum Format {
-    /// The list, or a run's page of figures
+    /// The list, or a run's summary
     Text,
     /// The same as JSON
     Json,
-    /// A run's scenario with its overrides, which `switchyard run -` and the page take
+    /// A run's scenario with its overrides, which `switchyard run -` and the playground read
     Scenario,
 }
 
@@ -82,7 +82,7 @@ impl Options {
                 Format::Json => {
                     Ok(output::json(&serde_json::json!({"runs": runs, "sweeps": sweep::kept::list(db)?}))? + "\n")
                 }
-                Format::Scenario => bail!("expected the number of the run whose scenario is wanted"),
+                Format::Scenario => bail!("--format scenario needs the number of a run"),
             };
         };
         let run = runs.first().with_context(|| format!("there is no run {number}"))?;
@@ -92,12 +92,12 @@ impl Options {
         };
         let Kept { state, reached, events, tasks, version, .. } = run;
         let head = format!(
-            "run {number}, by version {version}: {state} at {reached}, after {events} events, with {tasks} tasks kept"
+            "run {number}, by version {version}: {state} at {reached}, after {events} events, with {tasks} tasks stored"
         );
         match self.format {
             Format::Text => Ok(format!("{head}\n{}", document("text")?.unwrap_or_default())),
             Format::Json => document("json")?.with_context(|| format!("{head}: it has no report")),
-            Format::Scenario => document("scenario")?.context("the run has lost its scenario"),
+            Format::Scenario => document("scenario")?.context("the run's scenario is missing from the database"),
         }
     }
 }
@@ -126,7 +126,7 @@ fn list(runs: &[Kept]) -> String {
     match runs.is_empty() {
         true => "no runs\n".to_owned(),
         false => output::table(
-            ["run", "state", "reached", "tasks", "seed", "claims", "fingerprint", "title"],
+            ["run", "state", "reached", "tasks", "seed", "expectations", "fingerprint", "title"],
             runs.iter().map(line),
         ),
     }

@@ -1,4 +1,4 @@
-//! A conclusion as SVG: for each figure, a row for each setting with its mean as a dot and its interval as a line.
+//! The result of a sweep as SVG: for each metric, a row per setting with its mean as a dot and its interval as a line.
 
 use super::conclusion::{Comparison, Conclusion};
 use super::report;

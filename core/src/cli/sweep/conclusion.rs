@@ -1,4 +1,4 @@
-//! What the trials say: means with Student's 95 % intervals, and differences paired by seed.
+//! The result of a sweep: means with Student's 95 % confidence intervals, and differences paired by seed.
 //!
 //! Settings share their seeds, and so their tasks (common random numbers). The interval of a difference is taken from the
 //! differences under each seed, which vary far less than the figures (Law, Simulation Modeling and Analysis, 10.2 and 11.2).

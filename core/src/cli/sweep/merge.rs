@@ -11,10 +11,10 @@ use std::process::ExitCode;
 
 #[derive(Args)]
 pub struct Options {
-    /// Databases with trials of sweeps
+    /// The databases to merge, written by `sweep`
     #[arg(required = true)]
     parts: Vec<PathBuf>,
-    /// The database that takes them, beside what it has
+    /// The database to add their trials to, which is created if it is missing
     #[arg(long, value_name = "FILE")]
     into: PathBuf,
 }
@@ -38,7 +38,7 @@ pub(super) fn join(db: &mut Connection, file: &Path) -> Result<()> {
     let part = store::open(file)?;
     let mut joined = || -> Result<()> {
         if part.query_row("SELECT count(*) > 0 FROM runs", [], |row| row.get(0))? {
-            output::note(format_args!("the single runs of {} stay there: only sweeps are merged", file.display()));
+            output::note(format_args!("the single runs of {} are skipped: only sweeps are merged", file.display()));
         }
         for (number, mut design, scenario) in trials::sweeps(&part)? {
             let (theirs, key) = (Trials::read(&part, number, &design)?, design.key(&scenario));
@@ -54,7 +54,7 @@ pub(super) fn join(db: &mut Connection, file: &Path) -> Result<()> {
                     Some(same) if same.agrees_with(&trial) => {}
                     Some(_) => {
                         let seed = design.seed(ours.at(place).0);
-                        bail!("a trial with seed {seed} has another result here: expected parts of the same build");
+                        bail!("a trial with seed {seed} has a different result here: expected parts of the same build");
                     }
                 }
             }

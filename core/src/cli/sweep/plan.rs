@@ -1,4 +1,4 @@
-//! A plan as it is written, and the scenarios that it stands for.
+//! A sweep's plan: its file format, and the scenarios that it expands to.
 
 use crate::cli::{input, memory};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
@@ -27,7 +27,7 @@ struct Plan {
     #[serde(default)]
     vary: Ordered<Vec<Value>>,
     seeds: u32,
-    #[serde(default)]
+    #[serde(default, alias = "metrics")]
     figures: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     stop: Option<Stop>,
@@ -68,11 +68,14 @@ impl Sweep {
         let common = setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
         let base = input::scenario(source, &pairs(&common)).context("scenario")?.scenario;
         let title = [&plan.title, &base.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
+        // The design has the released keys, so that both spellings are the same sweep.
+        let released = |name: &String| figure(name).map_or_else(|_| name.clone(), |it| it.key.to_owned());
+        let keys: Vec<_> = plan.figures.iter().map(released).collect();
         let design = Design {
             title: title.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             settings: settings(&plan.vary).context("vary")?,
-            figures: if plan.figures.is_empty() { vec!["turnaround_mean".to_owned()] } else { plan.figures.clone() },
+            figures: if keys.is_empty() { vec!["turnaround_mean".to_owned()] } else { keys },
             first_seed: base.seed.to_string(),
             seeds: plan.seeds,
             stop: plan.stop,
@@ -88,10 +91,10 @@ impl Sweep {
 }
 
 pub fn figure(key: &str) -> Result<&'static Figure> {
-    FIGURES.iter().find(|figure| figure.key == key).ok_or_else(|| {
-        let keys: Vec<_> = FIGURES.iter().map(|figure| figure.key).collect();
+    FIGURES.iter().find(|figure| figure.key == key || figure.plain_key() == key).ok_or_else(|| {
+        let keys: Vec<_> = FIGURES.iter().map(Figure::plain_key).collect();
         anyhow!(
-            "figures: there is no {key:?}{}: expected some of {}",
+            "there is no metric {key:?}{}: expected some of {}",
             switchyard::hint::hint(key, &keys),
             keys.join(", ")
         )
@@ -116,7 +119,7 @@ fn settings(vary: &Ordered<Vec<Value>>) -> Result<Vec<Setting>> {
     let settings = all.into_iter().map(|sets| setting(sets.into_iter())).collect::<Result<Vec<_>>>()?;
     let mut names = BTreeSet::new();
     if let Some(twice) = settings.iter().find(|setting| !names.insert(&setting.name)) {
-        bail!("{} comes twice", twice.name);
+        bail!("{} occurs twice", twice.name);
     }
     Ok(settings)
 }

@@ -1,4 +1,4 @@
-//! A conclusion as text and as tables.
+//! The result of a sweep as text and as CSV.
 
 use super::conclusion::{Comparison, Conclusion, Row};
 use super::trials::Trials;
@@ -14,7 +14,7 @@ pub fn text(conclusion: &Conclusion) -> String {
         let line = |row: &Row| {
             let note = match row.difference {
                 _ if row.is_barred => "leaves work undone",
-                Some(difference) if !difference.is_clear() => "within the noise",
+                Some(difference) if !difference.is_clear() => "not significant",
                 _ => "",
             };
             [row.setting.to_owned(), row.seeds.to_string(), spread(row.estimate), spread(row.difference), note.into()]
@@ -27,17 +27,17 @@ pub fn text(conclusion: &Conclusion) -> String {
         text += &format!("\n{}\n", undone.join("\n"));
     }
     if conclusion.unmet > 0 {
-        text += &format!("\nThe scenario's claims do not hold in {} trials.\n", conclusion.unmet);
+        text += &format!("\nThe scenario's expectations are unmet in {} trials.\n", conclusion.unmet);
     }
     text
 }
 
 /// A sentence for each setting that falls short.
 pub fn undone(conclusion: &Conclusion) -> Vec<String> {
-    let told = |(setting, share): (&str, f64)| {
+    let describe = |(setting, share): (&str, f64)| {
         format!("{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.", share * 100.0)
     };
-    conclusion.undone().map(told).collect()
+    conclusion.undone().map(describe).collect()
 }
 
 /// What made the result.
@@ -46,22 +46,26 @@ pub fn extent(Conclusion { design, seeds, .. }: &Conclusion) -> String {
         Some(stop) => format!(" (enough for intervals within {} of their means)", stop.within),
         None => String::new(),
     };
-    format!("{seeds} seeds from {}{stopped}, 95 % intervals, switchyard {}", design.first_seed, design.version)
+    format!(
+        "{seeds} seeds starting at {}{stopped}, 95 % confidence intervals, switchyard {}",
+        design.first_seed, design.version
+    )
 }
 
 pub fn headline(comparison: &Comparison) -> String {
     let unit = match comparison.unit {
         Unit::Seconds => " in seconds",
-        _ if comparison.is_reserved => " (what containers reserve, used or not)",
+        _ if comparison.is_reserved => " (includes the CPU requests of containers, used or not)",
         _ => "",
     };
     let verdict = match comparison.winner {
         Some(winner) => format!(": {winner} is best"),
-        None if comparison.rows.iter().all(|row| row.estimate.is_none()) => ": no trial has this figure".to_owned(),
+        None if comparison.rows.iter().all(|row| row.estimate.is_none()) => ": no trial has this metric".to_owned(),
         None if comparison.better == Better::Neither || comparison.rows.len() == 1 => String::new(),
         None => ": no setting is clearly best".to_owned(),
     };
-    format!("{}{unit}{verdict}", comparison.figure)
+    let metric = super::plan::figure(comparison.figure).map_or(comparison.figure, |it| it.plain_key());
+    format!("{metric}{unit}{verdict}")
 }
 
 /// If a setting falls short, a last column `undone` has how much of its work, 0 to 1.

@@ -20,8 +20,10 @@ pub struct Trial {
 
 impl Trial {
     /// True when both can be the same run. Its work follows from the run, and only one of them may have it.
+    /// The wording of unmet expectations differs between versions.
     pub fn agrees_with(&self, other: &Self) -> bool {
-        (self.fingerprint, &self.unmet, &self.values) == (other.fingerprint, &other.unmet, &other.values)
+        (self.fingerprint, self.unmet.is_some(), &self.values)
+            == (other.fingerprint, other.unmet.is_some(), &other.values)
     }
 }
 
@@ -73,7 +75,7 @@ impl Trials {
         for row in query.query_map(params![sweep, design.seeds], |row| row.try_into())? {
             let (replication, setting, figure, value, fingerprint, unmet): (u32, u16, u16, _, String, _) = row?;
             let (setting, figure) = (usize::from(setting), usize::from(figure));
-            ensure!(setting < settings && figure < figures, "sweep {sweep} has a trial that its design has not");
+            ensure!(setting < settings && figure < figures, "sweep {sweep} has a trial that is not in its design");
             let fingerprint = u64::from_str_radix(&fingerprint, 16).context("a trial's fingerprint")?;
             let empty = || Trial { fingerprint, unmet, values: vec![None; figures], work: None };
             all[replication as usize * settings + setting].get_or_insert_with(empty).values[figure] = value;

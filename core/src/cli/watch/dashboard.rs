@@ -11,7 +11,7 @@ type Panel = (&'static str, &'static str, &'static [(&'static str, &'static str)
 const PANELS: &[Panel] = &[
     ("Tasks", "short", &[("switchyard_tasks_waiting", "waiting"), ("switchyard_tasks_running", "running")]),
     (
-        "Tasks a second",
+        "Tasks per second",
         "ops",
         &[
             ("rate(switchyard_tasks_arrived_total[])", "arrived"),
@@ -21,7 +21,7 @@ const PANELS: &[Panel] = &[
         ],
     ),
     (
-        "Mean times of tasks",
+        "Mean task times",
         "s",
         &[
             (
@@ -34,16 +34,12 @@ const PANELS: &[Panel] = &[
     ("Turnaround since the start", "s", &[("switchyard_task_turnaround_seconds", "quantile {{quantile}}")]),
     ("Processors in use", "percentunit", &[("switchyard_worker_cpu_usage_ratio", "{{worker}}")]),
     ("Queues of workers", "short", &[("switchyard_worker_tasks_waiting", "{{worker}}")]),
-    (
-        "Workers down",
-        "short",
-        &[("sum(1 - switchyard_worker_up)", "in fact"), ("switchyard_workers_down", "as believed")],
-    ),
+    ("Workers down", "short", &[("sum(1 - switchyard_worker_up)", "actual"), ("switchyard_workers_down", "suspected")]),
     ("Leader", "short", &[("switchyard_control_leading", "{{node}}")]),
     ("Leader changes", "short", &[("switchyard_control_leader_changes_total", "since the start")]),
-    ("Log entries a second", "ops", &[("rate(switchyard_control_entries_applied_total[])", "applied")]),
+    ("Log entries per second", "ops", &[("rate(switchyard_control_entries_applied_total[])", "applied")]),
     (
-        "Requests a second",
+        "Requests per second",
         "reqps",
         &[
             ("rate(switchyard_requests_started_total[])", "started"),
@@ -51,7 +47,7 @@ const PANELS: &[Panel] = &[
             ("rate(switchyard_requests_total[])", "{{outcome}}"),
         ],
     ),
-    ("Time to an answer since the start", "s", &[("switchyard_request_duration_seconds", "quantile {{quantile}}")]),
+    ("Request latency since the start", "s", &[("switchyard_request_duration_seconds", "quantile {{quantile}}")]),
 ];
 
 pub fn print() -> Result<ExitCode> {

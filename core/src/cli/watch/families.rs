@@ -32,17 +32,17 @@ const fn summary(name: &'static str, help: &'static str, samples: fn(&View) -> S
 pub const INFO: Family = gauge("run_info", "What made the run.", |_| Vec::new());
 
 pub const FAMILIES: &[Family] = &[
-    gauge("simulated_seconds", "The clock of the run.", |view| one(view.now.as_secs_f64())),
+    gauge("simulated_seconds", "Simulated time.", |view| one(view.now.as_secs_f64())),
     counter("tasks_arrived", "Tasks that clients sent.", |view| one(view.tally.arrived as f64)),
     counter("tasks_completed", "Tasks recorded as done.", |view| one(view.tally.completed as f64)),
-    counter("tasks_rejected", "Tasks that were not taken in.", |view| one(view.tally.rejected as f64)),
-    counter("tasks_requeued", "Times a task lost its node.", |view| one(view.tally.requeued as f64)),
+    counter("tasks_rejected", "Tasks that were rejected.", |view| one(view.tally.rejected as f64)),
+    counter("tasks_requeued", "Tasks requeued because their node was lost.", |view| one(view.tally.requeued as f64)),
     gauge("tasks_waiting", "Tasks that wait.", |view| one(view.tally.waiting as f64)),
     gauge("tasks_running", "Tasks that run.", |view| one(view.tally.running as f64)),
     summary("task_turnaround_seconds", "From arrival to completion; quantiles are over the whole run.", |view| {
         quantiles(&view.metrics.all.turnaround, view.metrics.all.tasks)
     }),
-    summary("task_wait_seconds", "Turnaround less the time of running; quantiles are over the whole run.", |view| {
+    summary("task_wait_seconds", "Turnaround time minus running time; quantiles are over the whole run.", |view| {
         quantiles(&view.metrics.all.wait, view.metrics.all.tasks)
     }),
     gauge("workers_down", "Workers that the detector believes to be down.", |view| {
@@ -57,12 +57,10 @@ pub const FAMILIES: &[Family] = &[
     gauge("worker_cpu_usage_ratio", "The share of the worker's processors that is in use.", |view| {
         by_worker(view, |worker| (worker.used[0] / worker.capacity[0]).min(1.0))
     }),
-    gauge("control_leading", "1 while the control node decides.", |view| {
+    gauge("control_leading", "1 while the control node is the serving leader.", |view| {
         view.control.iter().map(|node| (labels(&[("node", &node.name)]), node.serving.into())).collect()
     }),
-    counter("control_leader_changes", "Times a leader began to decide.", |view| {
-        replicated(view, view.control_tally.offices)
-    }),
+    counter("control_leader_changes", "Leaders elected.", |view| replicated(view, view.control_tally.offices)),
     counter("control_entries_applied", "Entries of the log that were applied.", |view| {
         replicated(view, view.control_tally.entries)
     }),

@@ -1,5 +1,5 @@
-//! The safety of a replicated log, whatever the protocol: one leader a period, agreement on what is committed, and nothing
-//! that was answered is lost. One replica and one step are looked at a time; a protocol adds promises of its own
+//! Safety invariants of a replicated log, for any protocol: one leader per term, agreement on what is committed, and nothing
+//! that was answered is lost. One replica and one step are looked at a time; a protocol adds invariants of its own
 //! ([`Protocol::broken`]).
 //!
 //! Each look costs as much as changed since the last one. Three facts make that enough: a log's entry is known by its
@@ -52,7 +52,7 @@ impl LogChecker {
     /// Looks at a replica after one of its steps; what a crash leaves behind counts as a step too.
     ///
     /// # Errors
-    /// The promise that the step broke.
+    /// The invariant that the step violated.
     pub fn look<P: Protocol>(&mut self, id: ReplicaId, replica: &P) -> Result<(), Violation> {
         let place = usize::from(id.0);
         if self.replicas.len() <= place {

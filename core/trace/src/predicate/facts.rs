@@ -1,4 +1,4 @@
-//! What sentences ask a run.
+//! The interface through which predicates query a run.
 
 /// Something that knows the facts of one moment.
 pub trait Facts {

@@ -1,4 +1,4 @@
-//! Events that people jump to and wait for.
+//! Event kinds that a breakpoint can wait for, or the playhead can jump to.
 
 use crate::consensus::{Milestone, Role};
 use crate::trace::{Event, EventKind};
@@ -19,7 +19,7 @@ pub enum Happening {
     Completion,
     /// A task is done after its deadline.
     DeadlineMiss,
-    /// A promise is broken.
+    /// A safety property is violated.
     Violation,
     /// A node stops at once.
     Crash,

@@ -1,23 +1,23 @@
-//! The names that sentences about a run may use.
+//! Name validation for predicates: nodes, tasks and metrics.
 
 use super::facts::Who;
 use super::{Mistake, Name, Quantity, Test};
 use crate::hint::{hint, short};
 
-/// What there is in a run.
+/// The names that exist in a run.
 #[derive(Default)]
 pub struct Names<'a> {
     /// The workers.
     pub workers: Vec<String>,
     /// The control nodes.
     pub control: Vec<String>,
-    /// Tasks that somebody named; others go by their numbers.
+    /// Named tasks; the others go by their numbers.
     pub tasks: Vec<String>,
-    /// Who knows the figures; without anybody, they are not looked at.
+    /// The validator of metric names; without one, they are not checked.
     pub figures: Option<Knows<'a>>,
 }
 
-/// Says what is wrong with the name of a figure.
+/// Validates the name of a metric.
 pub type Knows<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
 
 impl Names<'_> {

@@ -1,4 +1,4 @@
-//! From words to what they say: one function for each line of the grammar.
+//! The recursive descent parser of predicates: one function for each line of the grammar.
 //!
 //! ```text
 //! any      = all { "or" all }
@@ -13,7 +13,7 @@
 use super::facts::{Gauge, NodeState, TaskState, Who};
 use super::happening::Happening;
 use super::token::{Token, UNITS, What, tokens};
-use super::{How, Mistake, Name, Quantity, Test};
+use super::{How, Mistake, Name, Quantity, Test, released_name};
 use crate::hint::{hint, short};
 
 /// The deepest nesting of sentences.
@@ -52,7 +52,7 @@ impl Parser {
     fn any(&mut self) -> Read<Test> {
         self.depth += 1;
         if self.depth > DEPTH {
-            return Err(self.mistake(format!("sentences are nested at most {DEPTH} deep")));
+            return Err(self.mistake(format!("conditions are nested at most {DEPTH} deep")));
         }
         let mut tests = vec![self.all()?];
         while self.take("or") {
@@ -82,7 +82,7 @@ impl Parser {
         } else if self.take("task") {
             let name = self.name("the name of a task")?;
             self.take("is");
-            Test::Task(name, self.choice("how the task is", &TaskState::WORDS)?)
+            Test::Task(name, self.choice("a state of a task", &TaskState::WORDS)?)
         } else if self.take("on") {
             Test::On(self.happening()?)
         } else if let Some(test) = self.amount()? {
@@ -124,7 +124,7 @@ impl Parser {
         };
         let (Some((how, number)), Some(kind)) = (count, self.kind()) else {
             if how.is_some() || count.is_some_and(|(_, number)| number == 0.0 && self.tokens[start].is("no")) {
-                return Err(self.misfit("so many of something, such as 2 leaders or 3 workers down"));
+                return Err(self.misfit("a count, such as 2 leaders or 3 workers down"));
             }
             self.next = start;
             return Ok(None);
@@ -189,7 +189,10 @@ impl Parser {
             () if self.take("time") => Ok(Quantity::Time),
             () if self.take("events") => Ok(Quantity::Events),
             () if self.take("queue") => Ok(Quantity::Queue),
-            () => self.name("a number or a figure").map(Quantity::Figure),
+            () => {
+                let Name { text, at } = self.name("a number or a metric")?;
+                Ok(Quantity::Figure(Name { text: released_name(&text), at }))
+            }
         }
     }
 
@@ -271,9 +274,9 @@ impl Parser {
 
     fn misfit(&self, expected: &str) -> Mistake {
         let found = self.tokens.get(self.next).map(|token| match &token.what {
-            What::Word(text) | What::Name(text) => format!("{:?} stands", short(text)),
-            What::Number(value) => format!("the number {value} stands"),
-            What::Sign(sign) => format!("{sign:?} stands"),
+            What::Word(text) | What::Name(text) => format!("{:?} was found", short(text)),
+            What::Number(value) => format!("the number {value} was found"),
+            What::Sign(sign) => format!("{sign:?} was found"),
         });
         let found = found.unwrap_or_else(|| "the text ends".to_owned());
         self.mistake(format!("{found} where {expected} was expected"))

@@ -1,4 +1,4 @@
-//! The words of a sentence, each with its place.
+//! The tokenizer of predicates: each token with its position.
 
 use super::Mistake;
 use crate::hint::short;

@@ -1,4 +1,4 @@
-//! What an event is about.
+//! Accessors for the subjects of an event.
 
 use super::{EventKind, Incident};
 use crate::consensus::{AnyNote, Milestone, Reason as _};

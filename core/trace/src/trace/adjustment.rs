@@ -1,4 +1,4 @@
-//! The events of autoscalers and of data that moves.
+//! The events of autoscaling and rebalancing.
 
 use crate::ids::{NodeId, ServiceId, TaskId};
 use serde::Serialize;

@@ -1,4 +1,4 @@
-//! Words for what happens to containers.
+//! The reasons and states in container events.
 
 use serde::Serialize;
 

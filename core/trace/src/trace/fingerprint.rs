@@ -1,4 +1,4 @@
-//! One number for a whole trace.
+//! The fingerprint: a hash of a whole trace.
 
 use super::{Candidate, Event, Sink};
 use std::hash::{Hash, Hasher};

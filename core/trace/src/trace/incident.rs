@@ -1,4 +1,4 @@
-//! The events of clients, detectors, healing, alarms and redundancy.
+//! The events of clients, failure detectors, self-healing, alerts and redundancy.
 
 use super::{Adjustment, JobEvent};
 use crate::clock::Duration;

@@ -1,4 +1,4 @@
-//! A trace kept in memory: the newest events, each with what was compared for it.
+//! An in-memory trace: the newest events, each with the candidates of its decision.
 //!
 //! Events stand in chunks that never change once they are full, so that copies of a trace share them: the branches of a
 //! session have one past, and it is kept once.
@@ -156,7 +156,7 @@ impl Trace {
     /// Makes a new chunk of the newest events, and room for others.
     #[cold]
     fn close(&mut self) {
-        // What nobody shares of the chunk that goes is used again.
+        // The dropped chunk is reused unless a clone shares it.
         let gone = (self.skipped >= CHUNK).then(|| self.full.pop_front()).flatten();
         if gone.is_some() {
             self.skipped -= CHUNK;

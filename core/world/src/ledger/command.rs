@@ -1,6 +1,6 @@
-//! What is said to the ledger, what comes of it, and what it knows of one task or node.
+//! The ledger's commands, their outcomes, and its records of tasks and nodes.
 
-use super::Deed;
+use super::ContainerCommand;
 use crate::clock::{Duration, Time};
 use crate::consensus::SessionId;
 use crate::ids::{NodeId, TaskId};
@@ -91,11 +91,11 @@ pub enum Command {
     SetPolicy {
         /// Of which family.
         family: PolicyFamily,
-        /// Its number: the how-manieth choice of this run it is. What was chosen stands with whoever asked for it.
+        /// Its index among the policy changes of this run. The chosen policy itself is kept outside the ledger.
         choice: u16,
     },
     /// Changes something about containers.
-    Container(Deed),
+    Container(ContainerCommand),
     /// Changes nothing: a write whose way through the log is what matters.
     Write {
         /// When its client sent it.
@@ -124,7 +124,7 @@ pub enum Outcome {
     Repeated,
     /// Too many answers are kept for its client: it has to ask again later.
     Busy,
-    /// Its client's session is closed: whether it was done before, nobody knows, so it is not done.
+    /// Its client's session is closed: it may have been applied before, so it is refused.
     Expired,
 }
 

@@ -1,10 +1,10 @@
-//! The containers in the ledger: which there are, where each was placed, and how far it is, as its node last told.
+//! The ledger's container records: each container's node and its last reported status.
 //!
 //! As with tasks, placing a container gives it an attempt number, and what a node tells of an older attempt is refused.
 //! Within an attempt, what a node tells is numbered too, so that what it told earlier never overwrites what it told
 //! later. A new container says which number it is to get: of two leaders that make the same one, one is refused.
 
-use super::{Deed, Ledger, Outcome, Told};
+use super::{ContainerCommand, Ledger, Outcome, Told};
 use crate::ids::{ContainerId, NodeId, ServiceId};
 use crate::trace::StopReason;
 use crate::view::ContainerStatus;
@@ -238,7 +238,7 @@ impl Containers {
                 record.started |= matches!(told.status, ContainerStatus::Started | ContainerStatus::Ready);
                 record.started |= told.status == ContainerStatus::Completed;
                 if told.status == ContainerStatus::Pending {
-                    record.node = None; // it ended, and nobody wanted that
+                    record.node = None; // it ended unexpectedly
                 }
             }
         }
@@ -330,41 +330,43 @@ impl Ledger {
     }
 
     /// Applies a change to the containers.
-    pub(super) fn apply_deed(&mut self, deed: &Deed) -> Outcome {
-        if let Deed::Place { container, node } = *deed
+    pub(super) fn apply_container_command(&mut self, change: &ContainerCommand) -> Outcome {
+        if let ContainerCommand::Place { container, node } = *change
             && !self.takes(container, node)
         {
             return Outcome::Ignored;
         }
         let containers = &mut self.containers;
-        match *deed {
-            Deed::Create { container, service, replica, version } => {
+        match *change {
+            ContainerCommand::Create { container, service, replica, version } => {
                 containers.create(container, service, replica, version)
             }
-            Deed::Place { container, node } => containers.place(container, node),
-            Deed::Report { container, node, attempt, status, restarts, serial } => {
+            ContainerCommand::Place { container, node } => containers.place(container, node),
+            ContainerCommand::Report { container, node, attempt, status, restarts, serial } => {
                 containers.report(container, node, attempt, Told { status, restarts, serial })
             }
-            Deed::Displace { container, node, attempt, .. } => containers.displace(container, node, attempt),
-            Deed::Stop { container, reason } => containers.stop(container, reason),
-            Deed::Scale { service, replicas, order } => containers.service(service, |record| {
+            ContainerCommand::Displace { container, node, attempt, .. } => {
+                containers.displace(container, node, attempt)
+            }
+            ContainerCommand::Stop { container, reason } => containers.stop(container, reason),
+            ContainerCommand::Scale { service, replicas, order } => containers.service(service, |record| {
                 let news = order > record.scaled;
                 if news {
                     (record.scaled, record.replicas) = (order, replicas);
                 }
                 news
             }),
-            Deed::Update { service, version, order } => containers.service(service, |record| {
+            ContainerCommand::Update { service, version, order } => containers.service(service, |record| {
                 let news = order > record.updated;
                 if news {
                     (record.updated, record.version) = (order, version);
                 }
                 news
             }),
-            Deed::Settle { service, version } => containers.service(service, |record| {
+            ContainerCommand::Settle { service, version } => containers.service(service, |record| {
                 record.version == version && record.settled.replace(version) != Some(version)
             }),
-            Deed::Cordon { node, drain, order } => self.node_change(node, |record| {
+            ContainerCommand::Cordon { node, drain, order } => self.node_change(node, |record| {
                 if order <= record.ordered || record.removed {
                     return false;
                 }
@@ -372,31 +374,31 @@ impl Ledger {
                 record.drained = false;
                 std::mem::replace(&mut record.cordoned, drain) != drain
             }),
-            Deed::Drained { node } => {
+            ContainerCommand::Drained { node } => {
                 self.node_change(node, |record| record.cordoned && !std::mem::replace(&mut record.drained, true))
             }
-            Deed::Power { up, order } => containers.power(up, order),
-            Deed::Fit { service, replicas } => {
+            ContainerCommand::Power { up, order } => containers.power(up, order),
+            ContainerCommand::Fit { service, replicas } => {
                 containers.service(service, |record| std::mem::replace(&mut record.replicas, replicas) != replicas)
             }
-            Deed::MoveShard { shard, from, to, boot } => self.move_shard(shard, [from, to], boot),
-            Deed::Fail { service, .. } => {
+            ContainerCommand::MoveShard { shard, from, to, boot } => self.move_shard(shard, [from, to], boot),
+            ContainerCommand::Fail { service, .. } => {
                 containers.service(service, |record| !std::mem::replace(&mut record.failed, true))
             }
         }
     }
 
     /// True when a change was recorded before, so that it changes nothing and may be acknowledged.
-    pub(super) fn knows_deed(&self, deed: &Deed) -> bool {
+    pub(super) fn knows_container_command(&self, change: &ContainerCommand) -> bool {
         let service = |service: ServiceId| self.containers.services.get(service.index()).copied().unwrap_or_default();
-        match *deed {
-            Deed::Report { container, node, attempt, serial, .. } => {
+        match *change {
+            ContainerCommand::Report { container, node, attempt, serial, .. } => {
                 self.containers.standing(container, node, attempt, serial) != Standing::News
             }
-            Deed::Scale { service: which, order, .. } => service(which).scaled >= order,
-            Deed::Update { service: which, order, .. } => service(which).updated >= order,
-            Deed::Cordon { node, order, .. } => self.node(node).ordered >= order || self.node(node).removed,
-            Deed::Power { order, .. } => self.containers.powered >= order,
+            ContainerCommand::Scale { service: which, order, .. } => service(which).scaled >= order,
+            ContainerCommand::Update { service: which, order, .. } => service(which).updated >= order,
+            ContainerCommand::Cordon { node, order, .. } => self.node(node).ordered >= order || self.node(node).removed,
+            ContainerCommand::Power { order, .. } => self.containers.powered >= order,
             _ => false,
         }
     }

@@ -1,4 +1,4 @@
-//! What the ledger takes and what it refuses.
+//! Tests of the commands that the ledger accepts and refuses.
 
 use super::*;
 #[cfg(target_arch = "wasm32")]

@@ -1,4 +1,4 @@
-//! How many tasks wait and run: integrals over time, exact, and their course in a bounded number of buckets.
+//! The numbers of waiting and running tasks: exact integrals over time, and a time series in bounded buckets.
 
 use super::FIRST_WIDTH;
 use crate::clock::{Duration, Time};

@@ -1,4 +1,4 @@
-//! The total time for which a condition has held.
+//! A stopwatch: the total time for which a condition has held.
 
 use crate::clock::{Duration, Time};
 

@@ -1,4 +1,4 @@
-//! How long tasks took, over time: percentiles of those that were completed in each stretch, and how all are distributed.
+//! Turnaround percentiles for each interval of time, and the distribution over the whole run.
 //!
 //! A closed bucket keeps how many values fell into each step of a scale that has sixteen to the doubling, so that buckets
 //! can be joined and their percentiles still be told, within 1/16 of their value. Closed buckets are shared between

@@ -1,4 +1,4 @@
-//! How much of the processors was in use over time, in as many equal buckets as [`super::Flow`] keeps.
+//! CPU utilisation over time, in as many equal buckets as [`super::Flow`] keeps.
 //!
 //! Workers integrate what they use themselves. At the end of each bucket their sums are read, and the differences kept:
 //! nothing is measured twice, and a bucket is exact.

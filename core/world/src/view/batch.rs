@@ -1,4 +1,4 @@
-//! What a reader sees of batch jobs and their queues.
+//! The view of batch jobs and their queues.
 
 use crate::ids::ClassId;
 use serde::Serialize;

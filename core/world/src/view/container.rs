@@ -1,4 +1,4 @@
-//! What a reader sees of services and their containers.
+//! The view of services and their containers.
 
 use crate::clock::Time;
 use crate::ids::{ContainerId, NodeId, ServiceId};
@@ -6,7 +6,7 @@ use crate::scenario::{Condition, ServiceKind};
 use crate::trace::{StopReason, Verdict};
 use serde::Serialize;
 
-/// How far a container is, as the ledger knows.
+/// The status of a container in the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -31,7 +31,7 @@ pub enum ContainerStatus {
     Completed,
     /// It failed and is not started again.
     Failed,
-    /// Its node was given up, and it stays bound to it for now.
+    /// Its node was declared dead, and it stays bound to it for now.
     Lost,
 }
 

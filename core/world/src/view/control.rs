@@ -1,4 +1,4 @@
-//! What a reader sees of a replicated control plane.
+//! The view of a replicated control plane.
 
 use super::Health;
 use crate::clock::{Duration, Time};
@@ -84,7 +84,7 @@ pub struct ControlView {
 pub struct ControlTally {
     /// The latest term that a node that is up has seen.
     pub term: u64,
-    /// Times a leader began to decide.
+    /// Leaders elected: times a leader began to serve.
     pub offices: u64,
     /// Orders of deposed leaders that workers refused.
     pub refused: u64,
@@ -92,9 +92,9 @@ pub struct ControlTally {
     pub stale_reads: u64,
     /// The last entry that was applied anywhere.
     pub entries: u64,
-    /// Times a promise was found broken.
+    /// Safety violations.
     pub broken: u64,
-    /// Microseconds in which no node was in office, or only paused ones. A leader that is cut off counts until it leaves office.
+    /// Microseconds in which no leader served, or only paused ones. A leader that is cut off counts until it steps down.
     pub leaderless_us: u64,
 }
 

@@ -1,4 +1,4 @@
-//! What a reader sees of corrupted data.
+//! The view of disk corruption.
 
 use serde::Serialize;
 
@@ -18,6 +18,6 @@ pub struct DiskFigures {
     pub discarded_results: u64,
     /// Tasks that were recorded as done with a corrupted result.
     pub wrong_results: u64,
-    /// Times a promise was found broken.
+    /// Safety violations.
     pub broken: u64,
 }

@@ -1,4 +1,4 @@
-//! What a reader sees of autoscalers, the bill and data.
+//! The view of autoscalers, the bill and shards.
 
 use super::Trend;
 use serde::Serialize;

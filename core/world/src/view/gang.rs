@@ -1,4 +1,4 @@
-//! What a reader sees of a job that waits for room.
+//! The view of a gang that waits for capacity.
 
 use crate::clock::Time;
 use crate::ids::NodeId;

@@ -1,4 +1,4 @@
-//! What a task is to its batch job.
+//! The view of a task's role in its batch job.
 
 use crate::ids::TaskId;
 

@@ -1,4 +1,4 @@
-//! A control plane as the probe of [`crate::scenario::Compare`] finds it.
+//! The metrics of a control plane, as measured by the probe of [`crate::scenario::Compare`].
 
 use crate::clock::Time;
 use serde::Serialize;
@@ -25,7 +25,7 @@ pub struct ProbeFigures {
     pub round_trips: f64,
     /// Answered writes that a later leader does not have.
     pub lost: u64,
-    /// True once a promise is broken.
+    /// True once safety is violated.
     pub broken: bool,
     /// The last time that the leader was struck by a fault.
     pub failover: Option<Failover>,

@@ -1,4 +1,4 @@
-//! What a reader sees of clients, detection, healing, alarms and availability. Lengths of time are seconds.
+//! The view of clients, failure detection, self-healing, alerts and availability. Durations are in seconds.
 
 use super::Stat;
 use crate::clock::Duration;
@@ -76,7 +76,7 @@ pub struct ClientFigures {
     pub failed: u64,
     /// Attempts at them.
     pub attempts: u64,
-    /// Answers in time, a second.
+    /// Answers in time, per second.
     pub goodput: f64,
     /// The share of ended requests that were answered.
     pub success: f64,
@@ -167,17 +167,17 @@ pub struct ClientView {
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct DetectorFigures {
-    /// Crashed or frozen workers that were given up.
+    /// Crashed or paused workers that were declared dead.
     pub detected: u64,
     /// Working ones that were.
     pub false_alarms: u64,
-    /// The mean time from a failure until its worker was given up.
+    /// The mean time from a failure until its worker was declared dead.
     pub time_to_detect: f64,
     /// The same until any member suspected it.
     pub time_to_suspect: f64,
-    /// Messages a second for each node that takes part.
+    /// Messages per second for each node that takes part.
     pub messages: f64,
-    /// The highest suspicion of each of the first workers: it is given up at 1.
+    /// The highest suspicion of each of the first workers: it is declared dead at 1.
     pub trend: Trend,
 }
 

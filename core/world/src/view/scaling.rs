@@ -1,4 +1,4 @@
-//! What a reader sees of one turn of a horizontal autoscaler's control loop.
+//! The view of one iteration of a horizontal autoscaler's control loop.
 
 use crate::clock::Time;
 use crate::trace::{ScaleBasis, ScaleLimit};

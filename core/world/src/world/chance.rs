@@ -1,11 +1,11 @@
-//! Other futures of one past.
+//! Reseeding: other random futures of the same past.
 
 use super::World;
 use crate::rng::Rng;
 
 impl World {
     /// From here on arrivals, service times, latencies, losses, election timeouts and balancers draw other values. What is
-    /// due already stays due, and so does the chance of clients' retries, detectors, node pools and batch jobs.
+    /// due already stays due, and so does the randomness of clients' retries, detectors, node pools and batch jobs.
     pub fn reseed(&mut self, chance: u64) {
         let network = [&mut self.network.rng, &mut self.network.bad_luck];
         let sources = self.sources.iter_mut().flat_map(|source| source.streams());

@@ -1,4 +1,4 @@
-//! Where tasks come from, and how a client finds the leader and loses nothing on the way.
+//! Clients: task sources, and the gateway that finds the leader and resends requests.
 //!
 //! | module | holds |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-//! A cluster that grows and shrinks: autoscalers, the bill, and data that follows the nodes.
+//! Elasticity: autoscalers, the bill, and the rebalancing of shards.
 //!
 //! The state lives within that of `resilience` and is reached from its hooks, so a run that uses neither tests one pointer
 //! for both. Controllers act only while a control node serves, and through the ledger. What they measure and remember is known
@@ -29,7 +29,7 @@ mod figures;
 use super::{Timer, World};
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
-use crate::ledger::{Command, Deed};
+use crate::ledger::{Command, ContainerCommand};
 use crate::scenario::{Autoscale, Scenario, Shared};
 use crate::trace::{Adjustment, AnySink, Incident, Site};
 use crate::view::Trend;
@@ -121,7 +121,9 @@ impl World {
                 state!(self).store.iter_mut().for_each(|store| store.must_plan = true);
                 self.sync_replicas();
             }
-            Command::Container(Deed::Report { .. } | Deed::Stop { .. } | Deed::Displace { .. })
+            Command::Container(
+                ContainerCommand::Report { .. } | ContainerCommand::Stop { .. } | ContainerCommand::Displace { .. },
+            )
             | Command::NodeDown { .. }
             | Command::NodeUp { .. } => self.sync_replicas(),
             _ => {}

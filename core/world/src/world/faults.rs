@@ -1,4 +1,4 @@
-//! Inputs that change a run: by script, by hand or by chance.
+//! Fault injection and other inputs that change a run: scripted, interactive or random.
 //!
 //! | module | holds |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-//! Links with latency, loss and partitions, and the two ways across them.
+//! The network: links with latency, loss and partitions, carrying reliable streams and datagrams.
 //!
 //! | module | holds |
 //! | --- | --- |

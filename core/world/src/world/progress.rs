@@ -1,4 +1,4 @@
-//! Finds what each unfinished task waits for, and whether that breaks the promise of [`crate::progress`].
+//! The liveness check: finds what each unfinished task waits for, and whether that violates [`crate::progress`].
 //!
 //! It only reads: no event comes of it, so a run is the same whether or not it is asked. It takes time in the number of
 //! unfinished tasks and of workers.

@@ -1,4 +1,4 @@
-//! Clients that wait for answers, and the parts that notice, heal and prevent failures.
+//! Resilience: clients that wait for answers, and the parts that detect, heal and prevent failures.
 //!
 //! A run that uses none of this has no [`Resilience`], and pays one test of a pointer at each hook.
 //!

@@ -1,4 +1,4 @@
-//! Decides which task runs where, from the ledger and from reports.
+//! The scheduler: decides which task runs where, from the ledger and from reports.
 //!
 //! | module | holds |
 //! | --- | --- |

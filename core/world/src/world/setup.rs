@@ -1,4 +1,4 @@
-//! What a scenario fixes for a whole run: names, sources, distances. Shared by all clones of a world.
+//! The immutable configuration of a run: names, sources, distances. Shared by all clones of a world.
 
 use crate::balance::geoproximity::{EARTH_KM, central_angle};
 use crate::clock::{Duration, Time};

@@ -1,4 +1,4 @@
-//! What can be due, and the part of the world that handles it.
+//! Timers: the kinds of entries in the event queue, and their dispatch to handlers.
 
 use super::World;
 use crate::failure::Failure;
@@ -29,7 +29,7 @@ pub(super) enum Timer {
     Operator,
     /// The gateway has no answer yet to what it asked for.
     Patience(u8, u32),
-    /// Nobody acknowledged what a worker reported.
+    /// No leader acknowledged what a worker reported.
     Insist(NodeId),
     /// An input of the script happens.
     Script(u32),

@@ -1,4 +1,4 @@
-//! Machines that run tasks and containers.
+//! Workers: the machines that run tasks and containers.
 //!
 //! | module | holds |
 //! | --- | --- |

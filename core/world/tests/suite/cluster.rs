@@ -1,4 +1,4 @@
-//! Claims about nodes and the containers on them: lost nodes, daemons, what is counted, and clusters that run already.
+//! Tests of nodes and the containers on them: lost nodes, daemons, what is counted, and clusters that run already.
 
 use std::collections::BTreeMap;
 use switchyard::clock::Time;

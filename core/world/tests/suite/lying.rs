@@ -17,7 +17,7 @@ fn run(text: &str) -> (World, Trace) {
     (world, trace)
 }
 
-/// Three control nodes of which `n3` hears nobody until the cut moves on to `n1`, with `n2` in the middle crashing between.
+/// Three control nodes of which `n3` hears no peer until the cut moves on to `n1`, with `n2` in the middle crashing between.
 fn between_two_majorities(at: &str, disk: &str) -> String {
     format!(
         "version: 1
@@ -42,7 +42,7 @@ script:
 
 #[test]
 fn a_lost_vote_elects_two_leaders_in_one_term() {
-    // n3 is in term 1 only when it campaigns; until then nobody has heard of it.
+    // n3 is in term 1 only when it campaigns; until then no peer has heard of it.
     let (world, trace) = run(&between_two_majorities("20ms", "16"));
     let broken = world.broken().unwrap();
     assert_eq!((broken.invariant, broken.replica, broken.term.0), (Invariant::ElectionSafety, ReplicaId(2), 1));

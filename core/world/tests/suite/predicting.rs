@@ -124,7 +124,7 @@ workload:
 
 #[test]
 fn a_task_that_outlives_its_prediction_looks_almost_done() {
-    // It said 1 s and takes 9: after that nobody seems shorter, so nobody takes its place.
+    // It said 1 s and takes 9: after that no task seems shorter, so none takes its place.
     let (_, trace) = run("version: 1
 nodes: [{cpu: 1}]
 policies: {queue: srtf, predict: estimate}

@@ -1,4 +1,4 @@
-//! Claims about checks and restarts, with the times that the rules of Kubernetes and Docker lead to.
+//! Tests of checks and restarts, with the times that the rules of Kubernetes and Docker lead to.
 
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;

@@ -1,4 +1,4 @@
-//! Claims about clients that ask again: what is asked for twice is recorded once, and answered as the first time
+//! Tests of clients that ask again: what is asked for twice is recorded once, and answered as the first time
 //! (Raft paper section 8; dissertation section 6.3). And about workers that are heard of again under another leader.
 
 use std::collections::BTreeMap;
@@ -101,7 +101,7 @@ fn clients_whose_session_was_closed_open_another() {
     assert!(world.view().control.iter().all(|node| node.sessions == 1), "every copy keeps as many");
 }
 
-/// Without faults nobody asks twice, and nothing about sessions is to be told.
+/// Without faults no client asks twice, and nothing about sessions is to be told.
 #[test]
 fn without_faults_no_session_is_opened_and_nothing_repeated() {
     let (world, trace) = run(&load("", ""));

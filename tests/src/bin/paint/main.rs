@@ -88,7 +88,7 @@ impl Frames {
         Ok(Self { median_ms, p95_ms, mean_ms, a_second: (frames.len() - 1) as f64 / seconds })
     }
 
-    fn told(&self) -> String {
+    fn describe(&self) -> String {
         let Self { median_ms, p95_ms, mean_ms, a_second } = self;
         format!("{median_ms:6.2} ms {p95_ms:6.2} ms {mean_ms:6.2} ms {a_second:6.1}")
     }
@@ -142,7 +142,7 @@ async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     let mut rounds = Vec::new();
     for _ in 0..ROUNDS {
         let pair = (ours(page, &fragment).await?, plain(page, kind, workers, messages).await?);
-        println!("  the page              {}\n  plain JS, {kind:12}  {}", pair.0.told(), pair.1.told());
+        println!("  the page              {}\n  plain JS, {kind:12}  {}", pair.0.describe(), pair.1.describe());
         rounds.push(pair);
     }
     let ratios: Vec<_> = rounds.iter().map(|(ours, plain)| ours.median_ms / plain.median_ms.max(0.05)).collect();

@@ -1,4 +1,4 @@
-//! Rows on their way from a run to the database.
+//! A batch of rows, buffered between a run and the database.
 
 use crate::clock::{Duration, Time};
 

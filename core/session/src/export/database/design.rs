@@ -1,4 +1,4 @@
-//! What a database keeps of a sweep's plan.
+//! The design of a sweep: the part of its plan that a database stores.
 
 use crate::race::Setting;
 use crate::scenario::Scenario;

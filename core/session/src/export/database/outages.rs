@@ -1,4 +1,4 @@
-//! Stretches of time in which a node was crashed or paused, or no control node was in office.
+//! Outages: intervals in which a node was crashed or paused, or there was no leader.
 
 use crate::clock::Time;
 use crate::ids::ReplicaId;

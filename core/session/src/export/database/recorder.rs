@@ -1,4 +1,4 @@
-//! A run as rows, out of its events.
+//! The recorder: turns the events of a run into database rows.
 
 use super::batch::{Batch, Cell, Table, row};
 use super::outages::Outages;

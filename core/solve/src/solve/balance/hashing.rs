@@ -1,4 +1,4 @@
-//! Exercises about keys: which server, bucket or node each goes to, and the tables that say so.
+//! Consistent hashing exercises: the server, bucket or node of each key, and the lookup tables.
 
 use super::super::Problem;
 use super::super::answer::Answer;

@@ -1,4 +1,4 @@
-//! What is told of a case that was run.
+//! The metrics in the answer to a case.
 
 use super::Job;
 use super::chart::{Bar, Chart};
@@ -19,7 +19,7 @@ struct Figures {
 pub(super) struct Telling {
     /// With the sum of weighted completions.
     pub weighted: bool,
-    /// How many levels there are, when the trace tells them and nobody asks for waits.
+    /// How many levels there are, when the trace tells them and the case does not ask for waits.
     pub levels: Option<i64>,
     /// By how much the world's times are longer than the case's.
     pub scale: f64,

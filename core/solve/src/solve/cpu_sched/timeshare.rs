@@ -1,5 +1,5 @@
-//! What the disciplines that share time need of a case besides: their parameters, tickets and weights, I/O, and what is
-//! told of a lottery.
+//! Time-sharing disciplines in a case: their parameters, tickets and weights, I/O, and what is
+//! reported of a lottery.
 
 use super::chart::Chart;
 use super::{Job, above_zero, number, one_or_many, ticks};
@@ -62,7 +62,7 @@ fn mlfq(policy: QueuePolicy, params: &Given) -> Result<QueuePolicy, Problem> {
     let slices =
         required("allotment_slices_per_level_high_to_low", "allotment", "a list of slices, the highest level first")?;
     let slices = of_each(&slices, levels)?;
-    // Nobody sinks from the lowest level, so what it allots does not matter.
+    // No job sinks from the lowest level, so what it allots does not matter.
     let least = |place: usize| i64::from(place + 1 < levels as usize);
     let allotment = slices.iter().enumerate().map(|(place, given)| Ok(given.as_whole(least(place), 65_535)?.max(1)));
     let boost = either(params, "boost_period", "boost")?.map_or(Ok(Duration::ZERO), |given| ticks(&given))?;

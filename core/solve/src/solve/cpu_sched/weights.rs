@@ -1,4 +1,4 @@
-//! What jobs count for. Exercises may have decimals, scenarios count in whole numbers, and only the ratios matter.
+//! Job weights. Exercises may have decimals, scenarios use integers, and only the ratios matter.
 
 use super::Job;
 use crate::solve::Problem;

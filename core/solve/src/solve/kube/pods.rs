@@ -1,4 +1,4 @@
-//! Pods near to each other, and pods spread evenly.
+//! Pod affinity and topology spread.
 
 use super::{Bench, all_but, found, read};
 use crate::kube::{

@@ -1,4 +1,4 @@
-//! What cases are made of: labels, selectors, taints, tolerations, terms, quantities.
+//! Parsing of cases: labels, selectors, taints, tolerations, terms, quantities.
 
 use crate::kube::{
     Container, Effect, Labels, NodeTerm, Operator, PodTerm, Quantities, Requirement, Selector, Taint, Toleration,

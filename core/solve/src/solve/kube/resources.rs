@@ -1,4 +1,4 @@
-//! Resources: how full nodes would be, whether there is room, and who has to go.
+//! Resources: allocation scores, fit, and the victims of preemption.
 
 use super::{Bench, found, read};
 use crate::kube::{BrokenLinear, Filter, Node, Plugin, PodTemplate, Profile, Strategy};

@@ -1,4 +1,4 @@
-//! Jobs to agents.
+//! Assignment problems: jobs to agents.
 
 use super::super::Problem;
 use super::super::answer::Answer;

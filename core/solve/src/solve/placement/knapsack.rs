@@ -1,4 +1,4 @@
-//! The most profit in one bin.
+//! The knapsack problem.
 
 use super::super::Problem;
 use super::super::answer::Answer;

@@ -1,4 +1,4 @@
-//! Items into bins, and onto nodes that cost.
+//! Bin packing, also onto nodes with prices.
 
 use super::super::Problem;
 use super::super::answer::Answer;

@@ -247,7 +247,7 @@ impl Meter {
         self.mean(|job| f64::from(u8::from(job.wait() > 0.0)))
     }
 
-    /// Mean time and mean wait of one class; of nobody, nothing.
+    /// Mean time and mean wait of one class; nothing for an empty class.
     fn of_class(&self, class: ClassId) -> (f64, f64) {
         let jobs: Vec<_> = self.jobs.iter().filter(|job| job.class == class).copied().collect();
         let part = Self { jobs, ..*self };

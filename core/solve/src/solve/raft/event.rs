@@ -1,4 +1,4 @@
-//! What happens to the server of a case.
+//! The events that a case applies to its server.
 
 use super::{Bench, Message, entries, index, replica, replicas, term};
 use crate::consensus::raft::{Appended, Campaign, Timer};

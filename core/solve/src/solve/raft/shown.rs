@@ -1,4 +1,4 @@
-//! A server as an answer shows it.
+//! The state of a server in an answer.
 
 use super::{Bench, Message};
 use crate::consensus::raft::{Appended, Campaign, Log};

@@ -1,4 +1,4 @@
-//! What a leader has waiting and given out, and the recalls that follow from it.
+//! The leader's accounting of waiting and assigned batch tasks, and the recalls that follow from it.
 //!
 //! Recalls follow from the state, not from an event: a new leader finds cancelled tasks and broken gangs by itself.
 
@@ -91,7 +91,7 @@ impl Batch {
 }
 
 impl World {
-    /// A control node takes office.
+    /// A control node becomes the leader.
     #[inline(never)]
     pub(in crate::world) fn open_books(&mut self, control: ReplicaId) {
         *self.batch_mut().books_mut(control) = Books::default();

@@ -79,7 +79,7 @@ impl World {
         saved
     }
 
-    /// A task as it goes on from its last checkpoint, which a node that was given up may have written.
+    /// A task as it goes on from its last checkpoint, which a node that was declared dead may have written.
     #[inline(never)]
     pub(in crate::world) fn resumed(&mut self, item: Item) -> Item {
         if self.tasks.get(item.task).is_some_and(|task| task.runs > 0) {

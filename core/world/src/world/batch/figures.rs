@@ -1,4 +1,4 @@
-//! What is counted of jobs and queues, and their view.
+//! The metrics of jobs and queues, and their view.
 
 use crate::batch::hierarchy::{Amounts, Usage};
 use crate::clock::{Duration, Time};

@@ -1,4 +1,4 @@
-//! The tasks of jobs, as a reader sees them.
+//! The view of the tasks of jobs.
 
 use super::{Batch, Member};
 use crate::ids::TaskId;

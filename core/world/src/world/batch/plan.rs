@@ -1,4 +1,4 @@
-//! What the jobs of a scenario come to before the first step: every task's work and block, and the tree of queues.
+//! The precomputed plan of a scenario's jobs: every task's work and input block, and the tree of queues.
 //!
 //! All of it is drawn here, a copy's luck included, so that lanes of a race with other rules have the same jobs.
 

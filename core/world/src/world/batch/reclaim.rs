@@ -1,4 +1,4 @@
-//! Which tasks make way for a queue's guaranteed share.
+//! Preemption for a queue's guaranteed share: the choice of victims.
 //!
 //! The queue that is served last gives first, and of its tasks those that lose the least: copies, then what has done the least
 //! since its last checkpoint. The minimum of a gang goes as one. Then, backwards, whatever need not go stays.

@@ -1,4 +1,4 @@
-//! Which tasks of jobs go where next.
+//! The batch scheduler: picks the next tasks of jobs, and their nodes.
 //!
 //! Queues are served in the order of their hierarchy, and a queue's jobs by priority and arrival. A job asks for one task, or
 //! for its gang's minimum at once. A task goes to a node that holds its block; for `locality_wait` its job passes up the others

@@ -1,4 +1,4 @@
-//! Copies of slow tasks, by LATE ([`crate::batch::speculate`]).
+//! Speculative execution of stragglers, by LATE ([`crate::batch::speculate`]).
 //!
 //! A stage is looked at once all its tasks have nodes. Its rates are those of its tasks that run or are done. As in Hadoop's
 //! own speculator, a task is copied only if a task of median rate would end before it. A node's progress is the tasks that it

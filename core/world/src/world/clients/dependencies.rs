@@ -1,5 +1,5 @@
-//! Tasks that wait for others: a task is recorded when it arrives and goes to the dispatcher once all those that it
-//! names in `after` are done. Whoever leads sees that from its own ledger, so a new leader holds back what the one
+//! Task dependencies: a task is recorded when it arrives and goes to the dispatcher once all those that it
+//! names in `after` are done. The leader sees that from its own ledger, so a new leader holds back what the one
 //! before held back. When a task is not taken in, nothing that waits for it ever could be done, and that is not taken
 //! in either.
 //!
@@ -37,7 +37,7 @@ impl World {
         }
     }
 
-    /// A task ended: it was done by a node, or not taken in. Noted once, whoever led.
+    /// A task ended: it was done by a node, or not taken in. Noted once, across leader changes.
     #[inline]
     pub(in crate::world) fn note_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
         if !self.depend.is_empty()

@@ -15,7 +15,7 @@
 use crate::clock::{Duration, Time};
 use crate::consensus::{REPLICAS_MAX, REPLIES, ReplicaSet, SessionId, Stamp};
 use crate::ids::{ClassId, ReplicaId, Seq, TaskId};
-use crate::ledger::{Command, Deed};
+use crate::ledger::{Command, ContainerCommand};
 use crate::order::{AscendingMap, sort_by_key};
 use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, Site};
@@ -89,10 +89,10 @@ fn number_of(command: &Command) -> Option<Number> {
         Command::RemoveNode { node } => Some((1, node.0.into())),
         Command::SetPolicy { family, choice } => Some((2 + family as u8, choice.into())),
         Command::Container(
-            Deed::Scale { order, .. }
-            | Deed::Update { order, .. }
-            | Deed::Cordon { order, .. }
-            | Deed::Power { order, .. },
+            ContainerCommand::Scale { order, .. }
+            | ContainerCommand::Update { order, .. }
+            | ContainerCommand::Cordon { order, .. }
+            | ContainerCommand::Power { order, .. },
         ) => Some((100, order.into())),
         Command::Register { session } => Some((REGISTER, session.0)),
         _ => None,
@@ -164,7 +164,7 @@ impl Gateway {
         self.sessions.iter_mut().find(|session| session.id == id)
     }
 
-    /// It is recorded: nobody waits for it any more.
+    /// It is recorded: the gateway stops waiting for it.
     fn answered(&mut self, number: Number) -> Option<Ask> {
         let ask = self.asks.remove(number)?;
         if let Some(session) = self.session(ask.stamp.session) {

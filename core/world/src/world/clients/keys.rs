@@ -1,4 +1,4 @@
-//! Keys: what tasks are about, and which node had each last.
+//! Task keys, and the node that last served each.
 //!
 //! A balancer that hashes sends tasks of one key to one node, which may then have something of it at hand. How often a
 //! key finds itself on another node than before is what such balancers are measured by.

@@ -1,4 +1,4 @@
-//! Clients: where tasks come from.
+//! Task sources: the arrivals of a workload.
 //!
 //! Each source of the workload is a client of its own with its own random streams. A client sends a task to the
 //! gateway the moment it arrives and goes on. Clients that wait for answers are in `resilience`.
@@ -31,7 +31,7 @@ pub(in crate::world) struct Task {
     /// The term in which its submission (attempt 0) or a report of it was last proposed, and the attempt.
     pub proposed: Option<(u32, u32)>,
     pub first_run: Option<Time>,
-    /// On how many workers it runs: more than one while a node that was given up goes on with it.
+    /// On how many workers it runs: more than one while a node that was declared dead goes on with it.
     pub runs: u16,
     /// How long it ran or did I/O, lost attempts included.
     pub ran: Duration,

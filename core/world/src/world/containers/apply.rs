@@ -1,9 +1,9 @@
-//! What follows from what is recorded of containers: the world takes note of it once (figures and the event), and the
+//! Effects of committed container commands: the world records each once (metrics and the event), and the
 //! serving control node does something about it (orders, its orchestrator).
 
 use crate::clock::Time;
 use crate::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
-use crate::ledger::{Command, ContainerRecord, Deed, Outcome, Standing, Told};
+use crate::ledger::{Command, ContainerCommand, ContainerRecord, Outcome, Standing, Told};
 use crate::trace::{AnySink, Displaced, EventKind, Site, StopReason};
 use crate::view::ContainerStatus;
 use crate::world::World;
@@ -14,49 +14,51 @@ use crate::world::network::message::Body;
 impl World {
     /// A change to the containers was recorded for the first time: takes note, and returns the cause of what follows.
     #[inline(never)]
-    pub(in crate::world) fn note_deed(
+    pub(in crate::world) fn note_container_command(
         &mut self,
         control: ReplicaId,
-        deed: &Deed,
+        change: &ContainerCommand,
         attempt: u32,
         grounds: Grounds,
         sink: &mut AnySink<'_>,
     ) -> Option<Seq> {
-        self.measure(deed);
+        self.measure(change);
         self.counts.disturbed = self.now;
         let cause = grounds.cause;
         let site = Site::Control(control);
-        let kind = match *deed {
-            Deed::Create { container, service, replica, version } => {
+        let kind = match *change {
+            ContainerCommand::Create { container, service, replica, version } => {
                 EventKind::ContainerCreated { container, service, replica, version }
             }
-            Deed::Place { container, node } => match grounds.why {
+            ContainerCommand::Place { container, node } => match grounds.why {
                 Some(why) => EventKind::ContainerPlaced { container, node, attempt, why },
                 None => return cause,
             },
-            Deed::Report { container, .. } if self.ledger().containers().get(container).is_none() => {
+            ContainerCommand::Report { container, .. } if self.ledger().containers().get(container).is_none() => {
                 EventKind::ContainerRemoved { container }
             }
-            Deed::Report { .. } => return cause,
-            Deed::Displace { container, node, reason, .. } => {
+            ContainerCommand::Report { .. } => return cause,
+            ContainerCommand::Displace { container, node, reason, .. } => {
                 EventKind::ContainerDisplaced { container, node, attempt, reason }
             }
-            Deed::Stop { container, reason } => EventKind::ContainerStopping { container, reason },
-            Deed::Scale { service, replicas, .. } => EventKind::ServiceScaled { service, replicas },
-            Deed::Update { service, version, .. } => EventKind::ServiceUpdated { service, version },
-            Deed::Settle { service, version } => EventKind::ServiceSettled { service, version },
-            Deed::Cordon { node, drain: true, .. } => EventKind::NodeDraining { node },
-            Deed::Cordon { node, drain: false, .. } => EventKind::NodeUncordoned { node },
-            Deed::Drained { node } => EventKind::NodeDrained { node },
-            Deed::Power { up, .. } => EventKind::ServicesSwitched { up },
-            Deed::Fit { service, replicas } => EventKind::ServiceScaled { service, replicas },
-            Deed::Fail { service, failures } => EventKind::ServiceFailed { service, failures },
-            Deed::MoveShard { shard, from, to, .. } => return self.note_moved(shard, [from, to], cause, sink),
+            ContainerCommand::Stop { container, reason } => EventKind::ContainerStopping { container, reason },
+            ContainerCommand::Scale { service, replicas, .. } => EventKind::ServiceScaled { service, replicas },
+            ContainerCommand::Update { service, version, .. } => EventKind::ServiceUpdated { service, version },
+            ContainerCommand::Settle { service, version } => EventKind::ServiceSettled { service, version },
+            ContainerCommand::Cordon { node, drain: true, .. } => EventKind::NodeDraining { node },
+            ContainerCommand::Cordon { node, drain: false, .. } => EventKind::NodeUncordoned { node },
+            ContainerCommand::Drained { node } => EventKind::NodeDrained { node },
+            ContainerCommand::Power { up, .. } => EventKind::ServicesSwitched { up },
+            ContainerCommand::Fit { service, replicas } => EventKind::ServiceScaled { service, replicas },
+            ContainerCommand::Fail { service, failures } => EventKind::ServiceFailed { service, failures },
+            ContainerCommand::MoveShard { shard, from, to, .. } => {
+                return self.note_moved(shard, [from, to], cause, sink);
+            }
         };
         let told = self.emit(sink, site, cause, kind).or(cause);
-        match *deed {
+        match *change {
             // One that was nowhere is gone at once.
-            Deed::Stop { container, .. } | Deed::Displace { container, .. }
+            ContainerCommand::Stop { container, .. } | ContainerCommand::Displace { container, .. }
                 if self.ledger().containers().get(container).is_none() =>
             {
                 self.emit(sink, site, told, EventKind::ContainerRemoved { container }).or(told)
@@ -66,16 +68,16 @@ impl World {
     }
 
     /// Keeps the figures that a change is about.
-    fn measure(&mut self, deed: &Deed) {
+    fn measure(&mut self, change: &ContainerCommand) {
         let now = self.now;
         let services = &mut self.services;
-        let container = match *deed {
-            Deed::Create { container, service, replica, .. } => {
+        let container = match *change {
+            ContainerCommand::Create { container, service, replica, .. } => {
                 let status = ContainerStatus::Pending;
                 services.known.push(Known { service, replica, status, since: now, restarts: 0 });
                 container
             }
-            Deed::Report { container, restarts, .. } => {
+            ContainerCommand::Report { container, restarts, .. } => {
                 if let Some(known) = services.known.get_mut(container.index()) {
                     let more = restarts.saturating_sub(known.restarts);
                     known.restarts = known.restarts.max(restarts);
@@ -83,18 +85,18 @@ impl World {
                 }
                 container
             }
-            Deed::Place { container, .. } => {
+            ContainerCommand::Place { container, .. } => {
                 // Its node counts anew.
                 if let Some(known) = services.known.get_mut(container.index()) {
                     known.restarts = 0;
                 }
                 container
             }
-            Deed::Displace { container, .. } => {
+            ContainerCommand::Displace { container, .. } => {
                 services.displaced += 1;
                 container
             }
-            Deed::Stop { container, reason } => {
+            ContainerCommand::Stop { container, reason } => {
                 services.evicted += u64::from(reason == StopReason::Evicted);
                 container
             }
@@ -126,33 +128,33 @@ impl World {
 
     /// A change was recorded at the serving control node: does what is to be done about it.
     #[inline(never)]
-    pub(in crate::world) fn follow_deed(
+    pub(in crate::world) fn follow_container_command(
         &mut self,
         control: ReplicaId,
-        deed: &Deed,
+        change: &ContainerCommand,
         outcome: Outcome,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let orchestrator = &mut self.controls[control.index()].dispatcher.orchestrator;
-        orchestrator.settled(deed);
-        if let Some(container) = deed.container() {
+        orchestrator.settled(change);
+        if let Some(container) = change.container() {
             self.sync_room(control, container);
         }
         self.must_orchestrate(control, cause);
         let Outcome::Applied { .. } = outcome else { return };
-        match *deed {
-            Deed::Place { container, .. } | Deed::Stop { container, .. } => {
+        match *change {
+            ContainerCommand::Place { container, .. } | ContainerCommand::Stop { container, .. } => {
                 self.order_container(control, container, cause, sink);
             }
-            Deed::Displace { container, node, attempt, reason: Displaced::NodeRestarted }
+            ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeRestarted }
                 if self.is_ordered(node, container, attempt) =>
             {
                 let body = Body::Halt { term: self.office_term(control), container, attempt };
                 self.send(Site::Control(control), Site::Worker(node), body, cause, sink);
             }
-            Deed::MoveShard { .. } => self.controls[control.index()].dispatcher.may_have_room(),
-            Deed::Cordon { node, .. } => {
+            ContainerCommand::MoveShard { .. } => self.controls[control.index()].dispatcher.may_have_room(),
+            ContainerCommand::Cordon { node, .. } => {
                 let node_control = &mut self.controls[control.index()];
                 let accepts = node_control.ledger.node(node).accepts();
                 if let Some(state) = node_control.dispatcher.nodes.get_mut(node.index()) {
@@ -213,7 +215,8 @@ impl World {
         let containers = self.controls[control.index()].ledger.containers();
         let standing = containers.standing(container, node, attempt, state.serial);
         let Told { status, restarts, serial } = state;
-        let command = Command::Container(Deed::Report { container, node, attempt, status, restarts, serial });
+        let command =
+            Command::Container(ContainerCommand::Report { container, node, attempt, status, restarts, serial });
         if standing == Standing::News {
             return self.propose(control, command, Grounds::of(cause), sink);
         }
@@ -256,7 +259,7 @@ impl World {
                 let lost = &mut self.controls[control.index()].dispatcher.members[node.index()].lost;
                 lost.push((container, attempt));
             }
-            let command = Command::Container(Deed::Displace { container, node, attempt, reason });
+            let command = Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
             self.propose(control, command, Grounds::of(cause), sink);
         }
         if reason == Displaced::NodeLost {
@@ -265,7 +268,7 @@ impl World {
         self.must_orchestrate(control, cause);
     }
 
-    /// A node given up is there after all: what it should not have any more is called back.
+    /// A node declared dead is alive after all: its stale containers are recalled.
     pub(in crate::world) fn call_back(
         &mut self,
         control: ReplicaId,

@@ -1,11 +1,11 @@
-//! Containers that stay bound to a node that was given up, for as long as their service says.
+//! Delayed eviction: containers stay bound to a node declared dead for as long as their service tolerates.
 //!
-//! When a node was given up is known to every leader, as the time that stands in the taint of an unreachable node is in
+//! When a node was declared dead is known to every leader, as the time that stands in the taint of an unreachable node is in
 //! Kubernetes: a new leader does not begin to count anew.
 
 use crate::clock::Time;
 use crate::ids::{NodeId, ReplicaId, ServiceId};
-use crate::ledger::{Command, Deed};
+use crate::ledger::{Command, ContainerCommand};
 use crate::pending::Rank;
 use crate::scenario::{EvictionDelay, ServiceKind, ServiceSpec};
 use crate::trace::{AnySink, Displaced};
@@ -18,7 +18,7 @@ pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {
 }
 
 impl World {
-    /// A node is given up: looks at what stays bound to it when the next of that has to go, from a time on.
+    /// A node is declared dead: looks at what stays bound to it when the next of that has to go, from a time on.
     pub(in crate::world) fn expect_evictions(&mut self, control: ReplicaId, node: NodeId, from: Time) {
         let now = self.now;
         let since = *self.services.given_up.entry(node).or_insert(now);
@@ -30,7 +30,7 @@ impl World {
         }
     }
 
-    /// When containers of a service are taken away from a node that was given up then; `None` for never.
+    /// When containers of a service are taken away from a node that was declared dead then; `None` for never.
     fn leaves_at(&self, service: ServiceId, since: Time) -> Option<Time> {
         match delay(&self.setup.services[service.index()].spec) {
             EvictionDelay::After(delay) => Some(since + delay),
@@ -57,8 +57,8 @@ impl World {
         let over: Vec<_> = over.map(|(container, record)| (container, record.attempt)).collect();
         for (container, attempt) in over {
             self.controls[control.index()].dispatcher.members[node.index()].lost.push((container, attempt));
-            let deed = Deed::Displace { container, node, attempt, reason: Displaced::NodeLost };
-            self.propose(control, Command::Container(deed), Grounds::default(), sink);
+            let change = ContainerCommand::Displace { container, node, attempt, reason: Displaced::NodeLost };
+            self.propose(control, Command::Container(change), Grounds::default(), sink);
         }
         self.expect_evictions(control, node, Time(self.now.0 + 1));
         self.must_orchestrate(control, None);

@@ -1,4 +1,4 @@
-//! The orchestrator: makes the containers that there are into those that there are to be.
+//! The orchestrator: reconciles the actual containers with the desired ones.
 //!
 //! It runs where the dispatcher runs, and looks at the ledger alone: whenever something about containers or nodes is
 //! recorded, it compares what is with what is to be and decides the next changes (`plan`), the first kind of change
@@ -15,7 +15,7 @@ mod rollout;
 mod spot;
 
 use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
-use crate::ledger::{Command, Deed};
+use crate::ledger::{Command, ContainerCommand};
 use crate::trace::{AnySink, CANDIDATES, EventKind, Rule, Site, Verdict, Why};
 use crate::view::ProtectedView;
 use crate::world::World;
@@ -48,8 +48,8 @@ pub(in crate::world) struct Orchestrator {
 
 impl Orchestrator {
     /// Something is recorded that may have been decided here.
-    pub fn settled(&mut self, deed: &Deed) {
-        self.in_flight -= u32::from(deed.is_decided() && self.in_flight > 0);
+    pub fn settled(&mut self, change: &ContainerCommand) {
+        self.in_flight -= u32::from(change.is_decided() && self.in_flight > 0);
     }
 }
 
@@ -87,9 +87,9 @@ impl World {
                 self.controls[control.index()].dispatcher.orchestrator.in_flight = steps.len() as u32;
             }
             let round = plan.round;
-            for Step { deed, attempt } in steps {
+            for Step { change, attempt } in steps {
                 let mut grounds = Grounds::of(cause);
-                if let Deed::Place { container, node } = deed {
+                if let ContainerCommand::Place { container, node } = change {
                     self.reserve_room(control, container, node);
                     if sink.on
                         && let Some((round, attempt)) = round.as_ref().zip(attempt)
@@ -99,7 +99,7 @@ impl World {
                         self.attempt = Some(Attempt::Container { round: Arc::clone(round), attempt });
                     }
                 }
-                self.propose(control, Command::Container(deed), grounds, sink);
+                self.propose(control, Command::Container(change), grounds, sink);
             }
         }
     }

@@ -1,12 +1,12 @@
 //! Services as a scenario describes them, in the world's units, and what was measured of them.
 //!
-//! Whoever asks for another version of a service adds it to a list here; the ledger knows it by its number.
+//! An update of a service adds its version to a list here; the ledger knows it by its number.
 
 use crate::clock::{Duration, Time};
 use crate::dist::Sampler;
 use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
 use crate::kube::{self, PodTemplate};
-use crate::ledger::{Command, Deed, ServiceRecord};
+use crate::ledger::{Command, ContainerCommand, ServiceRecord};
 use crate::order::Gather as _;
 use crate::scenario::{
     CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout, STEPS, Scenario,
@@ -128,7 +128,7 @@ pub(in crate::world) struct Services {
     pub measured: Vec<Measured>,
     pub displaced: u64,
     pub evicted: u64,
-    /// Since when nodes are given up.
+    /// When each node was declared dead.
     pub given_up: BTreeMap<NodeId, Time>,
     /// The nodes that each daemon goes to by their names, labels and taints, among the first so many.
     pub daemons: BTreeMap<ServiceId, Vec<NodeId>>,
@@ -352,27 +352,27 @@ impl World {
     /// Does what an input about containers says; false when it is about something else.
     pub(in crate::world) fn on_services(&mut self, input: &Input, sink: &mut AnySink<'_>) -> bool {
         let order = self.services.orders + 1;
-        let deed = match input {
+        let change = match input {
             Input::Update(Rollout { service, image, fails }) => {
                 let Ok(service) = self.service(service) else { return true };
                 let Ok(version) = self.services.version(image, fails.as_ref()) else { return true };
                 let versions = &mut self.services.versions[service.index()];
                 versions.push(version);
-                Deed::Update { service, version: (versions.len() - 1) as u16, order }
+                ContainerCommand::Update { service, version: (versions.len() - 1) as u16, order }
             }
             Input::Scale { service, replicas } => {
                 let Ok(service) = self.service(service) else { return true };
-                Deed::Scale { service, replicas: *replicas, order }
+                ContainerCommand::Scale { service, replicas: *replicas, order }
             }
             Input::Drain(name) | Input::Uncordon(name) => {
                 let Ok(node) = self.node(name) else { return true };
-                Deed::Cordon { node, drain: matches!(input, Input::Drain(_)), order }
+                ContainerCommand::Cordon { node, drain: matches!(input, Input::Drain(_)), order }
             }
-            Input::Down(_) | Input::Up(_) => Deed::Power { up: matches!(input, Input::Up(_)), order },
+            Input::Down(_) | Input::Up(_) => ContainerCommand::Power { up: matches!(input, Input::Up(_)), order },
             _ => return false,
         };
         self.services.orders = order;
-        self.operate(Command::Container(deed), None, sink);
+        self.operate(Command::Container(change), None, sink);
         true
     }
 

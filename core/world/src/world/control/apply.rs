@@ -1,8 +1,8 @@
-//! From a proposal to what is recorded: commands enter the log of a leader in batches, and every replica applies what is
+//! Log replication and application: commands enter the log of a leader in batches, and every replica applies what is
 //! committed to its ledger.
 //!
 //! Why a command was proposed does not enter the log; it waits beside it by index and term, so that the event that tells
-//! of the record has its reason and its cause, whoever led by then.
+//! of the record has its reason and its cause, whichever node led by then.
 
 use crate::clock::Duration;
 use crate::consensus::{Entries, Index, Payload, Proposal, Protocol, Request, RequestId, Response, Stamp, Term};

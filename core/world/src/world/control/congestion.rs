@@ -1,4 +1,4 @@
-//! What keeps an overloaded control plane from collapsing: group commit, and no second entry for a command that is in the log.
+//! Overload protection of the control plane: group commit, and deduplication of commands that are in the log.
 //!
 //! Without them more load means less done. A disk that falls behind delays heartbeats until leaders are deposed, and commands
 //! that wait longer than their senders' timeouts fill the log with their repetitions. Below these thresholds neither matters, and

@@ -1,4 +1,4 @@
-//! A control node's disk: what it says is durable, and, while it lies, what really is.
+//! A control node's disk: the writes that it reports as durable and, while it lies, those that really are.
 //!
 //! A protocol acts on what the disk says. A disk that lies says that a write is durable and keeps the last ones in a cache that
 //! a crash takes away: a vote, or an entry that the leader counted on, is gone although it was promised. That is outside

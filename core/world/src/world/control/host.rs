@@ -1,6 +1,6 @@
-//! The replicated control plane: carries out what the replicas of the protocol want done.
+//! The host of the consensus protocol: performs the effects that its replicas request.
 //!
-//! The protocol is a value without clock, network, chance or disk; this is where it gets them. Handlers leave effects,
+//! The protocol is a value without clock, network, randomness or disk; this is where it gets them. Handlers leave effects,
 //! and effects are performed in order. Committed entries change the node's ledger; the first time that an entry is
 //! applied anywhere, the world takes note of it, and a node that serves sees to what follows.
 //!
@@ -57,7 +57,7 @@ pub(in crate::world) struct Plane {
     pub books: Ledger,
     /// The last of these entries.
     pub observed: Index,
-    /// Why entries were proposed, for when they are recorded, whoever records them. By index and term.
+    /// Why entries were proposed, for when they are recorded, whichever node records them. By index and term.
     pub reasons: AscendingMap<(Index, Term), Reason>,
     /// Empty: the room of an outbox, for the next handler.
     spare: Vec<Effect>,
@@ -208,7 +208,7 @@ impl World {
         }
     }
 
-    /// A promise was broken.
+    /// An invariant was violated.
     pub(in crate::world) fn report(&mut self, violation: Violation, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let told = self.emit(sink, Site::Control(violation.replica), cause, EventKind::Broken { violation });
         self.counts.broken += 1;

@@ -1,7 +1,7 @@
-//! What a control node reads, and when: at once, unless it is frozen, slow, or waits for its disk.
+//! A control node's inbox: read at once, unless the node is paused, slow, or waiting for its disk.
 //!
 //! What it does not read at once waits in its inbox, in order. A slow node takes its time over everything that it
-//! handles, a message or a timer, one after the other; a timer that somebody set anew meanwhile is skipped. A node whose
+//! handles, a message or a timer, one after the other; a timer that was reset meanwhile is skipped. A node whose
 //! disk is too far behind reads no more until the disk has caught up.
 //!
 //! Everything is bounded. Into a full inbox nothing gets: a message between control nodes is lost, and one on a connection

@@ -1,16 +1,16 @@
-//! Who serves: a leader takes office once it has applied everything that leaders before it may have recorded, and
-//! leaves it when it leads no more.
+//! Leadership: a leader starts to serve once it has applied everything that leaders before it may have recorded, and
+//! stops when it steps down.
 //!
 //! A new leader knows only what the ledger says. It makes its dispatcher anew from that: what waits goes back into the
-//! queue, what is given out keeps its place on its node. Then it says to everybody that it leads, and repeats every
-//! order that is not done, under the same attempt number; whoever has it already ignores it. So whatever the leader
+//! queue, what is given out keeps its place on its node. Then it announces to all sites that it leads, and repeats every
+//! order that is not done, under the same attempt number; a worker that has it already ignores it. So whatever the leader
 //! before had decided and not said is said now, and nothing is given out twice.
 //!
 //! A primary that only lacked its lease for a while is no new leader: see `lapse`.
 
 use crate::consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Status, Term};
 use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
-use crate::ledger::{Command, Deed};
+use crate::ledger::{Command, ContainerCommand};
 use crate::order::sort_by_key;
 use crate::rng::Rng;
 use crate::trace::{AnySink, Displaced, EventKind, PolicyFamily, RequeueReason, Site};
@@ -60,7 +60,7 @@ impl World {
         replica.and_then(|replica| replica.process.as_ref()).map_or(Term(0), |process| process.status().term)
     }
 
-    /// A node that serves and does not lead any more, or leads in another term, leaves office.
+    /// A node that serves and does not lead any more, or leads in another term, stops serving.
     pub(in crate::world) fn check_office(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let node = &mut self.controls[control.index()];
         let Some(replica) = &mut node.replica else { return };
@@ -204,7 +204,7 @@ impl World {
         self.controls[control.index()].replica.as_ref().map_or(0, |replica| replica.office.0 as u32)
     }
 
-    /// Tells whoever asked that its command is recorded.
+    /// Notifies the proposer that its command is recorded.
     pub(in crate::world) fn acknowledge(
         &mut self,
         control: ReplicaId,
@@ -219,7 +219,7 @@ impl World {
             | Command::Write { .. }
             | Command::Register { .. } => (Site::Gateway, Body::Recorded { command: *command }),
             Command::Finish { task, node, attempt } => {
-                // A report that was refused leaves its task to whoever has it now.
+                // A report that was refused leaves its task to the worker that has it now.
                 if self.controls[control.index()].ledger.is_done(task) {
                     self.send(Site::Control(control), Site::Gateway, Body::Reply { task }, cause, sink);
                 }
@@ -227,12 +227,15 @@ impl World {
             }
             Command::Return { task, node, attempt, .. } => (Site::Worker(node), Body::Ack { task, attempt }),
             Command::Join { node, boot } => (Site::Worker(node), Body::Welcome { boot }),
-            Command::Container(Deed::Report { container, node, serial, .. }) => {
+            Command::Container(ContainerCommand::Report { container, node, serial, .. }) => {
                 (Site::Worker(node), Body::Noted { container, serial })
             }
-            Command::Container(Deed::Scale { .. } | Deed::Update { .. } | Deed::Cordon { .. } | Deed::Power { .. }) => {
-                (Site::Gateway, Body::Recorded { command: *command })
-            }
+            Command::Container(
+                ContainerCommand::Scale { .. }
+                | ContainerCommand::Update { .. }
+                | ContainerCommand::Cordon { .. }
+                | ContainerCommand::Power { .. },
+            ) => (Site::Gateway, Body::Recorded { command: *command }),
             _ => return,
         };
         self.send(Site::Control(control), to, body, cause, sink);
@@ -255,7 +258,7 @@ impl World {
             let Some(process) = node.replica.as_ref().and_then(|replica| replica.process.as_ref()) else { return };
             let Status { role, leader, .. } = process.status();
             let leader = leader.filter(|leader| *leader != control);
-            // A leader that is not in office yet says so when it is.
+            // A leader that does not serve yet announces itself when it does.
             if role != Role::Leader {
                 let about = match *body {
                     Body::Ask { command, .. } => Some(command),

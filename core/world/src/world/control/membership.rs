@@ -1,5 +1,5 @@
-//! The members of a replicated control plane, changed on purpose: step by step as somebody asks the leader, or by an
-//! operator who sees a whole change through, whoever leads meanwhile.
+//! Membership changes of a replicated control plane: step by step through inputs to the leader, or by a simulated
+//! operator who sees a whole change through, across leader changes.
 
 use crate::clock::Duration;
 use crate::consensus::{CONTROL_NODES, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId};
@@ -18,7 +18,7 @@ impl World {
     pub(in crate::world) fn check_members(&self, input: &Input) -> Option<Result<(), String>> {
         let asked = |name: &str, wanted: fn(&Membership, ReplicaId) -> bool, otherwise: &str| {
             let id = self.member(name)?;
-            let members = self.members().ok_or("nobody leads")?;
+            let members = self.members().ok_or("there is no leader")?;
             match wanted(&members, id) {
                 true => Ok(()),
                 false => Err(format!("{name} {otherwise}")),
@@ -34,7 +34,7 @@ impl World {
             {
                 Err("there are no control nodes".to_owned())
             }
-            Input::SetReplicas { voters, .. } if voters.is_empty() => Err("nobody would vote".to_owned()),
+            Input::SetReplicas { voters, .. } if voters.is_empty() => Err("no voting member would be left".to_owned()),
             Input::SetReplicas { voters, .. } => voters.iter().try_for_each(|name| place(name).map(drop)),
             Input::AddLearner(name) => {
                 asked(name, |members, id| !members.everybody().contains(id), "is a member already")
@@ -64,7 +64,7 @@ impl World {
             self.make_controls(new.index() + 1, sink);
         }
         if let Some(plane) = &mut self.plane {
-            // Whoever goes step by step does not want an operator to lead back.
+            // A manual step cancels the operator's change, which would undo it.
             plane.goal = None;
         }
         let request = Request::Change(RequestId(0), change);

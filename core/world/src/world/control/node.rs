@@ -2,7 +2,7 @@
 //! plane, the replica of the protocol with its disk, its timers and its health.
 //!
 //! A disk makes writes durable after a while. Until then everything that the protocol wanted done after a write is
-//! held back, in order, and a crash forgets it together with the write: what was never durable, nobody has seen.
+//! held back, in order, and a crash forgets it together with the write: what was never durable, no other node has seen.
 
 use crate::clock::{Duration, Time};
 use crate::consensus::{AnyTimer, Index, Protocol as _, RequestId, Role, Term};

@@ -1,4 +1,4 @@
-//! The control plane's side of messages and of the ledger: what is proposed, and what follows once it is recorded.
+//! Proposals: the control plane turns messages into commands, and acts on them once they are recorded.
 //!
 //! With the control plane `none` there is one copy of the ledger and a proposed command is applied at once. Whatever
 //! comes of a command has two halves, so that a replicated log can stand between proposal and record: what the world
@@ -137,7 +137,7 @@ impl World {
                 self.emit(sink, site, cause, EventKind::NodeUp { node })
             }
             Command::SetPolicy { family, choice } => self.note_policy(control, family, choice, cause, sink),
-            Command::Container(ref deed) => self.note_deed(control, deed, attempt, grounds, sink),
+            Command::Container(ref change) => self.note_container_command(control, change, attempt, grounds, sink),
             Command::Register { session } => {
                 self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
             }
@@ -163,8 +163,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if let Command::Container(deed) = command {
-            return self.follow_deed(control, deed, outcome, cause, sink);
+        if let Command::Container(change) = command {
+            return self.follow_container_command(control, change, outcome, cause, sink);
         }
         let Outcome::Applied { attempt } = outcome else { return };
         match *command {
@@ -192,9 +192,9 @@ impl World {
             }
             Command::Requeue { task, reason, .. } => self.follow_requeue(control, task, reason, cause, sink),
             Command::Join { node, boot } => self.follow_join(control, node, boot, cause, sink),
-            Command::NodeDown { node, .. } => self.follow_down(control, node, cause, sink),
-            Command::NodeUp { node } => self.follow_up(control, node, cause, sink),
-            Command::RemoveNode { node } => self.strike(control, node, cause, sink),
+            Command::NodeDown { node, .. } => self.follow_node_down(control, node, cause, sink),
+            Command::NodeUp { node } => self.follow_node_up(control, node, cause, sink),
+            Command::RemoveNode { node } => self.remove_node(control, node, cause, sink),
             Command::SetPolicy { family, choice } => self.follow_policy(control, family, choice),
         }
     }
@@ -215,7 +215,7 @@ impl World {
         self.propose(control, Command::Submit { task, work }, Grounds::of(cause), sink);
     }
 
-    /// Somebody outside wants something recorded.
+    /// Proposes a command on behalf of an input.
     pub(in crate::world) fn operate(&mut self, command: Command, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         match self.plane.is_some() {
             true => self.ask(command, cause, sink),
@@ -291,7 +291,7 @@ impl World {
         self.counts.completed += 1;
         self.last_completion = now;
         if task.runs > 0 {
-            self.flow.stop(now); // a node that was given up still runs it
+            self.flow.stop(now); // a node that was declared dead still runs it
         }
         self.flow.complete(now);
         self.tails.record(now, turnaround);
@@ -373,7 +373,7 @@ impl World {
         self.counts.missed += u64::from(task.traits.deadline.is_some());
         self.counts.rejected += 1;
         if task.runs > 0 {
-            self.flow.stop(self.now); // a node that was given up still runs it
+            self.flow.stop(self.now); // a node that was declared dead still runs it
         }
         self.flow.leave(self.now);
         self.note_end(id, None);

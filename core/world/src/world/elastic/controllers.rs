@@ -1,4 +1,4 @@
-//! What the autoscalers are doing at this moment. An autoscaler is named by its place in the scenario.
+//! The current state of the autoscalers. An autoscaler is identified by its index in the scenario.
 
 use super::horizontal::Scaler;
 use crate::clock::Time;

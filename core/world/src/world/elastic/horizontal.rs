@@ -9,7 +9,7 @@ use super::state;
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, ContainerId, ServiceId, TaskId};
 use crate::kube::hpa::{self, Autoscaler, Behavior, Measured, Policy, PolicyKind, Select, Step, Tolerance, Usage};
-use crate::ledger::{Command, Deed};
+use crate::ledger::{Command, ContainerCommand};
 use crate::scale::forecast::Forecast;
 use crate::scale::vertical::History;
 use crate::scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
@@ -107,7 +107,7 @@ impl World {
         if to != from {
             let order = self.services.next_order();
             state!(self).scalers[usize::from(place)].count_change(order, from, to);
-            self.operate(Command::Container(Deed::Scale { service, replicas: to, order }), cause, sink);
+            self.operate(Command::Container(ContainerCommand::Scale { service, replicas: to, order }), cause, sink);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Migration: shards are copied to the nodes that the partitioner wants them on.
+//! Rebalancing: shard replicas are copied to the nodes that the partitioner assigns them to.
 //!
 //! A move has three steps. The shard is copied while its old holders go on serving; the ledger records the new holder in the
 //! place of an old one; the old copy is dropped once no read of it is under way there. So a move never lowers the number of
@@ -9,7 +9,7 @@ use super::state;
 use super::store::Store;
 use crate::clock::Duration;
 use crate::ids::{NodeId, ReplicaId, Seq, Speed};
-use crate::ledger::{Command, Deed, ShardMap};
+use crate::ledger::{Command, ContainerCommand, ShardMap};
 use crate::pending::TimerId;
 use crate::scenario::DATA_NODES;
 use crate::trace::{Adjustment, AnySink, Site};
@@ -159,8 +159,8 @@ impl World {
         let unwanted = ledger.shards().holders(shard).iter().copied().filter(|holder| !wanted.contains(holder));
         let from = unwanted.min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
         if let Some(from) = from.filter(|_| wanted.contains(&to)) {
-            let deed = Deed::MoveShard { shard, from, to, boot: self.workers[to.index()].boot };
-            self.propose(control, Command::Container(deed), Grounds::of(cause), sink);
+            let change = ContainerCommand::MoveShard { shard, from, to, boot: self.workers[to.index()].boot };
+            self.propose(control, Command::Container(change), Grounds::of(cause), sink);
         }
     }
 

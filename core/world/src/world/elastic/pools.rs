@@ -1,4 +1,4 @@
-//! The node autoscaler on the way up: nodes are ordered for what fits nowhere, join after their start-up, and may be taken back.
+//! Scale-up of node pools: nodes are ordered for pending work, join after their start-up, and may be reclaimed.
 //!
 //! Pending are the containers that the scheduler found no node for, and the tasks that wait at the dispatcher for room. Nodes
 //! that are starting or still empty count as there, or every look would order them again. One pool grows at each look. The

@@ -1,4 +1,4 @@
-//! The node autoscaler on the way down: a node of a pool is drained, and removed once it is empty.
+//! Scale-down of node pools: a node is drained, and removed once it is empty.
 //!
 //! [`crate::scale::unneeded`] says when; the scheduler itself says whether the containers fit elsewhere. A node stays while a
 //! disruption budget allows no eviction from it. Tasks are not moved: they end where they are. Consolidation follows
@@ -9,7 +9,7 @@ use super::pools::{Member, Pending, price};
 use super::state;
 use crate::clock::Duration;
 use crate::ids::{NodeId, ReplicaId, Resources, Seq, ServiceId};
-use crate::ledger::{Command, ContainerRecord, Deed};
+use crate::ledger::{Command, ContainerCommand, ContainerRecord};
 use crate::order::sort_by_key;
 use crate::scale::unneeded::{self, Rule};
 use crate::scenario::{Input, NodeScaling};
@@ -150,7 +150,7 @@ impl World {
     fn cordon(&mut self, node: NodeId, drain: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.services.has_orders_left() {
             let order = self.services.next_order();
-            self.operate(Command::Container(Deed::Cordon { node, drain, order }), cause, sink);
+            self.operate(Command::Container(ContainerCommand::Cordon { node, drain, order }), cause, sink);
         }
     }
 

@@ -1,4 +1,4 @@
-//! The copies of shards that nodes really have, and the reads that look for them.
+//! The shard replicas that nodes actually hold, and the reads that are routed to them.
 //!
 //! The dispatcher routes a read by the shard map in its ledger. A worker that lacks the shard sends the read back; that takes a
 //! node which came back empty and is not yet recorded so. A shard whose last copy is gone is made anew without its content, and

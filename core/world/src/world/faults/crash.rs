@@ -1,4 +1,4 @@
-//! Inputs on the control plane and the network: control nodes that fail, ways that are cut, timers that are nudged.
+//! Faults of the control plane and the network: crashes, pauses, partitions and forced timeouts.
 
 use crate::clock::Duration;
 use crate::consensus::{Protocol as _, Request, RequestId};
@@ -37,7 +37,7 @@ impl World {
                 let target = self.control(name);
                 Some(match (target, self.leader()) {
                     (None, _) => Err(format!("there is no control node {name:?}")),
-                    (_, None) => Err("nobody leads".to_owned()),
+                    (_, None) => Err("there is no leader".to_owned()),
                     (target, leader) if target == leader => Err(format!("{name} leads already")),
                     _ => Ok(()),
                 })

@@ -1,4 +1,4 @@
-//! Inputs that nudge: what is on its way, one by one or a way at a time; timers, clocks, disks and reads of a replicated
+//! Fine-grained fault injection: messages in flight, singly or by link; timers, clocks, disks and reads of a replicated
 //! control plane.
 
 use crate::clock::{Duration, Time};
@@ -53,7 +53,8 @@ impl World {
             Input::FreeDisk(name) => Some(disk(name, true, "is not full")),
             Input::Snapshot(name) | Input::Read(name) => Some(well(name)),
             Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => Some(
-                well(node).and(Err("nobody holds a lease: the control plane has to be set to reads: lease".to_owned())),
+                well(node)
+                    .and(Err("no node holds a lease: the control plane has to be set to reads: lease".to_owned())),
             ),
             Input::ReadAs { node, .. } => Some(well(node)),
             Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_) | Input::Write(_) => {

@@ -1,4 +1,4 @@
-//! Inputs: what a person or a script does to the world, and what it makes of that.
+//! Inputs: validates and applies the actions of a user or a script.
 
 use crate::clock::Duration;
 use crate::consensus::Settings as _;
@@ -61,7 +61,7 @@ impl World {
             Input::RemoveNode(name) => self.with_node(name, |world, node| world.remove(node, cause, sink)),
             Input::AddNode(spec) => {
                 for copy in 0..spec.count {
-                    if let Ok(node) = self.add_node(spec, copy) {
+                    if let Ok(node) = self.add_worker(spec, copy) {
                         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeAdded { node });
                         if self.plane.is_some() {
                             self.tell(node, Body::Hello { boot: 1 }, cause, sink);
@@ -180,7 +180,7 @@ impl World {
     }
 
     /// Makes a worker and lets it join.
-    pub(in crate::world) fn add_node(&mut self, spec: &NodeSpec, copy: u16) -> Result<NodeId, String> {
+    pub(in crate::world) fn add_worker(&mut self, spec: &NodeSpec, copy: u16) -> Result<NodeId, String> {
         if self.workers.len() >= NODES_MAX {
             return Err(format!("more than {NODES_MAX} nodes"));
         }
@@ -201,9 +201,9 @@ impl World {
         if let Some(plane) = &mut self.plane {
             plane.posts.push(Post::default());
         } else {
-            // Nobody is told, so there is no need to carry all that may follow a command into this place.
+            // No event is emitted, so there is no need to carry all that may follow a command into this place.
             self.controls[0].ledger.apply(&Command::Join { node, boot: 1 });
-            self.enrol(ReplicaId(0), node);
+            self.add_node(ReplicaId(0), node);
         }
         Ok(node)
     }

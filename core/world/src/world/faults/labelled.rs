@@ -1,4 +1,4 @@
-//! An input that names workers by a label stands for the same input for each of them, in the order in which they joined.
+//! Label selectors in inputs: the input applies to each matching worker, in the order in which they joined.
 
 use crate::scenario::{Input, Label};
 use crate::world::World;

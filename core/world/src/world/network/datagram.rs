@@ -1,10 +1,10 @@
 //! Messages between control nodes: datagrams.
 //!
-//! They cross the same network as all others, with its latency and loss, but nobody sends a lost one again and nothing
-//! keeps them in order beyond their latency: the protocol sees to both itself. Their chance is a stream of its own, so
+//! They cross the same network as all others, with its latency and loss, but a lost one is not retransmitted and nothing
+//! keeps them in order beyond their latency: the protocol sees to both itself. Their randomness is a stream of its own, so
 //! that what control nodes tell each other moves no other draw. When too many are on one way, a new one is lost at once.
 //!
-//! A protocol that asks for ordered links gets connections instead: nothing overtakes or comes twice, and what chance loses
+//! A protocol that asks for ordered links gets connections instead: nothing overtakes or comes twice, and what is lost at random
 //! arrives [`RESEND`] later. A cut or a crash still loses messages, as a connection that breaks does.
 
 use crate::clock::{Duration, Time};
@@ -200,7 +200,7 @@ impl World {
             _ => {
                 self.pending.cancel(packet.timer);
                 packet.due = now;
-                // Chance has no say in what a person delivers.
+                // Random loss does not apply to a message that the user delivers.
                 packet.lost = packet.lost.filter(|reason| *reason != DropReason::Lost);
                 packet.timer = self.pending.set(now, Rank::Arrival, Timer::Packet(slot));
             }

@@ -1,4 +1,4 @@
-//! The network: what every way between two sites does to what crosses it.
+//! Links: the latency, loss and partitions between each two sites.
 //!
 //! Between two sites messages keep their order, as on a connection. How they travel is told in `stream`; control nodes tell
 //! each other datagrams, which `datagram` has.
@@ -12,7 +12,7 @@ use crate::scenario;
 use crate::trace::{DropReason, Site};
 use crate::world::network::message::Body;
 
-/// How long a message takes between several control nodes and everybody else, when the scenario does not say.
+/// How long a message takes between several control nodes and all other sites, when the scenario does not say.
 pub const LATENCY: Duration = Duration::from_millis(1);
 
 /// The most messages on one way, from one site to another. What comes beyond that and is said again anyway (heartbeats, what
@@ -189,13 +189,13 @@ impl Network {
         &mut self.links[way as usize]
     }
 
-    /// The chance of a message that leaves now, where runs are compared.
+    /// The random stream of a message that leaves now, where runs are compared.
     #[inline]
     pub fn common_chance(&self, from: Site, to: Site, now: Time) -> Option<Rng> {
         self.common_seed.map(|seed| Rng::at(seed, [ends(from, to), now.0 / 1_000]))
     }
 
-    /// How long a message takes: the first draw for it from the network's own chance.
+    /// How long a message takes: the first draw for it from the network's random stream.
     pub fn draw_transit(&mut self, from: Site, to: Site, now: Time) -> Duration {
         if let Some(mut rng) = self.common_chance(from, to, now) {
             self.bad_luck = Rng::stream(rng.bits(), "impaired");
@@ -204,7 +204,7 @@ impl Network {
         self.latency.as_ref().map_or(Duration::ZERO, |latency| latency.sample(&mut self.rng))
     }
 
-    /// How long a message takes that somebody else draws the chance for; `None` when messages take no time.
+    /// The latency of a message, drawn from the caller's random stream; `None` when messages take no time.
     pub fn transit(&self, rng: &mut Rng) -> Option<Duration> {
         self.latency.as_ref().map(|latency| latency.sample(rng))
     }

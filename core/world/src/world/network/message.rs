@@ -1,4 +1,4 @@
-//! What messages between clients, gateway, control plane and workers say.
+//! The messages between clients, gateway, control plane and workers.
 
 use crate::clock::{Duration, Time};
 use crate::consensus::{SessionId, Stamp};
@@ -54,7 +54,7 @@ pub(in crate::world) enum Body {
     Recorded {
         command: Command,
     },
-    /// The session is closed: whether what was asked for in it was recorded, nobody knows.
+    /// The session is closed: it is unknown whether its requests were recorded.
     Expired {
         session: SessionId,
     },

@@ -1,4 +1,4 @@
-//! Places by their names, and who talks to whom.
+//! Sites: lookup by name, and the peers of each.
 
 use crate::ids::{ClassId, NodeId, ReplicaId};
 use crate::scenario::{ALL, CLIENT, CONTROL, GATEWAY};
@@ -37,7 +37,7 @@ impl World {
         }
     }
 
-    /// Everybody with whom a site exchanges messages.
+    /// The peers with which a site exchanges messages.
     pub(in crate::world) fn partners(&self, site: Site) -> Vec<Site> {
         let controls = (0..self.controls.len() as u8).map(ReplicaId).map(Site::Control);
         let workers = (0..self.workers.len() as u16).map(NodeId).map(Site::Worker);

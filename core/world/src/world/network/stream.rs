@@ -1,4 +1,4 @@
-//! How a message gets from one site to another.
+//! Reliable streams: the delivery of messages from one site to another.
 //!
 //! A message other than a heartbeat that is lost is sent again after [`RETRY`], and those sent behind it wait for it, as on
 //! a connection; a lost heartbeat is gone. Without latency and loss a message arrives the moment it is sent, before its

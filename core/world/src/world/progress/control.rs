@@ -1,4 +1,4 @@
-//! Whether the control plane can commit, and which fault or setting keeps it from that.
+//! Liveness of the control plane: whether it can commit, and which fault or setting prevents it.
 
 use crate::clock::Duration;
 use crate::consensus::{Protocol as _, ReplicaSet, Settings as _, quorum};
@@ -17,7 +17,7 @@ impl World {
         nodes.filter_map(|(node, id)| is(id, node.replica.as_deref()?).then_some(id)).collect()
     }
 
-    /// Called after whatever can change who is in office, or whom that node reaches.
+    /// Called after whatever can change which node leads, or which nodes it reaches.
     pub(in crate::world) fn count_led_time(&mut self) {
         let Some(plane) = &self.plane else { return };
         let leaders = self.replicas_that(&|id, replica| self.controls[id.index()].serving && !replica.paused);

@@ -1,4 +1,4 @@
-//! What one unfinished task waits for.
+//! Liveness of one unfinished task: what it waits for.
 
 use super::SLACK;
 use crate::clock::Time;

@@ -1,4 +1,4 @@
-//! Alarms: each rule is evaluated [`LOOKS`] times in its window, fires when it has held for long enough, and then sets off its steps.
+//! Alerts: each rule is evaluated [`LOOKS`] times per window, fires when it has held for long enough, and then runs its steps.
 
 use super::inputs::Action;
 use super::tally::Counters;

@@ -1,4 +1,4 @@
-//! The failure detector in force, and its figures: what it says is held against what the workers really are.
+//! The active failure detector, and its metrics: its verdicts are compared with the workers' real state.
 
 use super::peers::Datagrams;
 use super::tally::ratio;

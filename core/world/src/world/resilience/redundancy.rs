@@ -1,4 +1,4 @@
-//! The workers of the start as units of one service: they fail and are repaired, and spares take over.
+//! Redundancy: the initial workers are units of one service, which fail and are repaired while spares take over.
 //!
 //! Each unit has a Poisson clock at the rate of a working unit; a tick is a failure with the chance that its role has then. So
 //! all kinds of standby meet the same ticks. A worker that is crashed or frozen by an input counts as down, and gets no crew.

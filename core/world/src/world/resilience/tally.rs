@@ -1,4 +1,4 @@
-//! What the clients saw, in figures.
+//! Client-side metrics.
 
 use super::Resilience;
 use super::callers::{Caller, Group, Who};

@@ -1,7 +1,7 @@
-//! Queues whose order changes by itself: a multilevel feedback queue puts everybody on its highest level from time to
+//! Priority boosts: a multilevel feedback queue puts every task on its highest level from time to
 //! time.
 //!
-//! A boost is only waited for while there is somebody that it would touch.
+//! A boost is only waited for while there is a task that it would touch.
 
 use crate::ids::{NodeId, ReplicaId, TaskId};
 use crate::pending::{Rank, TimerId};
@@ -21,7 +21,7 @@ impl World {
         }
     }
 
-    /// A task left a worker: when it was the last, nobody waits for a boost.
+    /// A task left a worker: when it was the last, its boost is cancelled.
     #[inline]
     pub(in crate::world) fn forget_boost(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
@@ -30,7 +30,7 @@ impl World {
         }
     }
 
-    /// A task is done: when it was the last, nobody waits for a boost of the central queue.
+    /// A task is done: when it was the last, the central queue's boost is cancelled.
     #[inline]
     pub(in crate::world) fn forget_central_boost(&mut self, control: ReplicaId) {
         let node = &mut self.controls[control.index()];

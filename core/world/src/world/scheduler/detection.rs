@@ -1,7 +1,7 @@
-//! What a dispatcher believes of nodes, from the ledger and from heartbeats: who is there, who is silent, who is gone.
+//! Failure detection and node membership in a dispatcher, from the ledger and from heartbeats.
 //!
-//! A node that is silent for too long is given up: that is recorded, and what it had goes elsewhere. When it is heard of
-//! again, that is recorded too, and what it should not have any more is called back.
+//! A node that is silent for too long is declared dead: that is recorded, and its work is requeued. When it is heard from
+//! again, that is recorded too, and its stale attempts are recalled.
 
 use crate::balance::NodeState;
 use crate::clock::{Duration, Time};
@@ -15,7 +15,7 @@ use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 
 impl Dispatcher {
-    /// Takes a node into the books.
+    /// Adds a node to the table.
     pub fn join(&mut self, node: NodeId, worker: &Worker, record: &NodeRecord, now: Time) {
         // Nodes may join in another order than they were made: those between are not there yet.
         while self.nodes.len() < node.index() {
@@ -71,9 +71,8 @@ impl World {
         }
     }
 
-    /// It is recorded that a node given up is there after all: it gets work again, and what it should not have any
-    /// more is called back.
-    pub(in crate::world) fn follow_up(
+    /// Follows a committed `NodeUp`: the node gets work again, and its stale attempts are recalled.
+    pub(in crate::world) fn follow_node_up(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -137,8 +136,8 @@ impl World {
         self.propose(control, Command::NodeDown { node, silence }, Grounds::default(), sink);
     }
 
-    /// It is recorded that a node is given up: what it had goes elsewhere.
-    pub(in crate::world) fn follow_down(
+    /// Follows a committed `NodeDown`: the node's tasks and containers go elsewhere.
+    pub(in crate::world) fn follow_node_down(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -152,15 +151,15 @@ impl World {
         self.displace_all(control, node, Displaced::NodeLost, cause, sink);
     }
 
-    /// Nobody is watched any more.
+    /// Cancels the timeouts of all nodes.
     pub(in crate::world) fn unwatch_all(&mut self, control: ReplicaId) {
         for member in &mut self.controls[control.index()].dispatcher.members {
             self.housekeeping -= usize::from(self.pending.cancel(std::mem::replace(&mut member.watch, TimerId::NONE)));
         }
     }
 
-    /// It is recorded that a node is out of service: takes it out of the dispatcher's books.
-    pub(in crate::world) fn strike(
+    /// Follows a committed `RemoveNode`: takes the node out of the dispatcher's table.
+    pub(in crate::world) fn remove_node(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -195,22 +194,22 @@ impl World {
                 self.displace_all(control, node, Displaced::NodeRestarted, cause, sink);
             }
             false => {
-                self.enrol(control, node);
+                self.add_node(control, node);
                 self.must_orchestrate(control, cause);
             }
         }
     }
 
-    /// Puts a node that joined into the dispatcher's books.
-    pub(in crate::world) fn enrol(&mut self, control: ReplicaId, node: NodeId) {
+    /// Puts a node that joined into the dispatcher's table.
+    pub(in crate::world) fn add_node(&mut self, control: ReplicaId, node: NodeId) {
         let control_node = &mut self.controls[control.index()];
         let record = control_node.ledger.node(node);
         control_node.dispatcher.join(node, &self.workers[node.index()], &record, self.now);
         self.watch(control, node);
     }
 
-    /// True when every node is believed to be what it is, as far as anybody watches.
-    pub(in crate::world) fn knows_the_truth(&self) -> bool {
+    /// True when the ledger has the real state of every node, or no failure detector runs.
+    pub(in crate::world) fn detector_is_accurate(&self) -> bool {
         let cut_off =
             |node| self.plane.is_none() && self.network.is_dead(Site::Worker(node), Site::Control(ReplicaId(0)));
         let knows = |(place, worker): (u16, &Worker)| {

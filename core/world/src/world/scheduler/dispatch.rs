@@ -1,4 +1,4 @@
-//! The dispatcher: reads the ledger and decides who runs what.
+//! The dispatcher: reads the ledger and assigns tasks to workers.
 //!
 //! With early binding it gives a task to a node as soon as the task is recorded. With late binding it keeps recorded
 //! tasks in one central queue and gives the next one out when a node has room for it; a preemptive discipline may
@@ -70,7 +70,7 @@ pub(in crate::world) struct Member {
     pub last_heard: Time,
     /// When it is looked at next.
     pub watch: TimerId,
-    /// The containers that the node had when it was given up.
+    /// The containers that the node had when it was declared dead.
     pub lost: Vec<(ContainerId, u32)>,
     /// What a detector of the family has learnt from its heartbeats.
     pub monitor: Option<Box<dyn Monitor>>,
@@ -103,7 +103,7 @@ impl Clone for Dispatcher {
 }
 
 impl Dispatcher {
-    /// `rng` is the balancer's chance, `chance` the queue's.
+    /// `rng` is the balancer's random stream, `chance` the queue's.
     pub fn new(policies: &Policies, outline: Option<Outline>, rng: Rng, chance: Rng) -> Self {
         Self {
             placer: new_placer(&policies.place, outline),

@@ -1,7 +1,7 @@
-//! The last decisions that were made by the kube-scheduler's rules, kept so that each can say why it fell so.
+//! Explanations of placements: the latest decisions by the kube-scheduler's rules, kept with their inputs.
 //!
 //! What is kept is the cluster as it was, shared by all decisions of one round; the reasons are worked out when
-//! somebody asks.
+//! they are requested.
 
 use crate::ids::{NodeId, Resources, Seq, TaskId};
 use crate::kube::{self, Filter, Funnel, Outcome, Profile, Scheduler};

@@ -1,7 +1,7 @@
-//! The policies in force, as workers and dispatchers ask about them.
+//! The active policies, as workers and dispatchers query them.
 //!
 //! Which tasks wait is known to queues alone; what a discipline says of slices and switches depends on nothing that
-//! waits, so everybody may ask the one empty copy here.
+//! waits, so all callers may share the one empty copy here.
 
 use crate::balance::BalancePolicy;
 use crate::clock::Duration;
@@ -52,14 +52,14 @@ impl Regime {
     }
 }
 
-/// Makes a queue with chance of its own.
+/// Makes a queue with its own random stream.
 pub(in crate::world) fn build_queue(policy: &QueuePolicy, chance: Rng) -> Box<dyn QueueDiscipline> {
     let mut queue = policy.build();
     queue.set_chance(chance);
     queue
 }
 
-/// A policy that somebody chose during the run. The ledger knows it by its number.
+/// A policy that an input chose during the run. The ledger knows it by its number.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::world) enum Choice {
     Queue(QueuePolicy),
@@ -91,7 +91,7 @@ impl World {
         queue
     }
 
-    /// Somebody wants another policy.
+    /// Proposes the policy change of an input.
     pub(in crate::world) fn choose(&mut self, choice: Choice, sink: &mut AnySink<'_>) {
         let family = choice.family();
         let number = self.choices.len() as u16;

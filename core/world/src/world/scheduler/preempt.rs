@@ -52,7 +52,7 @@ impl World {
         }
     }
 
-    /// Calls back what a node was running when it was given up: others have it by now.
+    /// Calls back what a node was running when it was declared dead: others have it by now.
     pub(in crate::world) fn recall_strays(
         &mut self,
         control: ReplicaId,

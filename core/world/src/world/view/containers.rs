@@ -1,4 +1,4 @@
-//! What a reader sees of services and containers.
+//! Builds the view of services and containers.
 
 use crate::clock::Time;
 use crate::ids::{ContainerId, ServiceId};

@@ -1,8 +1,8 @@
-//! What a reader sees of the control plane: the nodes with their logs and timers, and what is on its way between them.
+//! Builds the view of the control plane: the nodes with their logs and timers, and the messages between them.
 
 use crate::consensus::{Alarm, Boot, Index, LOG_SHOWN, Named as _, Outbox, Payload, Protocol as _, Purpose, Role};
 use crate::ids::ReplicaId;
-use crate::ledger::{Command, Deed};
+use crate::ledger::{Command, ContainerCommand};
 use crate::trace::Site;
 use crate::view::{ControlTally, ControlView, EntryKind, EntryView, Health, MessageView, TimerView};
 use crate::world::World;
@@ -146,26 +146,26 @@ fn entry(index: Index, entry: &crate::consensus::Entry<Command>) -> EntryView {
             Command::Write { letter, .. } => EntryView { letter, ..plain(EntryKind::Write) },
             Command::Register { .. } => plain(EntryKind::Register),
             Command::SetPolicy { .. } => plain(EntryKind::SetPolicy),
-            Command::Container(ref deed) => EntryView {
-                container: deed.container(),
-                service: deed.service(),
-                node: deed.node(),
-                ..plain(match deed {
-                    Deed::Create { .. } => EntryKind::CreateContainer,
-                    Deed::Place { .. } => EntryKind::PlaceContainer,
-                    Deed::Report { .. } => EntryKind::ReportContainer,
-                    Deed::Displace { .. } => EntryKind::DisplaceContainer,
-                    Deed::Stop { .. } => EntryKind::StopContainer,
-                    Deed::Scale { .. } | Deed::Fit { .. } => EntryKind::ScaleService,
-                    Deed::Update { .. } => EntryKind::UpdateService,
-                    Deed::Settle { .. } => EntryKind::SettleService,
-                    Deed::Fail { .. } => EntryKind::FailJob,
-                    Deed::MoveShard { .. } => EntryKind::MoveShard,
-                    Deed::Cordon { drain: true, .. } => EntryKind::DrainNode,
-                    Deed::Cordon { drain: false, .. } => EntryKind::UncordonNode,
-                    Deed::Drained { .. } => EntryKind::NodeDrained,
-                    Deed::Power { up: false, .. } => EntryKind::ServicesDown,
-                    Deed::Power { up: true, .. } => EntryKind::ServicesUp,
+            Command::Container(ref change) => EntryView {
+                container: change.container(),
+                service: change.service(),
+                node: change.node(),
+                ..plain(match change {
+                    ContainerCommand::Create { .. } => EntryKind::CreateContainer,
+                    ContainerCommand::Place { .. } => EntryKind::PlaceContainer,
+                    ContainerCommand::Report { .. } => EntryKind::ReportContainer,
+                    ContainerCommand::Displace { .. } => EntryKind::DisplaceContainer,
+                    ContainerCommand::Stop { .. } => EntryKind::StopContainer,
+                    ContainerCommand::Scale { .. } | ContainerCommand::Fit { .. } => EntryKind::ScaleService,
+                    ContainerCommand::Update { .. } => EntryKind::UpdateService,
+                    ContainerCommand::Settle { .. } => EntryKind::SettleService,
+                    ContainerCommand::Fail { .. } => EntryKind::FailJob,
+                    ContainerCommand::MoveShard { .. } => EntryKind::MoveShard,
+                    ContainerCommand::Cordon { drain: true, .. } => EntryKind::DrainNode,
+                    ContainerCommand::Cordon { drain: false, .. } => EntryKind::UncordonNode,
+                    ContainerCommand::Drained { .. } => EntryKind::NodeDrained,
+                    ContainerCommand::Power { up: false, .. } => EntryKind::ServicesDown,
+                    ContainerCommand::Power { up: true, .. } => EntryKind::ServicesUp,
                 })
             },
         },

@@ -1,4 +1,4 @@
-//! What sentences about a run ask it. Asked after every event, so no answer makes a view unless it has to.
+//! The world's answers to predicates. They are queried after every event, so a view is built only when needed.
 
 use crate::consensus::{Protocol as _, Role, Status};
 use crate::expect::figure;

@@ -1,4 +1,4 @@
-//! What moves all the time: asked for with every frame of an animation, where building a whole view would cost more than
+//! Animation state: the moving parts of the world, read for every frame, where building a whole view would cost more than
 //! the drawing.
 
 use crate::consensus::{Alarm, Protocol as _, Term};

@@ -1,4 +1,4 @@
-//! Who holds room on the nodes, and to whom room is promised.
+//! Allocations and reservations of capacity on the nodes.
 
 use crate::clock::Time;
 use crate::ids::TaskId;

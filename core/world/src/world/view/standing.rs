@@ -1,4 +1,4 @@
-//! Where single tasks stand with their queue and their worker: what a picture of a discipline shows beyond the view.
+//! Per-task state of queue disciplines: the details that a discipline's picture shows beyond the view.
 
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, TaskId};

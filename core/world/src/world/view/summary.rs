@@ -1,4 +1,4 @@
-//! What a reader sees of the world: builds the plain data of [`crate::view`].
+//! Builds the view of the world: the plain data of [`crate::view`].
 
 use crate::clock::Time;
 use crate::ids::{ClassId, NodeId, TaskId};

@@ -1,6 +1,6 @@
-//! Containers on a worker: fetch the image, start, check, wait and start again, stop.
+//! The container agent of a worker: pulls images, starts, checks, restarts with backoff, and stops containers.
 //!
-//! A worker keeps its containers running by itself, without asking anybody: whether the control plane is there or not,
+//! A worker keeps its containers running by itself: whether the control plane is there or not,
 //! a container that fails is started again after its wait. It tells the control plane how far each container is, and
 //! that is all that is known of it elsewhere. Each container has at most one timer, to whatever happens to it next.
 

@@ -1,4 +1,4 @@
-//! Tasks and containers on one worker.
+//! Colocation of tasks and containers on one worker.
 //!
 //! A container holds its room for good, and the requests that it serves run within that room. So a request never waits behind a
 //! task that needs room of the worker, and a task for which the containers leave no room goes back to the dispatcher.

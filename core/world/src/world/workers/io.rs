@@ -1,7 +1,7 @@
 //! I/O: a running task leaves its processor for a while, and then waits for one again.
 //!
 //! With early binding it comes back to the queue of its worker. With late binding the worker sends it back at once, as
-//! it does when a slice is over, so that somebody else can be given the processor; when the I/O is done the dispatcher
+//! it does when a slice is over, so that another task can be given the processor; when the I/O is done the dispatcher
 //! puts it into the central queue. Meanwhile it holds nothing of the worker. A frozen worker's devices go on.
 
 use crate::clock::{Duration, Time};
@@ -85,8 +85,8 @@ impl World {
         self.pending.push(until.max(self.now), Rank::Unblock, Timer::Wake { control, task });
     }
 
-    /// The I/O of a task is done: it waits in the central queue. A dispatcher that does not await it has lost office
-    /// meanwhile, and whoever serves now awaits it too.
+    /// The I/O of a task is done: it waits in the central queue. A dispatcher that does not await it has lost leadership
+    /// meanwhile, and the current leader awaits it too.
     #[inline(never)]
     pub(in crate::world) fn on_wake(&mut self, control: ReplicaId, task: TaskId, sink: &mut AnySink<'_>) {
         let node = &mut self.controls[control.index()];

@@ -1,4 +1,4 @@
-//! Workers whose processors are shared: everything runs at once, each task at the same part of full speed.
+//! Processor sharing: all tasks of a worker run at once, each at the same fraction of full speed.
 //!
 //! One number stands for all tasks: the work that each has been served since the worker began. A task is done when that
 //! number has grown by its work, so an arrival or an end changes how fast the number grows and touches no task. It is
@@ -178,7 +178,7 @@ impl Worker {
         let (new_part, new_whole) = self.part();
         if let Some(share) = self.share.as_mut().filter(|_| running.shares()) {
             let over = share.served.saturating_sub(stop(&running));
-            // At least `over`, since nobody goes slower for it.
+            // At least `over`, since no task goes slower for it.
             let due = (over * new_part * whole).checked_div(new_whole * part).unwrap_or(0);
             share.served += due.saturating_sub(over);
         }

@@ -1,12 +1,12 @@
-//! What a worker keeps of its dealings with a replicated control plane.
+//! A worker's reports to a replicated control plane, and their retransmission.
 //!
 //! A worker remembers the highest term it has heard of: an order of an earlier one comes from a leader that was
 //! deposed and does not know, and is refused. What it has to report it keeps until a leader says that it is recorded,
-//! and repeats to whoever leads next. An order that it has already, under the same attempt number, it does not take
+//! and repeats to the next leader. An order that it has already, under the same attempt number, it does not take
 //! twice. A crash takes all of this but the term and the `results`, which are on its disk.
 //!
 //! While something is not acknowledged, a worker asks another control node every [`PATIENCE`]. One that does not lead
-//! names the leader, so that costs a round trip. One that is down names nobody and loses what it is told: the worker goes
+//! names the leader, so that costs a round trip. One that is down names no leader and loses what it is told: the worker goes
 //! back to the leader that it had, asks that node no more, and from then on leaves a leader only when a report has waited
 //! [`PATIENCE`] since it was said, not since the worker last looked.
 
@@ -48,7 +48,7 @@ pub(in crate::world) struct Post {
     pub leader: ReplicaId,
     /// The highest term it has heard of.
     pub term: u32,
-    /// What it said and nobody has acknowledged, oldest first.
+    /// Its unacknowledged reports, oldest first.
     pub unacked: Vec<Said>,
     /// The results among these, in a scenario with `disks.results`.
     pub results: Vec<Kept>,

@@ -199,7 +199,7 @@ impl World {
             self.stop(node, place, None, Rule::Slice, Stopped::SliceOver, None, sink);
             return;
         }
-        // Nobody waits: it goes on with a new slice.
+        // No other task waits: it goes on with a new slice.
         let item = Item { unspent: Duration::ZERO, ..item };
         let slice = match late {
             true => self.controls[0].dispatcher.central.renew(now, &item),

@@ -1,5 +1,5 @@
-//! Who may start, and who may stop: services start when those they depend on are far enough, and stop when nobody who
-//! depends on them is left.
+//! Start and stop order: a service starts when its dependencies meet their conditions, and stops when no service that
+//! depends on it is left.
 
 use crate::ids::{ContainerId, NodeId, ServiceId};
 use crate::ledger::{ContainerRecord, Containers};
@@ -53,7 +53,7 @@ impl<'a> Census<'a> {
         opened || self.setup[service].depends_on.iter().all(|(other, condition)| self.is_met(*other, *condition))
     }
 
-    /// Whether nobody who depends on a service has a container left.
+    /// Whether no dependent of a service has a container left.
     pub fn may_stop(&self, service: usize) -> bool {
         let depends = |other: &ServiceSetup| other.depends_on.iter().any(|(needed, _)| needed.index() == service);
         let mut left = self.setup.iter().zip(&self.by_service).filter(|(_, containers)| !containers.is_empty());

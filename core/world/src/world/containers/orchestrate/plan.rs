@@ -1,10 +1,10 @@
-//! What to decide next, from the ledger alone: the first kind of change that there is anything of.
+//! The reconciliation plan, from the ledger alone: the first kind of change that is needed.
 
 use super::gate::Census;
 use super::rollout;
 use super::spot::{Compared, ROUND, Round, Spots};
 use crate::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
-use crate::ledger::{ContainerRecord, Deed};
+use crate::ledger::{ContainerCommand, ContainerRecord};
 use crate::order::{Gather as _, sort_by_key, unsigned};
 use crate::trace::StopReason;
 use crate::view::{ContainerStatus, ProtectedView};
@@ -17,11 +17,11 @@ pub(super) type Kin = (ServiceId, u16);
 
 /// One change, and for a placement which attempt of the round it was.
 pub(super) struct Step {
-    pub deed: Deed,
+    pub change: ContainerCommand,
     pub attempt: Option<u32>,
 }
 
-/// What to do, and what cannot be done; `None` where nobody looked because there is something else to do first.
+/// What to do, and what cannot be done; `None` where it was not computed because there is something else to do first.
 #[derive(Default)]
 pub(super) struct Plan {
     pub steps: Vec<Step>,
@@ -34,9 +34,9 @@ pub(super) struct Plan {
 }
 
 impl Plan {
-    fn of(deeds: Vec<Deed>) -> Self {
-        let step = |deed| Step { deed, attempt: None };
-        Self { steps: deeds.into_iter().map(step).collect(), ..Self::default() }
+    fn of(changes: Vec<ContainerCommand>) -> Self {
+        let step = |change| Step { change, attempt: None };
+        Self { steps: changes.into_iter().map(step).collect(), ..Self::default() }
     }
 }
 
@@ -48,17 +48,17 @@ impl World {
         let daemons = self.services.daemons.iter();
         census.daemons =
             daemons.map(|(service, nodes)| (service.index(), nodes.iter().copied().filter(there).collect())).gather();
-        let deeds = match census.containers.is_down() {
+        let changes = match census.containers.is_down() {
             true => stops(&census),
             false => counts(&census),
         };
-        if !deeds.is_empty() {
-            return Plan::of(deeds);
+        if !changes.is_empty() {
+            return Plan::of(changes);
         }
-        let (deeds, blocked) = self.drains(control, &census);
-        let mut plan = match deeds.is_empty() {
+        let (changes, blocked) = self.drains(control, &census);
+        let mut plan = match changes.is_empty() {
             true => self.placements(control, &census),
-            false => Plan::of(deeds),
+            false => Plan::of(changes),
         };
         if plan.steps.is_empty() {
             plan.steps = Plan::of(self.milestones(control, &census)).steps;
@@ -68,9 +68,9 @@ impl World {
     }
 
     /// Containers that are moved off nodes that are drained, as far as budgets allow, and those that may not be.
-    fn drains(&self, control: ReplicaId, census: &Census) -> (Vec<Deed>, Vec<ProtectedView>) {
+    fn drains(&self, control: ReplicaId, census: &Census) -> (Vec<ContainerCommand>, Vec<ProtectedView>) {
         let ledger = &self.controls[control.index()].ledger;
-        let (mut deeds, mut blocked) = (Vec::new(), Vec::new());
+        let (mut changes, mut blocked) = (Vec::new(), Vec::new());
         let movable = census.by_service.iter().enumerate().filter(|(place, _)| !census.setup[*place].is_daemon());
         for (place, containers) in movable {
             let spec = &census.setup[place].spec;
@@ -88,10 +88,10 @@ impl World {
                     continue;
                 }
                 ready = left;
-                deeds.push(Deed::Stop { container: *container, reason: StopReason::Evicted });
+                changes.push(ContainerCommand::Stop { container: *container, reason: StopReason::Evicted });
             }
         }
-        (deeds, blocked)
+        (changes, blocked)
     }
 
     /// Nodes for containers that wait, those of the highest priority first; where there is none, others make way.
@@ -105,7 +105,7 @@ impl World {
         let priority = |service: ServiceId| census.setup[service.index()].spec.priority;
         sort_by_key(&mut waiting, |(container, record)| (unsigned(-i64::from(priority(record.service))), container.0));
         let mut spots = Spots::of(self, control, census, &[]);
-        // While somebody makes way, nobody less important gets in between.
+        // While victims terminate, no container of lower priority takes their room.
         let leaving = census.containers.iter().any(|(_, record)| record.stop == Some(StopReason::Preempted));
         let (mut victims, mut bar) = (Vec::new(), i32::MIN);
         for (container, record) in waiting {
@@ -122,7 +122,8 @@ impl World {
             if !plan.ruled_out.contains_key(&kin) {
                 let (chosen, attempt) = spots.choose(census, kind);
                 if let Some(node) = chosen {
-                    plan.steps.push(Step { deed: Deed::Place { container, node }, attempt: Some(attempt) });
+                    plan.steps
+                        .push(Step { change: ContainerCommand::Place { container, node }, attempt: Some(attempt) });
                     continue;
                 }
                 plan.ruled_out.insert(kin, (attempt, spots.ruled_out(census, kind)));
@@ -135,7 +136,7 @@ impl World {
             }
             plan.unplaced.get_or_insert_default().push((container, kin));
         }
-        let stop = |container| Deed::Stop { container, reason: StopReason::Preempted };
+        let stop = |container| ContainerCommand::Stop { container, reason: StopReason::Preempted };
         plan.steps.extend(Plan::of(victims.into_iter().map(stop).collect()).steps);
         plan.round = Some(Arc::new(spots.into_round()));
         plan
@@ -158,8 +159,8 @@ impl World {
     }
 
     /// Services that came to where they are to be, and nodes that are empty as they are to be.
-    fn milestones(&self, control: ReplicaId, census: &Census) -> Vec<Deed> {
-        let mut deeds = Vec::new();
+    fn milestones(&self, control: ReplicaId, census: &Census) -> Vec<ContainerCommand> {
+        let mut changes = Vec::new();
         for (place, record) in census.containers.services().iter().enumerate() {
             let version = record.version;
             let settled = census.count(place, |container| match census.setup[place].is_job() {
@@ -169,7 +170,7 @@ impl World {
             let all = census.by_service[place].len();
             let done = settled >= record.replicas && all == usize::from(record.replicas) && settled > 0;
             if done && record.settled != Some(version) {
-                deeds.push(Deed::Settle { service: ServiceId(place as u16), version });
+                changes.push(ContainerCommand::Settle { service: ServiceId(place as u16), version });
             }
         }
         let ledger = &self.controls[control.index()].ledger;
@@ -179,25 +180,27 @@ impl World {
             let mut on = census.containers.iter().filter(|(_, container)| container.holds() == Some(node));
             let mut is_empty = || !on.any(|(_, container)| moves(container));
             if record.cordoned && !record.drained && !record.removed && is_empty() {
-                deeds.push(Deed::Drained { node });
+                changes.push(ContainerCommand::Drained { node });
             }
         }
-        deeds
+        changes
     }
 }
 
-/// Everything is to be stopped: those first that nobody depends on.
-fn stops(census: &Census) -> Vec<Deed> {
-    let mut deeds = Vec::new();
+/// Everything is to be stopped: first the services without dependents.
+fn stops(census: &Census) -> Vec<ContainerCommand> {
+    let mut changes = Vec::new();
     for (_, containers) in census.by_service.iter().enumerate().filter(|(place, _)| census.may_stop(*place)) {
         let running = containers.iter().filter(|(_, record)| record.is_wanted());
-        deeds.extend(running.map(|(container, _)| Deed::Stop { container: *container, reason: StopReason::Down }));
+        changes.extend(
+            running.map(|(container, _)| ContainerCommand::Stop { container: *container, reason: StopReason::Down }),
+        );
     }
-    deeds
+    changes
 }
 
 /// Containers that are missing, and those that are too many.
-fn counts(census: &Census) -> Vec<Deed> {
+fn counts(census: &Census) -> Vec<ContainerCommand> {
     let mut next = census.containers.next().0;
     let services = (0..census.setup.len()).filter(|service| census.may_start(*service));
     services.flat_map(|service| rollout::changes(census, service, &mut next)).collect()

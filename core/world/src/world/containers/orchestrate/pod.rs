@@ -69,7 +69,7 @@ pub(super) fn unschedulable() -> Toleration {
     Toleration { key: UNSCHEDULABLE.to_owned(), operator: TolerationOperator::Exists, ..Toleration::default() }
 }
 
-/// What tasks hold of a node, all together: nobody can put them out.
+/// What tasks hold of a node, all together: they cannot be preempted.
 pub(in crate::world) fn tasks(held: &Resources) -> PodTemplate {
     PodTemplate {
         namespace: TASKS.to_owned(),
@@ -102,7 +102,7 @@ pub(in crate::world) fn bytes(image: &Image) -> i64 {
     (image.size * 1_048_576.0).clamp(0.0, LARGEST) as i64
 }
 
-/// Tolerations as they are when nobody may tolerate that a node is drained or believed to be down: one that is for
+/// Tolerations as they are when no pod may tolerate that a node is drained or believed to be down: one that is for
 /// every taint is one for each of the taints that nodes were given.
 pub(super) fn for_taints(tolerations: &[Toleration], keys: &[&str]) -> Vec<Toleration> {
     let mut all = Vec::new();

@@ -1,4 +1,4 @@
-//! How many containers of a service there are, and of which version: more, fewer, or others a few at a time.
+//! Scaling and rolling updates: the number of a service's replicas, and their versions.
 //!
 //! The numbers of a rolling update are those of the Deployment controller of Kubernetes: with new ones up to `surge` more
 //! than there are to be, and old ones taken away as long as no more than `unavailable` are not ready. What is being
@@ -6,7 +6,7 @@
 
 use super::gate::Census;
 use crate::ids::{ContainerId, ServiceId};
-use crate::ledger::{ContainerRecord, Deed};
+use crate::ledger::{ContainerCommand, ContainerRecord};
 use crate::order::sort_by_key;
 use crate::scenario::ServiceKind;
 use crate::trace::StopReason;
@@ -16,22 +16,22 @@ use std::collections::BTreeSet;
 type Listed<'a> = (ContainerId, &'a ContainerRecord);
 
 /// The changes to one service. `next` is the number of the next container.
-pub(super) fn changes(census: &Census, service: usize, next: &mut u32) -> Vec<Deed> {
-    let mut draft = Draft { census, service, next, deeds: Vec::new() };
+pub(super) fn changes(census: &Census, service: usize, next: &mut u32) -> Vec<ContainerCommand> {
+    let mut draft = Draft { census, service, next, changes: Vec::new() };
     match census.setup[service].spec.kind {
         ServiceKind::Job => draft.job(),
         ServiceKind::Daemon => draft.daemon(),
         ServiceKind::Service if census.setup[service].spec.ordered => draft.ordered(),
         ServiceKind::Service => draft.rolling(),
     }
-    draft.deeds
+    draft.changes
 }
 
 struct Draft<'c, 'a> {
     census: &'c Census<'a>,
     service: usize,
     next: &'c mut u32,
-    deeds: Vec<Deed>,
+    changes: Vec<ContainerCommand>,
 }
 
 impl<'a> Draft<'_, 'a> {
@@ -48,7 +48,7 @@ impl<'a> Draft<'_, 'a> {
         let version = self.census.containers.services()[self.service].version;
         let (container, service) = (ContainerId(*self.next), ServiceId(self.service as u16));
         *self.next += 1;
-        self.deeds.push(Deed::Create { container, service, replica, version });
+        self.changes.push(ContainerCommand::Create { container, service, replica, version });
     }
 
     /// The lowest numbers that no container has.
@@ -66,7 +66,7 @@ impl<'a> Draft<'_, 'a> {
     }
 
     fn stop(&mut self, container: ContainerId, reason: StopReason) {
-        self.deeds.push(Deed::Stop { container, reason });
+        self.changes.push(ContainerCommand::Stop { container, reason });
     }
 
     /// So many of them, those first that are missed least: that wait, that are not ready, that came last.
@@ -151,7 +151,7 @@ impl<'a> Draft<'_, 'a> {
         let nodes = self.census.daemons.get(&self.service).map_or(&[][..], Vec::as_slice);
         let (desired, service) = (nodes.len() as u16, ServiceId(self.service as u16));
         if self.census.desired(self.service) != desired {
-            self.deeds.push(Deed::Fit { service, replicas: desired });
+            self.changes.push(ContainerCommand::Fit { service, replicas: desired });
         }
         let version = self.census.containers.services()[self.service].version;
         let wanted: BTreeSet<u16> = nodes.iter().map(|node| node.0 + 1).collect();
@@ -186,7 +186,7 @@ impl<'a> Draft<'_, 'a> {
         }
         let failures = self.failures();
         if limit.is_some_and(|limit| failures >= limit.max(1)) {
-            return self.deeds.push(Deed::Fail { service: ServiceId(self.service as u16), failures });
+            return self.changes.push(ContainerCommand::Fail { service: ServiceId(self.service as u16), failures });
         }
         let desired = self.census.desired(self.service);
         let at_once = self.census.setup[self.service].spec.parallelism.unwrap_or(u16::MAX);

@@ -1,8 +1,8 @@
-//! On which node a container is placed: as the kube-scheduler would.
+//! Container placement, by the kube-scheduler's rules.
 //!
 //! Each round of placements looks at the cluster as the ledger and the dispatcher have it: nodes with their labels,
 //! taints and images, the containers that are placed, and what tasks hold. A node that is drained is unschedulable, and
-//! one that is believed to be down has the taint that Kubernetes gives such nodes; nobody tolerates either. Of several
+//! one that is believed to be down has the taint that Kubernetes gives such nodes; no container tolerates either. Of several
 //! nodes with the highest score the first is chosen. Nothing of a round is needed for the next, so a new leader
 //! places as the one before would have.
 

@@ -1,4 +1,4 @@
-//! What a worker's own failures do to its containers: a crash takes them, and while it is frozen nothing happens to them.
+//! Worker faults and containers: a crash kills them, and a pause suspends them.
 
 use super::{Phase, World};
 use crate::clock::Time;

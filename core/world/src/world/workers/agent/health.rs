@@ -1,4 +1,4 @@
-//! Checks of whether a container serves: `health`, or Kubernetes' three probes. A check of a container that serves passes
+//! Health checks of containers: `health`, or Kubernetes' three probes. A check of a container that serves passes
 //! at once; of one that does not serve yet, it fails at once; of one that hangs, it fails when its time is over. Once a
 //! container serves and has passed a check, further ones change nothing, and none is made until it hangs.
 //!
@@ -166,7 +166,7 @@ impl World {
         let Some((kind, health)) = due.and_then(|kind| Some((kind, kind.of(spec)?.clone()))) else { return false };
         let check = &mut run.checks[kind as usize];
         if check.answer > now && run.hung {
-            // It begins, and nobody answers.
+            // It begins, and the container does not answer.
             check.next = Time::NEVER;
             check.answer = now + health.timeout;
             return false;

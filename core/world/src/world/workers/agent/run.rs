@@ -1,4 +1,4 @@
-//! One run of a container after the other: its start, its end, and what its node does about that.
+//! The lifecycle of a container: its start, its exit, and the restart policy.
 
 use super::{Hosted, Phase, Run, World};
 use crate::clock::{Duration, Time};

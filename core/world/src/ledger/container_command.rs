@@ -1,4 +1,4 @@
-//! Changes to the containers and the shard map of a ledger, as commands that enter the log.
+//! Container commands: log entries that change the ledger's containers or its shard map.
 
 use crate::ids::{ContainerId, NodeId, ServiceId};
 use crate::trace::{Displaced, StopReason};
@@ -6,7 +6,7 @@ use crate::view::ContainerStatus;
 
 /// A change to the containers or the shard map of a ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Deed {
+pub enum ContainerCommand {
     /// Records a new container of a service.
     Create {
         /// The number it is to get: the next one.
@@ -131,7 +131,7 @@ pub enum Deed {
     },
 }
 
-impl Deed {
+impl ContainerCommand {
     /// The container that it is about.
     #[must_use]
     pub fn container(&self) -> Option<ContainerId> {
@@ -189,7 +189,7 @@ impl Deed {
     }
 }
 
-/// What a node tells of a container, as in [`Deed::Report`].
+/// What a node tells of a container, as in [`ContainerCommand::Report`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[allow(missing_docs)]
 pub struct Told {

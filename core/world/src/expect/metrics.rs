@@ -1,0 +1,266 @@
+//! The table of metrics that `expect` accepts, with the label and the unit under which each is printed.
+
+use Unit::{Count, Money, Number, PerSecond, Seconds, Share};
+
+/// A metric of a run.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Metric {
+    /// The released key. `NAME` and `REASON` are placeholders, and `STAT` is `mean`, `p50`, `p90`, `p95`, `p99` or `max`. A key
+    /// that starts with `all` also exists for each class, with `classes.NAME` in its place.
+    pub key: &'static str,
+    /// Its label in English.
+    pub label: &'static str,
+    /// The unit of its value and of its bounds.
+    pub unit: Unit,
+}
+
+/// The unit of a metric.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Unit {
+    /// An integer.
+    Count,
+    /// Seconds of simulated time.
+    Seconds,
+    /// A rate per simulated second.
+    PerSecond,
+    /// A fraction from 0 to 1, printed as a percentage.
+    Share,
+    /// The currency of the scenario's prices.
+    Money,
+    /// A number without a unit, or with the one that the label names.
+    Number,
+}
+
+impl Unit {
+    /// Its name in lists.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Count => "count",
+            Seconds => "seconds",
+            PerSecond => "per second",
+            Share => "0 to 1",
+            Money => "money",
+            Number => "number",
+        }
+    }
+
+    /// The value with its unit and at most `decimals` decimals; with up to 6 where fewer would make it look like an integer.
+    pub(super) fn format(self, value: f64, decimals: usize) -> String {
+        let (value, unit) = match self {
+            Seconds if value != 0.0 && value.abs() < 1.0 => (value * 1e3, " ms"),
+            Seconds => (value, " s"),
+            PerSecond => (value, " per second"),
+            Share => (value * 100.0, " %"),
+            Count | Money | Number => (value, ""),
+        };
+        let rounded =
+            |decimals: usize| format!("{value:.decimals$}").trim_end_matches('0').trim_end_matches('.').to_owned();
+        Some(rounded(decimals)).filter(|text| text.contains('.')).unwrap_or_else(|| rounded(6)) + unit
+    }
+}
+
+/// The label and the unit of a released key: `p99 waiting time (web)` for `classes.web.wait.p99`.
+pub(super) fn describe(key: &str) -> Option<(String, Unit)> {
+    METRICS.iter().find_map(|metric| Some((metric.label_for(key)?, metric.unit)))
+}
+
+impl Metric {
+    /// The label with what `key` has for the placeholders; `None` when `key` is another metric.
+    fn label_for(&self, key: &str) -> Option<String> {
+        let (pattern, key, label) = match self.key.strip_suffix(".STAT") {
+            Some(pattern) => {
+                let (key, statistic) = key.rsplit_once('.')?;
+                (pattern, key, format!("{statistic} {}", self.label))
+            }
+            None => (self.key, key, self.label.to_owned()),
+        };
+        if pattern == key {
+            return Some(label);
+        }
+        let (before, after) = match pattern.strip_prefix("all") {
+            Some(after) => ("classes.", after),
+            None => pattern.split_once("NAME").or_else(|| pattern.split_once("REASON"))?,
+        };
+        Some(format!("{label} ({})", key.strip_prefix(before)?.strip_suffix(after)?))
+    }
+}
+
+const fn metric(key: &'static str, label: &'static str, unit: Unit) -> Metric {
+    Metric { key, label, unit }
+}
+
+/// Every metric that `expect` accepts. [`crate::predicate::plain_name`] gives the name under which a key is shown.
+pub const METRICS: &[Metric] = &[
+    metric("makespan", "makespan", Seconds),
+    metric("throughput", "throughput", PerSecond),
+    metric("utilisation", "utilisation", Share),
+    metric("mean_in_system", "mean number of tasks in the system", Number),
+    metric("mean_waiting", "mean number of waiting tasks", Number),
+    metric("balance", "load balance (Jain's index)", Number),
+    metric("fairness", "fairness (Jain's index)", Number),
+    metric("missed", "missed deadlines", Count),
+    metric("cost", "cost", Money),
+    metric("cost_used", "cost of busy processors", Money),
+    metric("prediction_error", "mean prediction error", Seconds),
+    metric("tally.arrived", "tasks arrived", Count),
+    metric("tally.completed", "tasks completed", Count),
+    metric("tally.rejected", "tasks rejected", Count),
+    metric("tally.requeued", "tasks requeued", Count),
+    metric("tally.fenced", "stale attempts fenced off", Count),
+    metric("tally.moved", "keys remapped to another node", Count),
+    metric("tally.preempted", "preemptions", Count),
+    metric("all.response.STAT", "response time", Seconds),
+    metric("all.wait.STAT", "waiting time", Seconds),
+    metric("all.turnaround.STAT", "turnaround time", Seconds),
+    metric("all.slowdown.STAT", "slowdown", Number),
+    metric("all.tasks", "tasks completed", Count),
+    metric("all.due", "completed tasks with a deadline", Count),
+    metric("all.late", "tasks completed late", Count),
+    metric("all.max_lateness", "maximum lateness", Seconds),
+    metric("all.mean_tardiness", "mean tardiness", Seconds),
+    metric("all.weighted_turnaround", "weighted mean turnaround time", Seconds),
+    metric("all.fairness", "Jain's index of slowdowns", Number),
+    metric("workers.NAME.utilisation", "utilisation", Share),
+    metric("workers.NAME.finished", "tasks finished", Count),
+    metric("containers.desired", "containers desired", Count),
+    metric("containers.present", "containers present", Count),
+    metric("containers.ready", "containers ready", Count),
+    metric("containers.completed", "containers completed", Count),
+    metric("containers.failed", "containers failed", Count),
+    metric("containers.pending", "containers pending", Count),
+    metric("containers.restarts", "container restarts", Count),
+    metric("containers.displaced", "containers moved off lost nodes", Count),
+    metric("containers.evicted", "containers evicted", Count),
+    metric("containers.blocked", "containers blocking a drain", Count),
+    metric("services.NAME.desired", "replicas desired", Count),
+    metric("services.NAME.containers", "replicas present", Count),
+    metric("services.NAME.started", "replicas started", Count),
+    metric("services.NAME.ready", "replicas ready", Count),
+    metric("services.NAME.completed", "replicas completed", Count),
+    metric("services.NAME.failed", "replicas failed", Count),
+    metric("services.NAME.updated", "replicas up to date", Count),
+    metric("services.NAME.version", "version", Count),
+    metric("services.NAME.restarts", "container restarts", Count),
+    metric("services.NAME.time_to_ready", "time to ready", Seconds),
+    metric("control.term", "latest term", Count),
+    metric("control.offices", "leaders elected", Count),
+    metric("control.refused", "orders of deposed leaders refused", Count),
+    metric("control.stale_reads", "stale reads", Count),
+    metric("control.entries", "log entries committed", Count),
+    metric("control.broken", "safety violations", Count),
+    metric("probe.answered", "writes acknowledged", Count),
+    metric("probe.lost", "acknowledged writes lost", Count),
+    metric("probe.longest_outage", "longest outage", Seconds),
+    metric("probe.total_outage", "total outage", Seconds),
+    metric("probe.messages", "messages per command", Number),
+    metric("probe.disk_writes", "disk writes per command", Number),
+    metric("probe.round_trips", "round trips per command", Number),
+    metric("clients.requests", "requests", Count),
+    metric("clients.answered", "requests answered in time", Count),
+    metric("clients.failed", "requests failed", Count),
+    metric("clients.attempts", "attempts", Count),
+    metric("clients.goodput", "goodput", PerSecond),
+    metric("clients.success", "success rate", Share),
+    metric("clients.amplification", "attempts per request", Number),
+    metric("clients.wasted", "wasted work", Share),
+    metric("clients.outage", "total outage", Seconds),
+    metric("clients.calm", "time since the last outage", Seconds),
+    metric("clients.latency.STAT", "latency", Seconds),
+    metric("layers.NAME.requests", "requests", Count),
+    metric("layers.NAME.answered", "requests answered in time", Count),
+    metric("layers.NAME.failed", "requests failed", Count),
+    metric("layers.NAME.attempts", "attempts", Count),
+    metric("layers.NAME.amplification", "attempts per request", Number),
+    metric("failures.REASON", "requests failed", Count),
+    metric("detector.detected", "failures detected", Count),
+    metric("detector.false_alarms", "false alarms", Count),
+    metric("detector.time_to_detect", "mean time to detect", Seconds),
+    metric("detector.time_to_suspect", "mean time to suspect", Seconds),
+    metric("detector.messages", "detector messages per node", PerSecond),
+    metric("healing.restarts", "restarts by self-healing", Count),
+    metric("healing.replacements", "nodes replaced", Count),
+    metric("healing.migrations", "tasks migrated", Count),
+    metric("healing.ejections", "ejections", Count),
+    metric("healing.quarantines", "quarantines", Count),
+    metric("healing.drains", "drains", Count),
+    metric("healing.promotions", "promotions", Count),
+    metric("healing.rollbacks", "rollbacks", Count),
+    metric("healing.withheld", "remedies withheld by a budget", Count),
+    metric("alarms.NAME.fired", "alerts fired", Count),
+    metric("availability.measured", "availability", Share),
+    metric("availability.formula", "availability by formula", Share),
+    metric("availability.nines", "nines of availability", Number),
+    metric("availability.downtime", "minutes of downtime per year", Number),
+    metric("availability.outages", "outages", Count),
+    metric("availability.mttr", "mean time to recover", Seconds),
+    metric("availability.failovers", "failovers", Count),
+    metric("availability.rpo", "longest span of lost writes (RPO)", Seconds),
+    metric("availability.price", "price per hour", Money),
+    metric("autoscalers.NAME.replicas", "replicas desired", Count),
+    metric("autoscalers.NAME.peak", "peak replicas", Count),
+    metric("autoscalers.NAME.changes", "scaling events", Count),
+    metric("autoscalers.NAME.reversals", "scaling reversals", Count),
+    metric("autoscalers.NAME.cpu.target", "recommended CPU request", Number),
+    metric("autoscalers.NAME.cpu.lower", "lower bound of the CPU request", Number),
+    metric("autoscalers.NAME.cpu.upper", "upper bound of the CPU request", Number),
+    metric("bill.total", "total bill", Money),
+    metric("bill.node_hours", "node hours", Number),
+    metric("pools.nodes", "nodes in pools", Count),
+    metric("pools.peak", "peak nodes in pools", Count),
+    metric("pools.added", "nodes added", Count),
+    metric("pools.removed", "nodes removed", Count),
+    metric("pools.replaced", "nodes replaced by cheaper ones", Count),
+    metric("pools.reclaimed", "spot nodes reclaimed", Count),
+    metric("data.moved", "data moved", Number),
+    metric("data.moved_share", "share of data moved", Share),
+    metric("data.pending", "shard replicas to move", Count),
+    metric("data.aborted", "shard moves aborted", Count),
+    metric("data.under_replicated", "shards under-replicated", Count),
+    metric("data.lost", "shards lost", Count),
+    metric("data.failed_reads", "reads failed", Count),
+    metric("data.misdirected", "reads misdirected", Count),
+    metric("data.imbalance", "shard imbalance (fullest node / mean)", Number),
+    metric("batch.done", "jobs completed", Count),
+    metric("batch.turnaround", "mean job turnaround time", Seconds),
+    metric("batch.preempted", "tasks preempted for a guaranteed share", Count),
+    metric("batch.wasted", "CPU time wasted", Seconds),
+    metric("batch.copies", "speculative copies", Count),
+    metric("batch.copies_won", "speculative copies that finished first", Count),
+    metric("batch.locality", "data-local starts", Share),
+    metric("jobs.NAME.wait", "job waiting time", Seconds),
+    metric("jobs.NAME.turnaround", "job turnaround time", Seconds),
+    metric("jobs.NAME.held", "tasks with reserved capacity", Count),
+    metric("queues.NAME.guaranteed", "guaranteed share", Share),
+    metric("queues.NAME.share", "share in use", Share),
+    metric("queues.NAME.starved", "longest starvation", Seconds),
+    metric("disks.corrupted", "entries and results corrupted", Count),
+    metric("disks.repaired", "log entries repaired", Count),
+    metric("disks.truncated", "log entries truncated", Count),
+    metric("disks.down", "control nodes down with a corrupted log", Count),
+    metric("disks.discarded_results", "corrupted results discarded", Count),
+    metric("disks.wrong_results", "corrupted results accepted", Count),
+    metric("disks.broken", "safety violations", Count),
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::predicate::plain_name;
+    use crate::scenario::{BATCH_FIGURES, DISK_FIGURES, ELASTIC_FIGURES, FIGURES, RESILIENCE_FIGURES, Scenario};
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn every_listed_key_has_a_label_and_is_accepted_under_its_plain_name() {
+        let groups = RESILIENCE_FIGURES.iter().chain(&ELASTIC_FIGURES).chain(&BATCH_FIGURES).chain(&DISK_FIGURES);
+        let grouped = groups.flat_map(|(group, names)| names.iter().map(move |name| format!("{group}.{name}")));
+        for key in FIGURES.iter().map(|key| (*key).to_owned()).chain(grouped) {
+            assert!(describe(&key).is_some(), "{key}");
+            let text = format!("version: 1\nnodes: [{{}}]\nexpect: {{{}: 1}}", plain_name(&key));
+            assert!(Scenario::parse(&text).is_ok(), "{text}");
+        }
+    }
+}
