@@ -15,7 +15,7 @@ async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
         page.says("batch-preempted", &["12"]).await?;
         is_accessible(page, "the jobs").await?;
         open_at(page, "gang-deadlock", 110).await?;
-        page.says("batch-job", &["holds room for 4"]).await?;
+        page.says("batch-job", &["holds slots for 4"]).await?;
         page.says("narration", &["12 tasks are unfinished, stuck since 0:18.025", "(deadlock)"]).await?;
         page.type_text("v").await?;
         page.says("lane-1-name", &["gangs: backfill"]).await?;

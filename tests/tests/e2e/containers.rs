@@ -73,15 +73,15 @@ async fn a_drain_says_what_holds_it_up() -> Result<()> {
         page.click("drain").await?;
         page.says(
             "inspector",
-            &["being drained", "db-1 has to stay: 2 containers of its service are ready, and 2 have to stay ready"],
+            &["being drained", "The disruption budget blocks evicting db-1: 2 ready, 2 required"],
         )
         .await?;
         page.click("service-db").await?;
         page.click("scale-up").await?;
-        page.event("node1 has no container any more").await?;
+        page.event("node1 is drained").await?;
         page.click("worker-node1").await?;
         page.click("uncordon").await?;
-        page.event("node1 gets new work again").await?;
+        page.event("node1 is uncordoned").await?;
         Ok(())
     })
     .await
@@ -129,8 +129,8 @@ async fn a_manifest_runs_and_what_cannot_be_placed_says_why() -> Result<()> {
         }
         page.click("service-huge").await?;
         page.click("container-huge-1").await?;
-        page.says("inspector", &["huge-1", "waits for a node", "2 too small"]).await?;
-        page.says("funnel", &["cpu: 64 asked", "free of 4"]).await?;
+        page.says("inspector", &["huge-1", "pending", "2 too small"]).await?;
+        page.says("funnel", &["cpu: 64 requested", "free of 4"]).await?;
         page.click("service-elsewhere").await?;
         page.click("container-elsewhere-1").await?;
         page.says("funnel", &["Labels", "zone", "nowhere"]).await?;

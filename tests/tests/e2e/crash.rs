@@ -17,10 +17,10 @@ async fn the_tasks_of_a_crashed_worker_finish_elsewhere_and_scrubbing_shows_them
 
         crash(page, &victim.name).await?;
         page.set_speed("+", "10×").await?;
-        let detected = page.event(&format!("{} is believed to be down", victim.name)).await?;
+        let detected = page.event(&format!("{} is declared dead", victim.name)).await?;
         ensure!(detected.contains("no message for") && detected.contains("the limit is"), "{detected:?}");
         for task in &lost {
-            page.event(&format!("{task} is to be given out again")).await?;
+            page.event(&format!("{task} is requeued")).await?;
             page.event(&format!("{task} is done")).await?;
         }
         page.press(&[Key::Escape]).await?;
@@ -86,7 +86,7 @@ async fn finished_once_elsewhere(page: &Page, tasks: &[&String], crashed: &str) 
         let finished = page.events(&format!("{task} is finished on ")).await?;
         let elsewhere = !finished.iter().any(|line| line.ends_with(&format!(" {crashed}")));
         ensure!(finished.len() == 1 && elsewhere, "{task} did not finish once and elsewhere: {finished:?}");
-        let given = page.events(&format!("{task} is given to ")).await?;
+        let given = page.events(&format!("{task} is assigned to ")).await?;
         let anew = given.last().is_some_and(|line| line.ends_with(&format!(", attempt {}", given.len())));
         ensure!(given.len() > 1 && anew, "the attempts of {task} are not counted: {given:?}");
     }

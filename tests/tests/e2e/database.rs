@@ -32,7 +32,7 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
         open_file(page, "kept.db", &file).await?;
         page.says("database-run-1", &[&scenario.title, "stopped at 0:04.000"]).await?;
         page.click("database-run-1").await?;
-        page.says("note", &["Run 1 of kept.db", "the same fingerprint"]).await?;
+        page.says("note", &["Run 1 of kept.db", "the fingerprint matches"]).await?;
         ensure!(page.complaints().await?.is_empty(), "{:?}", page.complaints().await?);
         Ok(())
     })

@@ -11,7 +11,7 @@ async fn node_pools_have_their_charts_and_their_frontier() -> Result<()> {
         page.says("elastic", &["bill so far", "Containers", "Nodes in service"]).await?;
         page.type_text("v").await?;
         page.says("lane-1-name", &["target: 40"]).await?;
-        page.says("race-verdict", &["On the frontier"]).await?;
+        page.says("race-verdict", &["On the Pareto frontier"]).await?;
         let places =
             "return new Set([...document.querySelectorAll('.frontier .letter')].map(dot => dot.style.left)).size";
         ensure!(page.ask::<u32>(places, Vec::new()).await? > 2, "the lanes have the same bill");

@@ -40,8 +40,8 @@ async fn a_container_says_why_it_is_where_it_is_and_another_why_it_waits() -> Re
 
         page.click("service-batch").await?;
         page.click("container-batch-6").await?;
-        page.says("inspector", &["batch-6", "waits for a node", "4 no room now"]).await?;
-        page.says("funnel", &["5 ruled out", "vault", "cpu: 1 asked, 0.5 free of 4"]).await?;
+        page.says("inspector", &["batch-6", "pending", "4 no room now"]).await?;
+        page.says("funnel", &["5 ruled out", "vault", "cpu: 1 requested, 0.5 free of 4"]).await?;
         let left = texts(page, ".funnel-stages b").await?;
         ensure!(left == ["5", "4", "0", "0", "0"], "{left:?}");
         Ok(())
@@ -66,10 +66,10 @@ async fn a_task_that_waits_says_what_each_node_lacks() -> Result<()> {
         page.scrub(0.2).await?;
         page.ask::<Option<bool>>("document.querySelector('.central .slots button, .queue button').click()", Vec::new())
             .await?;
-        page.says("prospect", &["no node can take it now", "cpu: 2 asked, 1 free of 4", "cpu: 2 asked, 0 free of 2"])
+        page.says("prospect", &["no node can take it now", "cpu: 2 requested, 1 free of 4", "cpu: 2 requested, 0 free of 2"])
             .await?;
         page.scrub(0.95).await?;
-        page.says("inspector", &["three", "was given to large", "Chosen"]).await?;
+        page.says("inspector", &["three", "was assigned to large", "Chosen"]).await?;
         ensure!(page.text("prospect").await?.is_none(), "it waits no more");
         Ok(())
     })

@@ -59,7 +59,7 @@ async fn the_palette_has_every_verb_of_the_help_sheet_and_does_what_is_marked() 
         page.until("no help", async || Ok(page.text("help-sheet").await?.is_none().then_some(()))).await?;
 
         let all = open(page, "").await?;
-        for verb in verbs.iter().filter(|verb| *verb != "Everything that can be done") {
+        for verb in verbs.iter().filter(|verb| *verb != "Command palette") {
             ensure!(all.iter().any(|entry| entry.label == *verb), "{verb} is not in the palette");
         }
         for kind in ["do", "panel", "look at", "Scenario"] {

@@ -44,7 +44,7 @@ async fn a_disk_that_lies_breaks_a_promise_and_the_page_stops_and_says_why() -> 
         page.ask::<Option<bool>>(link, Vec::new()).await?;
         let name = said.split(' ').next().context("it begins with a name")?.to_owned();
         page.says("inspector", &[&name, "currentTerm"]).await?;
-        page.event("a promise is broken, leader completeness").await?;
+        page.event("safety violated: leader completeness").await?;
 
         // By hand: the disk of a follower lies, and is honest again. A run that is over takes no orders, and this one has three
         // seconds: so time stands still.
@@ -80,11 +80,11 @@ async fn control_nodes_are_slowed_read_from_left_out_and_let_in() -> Result<()> 
         page.says("members", &["It has one of 5 votes."]).await?;
         page.click("remove-member").await?;
         page.says("members", &["It is not a member."]).await?;
-        page.event("the change of members").await?;
+        page.event("the membership change").await?;
         page.press(&[Key::Escape]).await?;
         page.click("add-control").await?;
         page.click("control-n6").await?;
-        page.says("members", &["It gets the log and has no vote."]).await?;
+        page.says("members", &["It is a learner"]).await?;
         page.click("promote-jointly").await?;
         page.says("members", &["It has one of 5 votes."]).await.map(drop)
     })

@@ -39,16 +39,16 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         }
         ensure!(count(page, ".seat.leader").await? == 3);
         let (messages, outage) =
-            (row(page, "Messages a command").await?, row(page, "Longest without an answer").await?);
+            (row(page, "Messages a command").await?, row(page, "Longest outage").await?);
         ensure!(messages[2] > messages[0] + 3.0 && outage[2] > outage[0].max(outage[1]), "{messages:?} {outage:?}");
-        ensure!(row(page, "Answered writes lost").await? == [0.0; 3]);
+        ensure!(row(page, "Acknowledged writes lost").await? == [0.0; 3]);
 
         // The address holds all lanes, and the crash.
         page.until("the crash in the address", async || Ok((page.link().await?.at > Time(800_000)).then_some(())))
             .await?;
         page.client.refresh().await?;
         page.says("lead", &["All answer again"]).await?;
-        ensure!(row(page, "Longest without an answer").await? == outage);
+        ensure!(row(page, "Longest outage").await? == outage);
         page.size(390, 844).await?;
         let overflow = "const view = document.querySelector('.protocols'); return view.scrollWidth - view.clientWidth";
         ensure!(page.ask::<i32>(overflow, Vec::new()).await? == 0);
@@ -81,7 +81,7 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
         page.says("mistake", &["What if the vote were not on disk?"]).await?;
         page.says("harm", &["election safety"]).await?;
         page.click("harm").await?;
-        page.says("inspector", &["a promise is broken", "votes for"]).await?;
+        page.says("inspector", &["safety violated", "votes for"]).await?;
         page.until("the run in the address", async || {
             Ok(page.link().await?.scenario.title.contains("vote").then_some(()))
         })

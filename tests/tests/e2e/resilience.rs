@@ -29,7 +29,7 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
             page.open("").await?;
             page.choose("scenario", "retry-storm").await?;
             until_number(page, "goodput", |rate| rate > 40.0).await?;
-            page.says("lead-do", &["Stop w1 for 1"]).await?;
+            page.says("lead-do", &["Stall w1 for 1"]).await?;
             page.click("lead-do").await?;
             page.says("lead", &["the outage is not"]).await?;
             until_number(page, "goodput", |rate| rate == 0.0).await?;

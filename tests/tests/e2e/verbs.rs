@@ -18,7 +18,7 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
         ensure!(page.moment().await?.playing, "a change of policy stopped time");
 
         // A slice is over after the quantum, whatever that is.
-        page.event(" stops on ").await?;
+        page.event(" is preempted on ").await?;
         page.fill("queue-policy-quantum", "150ms").await?;
         // What is typed stays while the panels are drawn anew.
         let typed = page.moment().await?.count("arrived")?;
@@ -76,8 +76,8 @@ async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
         for (verb, wanted, told) in [
             ("slow", "slow", "now works at 0.5"),
             ("full-speed", "up", "now works at 1"),
-            ("freeze", "paused", "freezes"),
-            ("resume", "up", "goes on"),
+            ("freeze", "paused", "is paused"),
+            ("resume", "up", "resumes"),
             ("crash", "crashed", "crashes"),
             ("restart", "up", "has restarted, without tasks"),
         ] {

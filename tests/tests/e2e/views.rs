@@ -148,7 +148,7 @@ async fn what_the_pointer_rests_on_says_why() -> Result<()> {
             found.dispatchEvent(new PointerEvent(arguments[0], at));
             return found.dataset.name;";
         let name: String = page.ask(script, vec![json!("pointerover")]).await?;
-        page.says("peek", &[&name, "given to", "Priority"]).await?;
+        page.says("peek", &[&name, "assigned to", "Priority"]).await?;
         page.ask::<String>(script, vec![json!("pointerdown")]).await?;
         page.until("no card", async || Ok(page.text("peek").await?.is_none().then_some(()))).await
     })
@@ -169,10 +169,10 @@ async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
     visit("a_placed_task_leads_back_to_its_arrival", async |page| {
         page.open(&moment("playground", 12_000_000)?).await?;
         page.play(false).await?;
-        let placed = page.event("is given to").await?;
+        let placed = page.event("is assigned to").await?;
         let task = placed.split(' ').next().context("it begins with the task")?.to_owned();
         page.press_on(".event:not(.future):last-child button").await?;
-        let said = page.says("why-chain", &["was given to", "Least connections", "chosen"]).await?;
+        let said = page.says("why-chain", &["was assigned to", "Least connections", "chosen"]).await?;
         ensure!(said.contains("From the workload"), "{said}");
         ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("workload"));
         let links = causes(page).await?;
@@ -187,7 +187,7 @@ async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
         let there = page.until("the arrival", async || Ok(Some(page.moment().await?).filter(|at| *at != here))).await?;
         ensure!(first.starts_with(&there.time), "{first} is not at {}", there.time);
         ensure!(causes(page).await? == links, "another question: {:?}", causes(page).await?);
-        page.says("why-chain", &["was given to"]).await.map(drop)
+        page.says("why-chain", &["was assigned to"]).await.map(drop)
     })
     .await
 }
@@ -200,7 +200,7 @@ async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
         page.play(false).await?;
         page.event("the connection is cut").await?;
         page.press_on(".event:not(.future) button").await?;
-        let said = page.says("why-chain", &["in its way", "From the scenario's script"]).await?;
+        let said = page.says("why-chain", &["blocked by", "From the scenario's script"]).await?;
         ensure!(said.to_lowercase().contains("vote"), "{said}");
         ensure!(page.attribute("[data-testid=origin]", "data-origin").await?.as_deref() == Some("script"));
 

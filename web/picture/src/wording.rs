@@ -271,10 +271,15 @@ pub fn counts(frame: &Frame, lang: Lang) -> String {
     lang.fill(Text::StoryCounts, &counts.map(|count| count.to_string()).each_ref().map(String::as_str))
 }
 
+/// "1 replica", "8 replicas".
+pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
+    lang.count(count, Text::ReplicaCountOne, Text::ReplicaCount)
+}
+
 /// The event as a sentence of its own. What a scenario calls something keeps its letters.
 #[must_use]
 pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
-    const COMMON: [&str; 6] = ["the ", "all ", "a promise ", "services ", "everything ", "those "];
+    const COMMON: [&str; 5] = ["the ", "all ", "safety ", "services ", "those "];
     let mut text = news(frame, lang, event);
     if COMMON.iter().any(|word| text.starts_with(word)) {
         text[..1].make_ascii_uppercase();

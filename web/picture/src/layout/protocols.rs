@@ -295,7 +295,7 @@ mod tests {
     #[test]
     fn a_broken_promise_is_told_of_the_lane_that_broke_it() {
         let lanes = lanes_at("protocols-slow-clock", 1_400);
-        let said = "Primary-backup B has broken a promise: one lease at a time.";
+        let said = "Primary-backup B violated safety: one lease at a time.";
         assert_eq!(headline(&lanes, Lang::En).as_deref(), Some(said));
         assert_eq!(lanes.iter().map(|lane| status(lane, Lang::En).is_bad).collect::<Vec<_>>(), [false, true]);
     }

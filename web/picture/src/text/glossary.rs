@@ -26,12 +26,12 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::Leader],
-        "The control node that adds to the log and gives out tasks. It was elected by a majority.",
+        "The control node that appends to the log and assigns tasks. It was elected by a majority.",
         "负责追加日志和分配任务的控制节点，由多数派选出。",
     ),
     (
         &[Text::Follower],
-        "A control node that copies the leader's log and votes in elections.",
+        "A control node that replicates the leader's log and votes in elections.",
         "复制领导者的日志并参与投票的控制节点。",
     ),
     (
@@ -68,7 +68,7 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::Cancelled],
-        "Tasks that were withdrawn: a copy that another had beaten, or an attempt that its client gave up.",
+        "Tasks that were withdrawn: a speculative copy that lost, or an attempt that its client abandoned.",
         "被撤回的任务：输给了另一份副本，或者客户端已经放弃。",
     ),
     (
@@ -78,12 +78,12 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::Requeued, Text::FigRequeued],
-        "How often a task had to be given to a worker again, because the first one was lost.",
+        "How often a task had to be reassigned because its worker was lost.",
         "因工作节点失去联系而重新分配任务的次数。",
     ),
     (
         &[Text::Fenced],
-        "Messages refused because the task has been given out again since they were sent.",
+        "Messages refused because the task has been reassigned since they were sent.",
         "因任务已重新分配、编号过期而被拒绝的消息。",
     ),
     (
@@ -93,7 +93,7 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::AttemptRow],
-        "How often the task has been given out. Only results of the last attempt count.",
+        "How often the task has been assigned. Only results of the last attempt count.",
         "任务被分配的次数。只有最后一次的结果有效。",
     ),
     (&[Text::Response], "= first start − arrival", "= 首次开始运行的时刻 − 到达时刻"),
@@ -117,8 +117,8 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::P99, Text::FigTurnaroundP99, Text::SweepP99],
-        "The turnaround that 99 of 100 tasks do not exceed.",
-        "百分之九十九的任务，周转时间不超过它。",
+        "The turnaround that 99 % of the tasks do not exceed.",
+        "99% 的任务，周转时间不超过它。",
     ),
     (&[Text::Slowdown], "= turnaround ÷ the task's work; 1 is the best", "= 周转时间 ÷ 工作量，最小为 1"),
     (&[Text::Makespan], "= last completion − first arrival", "= 最后一个任务的完成时刻 − 第一个任务的到达时刻"),
@@ -182,12 +182,12 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::GoodputNow],
-        "Requests that were answered while their clients still waited, each second.",
+        "Requests per second that were answered while their clients still waited.",
         "每秒有多少请求在客户端仍在等待时得到答复。",
     ),
     (
         &[Text::ThroughputNow],
-        "Attempts that the workers finished, each second, whether or not a client still waited.",
+        "Attempts per second that the workers finished, whether or not a client still waited.",
         "工作节点每秒做完多少次尝试，不论客户端是否还在等。",
     ),
     (
@@ -202,17 +202,17 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::Outage],
-        "Seconds in which more than a tenth of the requests that ended had failed.",
+        "Seconds in which more than 10 % of the requests that ended had failed.",
         "结束的请求中失败超过一成的那些秒。",
     ),
     (
         &[Text::FalseAlarms],
-        "How often a worker was given up although it was working.",
+        "How often a worker was declared dead although it was working.",
         "正常工作的节点被判定宕机的次数。",
     ),
     (
         &[Text::Nines],
-        "Minus the decimal logarithm of the share of time down: 99.9 % is three nines.",
+        "= −log₁₀ of the share of time down: 99.9 % available is 3 nines",
         "停机时间占比的常用对数取负：99.9% 即三个九。",
     ),
     (

@@ -1,6 +1,6 @@
 //! Events about autoscalers and data as sentences, and their marks on the timeline.
 
-use super::filled;
+use super::{filled, format_replicas};
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::trace::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
@@ -26,9 +26,10 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjust
                 Some(ScaleLimit::Bounds) => lang.say(Text::HeldByBounds),
                 None => "",
             };
+            let replicas = format_replicas(lang, to.into());
             match from == to {
-                true => fill(Text::EvReplicasHeld, &[&frame.service_name(service), &to, &reason, &held]),
-                false => fill(Text::EvReplicasChanged, &[&frame.service_name(service), &from, &to, &reason, &held]),
+                true => fill(Text::EvReplicasHeld, &[&frame.service_name(service), &replicas, &reason, &held]),
+                false => fill(Text::EvReplicasChanged, &[&frame.service_name(service), &from, &replicas, &reason, &held]),
             }
         }
         Adjustment::NodesOrdered { pool, nodes, pending } => fill(
@@ -47,7 +48,11 @@ pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjust
             fill(text, &[&name(node)])
         }
         Adjustment::NodeKept { node } => fill(Text::EvNodeKept, &[&name(node)]),
-        Adjustment::RebalancePlanned { nodes, copies } => fill(Text::EvRebalance, &[&nodes, &copies]),
+        Adjustment::RebalancePlanned { nodes, copies } => {
+            let nodes = lang.count(nodes.into(), Text::NodeCountOne, Text::NodeCount);
+            let replicas = lang.count(copies.into(), Text::ShardReplicaCountOne, Text::ShardReplicaCount);
+            fill(Text::EvRebalance, &[&nodes, &replicas])
+        }
         Adjustment::ShardCopying { shard, from, to } => fill(Text::EvShardCopying, &[&shard, &name(from), &name(to)]),
         Adjustment::ShardCopyAborted { shard, from, to } => {
             fill(Text::EvShardAborted, &[&shard, &name(from), &name(to)])

@@ -72,7 +72,7 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
             super::order_refused(frame, lang, n, MessageKind::Order, &name(c), [term, current])
         }
         EventKind::ServiceScaled { service: s, replicas } => {
-            fill(Text::EvServiceScaled, &[&service(s), &replicas.to_string()])
+            fill(Text::EvServiceScaled, &[&service(s), &super::format_replicas(lang, replicas.into())])
         }
         EventKind::ServiceUpdated { service: s, version } => {
             fill(Text::EvServiceUpdated, &[&service(s), &version.to_string()])

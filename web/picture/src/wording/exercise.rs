@@ -42,12 +42,12 @@ const WORDS: &[Words] = &[
         key: "queues",
         title: ["One worker, a task of 0.7 s each second", "一个工作节点，每秒到达一个 0.7 秒的任务"],
         task: [
-            "A task arrives each second and takes 0.7 s. Freeze the worker, and let it go on in time: ten tasks pile up, and the line is gone before the run ends.",
-            "每秒到达一个任务，每个任务需要 0.7 秒。冻结工作节点，再及时恢复它：让队列积到十个任务，并在运行结束前清空。",
+            "A task arrives each second and takes 0.7 s. Pause the worker, and resume it in time: 10 tasks pile up, and the queue is empty before the run ends.",
+            "每秒到达一个任务，每个任务需要 0.7 秒。暂停工作节点，再及时恢复它：让队列积到 10 个任务，并在运行结束前清空。",
         ],
         goals: &[
-            ["Ten or more tasks wait at the worker", "至少有十个任务在工作节点处等待"],
-            ["After that the line is empty and the worker is idle", "此后队列清空，工作节点空闲"],
+            ["10 or more tasks wait at the worker", "至少有 10 个任务在工作节点处等待"],
+            ["After that the queue is empty and the worker is idle", "此后队列清空，工作节点空闲"],
             ["At the end of the run at least 58 tasks are done", "运行结束时至少完成 58 个任务"],
         ],
     },
@@ -55,8 +55,8 @@ const WORDS: &[Words] = &[
         key: "starvation",
         title: ["Urgent tasks overtake patient ones", "紧急任务不断插到不急的任务前面"],
         task: [
-            "Short tasks keep overtaking the patient ones. Change the order of the waiting tasks once, so that nobody waits too long.",
-            "短任务不断插到不急的任务前面。把等待任务的次序改一次，使谁都不会等得太久。",
+            "Short tasks keep overtaking the patient ones. Change the queue discipline once, so that no task waits too long.",
+            "短任务不断插到不急的任务前面。更换一次排队规则，使任何任务都不会等得太久。",
         ],
         goals: &[
             ["No patient task waits 90 seconds", "没有不急的任务等待满 90 秒"],
@@ -67,12 +67,12 @@ const WORDS: &[Words] = &[
         key: "choices",
         title: ["Sixteen workers, each task at a random one", "十六个工作节点，任务随机分配"],
         task: [
-            "Tasks choose among sixteen workers at random. Choose another rule, and take two workers out of service without making anybody wait longer.",
-            "任务随机选择十六个工作节点之一。换一条规则，再移除两个工作节点，而不让任务等得更久。",
+            "Tasks choose among sixteen workers at random. Choose another load balancer, and remove two workers without making tasks wait longer.",
+            "任务随机选择十六个工作节点之一。换一种负载均衡算法，再移除两个工作节点，而不让任务等得更久。",
         ],
         goals: &[
             ["Two workers are out of service", "两个工作节点已移除"],
-            ["At the end the mean time in the system is below 4 seconds", "结束时平均停留时间低于 4 秒"],
+            ["At the end the mean time in the system is below 4 seconds", "结束时平均周转时间低于 4 秒"],
             ["At the end all 4000 tasks are done", "结束时 4000 个任务全部完成"],
         ],
     },
@@ -106,13 +106,13 @@ const WORDS: &[Words] = &[
         key: "election",
         title: ["Five control nodes without a leader", "五个尚无领导者的控制节点"],
         task: [
-            "Bring about a term that nobody wins: let several nodes campaign at the same moment, so that they split the votes.",
+            "Cause a term without a leader: let several nodes campaign at the same moment, so that they split the votes.",
             "造出一个没有人当选的任期：让几个节点在同一时刻竞选，瓜分选票。",
         ],
         goals: &[
-            ["Two nodes are candidates at the same time", "两个节点同时是候选者"],
-            ["The second term has begun, and nobody leads", "第二个任期已开始，没有领导者"],
-            ["One node leads, and nobody is a candidate", "有一个领导者，没有候选者"],
+            ["Two nodes are candidates at the same time", "两个节点同时是候选人"],
+            ["The second term has begun, and there is no leader", "第二个任期已开始，没有领导者"],
+            ["One node leads, and there is no candidate", "有一个领导者，没有候选人"],
             ["At the end the cluster is in term 3", "结束时集群处于任期 3"],
             ["At the end only two leaders were elected", "结束时总共只选出过两个领导者"],
         ],
@@ -121,25 +121,25 @@ const WORDS: &[Words] = &[
         key: "partition",
         title: ["Five control nodes, led by n1", "五个控制节点，由 n1 领导"],
         task: [
-            "Bring about two leaders at the same time, then one again. Two actions are enough.",
+            "Cause two leaders at the same time, then one again. Two actions are enough.",
             "造出同时存在的两个领导者，然后回到一个。两次操作就够了。",
         ],
         goals: &[
             ["Two nodes lead at the same time", "两个节点同时是领导者"],
             ["Exactly one node leads again", "又只有一个领导者"],
             ["At the end all 150 tasks are done", "结束时 150 个任务全部完成"],
-            ["The protocol kept all of its promises", "协议的各项保证都成立"],
+            ["No safety property was violated", "没有违反任何安全性质"],
         ],
     },
     Words {
         key: "once",
         title: ["Four workers and three control nodes, nothing has failed yet", "四个工作节点和三个控制节点，尚无故障"],
         task: [
-            "Break a worker and the leader in one run, and still have every task done. Freeze a worker long enough, and its task is given to another.",
-            "在一次运行中先后让工作节点和领导者出故障，而所有任务仍然完成。工作节点冻结得够久，它的任务就会交给别的节点。",
+            "Break a worker and the leader in one run, and still have every task done. Pause a worker long enough, and its task is reassigned.",
+            "在一次运行中先后让工作节点和领导者出故障，而所有任务仍然完成。工作节点暂停得够久，它的任务就会交给别的节点。",
         ],
         goals: &[
-            ["A task is given to a second worker", "一个任务交给了另一个工作节点"],
+            ["A task is reassigned to a second worker", "一个任务交给了另一个工作节点"],
             ["The late result of the first worker is refused", "第一个工作节点迟到的结果被拒绝"],
             ["There is no leader", "没有领导者"],
             ["A new leader is elected", "选出了新的领导者"],

@@ -84,6 +84,6 @@ mod tests {
         let session = frame.session();
         let event = session.trace().get(frame.view.broken_at.expect("an event tells of it")).expect("it is kept");
         let told = wording::sentence(&frame, Lang::En, event);
-        assert_eq!(told, format!("a promise is broken, leader completeness: {said}"));
+        assert_eq!(told, format!("safety violated: leader completeness ({said})"));
     }
 }

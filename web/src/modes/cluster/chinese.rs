@@ -47,7 +47,7 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::StrayPods => "有 {0} 个 Pod 所在的节点不在文件里，已略去。",
         Phrase::UnknownClaims => "有 {0} 个 PVC 的存储卷不在文件里，相关 Pod 按不限可用区处理。",
         Phrase::ScopedQuotas => "有 {0} 个带作用域的配额未参与计算。",
-        Phrase::NoBudgets => "文件里没有中断预算（PDB），所有驱逐都按允许处理。",
+        Phrase::NoBudgets => "文件里没有干扰预算（PDB），所有驱逐都按允许处理。",
         Phrase::PendingFor => "已等待至少 {0}。",
         Phrase::Replicas => "{0} 需要 {2} 个副本，已调度 {1} 个。",
         Phrase::Bound => "它已经在 {0} 上，没有在等待。",
@@ -106,7 +106,7 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::Preempt => "让它抢占 {0}",
         Phrase::RaisePriority => "把优先级提到 {1} 以上，抢占 {0}",
         Phrase::StopsPods => "会停掉 {0} 个 Pod",
-        Phrase::BreaksBudget => "会停掉 {0} 个 Pod，并突破中断预算",
+        Phrase::BreaksBudget => "会停掉 {0} 个 Pod，并突破干扰预算",
         Phrase::AddNode => "加一个与 {0} 相同的节点",
         Phrase::AddLargerNode => "加一个与 {0} 同类、规格更大的节点",
         Phrase::NodeNeeds => "算上守护进程需要 {0}",
@@ -120,14 +120,14 @@ fn template(phrase: Phrase) -> &'static str {
         Phrase::NothingMoves => "没有 Pod 需要迁移。",
         Phrase::WellAfter => "{0} 后全部就绪。",
         Phrase::UpgradeStops => "升级卡在 {0}，{2} 个节点只完成 {1} 个。",
-        Phrase::BudgetBlocks => "中断预算 {0} 要求 {1} 个 Pod 就绪，目前只有 {2} 个。",
-        Phrase::BudgetsOverlap => "它同时被多个中断预算选中（{0}），这样的 Pod 一律不能驱逐。",
+        Phrase::BudgetBlocks => "干扰预算 {0} 要求 {1} 个 Pod 就绪，目前只有 {2} 个。",
+        Phrase::BudgetsOverlap => "它同时被多个干扰预算选中（{0}），这样的 Pod 一律不能驱逐。",
         Phrase::NoController => "Pod 没有控制器，删除后不会重建。",
         Phrase::StatefulWaits => {
             "StatefulSet 要等旧 Pod 确认终止才会重建：请删除 Node 对象，或给它加上 out-of-service 污点。"
         }
         Phrase::ToleratesLoss => "它无限期容忍节点失联。",
-        Phrase::WaitedForBudget => "等待过中断预算 {0}",
+        Phrase::WaitedForBudget => "等待过干扰预算 {0}",
         Phrase::PreemptedBy => "被 {0} 抢占",
         Phrase::LosesLocalData => "本地数据不会带走",
         Phrase::DownFor => "{0} 有 {1} 没有就绪的 Pod。",
@@ -193,9 +193,9 @@ fn detail(detail: Detail) -> &'static str {
         Detail::RolloutPreempts => "{0}，共抢占 {1} 个 Pod",
         Detail::Shares => "{0}；各容器分别请求 {1}",
         Detail::BesidesOverhead => "{0}；另有 {1} 的开销",
-        Detail::NoRule => "中断预算 {1} 既没有 minAvailable 也没有 maxUnavailable，因此不允许任何驱逐。",
+        Detail::NoRule => "干扰预算 {1} 既没有 minAvailable 也没有 maxUnavailable，因此不允许任何驱逐。",
         Detail::NoScale => {
-            "中断预算 {1} 不允许任何驱逐：它按副本数计算，而 {2} 没有副本数。这里只能用整数的 minAvailable。"
+            "干扰预算 {1} 不允许任何驱逐：它按副本数计算，而 {2} 没有副本数。这里只能用整数的 minAvailable。"
         }
         Detail::Settled => "最后一步在 {1} 后结束。",
         Detail::Outages => "{0}有 {1} 个工作负载会中断服务。",

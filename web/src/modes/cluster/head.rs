@@ -45,7 +45,7 @@ pub fn tabs(board: &Board) -> Html {
 pub fn size(board: &Board) -> String {
     let overview = board.overview;
     let pending: usize = overview.pending.iter().map(|it| 1 + it.alike.len()).sum();
-    let nodes = board.count(overview.nodes.len(), Text::ClusterOneNode, Text::ClusterNodes);
+    let nodes = board.count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
     let pods = board.count(overview.pods, Text::ClusterOnePod, Text::ClusterPods);
     board.scene.fill(Text::ClusterSize, &[&nodes, &pods, &pending.to_string()])
 }

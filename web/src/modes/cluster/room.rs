@@ -62,7 +62,7 @@ pub fn repack(board: &Board, repack: &Repack) -> Html {
         kept.entry(board.said(&it.cause)).or_default().push(name);
     }
     let card = |(cause, nodes): (&String, &Vec<String>)| {
-        board.card("", board.count(nodes.len(), Text::ClusterOneNode, Text::ClusterNodes), cause.clone(), listed(nodes))
+        board.card("", board.count(nodes.len(), Text::NodeCountOne, Text::NodeCount), cause.clone(), listed(nodes))
     };
     let rows = board.choices.rows;
     html! {

@@ -37,7 +37,7 @@ fn targets(board: &Board) -> Html {
         };
         groups.iter().map(line).collect()
     };
-    let (overview, nodes) = (board.overview, (Text::ClusterOneNode, Text::ClusterNodes));
+    let (overview, nodes) = (board.overview, (Text::NodeCountOne, Text::NodeCount));
     html! {
         <>
             { group(board.say(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }

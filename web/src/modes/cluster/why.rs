@@ -68,7 +68,7 @@ fn funnel(board: &Board, why: &Why) -> Html {
     let is_drawn = why.zones.iter().map(|zone| zone.bars.len()).sum::<usize>() <= BARS_MAX;
     html! {
         <section class={classes!("kube-funnel", is_drawn.then_some("kube-drawn"))} data-testid="cluster-funnel">
-            <h3><span>{ board.count(why.nodes, Text::ClusterOneNode, Text::ClusterNodes) }</span><b aria-hidden="true">{ why.nodes }</b></h3>
+            <h3><span>{ board.count(why.nodes, Text::NodeCountOne, Text::NodeCount) }</span><b aria-hidden="true">{ why.nodes }</b></h3>
             <ol>{ for why.rows.iter().enumerate().map(|(place, it)| row(board, why, place, it)) }</ol>
             if is_drawn {
                 <div class="kube-zones" aria-hidden="true">{ for why.zones.iter().map(|it| zone(board, why, it)) }</div>
@@ -82,7 +82,7 @@ fn row(board: &Board, why: &Why, place: usize, row: &Row) -> Html {
     let out = bars.filter(|(_, bar)| bar.passed == place).map(|(zone, bar)| {
         let nodes = match &bar.nodes[..] {
             [one] => host(one).to_owned(),
-            many if zone.name.is_empty() => board.count(many.len(), Text::ClusterOneNode, Text::ClusterNodes),
+            many if zone.name.is_empty() => board.count(many.len(), Text::NodeCountOne, Text::NodeCount),
             many => board.scene.fill(Text::ClusterInZone, &[&many.len().to_string(), &zone.name]),
         };
         if bar.found.is_empty() { nodes } else { format!("{nodes}\u{a0}({})", bar.found) }
@@ -112,7 +112,7 @@ fn zone(board: &Board, why: &Why, zone: &Zone) -> Html {
         <div class="kube-zone" ~style={format!("flex:{:.2}", zone.bars.iter().map(|bar| weight(why, bar)).sum::<f64>())}>
             <p>
                 <strong>if !zone.name.is_empty() { { board.scene.fill(Text::ClusterZone, &[&zone.name]) } }</strong>
-                if has_replicas { <span>{ board.count(replicas, Text::ClusterOneReplica, Text::ClusterReplicas) }</span> }
+                if has_replicas { <span>{ board.count(replicas, Text::ReplicaCountOne, Text::ReplicaCount) }</span> }
             </p>
             { for zone.bars.iter().map(|it| bar(board, why, it)) }
         </div>

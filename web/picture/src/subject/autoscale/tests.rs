@@ -99,7 +99,7 @@ fn captions_agree_with_the_state() {
     for (key, seconds, caption) in [
         ("crash-loop", 700, "worker-1 has failed, and its node starts it again in 224 s."),
         ("rolling-update", 60, "Rolling out web:3: 0 of 10 new containers are ready, and 8 old ones are left."),
-        ("autoscaler-settles", 600, "web peaked at 7 containers, with 0 changes of direction. The bill is $0.20."),
+        ("autoscaler-settles", 600, "web peaked at 7 replicas; scaling reversals: 0. The bill is $0.20."),
         ("spot-and-consolidation", 5, "2 of 10 containers are ready: web-3 fits on no node."),
     ] {
         assert_eq!((PICTURE.caption)(&at(key, seconds), Lang::En).said, caption);

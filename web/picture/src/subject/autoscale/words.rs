@@ -5,8 +5,8 @@ use super::model::{Model, Scaler, seconds_of};
 use crate::frame::Frame;
 use crate::numbers::{seconds, short};
 use crate::text::{Lang, Text, unfinished_sentence};
-use crate::wording::headline;
 use crate::wording::story::Story;
+use crate::wording::{format_replicas, headline};
 use switchyard::trace::{Adjustment, Event, EventKind, Incident, Retirement};
 use switchyard::view::{ContainerStatus, ContainerView, ServiceView};
 use switchyard_diagram::svg::Font;
@@ -82,7 +82,10 @@ fn result(model: &Model) -> Story {
     };
     let (bill, pools) = (model.money(elastic.bill.total), elastic.pools.unwrap_or_default());
     let said = match elastic.autoscalers.first() {
-        Some(it) => filled(model, Text::AutoscaleResult, &[&brief(&it.name), &it.peak, &it.reversals, &bill]),
+        Some(it) => {
+let peak = format_replicas(model.lang, it.peak.into());
+filled(model, Text::AutoscaleResult, &[&brief(&it.name), &peak, &it.reversals, &bill])
+}
         None => {
             let hours = short(elastic.bill.node_hours, 2);
             filled(model, Text::AutoscaleResultPools, &[&bill, &hours, &pools.replaced, &pools.reclaimed])
@@ -184,5 +187,6 @@ fn scaling(model: &Model) -> Option<Story> {
     more += lang.say(Text::FullStop);
     let warming = model.frame.view.containers.iter().filter(|container| model.is_warming(container)).count();
     more.extend((warming > 0).then(|| format!(" {}", filled(model, Text::AutoscaleWarmNote, &[&warming]))));
+    let to = format_replicas(lang, to.into());
     Some(Story { said: filled(model, text, &[&brief(&service.name), &from, &to, &service.ready]), more })
 }

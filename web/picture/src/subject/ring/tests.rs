@@ -86,7 +86,7 @@ fn shards_arrive_as_the_trace_tells() {
         assert_eq!((missing, owners.transfers.len()), (planned - arrived, begun - arrived));
         let drawn = Drawn::of(frame, Lang::En, DESK);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
-        assert_eq!((PICTURE.caption)(frame, Lang::En).more.contains(&format!("to make: {missing}.")), missing > 0);
+        assert_eq!((PICTURE.caption)(frame, Lang::En).more.contains(&format!("to move: {missing}.")), missing > 0);
         under_way += owners.transfers.len();
     });
     assert!(under_way > 0);

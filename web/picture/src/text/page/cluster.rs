@@ -8,21 +8,19 @@ sections! { $ cluster:
     {
     // Around the answers.
     ClusterSize: "{0}, {1}, {2} pending", "{0}，{1}，{2} 个待调度";
-    ClusterOneNode: "{0} node", "{0} 个节点";
-    ClusterNodes: "{0} nodes", "{0} 个节点";
     ClusterOnePod: "{0} pod", "{0} 个 Pod";
     ClusterPods: "{0} pods", "{0} 个 Pod";
     ClusterExample: "A made-up example. Your own files never leave this machine.", "这是虚构的示例。你自己的文件不会离开本机。";
     ClusterFromLink: "Read from the link, in this browser. Nothing leaves this machine.", "集群来自链接，在浏览器里解析，数据不离开本机。";
     ClusterPrivate: "Read in this browser. Nothing leaves this machine.", "文件只在浏览器里解析，数据不离开本机。";
-    ClusterHowTo: "For a cluster of your own, drop what this prints on the page, as YAML or JSON, in one file or several:", "想看自己的集群，运行下面的命令，把输出拖到页面上即可（YAML、JSON、多个文件都行）：";
+    ClusterHowTo: "For your own cluster, drop this command's output on the page, as YAML or JSON, in one file or several:", "想看自己的集群，运行下面的命令，把输出拖到页面上即可（YAML、JSON、多个文件都行）：";
     ClusterOpenFiles: "Open files", "打开文件";
     ClusterOpenFolder: "Open a folder", "打开文件夹";
     ClusterSimulate: "Run as a simulation", "作为仿真运行";
     ClusterReading: "Reading the cluster…", "正在读取集群…";
-    ClusterWorking: "Working it out…", "正在计算…";
+    ClusterWorking: "Calculating…", "正在计算…";
     ClusterUnread: "The cluster could not be read.", "读不出这个集群。";
-    ClusterNoAnswer: "That has no answer.", "这个问题算不出结果。";
+    ClusterNoAnswer: "This could not be calculated.", "这个问题算不出结果。";
     ClusterShown: "{0} of {1} are shown.", "共 {1} 项，已显示 {0} 项。";
     ClusterMore: "Show more", "显示更多";
     ClusterWhy: "Why pending", "为何等待";
@@ -36,12 +34,10 @@ sections! { $ cluster:
     ClusterAlike: "{0} and {1} like it", "{0}（另有 {1} 个同类）";
     ClusterNonePending: "No pod is pending.", "没有待调度的 Pod。";
     ClusterZone: "Zone {0}", "可用区 {0}";
-    ClusterOneReplica: "{0} replica", "{0} 个副本";
-    ClusterReplicas: "{0} replicas", "{0} 个副本";
     ClusterLeft: "Nodes left: ", "剩余节点：";
     ClusterRuledOut: "Ruled out: {0}", "排除：{0}";
     ClusterInZone: "{0} in {1}", "{1} 的 {0} 个";
-    ClusterRemedies: "Each alone would help, the smallest first", "任选一项即可，改动小的在前";
+    ClusterRemedies: "Any one of these fixes it, smallest change first", "任选一项即可，改动小的在前";
     ClusterNewNode: "new node", "新节点";
     ClusterDescribe: "kubectl describe says:", "kubectl describe 的说法：";
     // What if.
@@ -56,12 +52,12 @@ sections! { $ cluster:
     ClusterWorkload: "Workload", "工作负载";
     ClusterReplicasNow: "Replicas, now {0}", "副本数（现为 {0}）";
     ClusterReady: "Ready pods", "就绪的 Pod";
-    ClusterReadyTold: "{0} before, {1} at the least, {2} in the end; daemons aside", "变更前 {0} 个，最少 {1} 个，最终 {2} 个（不含守护进程）";
-    ClusterSetbacks: "What goes wrong", "会出的问题";
+    ClusterReadyTold: "{0} before, {1} at the lowest, {2} after; without DaemonSets", "变更前 {0} 个，最少 {1} 个，最终 {2} 个（不含 DaemonSet）";
+    ClusterSetbacks: "Problems", "问题";
     ClusterBlocked: "Eviction blocked", "驱逐受阻";
     ClusterStaysPending: "Stays pending", "无处调度";
     ClusterLost: "Not replaced", "不会重建";
-    ClusterMoves: "What goes where", "Pod 的去向";
+    ClusterMoves: "Pod moves", "Pod 的去向";
     ClusterFrom: "From", "原节点";
     ClusterTo: "To", "新节点";
     ClusterNew: "new", "新建";
@@ -69,12 +65,12 @@ sections! { $ cluster:
     ClusterWaits: "waits", "等待";
     ClusterStarts: "starts", "启动";
     // Room.
-    ClusterOwnPod: "A manifest of your own", "自己写一份清单";
+    ClusterOwnPod: "Your own manifest", "自己写一份清单";
     ClusterRoomFor: "Room on each node", "各节点还能放几个";
     ClusterLimit: "Why the next one does not fit", "为什么不能再多";
-    ClusterStranded: "Resources left unusable once these are placed", "放满后用不上的资源";
-    ClusterUsage: "Requested today, of all that nodes have", "目前的请求量与可分配总量";
-    ClusterRepackHow: "The least used nodes first, one pod at a time, within the disruption budgets.", "从最空的节点开始，每次迁移一个 Pod，不突破中断预算。";
+    ClusterStranded: "Stranded resources once these are placed", "放满后用不上的资源";
+    ClusterUsage: "Current requests, of allocatable", "目前的请求量与可分配总量";
+    ClusterRepackHow: "The least used nodes first, one pod at a time, within the disruption budgets.", "从最空的节点开始，每次迁移一个 Pod，不突破干扰预算。";
     ClusterFreed: "Nodes that become empty", "能腾空的节点";
     ClusterKept: "Nodes that cannot be emptied", "腾不空的节点";
     // Sharing.

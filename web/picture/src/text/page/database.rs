@@ -8,29 +8,29 @@ sections! { $ database:
     DatabaseSweeps: "Sweeps", "参数扫描";
     DatabaseNothing: "It holds no run and no sweep.", "其中没有运行，也没有参数扫描。";
     DatabaseLog: "The latest results may still be in {0}-wal. If that file exists, open the two together.", "最新的结果可能仍在 {0}-wal 中。如果该文件存在，请同时打开这两个文件。";
-    DatabaseUnlisted: "Earlier ones that are not listed here: {0}. The command line shows all.", "另有 {0} 条较早的记录未列出，可用命令行查看全部。";
+    DatabaseUnlisted: "Older entries not listed: {0}. The command line shows all.", "另有 {0} 条较早的记录未列出，可用命令行查看全部。";
     DatabaseFinished: "finished at {0}", "于 {0} 结束";
     DatabaseStopped: "stopped at {0}", "于 {0} 停止";
-    DatabaseUnfinished: "unfinished, kept until {0}", "未完成，已保存到 {0}";
+    DatabaseUnfinished: "unfinished, stored up to {0}", "未完成，已保存到 {0}";
     DatabaseSeed: "seed {0}", "种子 {0}";
-    DatabaseMet: "claims hold", "断言均成立";
-    DatabaseUnmet: "claims do not hold: {0}", "断言不成立：{0}";
+    DatabaseMet: "expectations met", "符合预期";
+    DatabaseUnmet: "expectations not met: {0}", "不符合预期：{0}";
     DatabaseSetting: "{0} setting", "{0} 组设置";
     DatabaseSettings: "{0} settings", "{0} 组设置";
     DatabaseTrials: "trials: {0} of {1}", "已试验 {0} 次，计划 {1} 次";
-    DatabaseTrialsUnmet: "claims do not hold in {0} of them", "其中 {0} 次断言不成立";
+    DatabaseTrialsUnmet: "expectations not met in {0} of them", "其中 {0} 次不符合预期";
     DatabaseVersion: "version {0}", "版本 {0}";
 
     // A sweep's charts.
-    DatabaseNoResult: "It has no result yet. The command line gives one when it has run or merged the missing trials.", "尚无结果。用命令行运行或合并缺少的试验后即可得到。";
-    DatabaseFigure: "Figure", "指标";
-    DatabaseKey: "A dot is the mean over the seeds, and a line its 95 % interval. Differences are taken seed by seed. A setting is called best only if no interval of a difference holds 0.", "圆点是各种子下的均值，线段是其 95% 置信区间。差值按种子配对计算；只有所有差值的区间都不含 0 时，才认定某组设置最优。";
+    DatabaseNoResult: "No result yet. Run or merge the missing trials on the command line.", "尚无结果。用命令行运行或合并缺少的试验后即可得到。";
+    DatabaseFigure: "Metric", "指标";
+    DatabaseKey: "A dot is the mean over the seeds, and a line its 95 % confidence interval. Differences are paired by seed. A setting is best only if no interval of a difference contains 0.", "圆点是各种子下的均值，线段是其 95% 置信区间。差值按种子配对计算；只有所有差值的区间都不含 0 时，才认定某组设置最优。";
     DatabaseWinner: "{0} is best", "{0} 最优";
     DatabaseNoWinner: "No setting is clearly best", "没有明显最优的设置";
-    DatabaseNoFigure: "No trial has this figure", "各次试验均无此指标";
+    DatabaseNoFigure: "No trial has this metric", "各次试验均无此指标";
     DatabaseSeconds: "in seconds", "单位：秒";
-    DatabaseLess: "less is better", "越小越好";
-    DatabaseMore: "more is better", "越大越好";
+    DatabaseLess: "lower is better", "越小越好";
+    DatabaseMore: "higher is better", "越大越好";
     DatabaseSettingHead: "setting", "设置";
     DatabaseMean: "mean", "均值";
     DatabaseAgainst: "against {0}", "与 {0} 之差";
@@ -40,10 +40,10 @@ sections! { $ database:
 
     // A run that is opened.
     DatabaseRun: "Run {0} of {1}", "{1} 中的运行 {0}";
-    DatabaseSame: "{0}: the same fingerprint as was kept.", "{0}：指纹与保存时一致。";
-    DatabaseOther: "This version of Switchyard runs the kept scenario differently.", "当前版本的 Switchyard 运行此场景的结果与保存时不同。";
-    DatabaseFingerprints: "Version {0} kept the fingerprint {1}. Here it is {2}.", "版本 {0} 保存的指纹是 {1}，此处得到的是 {2}。";
-    DatabaseUntried: "It is too long for its fingerprint to be compared here. Version {0} kept it.", "此运行过长，未在此比对指纹。它由版本 {0} 保存。";
+    DatabaseSame: "{0}: the fingerprint matches the stored one.", "{0}：指纹与保存时一致。";
+    DatabaseOther: "This version of Switchyard runs the stored scenario differently.", "当前版本的 Switchyard 运行此场景的结果与保存时不同。";
+    DatabaseFingerprints: "Version {0} stored the fingerprint {1}. Here it is {2}.", "版本 {0} 保存的指纹是 {1}，此处得到的是 {2}。";
+    DatabaseUntried: "The run is too long to check its fingerprint here. Version {0} stored it.", "此运行过长，未在此比对指纹。它由版本 {0} 保存。";
 
     // Files that are not opened, and not saved.
     DatabaseEmpty: "It has no tables. If there is a file {0}-wal, they are in it: open the two together.", "其中没有数据表。如果存在文件 {0}-wal，数据就在那里，请同时打开这两个文件。";
@@ -52,6 +52,6 @@ sections! { $ database:
     DatabaseDamaged: "It is damaged or cut short. If there is a file {0}-wal, open the two together.", "文件已损坏或不完整。如果存在文件 {0}-wal，请同时打开这两个文件。";
     DatabaseLogAlone: "It is only the write-ahead log of a database. Open it together with {0}.", "这只是数据库的预写日志，请与 {0} 一起打开。";
     DataDatabase: "Database (SQLite)", "数据库 (SQLite)";
-    DatabaseTooLong: "the run is too long for the page. The command line keeps it with --store.", "此运行过长，页面无法保存。可在命令行中用 --store 保存。";
+    DatabaseTooLong: "the run is too long for the page. The command line saves it with --store.", "此运行过长，页面无法保存。可在命令行中用 --store 保存。";
     }
 }

@@ -3,20 +3,20 @@
 sections! { $ embed:
     {
     // A figure in another page.
-    EmbedFailed: "This figure cannot be shown as its page asks.", "此图无法按页面的要求显示。";
+    EmbedFailed: "This figure cannot be shown with these settings.", "此图无法按页面的要求显示。";
     Reset: "Reset", "重置";
     OpenOutside: "Open in Switchyard", "在 Switchyard 中打开";
-    EmbedGuide: "How to put this into a page", "怎样把它放进页面";
+    EmbedGuide: "How to embed it", "怎样把它放进页面";
     Solved: "Solved. This is your completion code:", "已完成。这是你的完成码：";
     NoExercise: "There is no exercise {0}.", "没有名为 {0} 的练习。";
     TaskTitle: "Exercise", "练习";
-    TaskAgain: "Begin again", "重新开始";
+    TaskAgain: "Start over", "重新开始";
     TaskSelect: "Select a node in the figure first.", "请先在图中选择一个节点。";
     TaskNode: "Selected: {0}", "已选择：{0}";
     TaskLeft: "{0} of {1} actions left", "还可操作 {0} 次（共 {1} 次）";
-    TaskNoneLeft: "No action is left: begin again.", "操作次数已用完：请重新开始。";
-    TaskTooMany: "That was more than the {0} actions that are allowed. Begin again.", "操作超过了允许的 {0} 次。请重新开始。";
-    TaskMayNot: "“{0}” is not allowed in this exercise. Begin again.", "本练习不允许“{0}”。请重新开始。";
+    TaskNoneLeft: "No actions left. Start over.", "操作次数已用完：请重新开始。";
+    TaskTooMany: "Too many actions: the limit is {0}. Start over.", "操作超过了允许的 {0} 次。请重新开始。";
+    TaskMayNot: "“{0}” is not allowed in this exercise. Start over.", "本练习不允许“{0}”。请重新开始。";
     TaskApply: "Apply from now on", "从现在起采用";
     TaskCopy: "Copy the code", "复制完成码";
     GoalOpen: "not reached yet", "尚未达到";
@@ -29,7 +29,7 @@ sections! { $ embed:
     QuoteAction: "Embed this figure, or save it as one file", "嵌入此图，或存为单个文件";
     QuotedAlready: "Open the figure in Switchyard first", "请先在 Switchyard 中打开此图";
     QuoteTitle: "Embed this figure", "嵌入此图";
-    QuoteForm: "Put in as", "放入方式";
+    QuoteForm: "Embed as", "嵌入方式";
     QuoteElement: "Live figure", "可交互的图";
     QuoteFrame: "Frame only", "仅框架";
     QuotePicture: "Picture only", "仅图片";
@@ -47,8 +47,8 @@ sections! { $ embed:
     QuoteLight: "light", "浅色";
     QuoteDark: "dark", "深色";
     QuoteHeight: "Height in pixels", "高度（像素）";
-    QuoteHeightAuto: "fits itself", "自动";
-    QuoteAutoplay: "Plays at once", "立即播放";
+    QuoteHeightAuto: "automatic", "自动";
+    QuoteAutoplay: "Autoplay", "自动播放";
     QuoteControls: "Controls", "控件";
     QuotePictureIs: "Still picture", "静态图片";
     QuoteSite: "from this site, of the scenario as a whole", "来自本站，展示整个场景";
@@ -56,7 +56,7 @@ sections! { $ embed:
     QuoteFile: "a file beside the page", "网页旁的文件";
     QuoteSave: "Save {0}", "保存 {0}";
     QuoteLong: "This run takes {0} characters, more than the {1} that a page should hold. Save it beside the page.", "此运行长达 {0} 个字符，超过网页宜容纳的 {1} 个。请存为网页旁的文件。";
-    QuoteOffline: "Without a network", "离线使用";
+    QuoteOffline: "Offline use", "离线使用";
     QuoteOfflineTold: "One file with the figure and its program in it. It opens on any computer, also from a memory stick.", "一个文件，含图及其程序。可在任何地方打开，也可从 U 盘打开。";
     QuoteSaveAll: "Save as one HTML file", "存为单个 HTML 文件";
     QuotePreview: "Preview", "预览";

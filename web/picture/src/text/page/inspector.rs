@@ -7,10 +7,10 @@ sections! { $ inspector:
     System: "The system", "系统";
     SystemHint: "Click anything in the picture to look closer.", "点击图中任何对象查看详情。";
     Policies: "Policies", "策略";
-    QueueDiscipline: "Order of waiting tasks", "排队规则";
-    Balancer: "Choice of a node", "负载均衡";
+    QueueDiscipline: "Queue discipline", "排队规则";
+    Balancer: "Load balancer", "负载均衡";
     PlacementRule: "Placement", "放置规则";
-    Predictor: "Prediction of work", "工作量预测";
+    Predictor: "Runtime prediction", "工作量预测";
     BindingEarly: "Early binding: a node is chosen on arrival.", "早绑定：任务一到达就选定节点。";
     BindingLate: "Late binding: tasks wait centrally until a node has room.", "晚绑定：任务在中央队列等待，有节点空闲时才选定。";
     Source: "Source: {0}", "出处：{0}";
@@ -23,14 +23,14 @@ sections! { $ inspector:
     Cancelled: "cancelled", "取消";
     Rejected: "rejected", "拒绝";
     Unavailable: "unable to commit", "无法提交的时长";
-    Requeued: "given out again", "重新分配";
-    Fenced: "outdated results", "过期结果";
+    Requeued: "requeued", "重新分配";
+    Fenced: "stale results", "过期结果";
     Moved: "keys remapped", "重新映射的键";
     Actions: "Actions", "操作";
     Crash: "Crash", "宕机";
     Restart: "Restart", "重启";
-    Freeze: "Freeze", "冻结";
-    Resume: "Go on", "恢复";
+    Freeze: "Pause node", "暂停节点";
+    Resume: "Resume", "恢复";
     SlowDown: "Slow down", "减速";
     FullSpeed: "Full speed", "恢复全速";
     Remove: "Remove", "移除";
@@ -39,7 +39,7 @@ sections! { $ inspector:
     Submit: "Submit", "提交";
     Class: "Class", "类别";
     HowMany: "How many", "数量";
-    WorkEach: "Work of each", "每个的工作量";
+    WorkEach: "Work per task", "每个的工作量";
     SelectWorkerFirst: "Select a worker first", "请先选择一个工作节点";
     State: "State", "状态";
     Region: "region", "区域";
@@ -56,12 +56,12 @@ sections! { $ inspector:
     Why: "Why", "原因";
     History: "History", "经过";
     StatusWaiting: "waits for a node", "等待节点";
-    StatusAssigned: "given to {0}", "已分配给 {0}";
+    StatusAssigned: "assigned to {0}", "已分配给 {0}";
     StatusCompleted: "done", "已完成";
     StatusRejected: "rejected", "被拒绝";
     ArrivalRow: "arrived", "到达";
     WorkRow: "work", "工作量";
-    RemainingRow: "left to do", "剩余";
+    RemainingRow: "remaining", "剩余";
     PredictedRow: "predicted work", "预测工作量";
     PriorityRow: "priority", "优先级";
     DeadlineRow: "deadline", "截止时间";
@@ -76,14 +76,14 @@ sections! { $ inspector:
     ChainMore: "{0} more steps", "另有 {0} 步";
     HowCause: "because", "因为";
     HowBefore: "before that", "在此之前";
-    HowRoom: "room was made", "腾出了位置";
+    HowRoom: "resources were freed", "腾出了位置";
     HowSince: "and ever since", "此后一直如此";
     HowAgain: "tried again, after", "再次尝试，此前";
     HowTimer: "a timer ran out that was set when", "计时器超时，启动于";
     HowSilence: "a timer ran out, no message since", "计时器超时，此后没有消息";
     HowLastHeard: "last message", "最后一次消息";
     HowUndecided: "a timer ran out, no node had won since", "计时器超时，此前没有节点当选";
-    HowObstacle: "in its way", "受阻于";
+    HowObstacle: "blocked by", "受阻于";
     OriginWorkload: "From the workload: a client submitted a task.", "来自工作负载：客户端提交了任务。";
     OriginHand: "Done by hand.", "由人手动操作。";
     OriginScript: "From the scenario's script.", "来自场景脚本。";
@@ -92,8 +92,8 @@ sections! { $ inspector:
     OriginForgotten: "Earlier events are not kept any more.", "更早的记录已不再保留。";
     NoWhyYet: "No decision has been made about it yet.", "还没有与它有关的决定。";
     Fingerprint: "Fingerprint", "指纹";
-    FingerprintHint: "Of every event so far. The same run has the same fingerprint on every computer.", "由至今的全部事件算出。同一运行在任何电脑上指纹都相同。";
-    FingerprintPaused: "Shown while time stands still.", "暂停时显示。";
+    FingerprintHint: "A hash of all events so far. The same run has the same fingerprint on every computer.", "由至今的全部事件算出。同一运行在任何电脑上指纹都相同。";
+    FingerprintPaused: "Shown while paused.", "暂停时显示。";
     GatewayTitle: "gateway", "网关";
     GatewayHint: "Tasks enter here and are passed on to the control plane. Once a task is recorded in the ledger, it cannot be lost.", "任务由此进入，再转交控制平面。任务一旦记入账本，就不会丢失。";
     ControlHint: "The ledger records every decision before a worker hears of it. The dispatcher reads it and decides.", "每个决定先记入账本，再告知工作节点。调度器依据账本做决定。";
@@ -101,27 +101,27 @@ sections! { $ inspector:
 
     {
     // Why cards.
-    WhyAssigned: "{0} was given to {1}", "{0} 分配给 {1}";
+    WhyAssigned: "{0} was assigned to {1}", "{0} 分配给 {1}";
     WhyStarted: "{0} began on {1}", "{0} 在 {1} 上开始运行";
-    WhyPreempted: "{0} had to stop on {1}", "{0} 在 {1} 上暂停运行";
-    WhyPreemptedBy: "{0} had to stop on {1} for {2}", "{0} 在 {1} 上被 {2} 抢占";
-    RuleSlice: "Its time slice was over.", "时间片已用完。";
+    WhyPreempted: "{0} was preempted on {1}", "{0} 在 {1} 上被抢占";
+    WhyPreemptedBy: "{0} was preempted on {1} by {2}", "{0} 在 {1} 上被 {2} 抢占";
+    RuleSlice: "Its time slice expired.", "时间片已用完。";
     RuleOrder: "The node does what the control plane orders.", "节点按控制平面的指令运行。";
     Among: "among {0}", "共 {0} 个候选";
     OnlyChoice: "only one candidate", "只有一个候选";
     AndMore: "and {0} more", "另有 {0} 个";
     Chosen: "chosen", "选中";
-    RuledDown: "believed to be down", "已被判定为宕机";
+    RuledDown: "declared dead", "已被判定为宕机";
     RuledNoRoom: "no room now", "目前资源不足";
     RuledTooSmall: "too small for it", "容量不够";
     SearchBound: "best possible", "可能的最优值";
     OfPlan: "{0} of the plan", "整个方案的{0}";
-    SearchProved: "proved: no plan is better", "已证明：没有更好的方案";
+    SearchProved: "proved optimal", "已证明：没有更好的方案";
     SearchUnproved: "not proved", "未证明";
     SearchGap: "not proved: the plan may be {0} from the best", "未证明：方案与最优最多相差 {0}";
-    MeasureTime: "moment", "时刻";
+    MeasureTime: "time", "时刻";
     MeasureDuration: "length", "时长";
-    MeasureLaxity: "time to spare", "松弛度";
+    MeasureLaxity: "laxity", "松弛度";
     MeasureLevel: "level, 0 is the highest", "级别，0 最高";
     MeasureShare: "tickets", "彩票数";
     MeasureResponseRatio: "response ratio", "响应比";
@@ -132,7 +132,7 @@ sections! { $ inspector:
     MeasureRatio: "score", "分值";
     MeasurePriority: "priority", "优先级";
     MeasureTurn: "turn", "轮次";
-    MeasureArm: "which of its balancers", "由第几个策略决定";
+    MeasureArm: "balancer used", "由第几个策略决定";
     MeasureDistance: "distance", "距离";
     }
 }

@@ -32,10 +32,10 @@ sections! { $ panels:
     AllClasses: "all", "全部";
     OverTime: "Tasks over time", "任务数随时间的变化";
     DoneOverTime: "Done per second", "每秒完成数";
-    BusyNodes: "Busy share of each node", "各节点利用率";
+    BusyNodes: "Utilisation per node", "各节点利用率";
     ChartLabel: "{0}: now {1}, most {2}", "{0}：当前 {1}，最高 {2}";
     MeanInSystem: "mean in system", "系统内平均任务数";
-    PercentileNote: "p90: nine tasks in ten took no longer (nearest rank).", "p90：十个任务中有九个不超过它（最近秩法）。";
+    PercentileNote: "p90: 90 % of the tasks took no longer (nearest rank).", "p90：90% 的任务不超过它（最近秩法）。";
     Filter: "Filter", "筛选";
     FilterHint: "task, node or word", "任务、节点或词语";
     KindAll: "every kind", "所有类型";

@@ -5,19 +5,19 @@ sections! { $ present:
     PresentAction: "Present to a class", "课堂演示";
     PresentEnd: "Stop presenting", "结束演示";
     PresentFirst: "Only while presenting: press Z first", "仅在演示时可用：请先按 Z";
-    CueOn: "Presenting: to the next decisive moment", "演示：下一个关键时刻";
-    CueBack: "Presenting: to the one before", "演示：上一个关键时刻";
+    CueOn: "Presenting: next key moment", "演示：下一个关键时刻";
+    CueBack: "Presenting: previous key moment", "演示：上一个关键时刻";
     PresentRoom: "Presenting: dark or bright room", "演示：适应较暗或较亮的教室";
-    PresentBlank: "Presenting: black screen, or the run again", "演示：黑屏或恢复画面";
+    PresentBlank: "Presenting: black screen on or off", "演示：黑屏或恢复画面";
     AskFirst: "No node leads yet. Which one will?", "还没有领导者。哪个节点会当选？";
-    AskFrozen: "The leader is frozen. Who leads next?", "领导者已冻结。下一个领导者会是谁？";
-    AskCut: "The network is cut. Who leads now?", "网络被切断。现在由谁领导？";
+    AskFrozen: "The leader is paused. Who leads next?", "领导者已暂停。下一个领导者会是谁？";
+    AskCut: "The network is partitioned. Who leads now?", "网络出现分区。现在由谁领导？";
     AskVote: "{0} asks for votes. Will it win?", "{0} 请求投票。它会当选吗？";
     AskTasks: "{0} has crashed. What becomes of its tasks?", "{0} 已宕机。它的任务会怎样？";
-    AskTasksFrozen: "{0} is frozen. What becomes of its tasks?", "{0} 已冻结。它的任务会怎样？";
+    AskTasksFrozen: "{0} is paused. What becomes of its tasks?", "{0} 已暂停。它的任务会怎样？";
     AskNext: "{0}: which one runs next?", "{0}：接下来运行哪一个？";
     ToldNext: "{0} runs.", "运行 {0}。";
-    AskPromises: "Does the protocol keep its promises?", "协议的各项保证还会成立吗？";
+    AskPromises: "Does the protocol stay safe?", "协议的安全性还成立吗？";
     AskStop: "Will this become true: {0}?", "这个条件会成立吗：{0}？";
     CameStop: "It has become true: {0}", "条件已成立：{0}";
     }

@@ -11,9 +11,9 @@ sections! { $ protocols:
     BreakRule: "Break a rule", "违反一条规则";
     ShowHarm: "Show what goes wrong", "看看后果";
     RuleBroken: "A rule is broken on purpose.", "本次运行故意违反了一条规则。";
-    BrokenAt: "{0} broken at {1}: see why", "{1} 违反{0}：查看原因";
+    BrokenAt: "{0} violated at {1}: see why", "{1} 违反{0}：查看原因";
     SeeWhy: "Show why", "查看原因";
-    LaneBroke: "{0} has broken a promise: {1}.", "{0} 违反了性质：{1}。";
+    LaneBroke: "{0} violated safety: {1}.", "{0} 违反了安全性：{1}。";
     LanesWho: "The leader is gone. Which lane answers first?", "领导者失联了。哪一个先恢复服务？";
     LanesSome: "Answering again: {0}. Not yet: {1}.", "{0} 已恢复服务，{1} 还没有。";
     LanesAll: "All answer again: {0} after {1}, {2} only after {3}.", "全部恢复服务：{0} 用了 {1}，{2} 用了 {3}。";
@@ -22,19 +22,19 @@ sections! { $ protocols:
     LaneAnswersAgain: "back after {0}", "中断 {0} 后恢复";
     LaneSilent: "no answer for {0}", "已中断 {0}";
     LaneStarts: "starting", "正在启动";
-    LaneBroken: "broken: {0}", "违反：{0}";
+    LaneBroken: "violated: {0}", "违反：{0}";
     LaneAlone: "Look closer at {0} alone", "单独细看 {0}";
     Silence: "silence", "无人察觉";
-    SameThing: "In their own words", "各自的说法";
+    SameThing: "Terminology", "术语对照";
     WhatItCosts: "What it costs", "代价";
     MoreRows: "More differences", "更多差别";
     JustNow: "just now", "刚刚";
     LogOf: "Log of {0}", "{0} 的日志";
     LeadersLog: "End of the latest log", "最新日志的末尾";
-    LongestOutage: "Longest without an answer", "最长中断";
-    AllOutages: "All time without an answer", "中断合计";
-    LostWrites: "Answered writes lost", "已答复却丢失的写入";
-    ByRule: "rule: {0}", "理论值：{0}";
+    LongestOutage: "Longest outage", "最长中断";
+    AllOutages: "Total outage", "中断合计";
+    LostWrites: "Acknowledged writes lost", "已确认却丢失的写入";
+    ByRule: "theory: {0}", "理论值：{0}";
     SameForAll: "In every lane a message takes {0} on average, with the same delays and losses.", "各协议的消息平均耗时 {0}，遇到的延迟和丢包完全相同。";
     ProbeSaid: "A client writes every {0}; an answer later than {1} counts as none. Measured costs include heartbeats and elections.", "客户端每 {0} 写入一次，超过 {1} 未得到答复即算中断。实测的代价包含心跳和选举。";
     Timers: "Timers and disks: {0}.", "计时器与磁盘：{0}。";
@@ -42,9 +42,9 @@ sections! { $ protocols:
     Lease: "lease left", "租约剩余";
     RingAsks: "{0} is taking over", "{0} 正在接任";
     StoryCrashedOther: "It was not the leader.", "它不是领导者。";
-    PromisePeriods: "nothing above the promised period", "不超出已承诺的时期";
+    PromisePeriods: "no entry above the promise", "条目不超出承诺";
     PromiseLease: "one lease at a time", "同时只有一份租约";
-    BreachPeriods: "{0} holds entry {2} of a period above term {1}, the last that it promised", "{0} 的条目 {2} 晚于它最后承诺的任期 {1}";
+    BreachPeriods: "{0} holds entry {2} from after term {1}, the last that it promised", "{0} 的条目 {2} 晚于它最后承诺的任期 {1}";
     BreachLease: "{0} serves in term {1} while the lease of another node is still running", "{0} 在任期 {1} 开始服务，而另一个节点的租约还没有到期";
     }
 }

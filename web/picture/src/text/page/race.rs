@@ -38,7 +38,7 @@ sections! { $ race:
     CostUsed: "cost", "成本";
     DoneShort: "done", "完成";
     BusyShort: "busy", "利用率";
-    ReservedShort: "cpu reserved", "cpu 预留率";
+    ReservedShort: "CPU reserved", "CPU 预留率";
     LaneUndoneTasks: "Leaves {0} of {1} tasks undone, so it cannot win on times or cost.", "{1} 个任务中有 {0} 个未完成，因此不参与耗时和成本的评比。";
     LaneUndoneRequests: "Leaves {0} of {1} requests unanswered, so it cannot win on times or cost.", "{1} 个请求中有 {0} 个未得到响应，因此不参与耗时和成本的评比。";
     Barred: "cannot win: work is left undone", "有工作未完成，不参与评比";
@@ -61,12 +61,12 @@ sections! { $ race:
     SweepMean: "Mean turnaround", "平均周转时间";
     SweepP99: "Turnaround, p99", "周转时间 p99";
     SweepAlways: "{0} is best at every load.", "在各个负载下，{0} 都最好。";
-    SweepSometimes: "{0} is best at some loads; at the others the difference is within chance.", "{0} 在部分负载下最好；其余负载下，差异在随机波动之内。";
-    SweepNever: "At every load the difference is within chance.", "在各个负载下，差异都在随机波动之内。";
+    SweepSometimes: "{0} is best at some loads; at the others the difference is within noise.", "{0} 在部分负载下最好；其余负载下，差异在随机波动之内。";
+    SweepNever: "At every load the difference is within noise.", "在各个负载下，差异都在随机波动之内。";
     SweepCrossing: "From ρ ≈ {0} on, {1} is better than {2}.", "从 ρ ≈ {0} 起，{1} 优于 {2}。";
-    SweepCrossingUnsure: "The curves of {2} and {1} cross at ρ ≈ {0}, but the difference there may be due to chance.", "{2} 与 {1} 的曲线在 ρ ≈ {0} 处相交，但此处的差异可能只是随机波动。";
+    SweepCrossingUnsure: "The curves of {2} and {1} cross at ρ ≈ {0}, but the difference there may be noise.", "{2} 与 {1} 的曲线在 ρ ≈ {0} 处相交，但此处的差异可能只是随机波动。";
     SweepUndone: "{0} leaves up to {1} % of its work undone, first at ρ = {2}. It cannot win where it does.", "{0} 最多有 {1}% 的工作未完成（最早出现在 ρ = {2}），在这些负载下不参与评比。";
-    SweepNumbers: "The same in numbers", "数值";
+    SweepNumbers: "As a table", "数值";
     LoadAxis: "offered load ρ", "负载 ρ";
     }
 }

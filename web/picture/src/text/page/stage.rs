@@ -15,7 +15,7 @@ sections! { $ stage:
     NoneWaitsHere: "no task waits here", "没有任务等待";
     Idle: "idle", "空闲";
     Slow: "slow", "变慢";
-    Paused: "frozen", "冻结";
+    Paused: "paused", "暂停";
     Crashed: "down", "宕机";
     Removed: "removed", "已移除";
     Up: "up", "正常";
@@ -23,7 +23,7 @@ sections! { $ stage:
     MoreTasks: "+{0}", "+{0}";
     RunningAnd: "{0} +{1}", "{0} +{1}";
     WorkerLabel: "{0}: {1}, {2} running, {3} waiting, {4} % busy", "{0}：{1}，运行 {2} 个，等待 {3} 个，利用率 {4}%";
-    Cpu: "cpu", "处理器";
+    Cpu: "CPU", "处理器";
     Memory: "memory", "内存";
     Disk: "disk", "磁盘";
     }
@@ -47,8 +47,8 @@ sections! { $ stage:
     NarrateStartVacant: "The run begins without a leader.", "运行开始时还没有领导者。";
     NarrateStartOne: "The run begins with {0} worker.", "运行开始时有 {0} 个工作节点。";
     NarrateStart: "The run begins with {0} workers.", "运行开始时有 {0} 个工作节点。";
-    NarrateRequeued: "{0} does not answer any more: its {1} tasks are given out again", "{0} 失去联系：它的 {1} 个任务将重新分配";
-    NarrateRequeuedOne: "{0} does not answer any more: its task is given out again", "{0} 失去联系：它的 1 个任务将重新分配";
+    NarrateRequeued: "{0} is not responding: its {1} tasks are requeued", "{0} 失去联系：它的 {1} 个任务将重新分配";
+    NarrateRequeuedOne: "{0} is not responding: its task is requeued", "{0} 失去联系：它的 1 个任务将重新分配";
     NarrateBehind: "This computer cannot keep up with {0}; the run is slower than asked.", "这台电脑跟不上 {0}，实际速度较慢。";
     }
 
@@ -58,11 +58,11 @@ sections! { $ stage:
     LeadOwn: "Your own scenario", "自定义场景";
     LeadCrash: "Crash the leader", "让领导者宕机";
     LeadCrashToo: "Crash {0} too", "让 {0} 也宕机";
-    LeadVacant: "The network is cut, and no node leads. Who leads next?", "网络被切断，目前没有领导者。下一个领导者会是谁？";
+    LeadVacant: "The network is partitioned, and no node leads. Who leads next?", "网络出现分区，目前没有领导者。下一个领导者会是谁？";
     LeadWho: "The leader has crashed. Who leads next?", "领导者已宕机。下一个领导者会是谁？";
     LeadNew: "{0} leads now.", "现在由 {0} 担任领导者。";
     LeadNewWhole: "{0} leads now, and no task was lost.", "现在由 {0} 担任领导者，没有任务丢失。";
-    LeadNone: "{0} of {1} nodes are up. Nobody can lead until {2} are.", "{1} 个节点中只有 {0} 个在运行，至少要有 {2} 个才能选出领导者。";
+    LeadNone: "{0} of {1} nodes are up. Electing a leader takes {2}.", "{1} 个节点中只有 {0} 个在运行，至少要有 {2} 个才能选出领导者。";
     LeadRun: "Start the run", "开始运行";
     LeadResume: "Continue", "继续运行";
     LeadRunOn: "Run on and see", "继续运行，看结果";
@@ -85,7 +85,7 @@ sections! { $ stage:
     StoryLeadsAlone: "{0} leads.", "{0} 成为领导者。";
     StoryWon: "{0} voted for it.", "{0} 投票给它。";
     StoryMajority: "With its own, that is {0} of {1} votes. ", "加上它自己的一票，共 {1} 票中的 {0} 票。";
-    StoryCounts: "{0} tasks have come: {1} are done, {2} run, {3} wait.", "共到达 {0} 个任务：完成 {1} 个，运行 {2} 个，等待 {3} 个。";
+    StoryCounts: "Tasks: {0} arrived, {1} done, {2} running, {3} waiting.", "共到达 {0} 个任务：完成 {1} 个，运行 {2} 个，等待 {3} 个。";
     ListComma: ", ", "、";
     RunAgain: "The run begins again, under this policy.", "已用此策略从头重新运行。";
     LookCloser: "Look closer", "查看细节";
@@ -100,15 +100,15 @@ sections! { $ stage:
     StandLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";
     StandLeadsTwo: "{0} leads in term {1}, but {2} still believes that it does.", "{0} 是任期 {1} 的领导者，而 {2} 仍以为自己是领导者。";
     StandDeposed: "{0} still believes that it leads, though a later leader was elected.", "{0} 仍以为自己是领导者，其实之后已选出过新的领导者。";
-    StandFrozen: "The leader {0} is frozen.", "领导者 {0} 被冻结了。";
+    StandFrozen: "The leader {0} is paused.", "领导者 {0} 已暂停。";
     StandMinority: "The leader {0} reaches no majority, so it can commit nothing.", "领导者 {0} 联系不上多数节点，无法提交任何条目。";
     StandVacant: "No node leads.", "目前没有领导者。";
     StandNoMajority: "No node reaches a majority, so none can be elected.", "没有节点能联系上多数节点，选不出领导者。";
-    StandCut: "The network is cut: {0} one-way links carry nothing.", "网络被切断：{0} 个方向不通。";
+    StandCut: "The network is partitioned: {0} one-way links are down.", "网络分区：{0} 条单向链路中断。";
     StandBusy: "Busy workers: {0} of {1}.", "{1} 个工作节点中有 {0} 个在忙。";
     StandOneDown: "{0} is down. Busy workers: {1} of the other {2}.", "{0} 已宕机，其余 {2} 个工作节点中有 {1} 个在忙。";
     StandDown: "{0} of {1} workers are down.", "{1} 个工作节点中有 {0} 个宕机。";
-    StandViolated: "Safety is violated ({0}): {1}.", "安全性被破坏（{0}）：{1}。";
+    StandViolated: "Safety violated: {0} ({1}).", "安全性被违反：{0}（{1}）。";
     }
 
     {
@@ -138,8 +138,8 @@ sections! { $ stage:
     EndRestarts: "Workers were restarted automatically {0} times.", "工作节点被自动重启了 {0} 次。";
     EndReplacedOne: "{0} worker was replaced by a new one.", "{0} 个工作节点被新节点替换。";
     EndReplaced: "{0} workers were replaced by new ones.", "{0} 个工作节点被新节点替换。";
-    EndMigratedOne: "{0} task was called back to move to another worker.", "任务迁移了 {0} 次。";
-    EndMigrated: "{0} tasks were called back to move to other workers.", "任务迁移了 {0} 次。";
+    EndMigratedOne: "{0} task was migrated.", "任务迁移了 {0} 次。";
+    EndMigrated: "{0} tasks were migrated.", "任务迁移了 {0} 次。";
     EndEvictedOne: "Drains evicted {0} container.", "排空共驱逐了 {0} 个容器。";
     EndEvicted: "Drains evicted {0} containers.", "排空共驱逐了 {0} 个容器。";
     EndAvailable: "The service was up {0} % of the time; outages: {1}.", "服务的可用率为 {0}%，共中断 {1} 次。";

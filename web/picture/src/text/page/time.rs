@@ -3,7 +3,7 @@
 sections! { $ time:
     {
     // The transport.
-    Transport: "Transport", "播放控制";
+    Transport: "Playback", "播放控制";
     ToStart: "To the start", "回到开头";
     StepBack: "Step back", "后退一步";
     Play: "Play", "播放";
@@ -16,12 +16,12 @@ sections! { $ time:
     Faster: "Faster", "加快";
     Slower: "Slower", "减慢";
     Speed: "Speed", "速度";
-    Scrubber: "Point in time", "时间轴";
+    Scrubber: "Timeline", "时间轴";
     Time: "Time", "时间";
     Branch: "Branch", "分支";
     BranchName: "Branch {0}, from {1}", "分支 {0}，始于 {1}";
     FirstBranch: "First run", "最初的运行";
-    BranchHint: "You changed the past: what happened after it before is kept in another branch, and you can go back to it.", "你改变了过去：原来的走向保留在另一个分支中，可随时切换回去。";
+    BranchHint: "You changed the past. The earlier run is kept as another branch, and you can go back to it.", "你改变了过去：原来的走向保留在另一个分支中，可随时切换回去。";
     AtStart: "Already at the start", "已经在开头";
     AtEnd: "Already at the end", "已经在末尾";
     NothingLeft: "Nothing more will happen", "不会再有事件发生";
@@ -42,11 +42,11 @@ sections! { $ time:
     {
     DeedOpened: "opening a branch", "新建分支";
     DeedSwitched: "going to another branch", "切换分支";
-    DeedRenamed: "naming a branch", "重命名分支";
+    DeedRenamed: "renaming a branch", "重命名分支";
     DeedDeleted: "deleting a branch", "删除分支";
     DeedEdited: "another scenario", "更换场景";
     Branches: "Branches", "分支";
-    BranchesAction: "Branches: name, delete, compare", "分支：命名、删除、比较";
+    BranchesAction: "Branches: rename, delete, compare", "分支：命名、删除、比较";
     BranchesIntro: "If you change something in the past, a new branch begins, and the old one is kept. Branches are equal up to the first action that differs.", "在过去的时刻执行操作会新建分支，原来的分支仍然保留。各分支在第一个不同的操作之前完全相同。";
     BranchHere: "Open a branch here", "在此新建分支";
     BranchGo: "Show", "显示";
@@ -58,7 +58,7 @@ sections! { $ time:
     BranchKnown: "simulated until {0}", "已模拟到 {0}";
     BranchNothing: "nothing done by hand", "没有手动操作";
     BranchTwig: "{0}: another course of events from {1} on. Click to go there.", "{0}：从 {1} 起的另一种走向。点击前往。";
-    CompareAction: "Compare with the branch before", "与前一分支比较";
+    CompareAction: "Compare with the previous branch", "与前一分支比较";
     CompareNothing: "There is no other branch to compare with", "没有其他分支可比较";
     CompareTitle: "Two branches", "两个分支";
     CompareClose: "Close", "关闭";
@@ -79,17 +79,17 @@ sections! { $ time:
     CompareColumn: "{0}: {1} completed, {2} running, {3} waiting", "{0}：{1} 个完成，{2} 个运行，{3} 个等待";
     Differs: "differs", "有差异";
     FigTerm: "Term", "任期";
-    FigOffices: "Leaders so far", "先后的领导者数";
+    FigOffices: "Leaders elected", "选出的领导者数";
     FigEntries: "Entries recorded", "已记录的条目";
     FigArrived: "Tasks arrived", "到达的任务";
     FigWaiting: "Tasks waiting", "等待的任务";
     FigRunning: "Tasks running", "运行的任务";
     FigCompleted: "Tasks completed", "完成的任务";
     FigRejected: "Tasks rejected", "被拒绝的任务";
-    FigRequeued: "Tasks given out again", "重新分配的任务";
+    FigRequeued: "Tasks requeued", "重新分配的任务";
     FigWaitMean: "Mean wait, s", "平均等待时间（秒）";
     FigTurnaroundMean: "Mean turnaround, s", "平均周转时间（秒）";
-    FigTurnaroundP99: "Turnaround, 99 %, s", "周转时间第 99 百分位（秒）";
+    FigTurnaroundP99: "Turnaround p99, s", "周转时间第 99 百分位（秒）";
     FigThroughput: "Throughput, tasks/s", "吞吐量（任务/秒）";
     FigUtilisation: "Utilisation", "利用率";
     FigMissed: "Deadlines missed", "错过截止时间的任务";
@@ -97,9 +97,9 @@ sections! { $ time:
 
     {
     // Stops and jumps.
-    Stops: "Stops and jumps", "断点与跳转";
-    StopsAction: "Stops: pause when something becomes true", "断点：当条件成立时暂停";
-    StopsIntro: "Time stops right after the event that makes a sentence true. The claims of a scenario are written in the same way.", "当某个事件使条件成立时，时间立即暂停。场景中的断言也用同样的写法。";
+    Stops: "Breakpoints and jumps", "断点与跳转";
+    StopsAction: "Breakpoints: pause on a condition", "断点：当条件成立时暂停";
+    StopsIntro: "The run pauses right after the event that makes a condition true. A scenario's expectations use the same syntax.", "某个事件使条件成立时，运行立即暂停。场景中的预期也用同样的写法。";
     StopSentence: "Stop when", "暂停条件";
     StopAdd: "Add", "添加";
     StopRemove: "Remove {0}", "移除 {0}";
@@ -108,10 +108,10 @@ sections! { $ time:
     StopHitAt: "Stopped: {0}, by {1}", "已暂停：{0}，因为 {1}";
     StopPlace: "At character {0}: {1}", "第 {0} 个字符：{1}";
     JumpTo: "Go to", "跳到";
-    JumpPrevious: "The {0} before", "上一个：{0}";
-    JumpNext: "The next {0}", "下一个：{0}";
+    JumpPrevious: "Previous {0}", "上一个：{0}";
+    JumpNext: "Next {0}", "下一个：{0}";
     JumpAim: "The keys , and . jump to this", "按键 , 与 . 跳到此类事件";
-    JumpBefore: "Jump to the one before", "跳到上一个此类事件";
+    JumpBefore: "Jump to the previous one", "跳到上一个此类事件";
     JumpAfter: "Jump to the next one", "跳到下一个此类事件";
     JumpNone: "No {0} was found there", "没有找到{0}";
     HappenElection: "election", "选举";
@@ -120,7 +120,7 @@ sections! { $ time:
     HappenDrop: "drop", "丢弃";
     HappenCompletion: "completion", "完成";
     HappenDeadlineMiss: "deadline miss", "错过截止时间";
-    HappenViolation: "violation", "违反性质";
+    HappenViolation: "violation", "违反安全性";
     HappenCrash: "crash", "宕机";
     }
 }

@@ -18,7 +18,7 @@ pub(super) const LINES: &[Line] = &[
     (
         "closed-loop",
         Text::GroupClients,
-        "会思考的客户端",
+        "闭环客户端",
         "十二个客户端各自等到答复、想一会儿再发下一个请求。它们压不垮服务器；不重试，每个错误都直接落到用户头上。",
     ),
     (
@@ -42,19 +42,19 @@ pub(super) const LINES: &[Line] = &[
     (
         "full-jitter",
         Text::GroupClients,
-        "抖动化解蜂拥",
+        "用抖动化解惊群",
         "六十个请求同时到达，队列却只有五个位置。各自随机等待之后，它们陆续回来，不再挤在同一刻。",
     ),
     (
         "equal-jitter",
         Text::GroupClients,
-        "蜂拥与等量抖动",
+        "惊群与等量抖动",
         "六十个请求同时到达，队列却只有五个位置。每次等待有一半是固定的，它们回来之前服务器会先闲上一阵。",
     ),
     (
         "decorrelated-jitter",
         Text::GroupClients,
-        "蜂拥与去相关抖动",
+        "惊群与去相关抖动",
         "六十个请求同时到达，队列却只有五个位置。各自的等待时间散得很开，很少有请求需要第三次尝试。",
     ),
     (
@@ -162,7 +162,7 @@ pub(super) const LINES: &[Line] = &[
     (
         "shed-by-priority",
         Text::GroupPrevention,
-        "先舍弃最不重要的",
+        "先丢弃最不重要的",
         "用户请求加上批处理作业，超出了服务器的能力。批处理在队列还短时就被拒绝，用户请求因此一个不丢。",
     ),
     (
@@ -181,7 +181,7 @@ pub(super) const LINES: &[Line] = &[
         "detect-chen",
         Text::GroupDetection,
         "按时刻表等心跳",
-        "网络时延忽长忽短，w3 在第 20 秒宕机。每次心跳都按时刻表预期，上一次来得早也不会缩短耐心。",
+        "网络时延忽长忽短，w3 在第 20 秒宕机。每次心跳都按时刻表预期，上一次来得早也不会让超时提前。",
     ),
     (
         "detect-swim",
@@ -192,7 +192,7 @@ pub(super) const LINES: &[Line] = &[
     (
         "detect-gossip",
         Text::GroupDetection,
-        "靠流言传播心跳",
+        "用 Gossip 传播心跳",
         "网络时延忽长忽短，w3 在第 20 秒宕机。在每个节点的表里，它的计数器都不再增长。",
     ),
     (
@@ -218,7 +218,7 @@ pub(super) const LINES: &[Line] = &[
         "migration",
         Text::GroupHealing,
         "任务撤离慢节点",
-        "一个节点变慢了，轮询却照旧给它派活。每隔一秒，它的一部分任务就被迁到别的节点。",
+        "一个节点变慢了，轮询却照旧给它分配任务。每隔一秒，它的一部分任务就被迁到别的节点。",
     ),
     (
         "grey-node",

@@ -65,7 +65,7 @@ fn a_violated_safety_property_is_said_from_then_on() {
     for (at, is_first) in [(Time(6_400_000), true), (Time(12_000_000), false), (Time::NEVER, true)] {
         player.seek(at);
         let Story { said, more } = told(&player.frame(), Lang::En);
-        assert!(if is_first { &said } else { &more }.starts_with("Safety is violated (leader completeness)"), "{said}");
+        assert!(if is_first { &said } else { &more }.starts_with("Safety violated: leader completeness"), "{said}");
     }
 }
 
@@ -102,8 +102,8 @@ fn contradictions(frame: &Frame, caption: &str) -> Vec<String> {
         ("The others notice".to_owned(), !view.control.iter().any(leads)),
         ("No node reaches a majority".to_owned(), !view.control.iter().any(|node| has_quorum(view, node))),
         ("The run begins".to_owned(), view.tally.arrived == 0),
-        ("The network is cut".to_owned(), !view.cuts.is_empty()),
-        ("The network works".to_owned(), view.cuts.is_empty()),
+        ("The network is partitioned".to_owned(), !view.cuts.is_empty()),
+        ("The network has healed".to_owned(), view.cuts.is_empty()),
     ];
     for node in &view.control {
         let stands = matches!(node.replica.role, Role::Candidate | Role::PreCandidate) && node.health == Health::Up;

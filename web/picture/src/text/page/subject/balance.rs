@@ -18,16 +18,16 @@ sections! { $ balance_picture:
     BalanceEjected: "ejected", "已摘除";
     BalanceErrors: "{0} % errors", "出错 {0}%";
     BalancePercent: "{0} %", "{0}%";
-    BalanceTrial: "on trial: {0}", "灰度：{0}";
+    BalanceTrial: "canary: {0}", "灰度：{0}";
     BalanceLatency: "Latency", "延迟";
     BalanceLatencyOf: "tasks done: {0}; log scale", "已完成 {0} 个，对数坐标";
     BalanceNoneDone: "No task is done yet.", "还没有任务完成。";
     BalanceMean: "mean {0}", "均值 {0}";
-    BalanceTail: "99 % within {0}", "P99 {0}";
+    BalanceTail: "p99 {0}", "p99 {0}";
     BalanceLast: "Who got the last tasks", "最近的任务给了谁";
     BalanceLastArms: "Who placed the last tasks", "最近的任务由哪个算法分配";
     BalanceFailed: "× failed", "× 失败";
-    BalanceOnTrial: "tall: on trial", "长条：灰度";
+    BalanceOnTrial: "tall: canary", "长条：灰度";
     BalanceMoved: "tall: moved", "长条：迁移";
     BalanceWaiting: "Tasks in the central queue", "中央队列长度";
     BalanceUp: "{0} of {1} workers up", "{0}/{1} 个节点在线";
@@ -75,7 +75,7 @@ sections! { $ balance_picture:
 
     {
     // The knob.
-    BalanceKnobChoices: "Workers looked at for each task", "每个任务比较几个节点";
+    BalanceKnobChoices: "Workers sampled per task", "每个任务比较几个节点";
     BalanceKnobEjected: "Most workers ejected at once", "同时最多摘除的节点";
     BalanceKnobGap: "Gap between queues that moves tasks", "队列相差多少时迁移";
     BalanceKnobTrial: "Tasks in the canary", "灰度流量比例";

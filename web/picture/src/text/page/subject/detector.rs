@@ -27,8 +27,8 @@ sections! { $ detector_picture:
     DetectorNoWorkers: "There are 0 workers to watch.", "有 0 个节点需要监控。";
     DetectorNoMonitor: "No control node leads, so no heartbeats are judged.", "控制平面没有领导者，心跳无人判定。";
     DetectorSaySilent: "{0} was last heard {1} ago; a silence of {2} means dead.", "上次听到 {0} 是在 {1} 前；沉默达到 {2} 即判定宕机。";
-    DetectorSaySwim: "Of {0} other members, {1} suspect {2} and {3} hold it dead.", "其余 {0} 个成员中，{1} 个怀疑 {2}，{3} 个已判定它宕机。";
-    DetectorSayGossip: "The highest known heartbeat counter of {0} is {1}; {2} of {3} other members hold it dead.", "{0} 已知的最大心跳计数是 {1}；其余 {3} 个成员中有 {2} 个已判定它宕机。";
+    DetectorSaySwim: "Of {0} other members, {1} suspect {2} and {3} declare it dead.", "其余 {0} 个成员中，{1} 个怀疑 {2}，{3} 个已判定它宕机。";
+    DetectorSayGossip: "The highest known heartbeat counter of {0} is {1}; {2} of {3} other members declare it dead.", "{0} 已知的最大心跳计数是 {1}；其余 {3} 个成员中有 {2} 个已判定它宕机。";
     DetectorSayFalse: "False alarm: {0} was declared dead after {1} of silence, but it was running.", "误报：{0} 沉默 {1} 后被判定宕机，其实它一直在运行。";
     DetectorSayDead: "The monitor declared {0} dead {1} after it failed.", "{0} 故障 {1} 后，监控方判定它宕机。";
     DetectorSayUndetected: "{0} has been {1} for {2}, and the monitor has not declared it dead yet.", "{0} 已{1} {2}，监控方还没有作出判定。";
@@ -36,7 +36,7 @@ sections! { $ detector_picture:
     DetectorResultNone: "Failures detected: {2}. False alarms: {1}.", "发现故障 {2} 次，误报 {1} 次。";
     DetectorResultOne: "The failure was detected after {0}. False alarms: {1}.", "故障在 {0} 后被发现，误报 {1} 次。";
     DetectorResult: "{2} failures were detected, after {0} on average. False alarms: {1}.", "发现故障 {2} 次，平均用时 {0}；误报 {1} 次。";
-    DetectorCost: "Messages a second for each node: {0}.", "每个节点每秒发送 {0} 条消息。";
+    DetectorCost: "Messages per second per node: {0}.", "每个节点每秒发送 {0} 条消息。";
     DetectorMissed: "Workers that are down and undetected: {0}.", "还有 {0} 个节点已故障但未被发现。";
     DetectorTellHeartbeats: "Each worker sends a heartbeat to the monitor every {0}.", "每个节点每隔 {0} 向监控方发送一次心跳。";
     DetectorTellSwim: "Every {0} each member pings another, and asks others to try if no answer comes.", "每个成员每隔 {0} 探测另一个成员，没有应答就请别人代为探测。";
@@ -62,10 +62,10 @@ sections! { $ detector_picture:
     DetectorHistory: "Failures and outages", "故障与中断";
     DetectorDay: "day {0}", "第 {0} 天";
     DetectorDays: "{0} days", "{0} 天";
-    DetectorOptions: "What spares buy, by formula", "备机数与可用率（按公式）";
+    DetectorOptions: "Availability by spares (formula)", "备机数与可用率（按公式）";
     DetectorOneSpare: "{0} spare", "{0} 台备机";
     DetectorManySpares: "{0} spares", "{0} 台备机";
-    DetectorOption: "{0} nines, {1} min down a year", "{0} 个九，每年停机 {1} 分钟";
+    DetectorOption: "{0} nines, {1} min down per year", "{0} 个九，每年停机 {1} 分钟";
     DetectorSayUp: "The service is up: {0} serving, {1} needed.", "服务正常：{0} 台在服务，需要 {1} 台。";
     DetectorSayUpSpares: "The service is up: {0} serving, {1} needed, {2} on standby.", "服务正常：{0} 台在服务，需要 {1} 台，{2} 台待命。";
     DetectorSayOutage: "The service is down until a repair is done: {0} serving, {1} needed.", "服务中断，只能等待修复：{0} 台在服务，需要 {1} 台。";

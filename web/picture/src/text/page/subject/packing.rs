@@ -74,10 +74,10 @@ sections! { $ packing_picture:
     PackingStrict: "All or none, in order", "整组准入，严格按序";
     PackingSkip: "All or none, any may pass", "整组准入，允许插队";
     PackingBackfill: "All or none, backfilling", "整组准入，回填";
-    PackingKnobReclaim: "Borrowed room", "借出的资源";
+    PackingKnobReclaim: "Borrowed resources", "借出的资源";
     PackingKept: "Kept until tasks end", "等任务结束再归还";
-    PackingReclaimed: "Taken back at once", "立即收回";
+    PackingReclaimed: "Reclaimed at once", "立即收回";
     PackingWithReclaim: "{0}, with preemption", "{0}，可抢占";
-    PackingKnobPercentile: "Percentile that predicts a length", "用于预测时长的百分位";
+    PackingKnobPercentile: "Percentile for runtime prediction", "用于预测时长的百分位";
     }
 }

@@ -27,7 +27,7 @@ sections! { $ paxos_picture:
     PaxosHas: "has promised {0}", "已承诺 {0}";
     PaxosUndecided: "Nothing chosen yet", "尚未选定任何值";
     PaxosNext: "Next value not chosen yet", "下一个值尚未选定";
-    PaxosViolated: "Safety violated", "安全性被破坏";
+    PaxosViolated: "Safety violated", "安全性被违反";
     PaxosRule: "Chosen = {0} of {1} accept in one ballot", "选定 = {1} 个中有 {0} 个接受同一提案";
     PaxosChosen: "Chosen: {0}", "已选定：{0}";
     PaxosTwoChosen: "Chosen twice: {0}, {1}", "选定了两个值：{0}、{1}";
@@ -47,8 +47,8 @@ sections! { $ paxos_picture:
     PaxosSaysChosen: "{0} is chosen: {1} accepted it in ballot {2}.", "{0} 已选定：{1} 在提案 {2} 中接受了它。";
     PaxosSaysLearned: "{0} learns that {1} is chosen.", "{0} 得知 {1} 已选定。";
     PaxosSaysHolder: "The latest lock went to {0}. Entries chosen: {1}.", "最近一次锁归 {0}。已选定 {1} 个条目。";
-    PaxosSaysTwo: "Safety violated: {0} was chosen in ballot {1}, and {2} in ballot {3}.", "安全性被破坏：提案 {1} 选定了 {0}，提案 {3} 又选定了 {2}。";
-    PaxosSaysBroken: "Safety violated at {0}: what it holds contradicts an earlier choice or promise.", "安全性在 {0} 上被破坏：它的状态与此前的选定结果或承诺矛盾。";
+    PaxosSaysTwo: "Safety violated: {0} was chosen in ballot {1}, and {2} in ballot {3}.", "安全性被违反：提案 {1} 选定了 {0}，提案 {3} 又选定了 {2}。";
+    PaxosSaysBroken: "Safety violated at {0}: what it holds contradicts an earlier choice or promise.", "{0} 违反了安全性：它的状态与此前的选定结果或承诺矛盾。";
     PaxosEndNothing: "No value is chosen in {0}. Ballots started: {1}.", "{0} 内没有选定任何值，共发起 {1} 个提案。";
     PaxosEndChosen: "{0} was chosen in ballot {1}, after {2}. Ballots started: {3}.", "{0} 于 {2} 时在提案 {1} 中被选定，共发起 {3} 个提案。";
     PaxosSoFar: "Ballots so far: {0}. A value is chosen when {1} of {2} acceptors accept it in the same ballot.", "至今已有 {0} 个提案。{2} 个接受者中有 {1} 个在同一提案中接受某个值，它才算选定。";

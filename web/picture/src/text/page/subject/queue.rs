@@ -12,7 +12,7 @@ sections! { $ queue_picture:
     QueueByLongest: "longest job first", "长作业优先";
     QueueByDeadline: "earliest deadline first", "最早截止时间优先";
     QueueByPeriod: "shortest period first", "周期短者优先";
-    QueueByLaxity: "least laxity first", "最低松弛度优先";
+    QueueByLaxity: "least laxity first", "最小松弛度优先";
     QueueByPerWeight: "least length per weight first", "时长与权重之比小者优先";
     QueueByPriority: "lowest priority number first", "优先级数值小者优先";
     QueueByLevel: "highest level first", "高级别队列优先";
@@ -20,7 +20,7 @@ sections! { $ queue_picture:
     QueueByRatio: "highest response ratio first", "高响应比优先";
     QueueByVirtualTime: "least virtual runtime first", "虚拟运行时间最小者优先";
     QueueByPass: "lowest pass first", "行程值最小者优先";
-    QueueByNewest: "newest first", "后来先服务";
+    QueueByNewest: "newest first", "后进先出";
     QueueByScore: "lowest score first", "分值最小者优先";
     QueueKeyArrived: "arrived at", "到达于";
     QueueKeyJoined: "joined at", "入队于";
@@ -93,8 +93,8 @@ sections! { $ queue_picture:
     QueueKnobAging: "Aging: one step every", "老化：每提升一级所需时间";
     QueueKnobLatency: "Scheduling latency", "调度周期";
     QueueKnobStay: "Time slice after I/O", "I/O 之后的时间片";
-    QueueKnobFresh: "Starts anew", "重新计时";
-    QueueKnobCharged: "Goes on", "继续累计";
+    QueueKnobFresh: "Resets", "重新计时";
+    QueueKnobCharged: "Carries over", "继续累计";
     QueueKnobNever: "never", "从不";
     QueueKnobRate: "Arrival rate", "到达率";
     }

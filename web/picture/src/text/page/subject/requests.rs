@@ -20,7 +20,7 @@ sections! { $ requests_picture:
     RequestsOff: "{0}: off", "{0}：未启用";
     RequestsNoRetry: "A request has one attempt.", "每个请求只尝试一次。";
     RequestsNoGuard: "No budget, breaker or limit: every attempt is sent.", "没有预算、熔断或并发限制，每次尝试都会发出。";
-    RequestsNoAdmission: "No rate limit, no load shedding.", "不限流，也不舍弃请求。";
+    RequestsNoAdmission: "No rate limit, no load shedding.", "不限流，也不做负载丢弃。";
     RequestsUpTo: "up to {0} attempts", "最多尝试 {0} 次";
     RequestsUpToEach: "up to {0} attempts, timeout {1}", "最多尝试 {0} 次，超时 {1}";
     RequestsCopyAfter: "a copy after {0}", "{0} 后发出副本";
@@ -44,9 +44,9 @@ sections! { $ requests_picture:
     RequestsBecause: "{0}: {1}", "{0}：{1}";
     RequestsRefused: "{0} refused", "拒绝 {0}";
     RequestsFail: "failing: {0}", "失败：{0}";
-    RequestsChart: "Goodput: requests answered in time, each second", "有效吞吐量：每秒按时答复的请求";
+    RequestsChart: "Goodput: requests answered in time per second", "有效吞吐量：每秒按时答复的请求";
     RequestsQueueChart: "Queue length", "队列长度";
-    RequestsAnswerChart: "Time to answer", "答复时延";
+    RequestsAnswerChart: "Response time", "响应时间";
     RequestsAlarmAbove: "now {0}; fires above {1}", "当前 {0}，高于 {1} 时触发";
     RequestsAlarmBelow: "now {0}; fires below {1}", "当前 {0}，低于 {1} 时触发";
     RequestsProtection: "Protection", "防护措施";
@@ -54,17 +54,17 @@ sections! { $ requests_picture:
     RequestsBreaker: "Breaker", "熔断器";
     RequestsShortQueue: "Short queue", "短队列";
     RequestsNewestFirst: "Newest first", "后进先出";
-    RequestsReaction: "Time to react to the alarm", "告警后的响应时间";
+    RequestsReaction: "Time to react to the alert", "告警后的响应时间";
     RequestsDeadline: "Deadline {0}", "截止时间 {0}";
-    RequestsAttemptsMost: "Attempts at a request", "每个请求的尝试次数";
+    RequestsAttemptsMost: "Attempts per request", "每个请求的尝试次数";
     }
     {
     RequestsNoneYet: "0 requests so far: the queue is empty.", "目前有 0 个请求，队列是空的。";
     RequestsResult: "Requests: {0}. Answered in time: {1}. Failed: {2}.", "共 {0} 个请求：{1} 个按时得到答复，{2} 个失败。";
-    RequestsCosts: "Attempts a request: {0}. Work wasted: {1} %. p99 of answers: {2}.", "平均每个请求尝试 {0} 次，{1}% 的工作白做，答复时延 p99 为 {2}。";
-    RequestsMostly: "Chief reason: {0} ({1}). {2}", "主要原因：{0}（{1} 个）。{2}";
+    RequestsCosts: "Attempts per request: {0}. Work wasted: {1} %. p99 latency: {2}.", "平均每个请求尝试 {0} 次，{1}% 的工作白做，答复时延 p99 为 {2}。";
+    RequestsMostly: "Main reason: {0} ({1}). {2}", "主要原因：{0}（{1} 个）。{2}";
     RequestsSayGoodput: "Goodput is {0}, while requests come at {1}.", "有效吞吐量为 {0}，请求速率为 {1}。";
-    RequestsSayAlarm: "The alarm {0} is firing, at a value of {1}.", "告警 {0} 正在触发，当前值 {1}。";
+    RequestsSayAlarm: "The alert {0} is firing, at a value of {1}.", "告警 {0} 正在触发，当前值 {1}。";
     RequestsSayOpen: "The circuit breaker is open: it refuses every request for another {0} s.", "熔断器已断开：接下来 {0} 秒内的请求都会被拒绝。";
     RequestsSayHalfOpen: "The circuit breaker is half open: {0} of {1} trial calls are sent.", "熔断器半开：已发出 {0}/{1} 次试探调用。";
     RequestsSayClosed: "The circuit breaker has closed again. It refused {0} over the last {1}.", "熔断器已重新闭合；最近 {1} 内它拒绝了 {0}。";

@@ -39,8 +39,8 @@ sections! { $ ring_picture:
     RingGivenUp: "{0} went down", "{0} 被判定为宕机";
     RingMoved: "{0}: {1} % of the {2} changed owner. With “{3}” it would be {4} %.", "{0}：{1}% 的{2}换了归属；若用“{3}”则为 {4}%。";
     RingNeedless: "An even split needs {0} %. Between nodes that stayed, {1} % moved.", "均分最少需要迁移 {0}%；有 {1}% 是在未变动的节点之间迁移的。";
-    RingCopying: "Copies still to make: {0}. The old owner answers until a copy is complete.", "还有 {0} 个副本待复制；复制完成前仍由原节点应答。";
-    RingHolderDown: "{0} is down with its data. Shards short of a replica: {1}. Shards lost: {2}.", "{0} 宕机，数据随之丢失：{1} 个分片缺少副本，{2} 个分片丢失。";
+    RingCopying: "Shard replicas to move: {0}. The old owner answers until each is copied.", "还有 {0} 个分片副本待迁移；复制完成前仍由原节点应答。";
+    RingHolderDown: "{0} is down with its data. Under-replicated shards: {1}. Shards lost: {2}.", "{0} 宕机，数据随之丢失：{1} 个分片缺少副本，{2} 个分片丢失。";
     RingOwners: "{0} {1} are spread over {2} nodes.", "{0} 个{1}分布在 {2} 个节点上。";
     RingHashed: "A task for {0} went to {1}, which owns that key.", "{0} 归 {1} 所有，它的任务发往该节点。";
     RingOverflowed: "{0} belongs to {1}, which was full, so its task went on to {2}.", "{0} 归 {1} 所有，但该节点已满，任务沿环溢出到 {2}。";
@@ -57,6 +57,6 @@ sections! { $ ring_picture:
     RingKnobMethod: "Where a key goes", "键的分配方法";
     RingKnobPartitioner: "Where a shard goes", "分片的分配方法";
     RingKnobReplicas: "Replicas of each shard", "每个分片的副本数";
-    RingKnobFactor: "Most load on a node, times the mean", "节点负载上限（平均值的倍数）";
+    RingKnobFactor: "Load bound, times the mean", "节点负载上限（平均值的倍数）";
     }
 }
