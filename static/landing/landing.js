@@ -1,5 +1,5 @@
 // The site's first page: it leads on to the language that was chosen last time, and to the playground with links to runs
-// that were shared before the playground had a folder of its own; and the hero starts by itself where that harms nobody.
+// that were shared before the playground had a folder of its own; and the hero starts by itself where that does no harm.
 (() => {
   "use strict";
   const first = document.currentScript.src.replace(/book\/[^/]*$/, "");
