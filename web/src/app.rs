@@ -89,7 +89,7 @@ pub enum Msg {
     Moved,
     /// The tab was hidden or shown.
     Hidden(bool),
-    /// Somebody changed the fragment of the address.
+    /// The user changed the fragment of the address.
     Readdressed,
     /// The address bar should say where we are.
     Address,
@@ -239,7 +239,7 @@ impl Component for App {
             }
             Msg::Address => {
                 // Not while time passes: the next stop writes it.
-                // Nor over what somebody wrote there since: that is about to be followed.
+                // Nor over what the user wrote there since: that is about to be followed.
                 if !self.player.playing() && address::fragment() == self.written {
                     // A run too long for a link leaves the bar empty.
                     let _ = self.write_address();

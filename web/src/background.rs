@@ -1,5 +1,5 @@
-//! What takes long or is seldom asked for, in a background worker: sweeps, figures and data for files. What is asked of it,
-//! what it tells, and both ends of the line.
+//! The background worker, for slow or rare work: sweeps, figures and data for files. Its requests, its replies, and both ends
+//! of the channel.
 //!
 //! The worker is a program of its own with the simulation in it (`src/worker.rs`), and is fetched when it is first needed.
 //! Both ends speak JSON texts, which the core reads anyway. Questions about a cluster with their files, their answers and
@@ -55,7 +55,7 @@ impl Plan {
 /// How far a sweep is.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Sweep {
-    /// Nobody has asked for one.
+    /// None was requested.
     #[default]
     Idle,
     /// So much is done, 0 to 1, and these loads are known.
@@ -223,7 +223,7 @@ fn tell(news: &News) {
 
 fn post(message: &JsValue) {
     if let Some(scope) = scope() {
-        // Nobody listens to a worker that is being ended.
+        // A worker that is being terminated has no listener.
         let _ = scope.post_message(message);
     }
 }

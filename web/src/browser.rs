@@ -97,8 +97,8 @@ pub fn click(id: &str) {
     }
 }
 
-/// What was chosen in a chooser. After a choice by pointer the keys are the page's again; whoever chooses by keyboard goes
-/// on from where they are.
+/// What was chosen in a chooser. After a choice by pointer the keys are the page's again; after a choice by keyboard
+/// the focus stays.
 #[must_use]
 pub fn choice(event: &Event) -> Option<String> {
     let chooser: HtmlSelectElement = event.target()?.dyn_into().ok()?;

@@ -1,4 +1,4 @@
-//! What the page shows when the program itself breaks: the text, the seed and the last things done, ready to be copied.
+//! The panic report: the message, the seed and the last commands, ready to be copied.
 //!
 //! The box is made without Yew, which may be what broke. The page's state lies in ruins after a panic, so nothing but a
 //! fresh start is offered.

@@ -2,11 +2,11 @@
 //!
 //! One owner, one direction. [`app::App`] owns the [`Player`](switchyard_picture::player::Player), which turns real time into
 //! simulated time, and the reader's choices, [`state::Ui`]. It hands both down as an immutable [`state::Scene`], and components
-//! send [`state::Command`]s up. Components draw what can be read and focused, ten times a second at most; what moves with
-//! every frame is written by [`stage::paint`]. A paused page writes nothing. Words, layouts and stills need no browser, and are
+//! send [`state::Command`]s up. Components render text and controls, at most 10 times per second; animation is
+//! drawn by [`stage::paint`]. A paused page writes nothing. Words, layouts and stills need no browser, and are
 //! in [`switchyard_picture`].
 //!
-//! The build splits the program by function: what a first view runs is fetched at once, everything else lazily. Constants go
+//! Code splitting is by function: what a first view runs is loaded at once, everything else lazily. Constants go
 //! with the code that names them, a table as a whole: so the catalogue of texts has sections. A first view formats no float
 //! with `{}`, which would bring 6 kB; [`switchyard_picture::numbers`] does without.
 //!
@@ -45,7 +45,7 @@ pub mod shell;
 pub mod modes;
 pub mod app;
 
-/// Puts the playground where its frame stands in the document.
+/// Mounts the playground in the document.
 pub fn start() {
     // `boot.js` has said that this browser is too old.
     if browser::root().is_some_and(|root| root.has_attribute("data-old")) {

@@ -1,4 +1,4 @@
-//! What surrounds every mode: the bars above and below, and input by keys, files and messages.
+//! The shell around every mode: the bars above and below, and input by keys, files and messages.
 
 pub mod topbar;
 pub mod headline;

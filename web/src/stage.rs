@@ -64,15 +64,16 @@ pub fn yard(scene: &Scene) -> Html {
         _ => (Some("many"), Room::SMALL),
     };
     if view.binding == Binding::Late {
-        // Nobody waits at a worker: the queue stands in the middle.
+        // No task waits at a worker: the queue stands in the middle.
         room.slots = 0;
     }
-    let strangers = cuts::strangers(view);
+    let unreachable = cuts::unreachable(view);
     let cut_from = |site: Site| {
-        let names = strangers.get(&site)?.iter().map(|id| scene.frame.replica_name(*id)).collect::<Vec<_>>().join(" ");
+        let names =
+            unreachable.get(&site)?.iter().map(|id| scene.frame.replica_name(*id)).collect::<Vec<_>>().join(" ");
         Some(scene.fill(Text::CutFrom, &[&names]))
     };
-    // A lesson on consensus alone: nobody sends tasks, and nobody runs them.
+    // A lesson on consensus alone: no workload and no workers.
     let bare = !view.control.is_empty() && view.workers.is_empty() && view.classes.is_empty();
     let hosting = !view.services.is_empty();
     let stop = rove::stop(&scene.ui, shown.clone().map(|worker| Subject::Worker(worker.id)), None);

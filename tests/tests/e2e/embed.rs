@@ -11,7 +11,7 @@ use crate::harness::{Page, scratch, visit};
 /// One way to solve the exercise on partitions.
 const SOLUTION: [&str; 4] = ["seek('4s')", "act('isolate: n1')", "seek('8s')", "act('heal: all')"];
 
-/// A page of somebody else, on a port of its own.
+/// A third-party page, on a port of its own.
 pub struct Host {
     pub server: Server,
     folder: PathBuf,
@@ -60,7 +60,7 @@ async fn a_page_of_another_origin_shows_a_figure_steers_it_and_hears_of_it() -> 
         let host = Host::serve("element", "", &element(page, "scenario=\"leader-crash\" views=\"stage,events\" at=\"1s\""))?;
         page.client.goto(&host.server.address()).await?;
         page.until("the element", async || Ok(page.ask::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
-        // Nothing of the program is fetched before somebody starts it.
+        // Nothing of the program is fetched before the figure is started.
         let fetched = "return performance.getEntriesByType('resource').filter((entry) => entry.name.includes('wasm') || entry.name.includes('embed')).length";
         ensure!(page.ask::<u32>(fetched, vec![]).await? == 0);
         page.ask::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;

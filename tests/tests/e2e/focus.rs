@@ -1,4 +1,4 @@
-//! Where the keys go: the bars of the Gantt chart as one stop, and choosers that keep the focus of who chose by keyboard.
+//! Keyboard focus: the Gantt chart is one tab stop, and a chooser that is used by keyboard keeps the focus.
 
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::key::Key;

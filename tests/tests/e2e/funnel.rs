@@ -1,4 +1,4 @@
-//! Why something landed where it did: the placement funnel, for containers, for those that wait, and for tasks.
+//! The placement funnel, for placed containers, pending containers and tasks.
 
 use anyhow::{Result, ensure};
 use serde_json::json;
@@ -66,8 +66,11 @@ async fn a_task_that_waits_says_what_each_node_lacks() -> Result<()> {
         page.scrub(0.2).await?;
         page.ask::<Option<bool>>("document.querySelector('.central .slots button, .queue button').click()", Vec::new())
             .await?;
-        page.says("prospect", &["no node can take it now", "cpu: 2 requested, 1 free of 4", "cpu: 2 requested, 0 free of 2"])
-            .await?;
+        page.says(
+            "prospect",
+            &["no node can take it now", "cpu: 2 requested, 1 free of 4", "cpu: 2 requested, 0 free of 2"],
+        )
+        .await?;
         page.scrub(0.95).await?;
         page.says("inspector", &["three", "was assigned to large", "Chosen"]).await?;
         ensure!(page.text("prospect").await?.is_none(), "it waits no more");

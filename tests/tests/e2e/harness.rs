@@ -94,7 +94,7 @@ impl Page {
         if cfg!(test) && !is_all() {
             page.before_pages(include_str!("throttle.js")).await?;
         }
-        // Most tests look closer at the whole cluster, and count on times: they meet the page as somebody who has been here before.
+        // Most tests look closer at the whole cluster, and count on times: they meet the page as a returning visitor.
         page.before_pages("for (const [key, is] of [['closer', 'yes'], ['cluster', 'yes'], ['eased', 'no']]) localStorage[`switchyard.${key}`] ??= is")
             .await?;
         Ok(page)
@@ -221,7 +221,7 @@ pub async fn picture(page: &Page, name: &str) -> Result<()> {
     Ok(())
 }
 
-/// A port that nobody listens on, for a program that cannot choose one itself.
+/// A free port, for a program that cannot choose one itself.
 pub fn free_port() -> Result<u16> {
     Ok(xtask::server::listen(0)?.local_addr()?.port())
 }

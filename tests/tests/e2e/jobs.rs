@@ -37,7 +37,7 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
         page.fill("job-4-2", "2").await?;
         page.says("jobs-waiting", &["8.2"]).await?;
 
-        // The link opens the same table for somebody else.
+        // The link opens the same table in another browser.
         let link = page.until("the address to carry the jobs", async || {
             let address = page.client.current_url().await?;
             let shown = link::decode(address.as_str()).is_ok_and(|link| {

@@ -38,7 +38,7 @@ pub async fn seats(page: &Page) -> Result<Vec<Seat>> {
     page.ask(SEATS, Vec::new()).await
 }
 
-/// Who leads, once somebody does.
+/// The leader, once there is one.
 pub async fn leader(page: &Page, not: Option<&Seat>) -> Result<Seat> {
     page.until("a leader", async || {
         let seats = seats(page).await?;
@@ -95,8 +95,8 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         page.click("tab-terms").await?;
         let stretches: Vec<Stretch> = page.ask(STRETCHES, Vec::<Value>::new()).await?;
         let led = |term: u64| stretches.iter().find(move |one| one.role == "leader" && one.term == term);
-        let before = led(first.term).context("the lanes do not show the first reign")?;
-        let after = led(second.term).context("the lanes do not show the second reign")?;
+        let before = led(first.term).context("the lanes do not show the first leader")?;
+        let after = led(second.term).context("the lanes do not show the second leader")?;
         ensure!(before.width >= 2.0 && after.width >= 2.0, "{stretches:?}");
         ensure!(stretches.iter().any(|one| one.role == "candidate"), "no election in the lanes: {stretches:?}");
         ensure!(stretches.iter().any(|one| one.role == "down"), "the crash is not in the lanes: {stretches:?}");

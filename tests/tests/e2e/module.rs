@@ -163,7 +163,7 @@ async fn the_example_page_crashes_the_leader_and_tells_the_election() -> Result<
         ensure!(granted >= 6 && log.last().is_some_and(|line| line.contains(" of 5 votes")), "{log:?}");
         press(page, "crash").await?;
         press(page, "crash").await?;
-        leads(page, "Nobody leads").await?;
+        leads(page, "No leader").await?;
         press(page, "restart").await?;
         leads(page, "leads term").await
     })

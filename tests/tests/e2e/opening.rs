@@ -156,7 +156,7 @@ struct Place {
     height: f64,
 }
 
-/// Tasks finish, and nobody touched anything.
+/// Tasks finish, without any input.
 pub async fn tasks_finish(page: &Page) -> Result<()> {
     let completed = async || page.moment().await?.count("completed");
     let before = completed().await?;

@@ -1,4 +1,4 @@
-//! The program in parts: what a first view does without, how it comes, and what the page says when it cannot.
+//! Code splitting: what a first view does without, how later parts load, and the message when they cannot.
 
 use anyhow::{Result, ensure};
 use fantoccini::Locator;

@@ -1,4 +1,4 @@
-//! What a person can do to a replicated control plane, its members and its messages, and how the page shows it.
+//! Actions on a replicated control plane, its members and its messages, and how the page shows them.
 
 use crate::harness::{Page, visit};
 use anyhow::{Context, Result, ensure};
@@ -18,7 +18,7 @@ async fn glyph(page: &Page, name: &str, what: &str) -> Result<Option<String>> {
     page.ask(script, vec![json!(name), json!(what)]).await
 }
 
-/// The name of somebody who follows, once somebody leads.
+/// The name of a follower, once there is a leader.
 async fn follower(page: &Page) -> Result<String> {
     let script = r#"
 const seats = [...document.querySelectorAll("[data-testid=ring] .seat")];
@@ -75,7 +75,7 @@ async fn control_nodes_are_slowed_read_from_left_out_and_let_in() -> Result<()> 
         page.click("read-index").await?;
         page.event("a majority confirmed that it leads").await?;
         let lease = page.find("read-lease").await?;
-        ensure!(lease.attr("aria-disabled").await?.as_deref() == Some("true"), "nobody holds a lease here");
+        ensure!(lease.attr("aria-disabled").await?.as_deref() == Some("true"), "no node holds a lease here");
 
         page.says("members", &["It has one of 5 votes."]).await?;
         page.click("remove-member").await?;

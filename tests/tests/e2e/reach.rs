@@ -1,4 +1,4 @@
-//! The page at 200 % zoom, on the narrowest phone, under a finger, and where motion is unwelcome.
+//! Accessibility at 200 % zoom, on the narrowest phone, by touch, and with reduced motion.
 
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;

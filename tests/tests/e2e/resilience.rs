@@ -1,4 +1,4 @@
-//! An outage is made and cured; failures tell why; detectors, alarms and spares have their figures.
+//! Resilience: an outage is caused and cured, failures have reasons, and detectors, alerts and spares have metrics.
 
 use crate::access::{axe, look};
 use crate::harness::{Page, few, visit};

@@ -1,4 +1,4 @@
-//! Runs that the browser keeps: saved under names, handed out as files and taken back, and what a lost tab held.
+//! Saved runs: naming, export and import, and recovery of a lost tab's state.
 
 use std::{fs, path::PathBuf};
 
@@ -92,7 +92,7 @@ async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
         page.says("saved-said", &["0 runs imported", "2 were there already"]).await?;
 
-        // The file of one opens like any other file, here for somebody who has never been here.
+        // The file of one opens like any other file, here on a first visit.
         let other = page.another().await?;
         other.open("").await?;
         open_file(&other, "Second.switchyard", one.as_bytes()).await?;

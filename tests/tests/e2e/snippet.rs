@@ -171,7 +171,7 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
         let folder = scratch()?.join("one-file");
         fs::create_dir_all(&folder)?;
         fs::write(folder.join("figure.html"), &text)?;
-        // A page beside it, which asks it how things are: it answers whoever shows it.
+        // A page beside it, which asks it how things are: it answers any host page.
         let ask = "<!doctype html><title>beside</title><link rel=icon href=data:,><iframe src=figure.html width=900 height=800></iframe><script>
             window.heard = []; addEventListener('message', (event) => heard.push(event.data));
             window.order = (what, text) => document.querySelector('iframe').contentWindow.postMessage({ switchyard: 1, id: 1, do: what, with: text }, '*');

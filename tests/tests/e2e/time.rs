@@ -1,4 +1,4 @@
-//! Time: standing still, going by keys, and branching.
+//! Playback: pausing, moving by keys, and branching.
 
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
@@ -149,7 +149,7 @@ async fn focus_is_seen(page: &Page) -> Result<()> {
         page.press(&[Key::Tab]).await?;
         let focus: Option<Focus> = page.ask(FOCUS, Vec::new()).await?;
         let Some(focus) = focus else { break };
-        ensure!(focus.seen, "nobody sees that {:?} has the focus", focus.name);
+        ensure!(focus.seen, "the focus on {:?} is not visible", focus.name);
         met.push(focus.name);
     }
     for wanted in ["start", "step-back", "play", "step", "end", "Speed", "scrubber"] {

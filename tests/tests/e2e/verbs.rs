@@ -1,4 +1,4 @@
-//! What a person can do to a run while it goes on.
+//! The user's actions on a running simulation.
 
 use anyhow::{Result, bail, ensure};
 use fantoccini::key::Key;

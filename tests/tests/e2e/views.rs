@@ -80,7 +80,7 @@ async fn what_is_selected_in_one_view_is_selected_in_all() -> Result<()> {
         page.play(false).await?;
 
         // A task that waits, on the stage: in its queue, in the events, in the log.
-        let words = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("somebody waits")?;
+        let words = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
         let task = task_word(&words)?;
         page.marks(".stage", &task, false).await?;
         page.press_on(&format!(".stage [data-testid=slot][data-about='{words}']")).await?;

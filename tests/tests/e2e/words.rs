@@ -1,4 +1,4 @@
-//! Words and figures say what they mean where they stand; what was opened is called as its file calls it.
+//! Tooltips of terms and metrics, and the names of opened files.
 
 use anyhow::{Context, Result, ensure};
 use serde_json::json;

@@ -1,5 +1,5 @@
-//! The browser that runs the wasm tests and the end-to-end tests: Chrome or Chromium with its driver, found or, on Debian
-//! and Ubuntu, installed. How it is started stands in `tests/webdriver.json`, which the wasm test runner reads by itself.
+//! The test browser, for the wasm and end-to-end tests: Chrome or Chromium with its driver, found or, on Debian and Ubuntu,
+//! installed. Its options are in `tests/webdriver.json`, which the wasm test runner reads by itself.
 
 use std::{
     fs,

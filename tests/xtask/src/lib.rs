@@ -1,5 +1,5 @@
-//! The machinery behind `cargo xtask`, read in the order in which a fresh machine meets it. The end-to-end tests use the
-//! same server and the same browser.
+//! The implementation of `cargo xtask`, with its modules in the order in which a fresh machine needs them. The end-to-end
+//! tests use the same server and the same browser.
 
 pub mod step;
 pub mod tools;
@@ -11,7 +11,7 @@ pub mod programs;
 pub mod playground;
 pub mod page;
 pub mod pages;
-pub mod parts;
+pub mod split;
 pub mod shorten;
 pub mod module;
 pub mod lab;

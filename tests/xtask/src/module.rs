@@ -59,7 +59,7 @@ fn findable(script: &str) -> Result<String> {
     Ok(script.replace(BESIDE, &found) + UNMOVED)
 }
 
-/// The declarations without the program's own exports, which are nobody's business and say `any`, and without what only the
+/// The declarations without the program's own exports, which are internal and say `any`, and without what only the
 /// newest libraries of TypeScript know: others would fail on it.
 fn tidied(declarations: &str) -> Result<String> {
     const OPENING: &str = "export interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n";

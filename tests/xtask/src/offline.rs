@@ -1,6 +1,6 @@
-//! What makes the site one that can be installed and used without a network: a service worker that knows every file by its
-//! digest, a manifest with icons, and lines in each page that lead to them. Their sources are in `static/offline/`. The
-//! header's scripts come with them, since the search too needs the finished site.
+//! Offline support (a progressive web app): a service worker that knows every file by its digest, a manifest with icons, and
+//! lines in each page that lead to them. Their sources are in `static/offline/`. The header's scripts come with them, since
+//! the search too needs the finished site.
 
 use std::{collections::BTreeMap, fs, path::Path};
 
@@ -32,7 +32,7 @@ const BOOKS: [&str; 3] = ["learn/", "reference/", "embed/guide/"];
 const ICON: &str = "<link rel=\"icon\" href=\"data:";
 /// The folders of what there is to read.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
-/// What nobody reads on a page.
+/// Files that no page loads.
 const APART: [&str; 6] = ["module/", "learn/scenarios/", SHOTS, WORKER, PLAIN, HEADERS];
 
 fn is_apart(name: &str) -> bool {
@@ -81,7 +81,7 @@ pub fn list(root: &Path, dist: &Path) -> Result<()> {
     Ok(fs::write(dist.join(WORKER), lists(&files)? + &worker)?)
 }
 
-/// The page with the lines that lead to the manifest and the script; a figure in somebody else's page, and a page that only
+/// The page with the lines that lead to the manifest and the script; an embedded figure, and a page that only
 /// leads on, stay as they are.
 fn installable(name: &str, page: &str) -> Result<String> {
     // Style sheets name the attribute, too.

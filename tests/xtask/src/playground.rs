@@ -11,9 +11,9 @@ use crate::{
     browser::Browser,
     page::{self, Sheets, hash},
     pages,
-    parts::{self, visit},
     programs::{self, Bound, Profile, Program, bind},
     shorten::{shortened, trimmed},
+    split::{self, visit},
     step::step,
 };
 
@@ -25,7 +25,7 @@ pub const LATER: [&str; 4] = ["switchyard-zh-", "switchyard-click-", "switchyard
 /// The languages of the page, in the order of the parts.
 const LANGUAGES: [&str; 2] = ["en", "zh-CN"];
 /// The script that is added to wasm-bindgen's.
-const LOADER: &str = include_str!("parts/loader.js");
+const LOADER: &str = include_str!("split/loader.js");
 /// Where wasm-bindgen's script lists what the program imports, and what it exports itself.
 const IMPORTS: &str = "_bg.js\": import0,";
 const EXPORTS: &str = "export { initSync, __wbg_init as default };";
@@ -39,7 +39,7 @@ window.wasmBindings = bindings;
 /// page that opens paused. Else those follow the first directly. The rest is fetched after that, except where the browser
 /// asks to be sent little: there it comes when it is needed. Where a service worker keeps the site, everything is at hand and is
 /// taken at once: without a network nothing comes later, as requests that a page waits for pass the worker by.
-const START_PARTED: &str = include_str!("parts/start.js");
+const START_SPLIT: &str = include_str!("split/start.js");
 
 /// Writes the pages that run the program into `site`, with all that they load. Where a browser tells what a first view runs,
 /// readers get the program in parts.
@@ -60,13 +60,13 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
             let views = views(root, &bound, &worker, &browser)?;
             let linked = fs::read(programs::linked(root, profile, Program::Page))?;
             let mut modules =
-                step("parting the program: 10 to 40 seconds", || parts::parted(&bound.wasm, &linked, &views))?;
+                step("splitting the program: 10 to 40 seconds", || split::split(&bound.wasm, &linked, &views))?;
             ensure!(modules.len() == 1 + LATER.len(), "the program has {} parts", modules.len());
-            parts::add_styles(&mut modules, page::later_styles(root)?)?;
+            split::add_styles(&mut modules, page::later_styles(root)?)?;
             Files { script: shortened(&bound.script, &mut modules)?, modules }
         }
         None if profile == Profile::Release => {
-            Files { modules: vec![parts::whole(&bound.wasm)?], script: bound.script }
+            Files { modules: vec![split::whole(&bound.wasm)?], script: bound.script }
         }
         None => Files { modules: vec![bound.wasm], script: bound.script },
     };
@@ -77,7 +77,7 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
 /// visited again.
 fn views(root: &Path, bound: &Bound, worker: &Bound, browser: &Browser) -> Result<Vec<Vec<usize>>> {
     let kept = root.join("target/first-view");
-    let watched = parts::watched(&bound.wasm)?;
+    let watched = split::watched(&bound.wasm)?;
     let known = kept.join(format!("{}.json", hash(&[&watched])));
     if let Ok(text) = fs::read(&known) {
         return serde_json::from_slice(&text).with_context(|| format!("cannot read {}", known.display()));
@@ -107,7 +107,7 @@ struct Files {
 
 impl Files {
     /// Writes the program, its worker, and the pages that run it. All names have a hash of the content: the same program may
-    /// be parted in another way tomorrow, and a page never meets parts or a worker of another version.
+    /// be split in another way tomorrow, and a page never meets parts or a worker of another version.
     fn write(self, root: &Path, site: &Path, worker: &Bound) -> Result<()> {
         let contents: Vec<_> = self.modules.iter().map(Vec::as_slice).chain([self.script.as_bytes()]).collect();
         let hash = hash(&contents);
@@ -121,8 +121,8 @@ impl Files {
         for (name, module) in later.iter().zip(&self.modules[1..]) {
             put(name, module)?;
         }
-        let parted = self.modules.len() > 1;
-        let script = if parted {
+        let is_split = self.modules.len() > 1;
+        let script = if is_split {
             let list = format!("const PARTS = [\"\", \"./{}\"];\n{}", later.join("\", \"./"), trimmed(LOADER));
             with_loader(&self.script, &list, ", prefetch")?
         } else {
@@ -130,7 +130,7 @@ impl Files {
         };
         let wasm = format!("{}_bg.wasm", Program::Page.name());
         put(&format!("{name}.js"), script.replace(&wasm, &format!("{name}_bg.wasm")).as_bytes())?;
-        let (start, sheets) = if parted { (START_PARTED, Sheets::First) } else { (START, Sheets::All) };
+        let (start, sheets) = if is_split { (START_SPLIT, Sheets::First) } else { (START, Sheets::All) };
         put(&format!("{name}_start.js"), trimmed(start).replace("NAME", &name).as_bytes())?;
 
         let worker_name =

@@ -107,7 +107,7 @@ pub struct Bound {
     pub script: String,
     /// The script's types; only the module has them.
     pub declarations: String,
-    /// The program, with the names of its functions where the page's are parted by them.
+    /// The program, with the names of its functions where the page's are split by them.
     pub wasm: Vec<u8>,
 }
 

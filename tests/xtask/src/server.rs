@@ -270,7 +270,7 @@ mod tests {
         assert!(answer.starts_with("HTTP/1.1 200 OK"), "{answer}");
         assert!(answer.contains("name = \"xtask\""), "{answer}");
 
-        // Connections that say nothing keep nobody waiting.
+        // Connections that say nothing do not block other requests.
         let idle: Vec<_> = (0..8).map(|_| TcpStream::connect((Ipv4Addr::LOCALHOST, server.port))).collect();
         let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, server.port))?;
         stream.set_read_timeout(Some(PATIENCE / 2))?;

@@ -1,4 +1,5 @@
-//! A shorter script around the program. wasm-bindgen ends the name of every import in a hash, which does not compress.
+//! Minification of the script around the program. wasm-bindgen ends the name of every import in a hash, which does not
+//! compress.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! A figure's page with everything in it, and what a figure weighs.
+//! The single-file export of a figure, and its download sizes.
 //!
 //! `embed/offline.tpl` is a page of HTML with the styles, the scripts and the packed program of `embed/`, and gaps where a
 //! run belongs; `web/picture/src/embed/offline.rs` fills them. Its policy names scripts and styles by their hashes, so that nothing that
@@ -55,7 +55,7 @@ impl Program {
         let stem = first.trim_end_matches("_bg.wasm");
         let [script, start] = [format!("{stem}.js"), format!("{stem}_start.js")];
         let [chinese, rest @ ..] = playground::LATER.map(|name| like(name, ".wasm").cloned());
-        // A program that was not parted is all there is.
+        // A program that was not split is all there is.
         let rest = rest.into_iter().flatten();
         let always = [script.clone(), start, first.clone()].into_iter().chain(rest.clone()).collect();
         let parts = [first].into_iter().chain(chinese.clone()).chain(rest).collect();

@@ -1,4 +1,4 @@
-//! What a reader has to fetch: the size of every file of the site, as it is and as a static host would send it.
+//! Download sizes: every file of the site, raw and compressed as a static host would send it.
 
 use std::{
     collections::BTreeSet,

@@ -1,5 +1,4 @@
-//! What the site is made of, as a hash: it tells whether a file has changed since the last look, and whether the finished site
-//! is still the one that its sources would give.
+//! A hash of the site's sources, to detect changed files and a stale build.
 
 use std::{
     fs,

@@ -1,5 +1,4 @@
-//! Running other programs where a person can follow: each step says what it does and afterwards how long it took, the
-//! program's own words pass straight through, and a failure names the command that failed.
+//! Build steps: each prints its name and duration, its program's output passes through, and a failure names the command.
 
 use std::{
     ffi::OsStr,

@@ -1,4 +1,4 @@
-//! Adding up what test runners say at their end, so that one line can say how everything went.
+//! The totals of all test runners, in one line.
 
 use std::{fmt, ops::AddAssign};
 

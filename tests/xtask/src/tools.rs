@@ -1,4 +1,4 @@
-//! What a build may need beside cargo: the wasm target and `wasm-opt`. And what tests look at the site with.
+//! External tools: the wasm target and `wasm-opt` for builds, and the checkers that tests run on the site.
 //!
 //! What is on PATH is used. What is missing is installed once under the cargo home, a folder for each version, so that a
 //! cache of the cargo home keeps it. When everything is there, nothing here touches the network.

@@ -1,4 +1,4 @@
-//! What `static/header/header.js` does for the programs. A page without it, such as an embed, finds nothing and keeps its files.
+//! Bindings to `static/header/header.js`. A page without it, such as an embed, finds nothing and keeps its files.
 
 use crate::window;
 use js_sys::{Array, Function, Promise, Reflect};

@@ -1,4 +1,4 @@
-//! Whether this version of the program runs a kept run as the version that kept it did.
+//! Replay check: whether this version reproduces a stored run's fingerprint.
 
 use crate::contents::{Run, State};
 use switchyard::clock::Time;

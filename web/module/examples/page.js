@@ -37,7 +37,7 @@ function goOn(since) {
   const leading = nodes.find((node) => node.serving && !node.stale);
   leader.textContent = leading
     ? `${leading.name} leads term ${leading.replica.current_term}.`
-    : "Nobody leads: too few nodes are up for a majority.";
+    : "No leader: too few nodes are up for a majority.";
   crash.disabled = !leading;
   restart.disabled = !nodes.some((node) => node.health === "crashed");
 }

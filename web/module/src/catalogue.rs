@@ -1,4 +1,4 @@
-//! What there is to choose from, read from the tables.
+//! The catalogue of scenarios and policies, read from the core's tables.
 
 use crate::convert::to_js;
 use crate::error::{Thrown, enter};

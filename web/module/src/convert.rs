@@ -1,4 +1,4 @@
-//! Objects out, and scenarios, inputs, times and options in.
+//! Conversion between JavaScript values and the core's types: scenarios, inputs, times and options in, plain objects out.
 //!
 //! Numbers of 64 bits leave as JavaScript's numbers. All that a run counts stays far below 2^53, where these are exact; a
 //! scenario's seed has to, and is refused otherwise.
@@ -43,7 +43,7 @@ pub struct Limits {
     pub max_events: Option<u64>,
 }
 
-/// The most events, when nobody said otherwise.
+/// The default limit on events.
 const EVENTS: u64 = 10_000_000;
 
 impl Limits {

@@ -1,4 +1,4 @@
-//! What is thrown: an `Error` of JavaScript's own whose `name` says what kind it is, with the place where that is known.
+//! Errors: a JavaScript `Error` whose `name` is the kind, with the location where that is known.
 //!
 //! A panic is thrown as well. The program's state lies in ruins then: from that moment on everything refuses to go on.
 

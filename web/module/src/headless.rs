@@ -1,4 +1,4 @@
-//! A run to its end, without a past; and exercises.
+//! Headless runs, which keep no history, and exercises.
 
 use crate::convert::{self, Limits, Options, options, to_js};
 use crate::error::{Thrown, enter};

@@ -1,8 +1,8 @@
-//! The playground as a figure in somebody else's page: what the address asks for, and the page around it as a partner.
+//! The playground embedded in another page: its URL parameters, and its exchange with the host page.
 //!
 //! The address of `embed/` carries what is wanted as parameters, in its query or, where they are long or not for the
-//! server's eyes, after its `#`. The page around it gives orders and hears what happens ([`talk`]). Both come from
-//! strangers: they choose among what a visitor could do anyway, within bounds, and nothing of them becomes markup.
+//! server's eyes, after its `#`. The host page sends commands and receives events ([`talk`]). Both are untrusted
+//! input: they choose among what a visitor could do anyway, within bounds, and nothing of them becomes markup.
 
 pub mod talk;
 pub mod snippet;

@@ -1,4 +1,4 @@
-//! One moment of the page's run, as everything below the player sees it.
+//! A frame: an immutable snapshot of the run at one moment, which the player hands to everything below it.
 //!
 //! A frame never changes, and two frames are equal only when they are the same one: a component that gets the frame it
 //! already has does nothing.

@@ -10,14 +10,14 @@
 //! | modules | what they are |
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
-//! | [`theme`], [`verbs`], [`library`] | colour themes; the table of verbs with their keys; where scenarios come from |
-//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`race`] | who can form a majority; the pace of a run; what is read from a trace as it grows; the runs of a race |
+//! | [`theme`], [`verbs`], [`library`] | colour themes; the table of verbs with their keys; the sources of scenarios |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`race`] | quorum checks; playback speed; roles, event density and cues, read incrementally from the trace; the runs of a race |
 //! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
 //! | [`wording`] | events and states as sentences |
-//! | [`layout`] | where things stand: stage, ring, cards, Gantt chart, space-time diagram, charts |
+//! | [`layout`] | positions for the stage, ring, cards, Gantt chart, space-time diagram, charts |
 //! | [`subject`] | a picture for each subject of a scenario, with its caption and its knob |
 //! | [`still`] | figures as SVG |
-//! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; figures in other pages |
+//! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 
 // The library without `solve` and `lab`, under its usual paths.
 extern crate switchyard_playground as switchyard;

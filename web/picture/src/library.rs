@@ -1,4 +1,4 @@
-//! Where scenarios come from: those that are built in, a person's text, a person's file.
+//! The sources of scenarios: built in, typed, or opened from a file.
 //!
 //! Reading happens before anything of the running simulation is touched; what cannot be read is a [`Refusal`] with its
 //! place.

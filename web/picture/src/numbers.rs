@@ -1,4 +1,4 @@
-//! Numbers as readers see them. All by integer arithmetic: short code, and no surprises at the last digit.
+//! Number formatting. All by integer arithmetic: short code, and no surprises at the last digit.
 
 use switchyard::clock::{Duration, SECOND, Time};
 

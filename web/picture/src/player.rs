@@ -1,4 +1,4 @@
-//! The one owner of the session: turns real time into simulated time, and hands out frames.
+//! The player, which owns the session: turns real time into simulated time, and hands out frames.
 //!
 //! It knows no browser. Real time comes in through [`Player::pass`], together with a clock that says when enough of the
 //! frame was spent, so that a run too fast for this computer becomes slower instead of freezing the page.
@@ -158,7 +158,7 @@ impl Player {
     pub fn pass(&mut self, elapsed: Duration, mut enough: impl FnMut() -> bool) {
         let elapsed = elapsed.min(LONGEST_FRAME);
         let due = self.easing.spend(elapsed, self.speed).advance(elapsed, &mut self.carry);
-        // The run waits for its lanes: nobody sees them apart.
+        // The run waits for its lanes, so that they are never shown at different times.
         if !self.catch_up(&mut enough) {
             self.behind = true;
             self.carry = Carry::default();

@@ -1,4 +1,4 @@
-//! Whether control nodes can form a majority, read from a view.
+//! Quorum checks: whether control nodes can form a majority, read from a view.
 
 use switchyard::consensus::{Invariant, ReplicaSet, profile};
 use switchyard::trace::Site;

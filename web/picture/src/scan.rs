@@ -1,4 +1,4 @@
-//! Finding events of one kind in a trace that grows: each look reads only what is new.
+//! Incremental search for events of one kind in a growing trace. Each scan reads only new events.
 
 use crate::frame::Frame;
 use std::collections::VecDeque;

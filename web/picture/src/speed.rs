@@ -1,4 +1,4 @@
-//! How fast simulated time runs, as an exact ratio on a ladder of speeds a person can name.
+//! Playback speed: an exact ratio of simulated to real time, from a fixed list.
 //!
 //! Fractions of a microsecond are carried from frame to frame, so that 1/100× for a minute is 0.6 s to the microsecond.
 

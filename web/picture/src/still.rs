@@ -210,7 +210,7 @@ fn sentence(frame: &Frame, lang: Lang) -> String {
         return headline(&frame.protocols, lang).unwrap_or_else(names);
     }
     let told = wording::narrate(frame, lang);
-    // Where nobody sends tasks, how many there are says nothing.
+    // Without a workload, task counts mean nothing.
     match middle_said(frame, lang) {
         Some([term, said, committed]) if !told.news && frame.view.classes.is_empty() => {
             format!("{term} · {said} · {committed}{}", lang.say(Text::FullStop))

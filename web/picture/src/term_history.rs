@@ -1,4 +1,4 @@
-//! Who was what in which term, since the start: what the panel of terms draws.
+//! The term history: each control node's role in each term, for the terms panel.
 //!
 //! Read from the trace event by event, so that the past and the known future are both there. Bounded: what comes after
 //! the last that is kept is left out.
@@ -9,38 +9,38 @@ use switchyard::consensus::{Milestone, Role, Term};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{Event, EventKind, Site};
 
-/// The most stretches that are kept.
-const REIGNS: usize = 3_000;
+/// The most spans that are kept.
+const SPANS_MAX: usize = 3_000;
 
-/// A stretch of time in which a control node was one thing in one term. It ends where the node's next one begins.
+/// A span of time in which a control node had one role in one term. It ends where the node's next one begins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Reign {
-    /// Which node.
+pub struct RoleSpan {
+    /// The control node.
     pub node: ReplicaId,
     /// The event that began it.
     pub seq: Seq,
-    /// From when.
+    /// The start time.
     pub from: Time,
-    /// In which period.
+    /// The term, ballot, epoch or view.
     pub period: Term,
     /// The number that gives the period its colour.
     pub term: u64,
-    /// As what; `None` while the node is down.
+    /// The role; `None` while the node is down.
     pub role: Option<Role>,
 }
 
-/// Every stretch that is known, in the order of their beginnings.
+/// Every span that is known, in the order of their beginnings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reigns(Vec<Reign>);
+pub struct TermHistory(Vec<RoleSpan>);
 
-impl Reigns {
+impl TermHistory {
     /// Takes in one event.
     pub fn follow(&mut self, event: &Event) {
         let Site::Control(node) = event.site else { return };
-        if self.0.len() >= REIGNS {
+        if self.0.len() >= SPANS_MAX {
             return;
         }
-        let known = self.0.iter().rev().find(|reign| reign.node == node);
+        let known = self.0.iter().rev().find(|span| span.node == node);
         let ordinal = |period: Term| match &event.kind {
             EventKind::Protocol { note } => note.numbering().ordinal(period),
             _ => period.0,
@@ -48,21 +48,21 @@ impl Reigns {
         let ((period, term), role) = match event.kind.milestone() {
             Some(Milestone::Became(role, period)) => ((period, ordinal(period)), Some(role)),
             None if matches!(event.kind, EventKind::ReplicaCrashed { .. }) => {
-                (known.map(|reign| (reign.period, reign.term)).unwrap_or_default(), None)
+                (known.map(|span| (span.period, span.term)).unwrap_or_default(), None)
             }
             _ => return,
         };
-        if known.is_none_or(|reign| (reign.period, reign.role) != (period, role)) {
-            self.0.push(Reign { node, seq: event.seq, from: event.at, period, term, role });
+        if known.is_none_or(|span| (span.period, span.role) != (period, role)) {
+            self.0.push(RoleSpan { node, seq: event.seq, from: event.at, period, term, role });
         }
     }
 
     /// The stretches of one node with their ends; the last one is open.
-    pub fn of(&self, node: ReplicaId) -> impl Iterator<Item = (Reign, Option<Time>)> + '_ {
-        let mut own = self.0.iter().filter(move |reign| reign.node == node).copied().peekable();
+    pub fn of(&self, node: ReplicaId) -> impl Iterator<Item = (RoleSpan, Option<Time>)> + '_ {
+        let mut own = self.0.iter().filter(move |span| span.node == node).copied().peekable();
         std::iter::from_fn(move || {
-            let reign = own.next()?;
-            Some((reign, own.peek().map(|next| next.from)))
+            let span = own.next()?;
+            Some((span, own.peek().map(|next| next.from)))
         })
     }
 
@@ -70,8 +70,8 @@ impl Reigns {
     #[must_use]
     pub fn leaders(&self) -> Vec<(u64, Time, Option<Time>)> {
         let mut ends = BTreeMap::new();
-        let all = self.0.iter().rev().map(|reign| (reign, ends.insert(reign.node, reign.from)));
-        let led = all.filter(|(reign, _)| reign.role == Some(Role::Leader));
-        led.map(|(reign, end)| (reign.term, reign.from, end)).collect()
+        let all = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));
+        let led = all.filter(|(span, _)| span.role == Some(Role::Leader));
+        led.map(|(span, end)| (span.term, span.from, end)).collect()
     }
 }

@@ -1,4 +1,4 @@
-//! Where an axis has its ticks, and how far a timeline reaches: round numbers, few of them.
+//! Axis ticks and the extent of a timeline: round numbers, few of them.
 
 use crate::numbers;
 use switchyard::clock::{Duration, SECOND, Time};

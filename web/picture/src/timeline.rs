@@ -1,11 +1,11 @@
-//! What the scrubber draws: how much happened when, and the marks of what went wrong.
+//! The timeline's data: event density over time, and marks for faults.
 //!
 //! It follows the trace: each call of [`Timeline::follow`] reads only the events that are new. Counts stand in buckets of
 //! equal width that double when the run outgrows them, so the memory is bounded whatever the run's length.
 
 mod marks;
 
-use crate::term_history::Reigns;
+use crate::term_history::TermHistory;
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
 use switchyard::trace::{DiskEvent, Event, EventKind, Site, Trace};
@@ -42,7 +42,7 @@ pub struct Timeline {
     width: u64,
     counts: Vec<u32>,
     notable: Vec<Notable>,
-    reigns: Reigns,
+    term_history: TermHistory,
     /// The class of each of the first tasks, and when it arrives.
     arrivals: Vec<(ClassId, Time)>,
 }
@@ -70,7 +70,7 @@ impl Timeline {
             width: 1 << 15,
             counts: Vec::new(),
             notable: Vec::new(),
-            reigns: Reigns::default(),
+            term_history: TermHistory::default(),
             arrivals: Vec::new(),
         }
     }
@@ -82,7 +82,7 @@ impl Timeline {
         }
         for event in trace.since(self.next) {
             self.count(event);
-            self.reigns.follow(event);
+            self.term_history.follow(event);
             self.next = Seq(event.seq.0 + 1);
         }
     }
@@ -109,8 +109,8 @@ impl Timeline {
 
     /// Who was what in which term.
     #[must_use]
-    pub fn reigns(&self) -> &Reigns {
-        &self.reigns
+    pub fn term_history(&self) -> &TermHistory {
+        &self.term_history
     }
 
     /// The stretches of time in which `node` was down, the last one open when it has not come back.

@@ -279,7 +279,7 @@ pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
 /// The event as a sentence of its own. What a scenario calls something keeps its letters.
 #[must_use]
 pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
-    const COMMON: [&str; 5] = ["the ", "all ", "safety ", "services ", "those "];
+    const COMMON: [&str; 4] = ["the ", "all ", "safety ", "services "];
     let mut text = news(frame, lang, event);
     if COMMON.iter().any(|word| text.starts_with(word)) {
         text[..1].make_ascii_uppercase();

@@ -1,4 +1,4 @@
-//! What each command changes: the run through the player, or the person's choices.
+//! Command handling: each command changes the run through the player, or the user's choices.
 
 use super::breadcrumb::describe;
 use super::{App, Msg};
@@ -295,7 +295,7 @@ impl App {
         }
     }
 
-    /// The choices, to be changed; whoever holds a frame keeps the old ones.
+    /// The choices, to be changed; a component that holds a frame keeps the old ones.
     pub(super) fn ui_mut(&mut self) -> &mut Ui {
         Rc::make_mut(&mut self.ui)
     }

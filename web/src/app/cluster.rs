@@ -1,4 +1,4 @@
-//! What commands change while a cluster is shown. The run stays behind it, paused.
+//! Command handling while a Kubernetes cluster is shown. The run stays behind it, paused.
 
 use super::App;
 use crate::browser;

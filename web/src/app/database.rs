@@ -1,4 +1,4 @@
-//! What requests about a database change.
+//! Handling of requests about a database.
 
 use super::App;
 use crate::sheets::database::clipped;

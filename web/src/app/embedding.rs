@@ -1,5 +1,4 @@
-//! The page as a figure in another page: begins with what the address asks for, obeys the page around it, and tells it
-//! what happens.
+//! Embedded mode: starts from the URL's parameters, executes the host page's commands, and reports events to it.
 
 use super::change::known;
 use super::{App, Msg};

@@ -1,4 +1,4 @@
-//! What requests about the table of jobs change: the run of the page is always the run of what stands in it.
+//! Handling of requests about the table of jobs. The page always runs what the table contains.
 
 use super::{App, change};
 use crate::browser;

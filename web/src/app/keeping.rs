@@ -1,5 +1,5 @@
-//! What the page does about kept runs: saves them, keeps its own state in case the tab is lost, and offers what another
-//! tab left. The rules are in [`crate::state::saved`].
+//! Persistence: saves runs, autosaves the tab's state, and offers to restore another tab's. The rules are in
+//! [`crate::state::saved`].
 
 use super::{App, Msg};
 use crate::browser;
@@ -139,7 +139,7 @@ impl App {
         }
     }
 
-    /// The state is to be had elsewhere, or nobody wants it: nothing of it stays behind.
+    /// The state is to be had elsewhere, or is not wanted: nothing of it stays behind.
     pub(super) fn let_go(&mut self) {
         let Keeper { id, acted, refused, .. } = std::mem::take(&mut self.keeper);
         self.keeper = Keeper { acted, refused, ..Keeper::default() };
@@ -228,7 +228,7 @@ impl App {
         }
     }
 
-    /// The run as it is now, and what it is called unless somebody says otherwise.
+    /// The run as it is now, and its default name.
     fn run_and_name(&self) -> (Link, String) {
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
         let name = self.keeper.name.clone();

@@ -1,4 +1,4 @@
-//! What is done about the past: undo and redo, branches, jumps, stops.
+//! Handling of undo and redo, branches, jumps and breakpoints.
 
 use super::App;
 use crate::browser;

@@ -1,4 +1,4 @@
-//! What requests about the presenting mode change. It has the whole screen, as far as the browser gives it, and ends with it.
+//! Handling of requests about the presenting mode. It uses full screen where the browser allows it, and ends with it.
 
 use super::{App, Msg};
 use crate::browser;

@@ -1,4 +1,4 @@
-//! What requests about the race change: its lanes through the player, its sweep through the background worker.
+//! Handling of requests about the race: its lanes through the player, its sweep through the background worker.
 
 use super::{App, Msg};
 use crate::background::{Background, Job, News, Sweep};

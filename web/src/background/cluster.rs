@@ -1,4 +1,4 @@
-//! What the page asks about a cluster, what the background worker answers, and the worker's end of it.
+//! The worker protocol for a Kubernetes cluster: queries, answers, and their handler.
 //!
 //! Unlike other jobs these leave something in the worker: the cluster that was read. The page asks one question at a time.
 

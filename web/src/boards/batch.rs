@@ -1,4 +1,4 @@
-//! How far batch jobs are, and what their queues hold: under the stage, and at the top of the figures.
+//! The dashboard of batch jobs and their queues: under the stage, and at the top of the metrics panel.
 
 use super::resilience;
 use crate::state::Scene;

@@ -1,4 +1,4 @@
-//! The size of the cluster, its bill and its data over time: under the stage, and at the top of the figures.
+//! The dashboard of cluster size, bill and data over time: under the stage, and at the top of the metrics panel.
 
 use super::resilience;
 use crate::state::Scene;

@@ -1,4 +1,4 @@
-//! Hands files to the person: texts as they are, and figures as dots.
+//! Downloads: text as it is, and figures as bitmaps.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -44,8 +44,8 @@ fn part(content: &JsValue, name: &str) -> Result<(), String> {
         _ => "text/plain;charset=utf-8",
     });
     let parts = Array::of1(content);
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &kind).map_err(|error| said(&error))?;
-    download(&blob, name).map_err(|error| said(&error))
+    let blob = Blob::new_with_str_sequence_and_options(&parts, &kind).map_err(|error| format_error(&error))?;
+    download(&blob, name).map_err(|error| format_error(&error))
 }
 
 /// Saves a figure as a PNG, so many times as large.
@@ -53,7 +53,7 @@ pub fn dots(svg: &str, scale: u32, name: String, failed: Callback<String>) {
     let address = address(svg);
     spawn_local(async move {
         if let Err(error) = paint(&address, scale, name).await {
-            failed.emit(said(&error));
+            failed.emit(format_error(&error));
         }
     });
 }
@@ -78,6 +78,6 @@ async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
     canvas.to_blob(give.unchecked_ref())
 }
 
-fn said(error: &JsValue) -> String {
+fn format_error(error: &JsValue) -> String {
     error.dyn_ref::<js_sys::Error>().map_or_else(|| format!("{error:?}"), |error| error.message().into())
 }

@@ -1,4 +1,4 @@
-//! Why one event happened: its decision, and the thread of causes back to an input, each step of which can be gone to.
+//! The causal chain of an event: its decision, and links to its causes back to an input.
 //!
 //! The thread stays while a reader walks along it: a step moves the moment and the selection, not the question.
 

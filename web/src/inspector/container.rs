@@ -1,4 +1,4 @@
-//! A container: how far it is, where, why it waits, what was decided about it and what happened to it.
+//! The inspector of a container: status, node, why it is pending, decisions and history.
 
 use super::parts::{fact, heading, verdict_words};
 use super::task::{history, reasons};

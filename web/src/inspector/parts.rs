@@ -1,4 +1,4 @@
-//! What the inspector's views have in common: headings, facts, verbs and lists.
+//! Shared components of the inspector: headings, facts, verbs and lists.
 
 use crate::state::action::Situation;
 use crate::state::{Command, Scene, Subject};

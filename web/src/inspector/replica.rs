@@ -1,4 +1,4 @@
-//! A control node: what it keeps on disk, what it holds in memory, what it decided last and why, and what can be done.
+//! The inspector of a control node: persistent and volatile state, its last decision, and actions.
 
 use super::parts::{fact, heading, verbs};
 use super::why;

@@ -37,7 +37,7 @@ pub(super) enum Msg {
     Measure,
 }
 
-/// The slider and the curve. The curve is measured once somebody unfolds it: sizes are measured one after the other, between two drawings, smallest first.
+/// The slider and the curve. The curve is measured once it is unfolded: sizes are measured one after the other, between two drawings, smallest first.
 pub(super) struct Scale {
     open: bool,
     scenario: Option<Scenario>,

@@ -1,4 +1,4 @@
-//! A service: how far it is, what it waits for, its containers, and what can be done to it.
+//! The inspector of a service: status, dependencies, containers and actions.
 
 use super::container::container_rows;
 use super::parts::{fact, heading, verbs, verdict_words};

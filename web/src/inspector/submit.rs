@@ -1,4 +1,4 @@
-//! Tasks by hand: a class, how many, and how much work each is.
+//! The form that submits tasks: a class, how many, and how much work each is.
 
 use crate::state::Command;
 use switchyard::scenario::{Input, Submit};

@@ -168,7 +168,7 @@ fn promises(scene: &Scene) -> Html {
     }
 }
 
-/// What is on its way, to be meddled with. Only while time stands still: otherwise it is gone before anybody has read it.
+/// What is on its way, to be meddled with. Only while time stands still: otherwise it is gone before it can be read.
 /// Of a way with many messages the first few are listed, so that no way hides the others.
 fn messages(scene: &Scene) -> Html {
     let view = &scene.frame.view;

@@ -1,4 +1,4 @@
-//! A task: where it stands, why it was treated so, and everything that happened to it.
+//! The inspector of a task: status, decisions and history.
 
 use super::funnel::prospect;
 use super::parts::{fact, heading};

@@ -1,4 +1,4 @@
-//! Why something was decided: the rule, what it compared, and how each candidate fared. The same card for every decision.
+//! The explanation of a decision: the rule, what it compared, and how each candidate fared. The same card for every decision.
 
 use super::funnel::FunnelCard;
 use crate::state::{Command, Scene};

@@ -1,4 +1,4 @@
-//! A worker: how it is, what can be done to it, what runs and waits there, and its last decisions.
+//! The inspector of a worker: status, actions, running and waiting tasks, and its last decisions.
 
 use super::container::container_rows;
 use super::parts::{fact, heading, tasks, verbs};

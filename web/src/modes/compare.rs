@@ -1,4 +1,4 @@
-//! Two branches side by side at one moment: where they part and by what, a stage for each, and what is different now.
+//! Comparison of two branches at one moment: their first difference, a stage for each, and the current differences.
 //!
 //! It stands where the stage and the panels stood. The transport moves both.
 
@@ -89,7 +89,7 @@ fn parting(scene: &Scene, beside: &Beside, names: &[String; 2]) -> Html {
             if let Some(Parting { events, at: parted, .. }) = &beside.parting {
                 <p class="firsts"><span class="soft">{ scene.fill(Text::PartsFirst, &[&seq.unwrap_or_default().to_string()]) }</span>
                     { for events.iter().enumerate().map(|(place, event)| html! {
-                        <span class="first-event">{ letter(place) }<span class="unseen">{ format!("{}: ", names[place]) }</span>{ told(scene, event.as_ref(), *parted) }</span>
+                        <span class="first-event">{ letter(place) }<span class="unseen">{ format!("{}: ", names[place]) }</span>{ describe_event(scene, event.as_ref(), *parted) }</span>
                     }) }
                 </p>
             } else {
@@ -100,7 +100,7 @@ fn parting(scene: &Scene, beside: &Beside, names: &[String; 2]) -> Html {
 }
 
 /// An event in words, with its time when that is not that of the parting.
-fn told(scene: &Scene, event: Option<&Event>, parted: Time) -> String {
+fn describe_event(scene: &Scene, event: Option<&Event>, parted: Time) -> String {
     let Some(event) = event else { return scene.say(Text::PartsNothing).to_owned() };
     let sentence = wording::sentence(&scene.frame, scene.ui.lang, event);
     match event.at == parted {

@@ -174,13 +174,13 @@ fn foot(scene: &Scene) -> Html {
     // What comes is not told before it is asked.
     let past = frame.timeline.notable().partition_point(|notable| notable.seq < frame.view.next);
     let now = frame.view.now;
-    let reigns = frame.timeline.reigns().leaders().into_iter().filter(|(_, from, _)| *from <= now);
+    let leaders = frame.timeline.term_history().leaders().into_iter().filter(|(_, from, _)| *from <= now);
     html! {
         <footer class="cues" aria-label={scene.say(Text::Transport)}>
             <output class="clock" id="clock" data-testid="time" aria-label={scene.say(Text::Time)}></output>
             <span class="pace" data-testid="speed">{ frame.speed.label() }</span>
             <div class="cue-course" aria-hidden="true">
-                { for reigns.rev().map(|(term, from, end)| {
+                { for leaders.rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(now).min(now);
                     html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", share(from), share(end) - share(from))}></i> }
                 }) }

@@ -4,7 +4,7 @@
 
 mod bars;
 mod curves;
-mod figures;
+mod metrics;
 mod frontier;
 mod lane;
 mod sweep;
@@ -96,7 +96,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
     let lanes: Rc<[LaneMoment]> = scene.frame.lanes.clone().unwrap_or_else(|| Rc::new([]));
     let course = Course::of(&scene.frame, &lanes);
     let shortfalls = shortfalls(&lanes.iter().map(|lane| Work::of(&lane.view)).collect::<Vec<_>>());
-    let table = figures::table(scene, &lanes, &shortfalls);
+    let table = metrics::table(scene, &lanes, &shortfalls);
     let may_go = race.choices.len() > LEAST;
     html! {
         <>
@@ -104,7 +104,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
             if let Some(chart) = frontier::chart(scene, &lanes, &shortfalls) {
                 { chart }
             } else {
-                <p class="verdict" data-testid="race-verdict">{ figures::verdict(scene, &table, &shortfalls) }</p>
+                <p class="verdict" data-testid="race-verdict">{ metrics::verdict(scene, &table, &shortfalls) }</p>
             }
             <ol class="racers">
                 { for (0..race.choices.len()).map(|place| html! {
@@ -113,10 +113,10 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                         if let Some(moment) = lanes.get(place) {
                             if let Some(chart) = resilience::lane_chart(scene, &moment.view.metrics, lanes.iter().map(|lane| &lane.view.metrics)) {
                                 { chart }
-                                { figures::figures(scene, place, &table) }
+                                { metrics::of_lane(scene, place, &table) }
                             } else {
                                 { lane::chart(scene, place, moment, &course) }
-                                { figures::figures(scene, place, &table) }
+                                { metrics::of_lane(scene, place, &table) }
                                 { lane::parted(scene, place, &lanes) }
                             }
                             if let Some(work) = shortfalls[place] { { lane::undone(scene, place, moment, work) } }

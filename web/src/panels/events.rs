@@ -1,4 +1,4 @@
-//! What happened, in words: the page's text twin. Only the lines in sight are in the document, however long the run.
+//! The event list, which is the page's text alternative. Only the lines in sight are in the document, however long the run.
 //!
 //! While time passes, the list follows it; a reader who scrolls away is left in peace until they come back to now.
 

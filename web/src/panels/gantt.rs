@@ -1,4 +1,4 @@
-//! What ran when: a row for each node, a bar for each stretch of running, the known future dimmed.
+//! The Gantt chart: a row for each node, a bar for each stretch of running, the known future dimmed.
 //!
 //! Bars stand at shares of the chart's width, so that the chart has no size of its own. A long run shows a window of it
 //! that moves on in steps, never continuously.

@@ -1,6 +1,5 @@
-//! Which tasks wait for which: each task in the layer of its level, with lines to those that wait for it. It lights up
-//! while the task runs, and stays coloured once it is done. Large graphs are drawn as squares, a column of them for each
-//! level.
+//! The task graph: each task in the layer of its level, with lines to those that wait for it. It lights up while the task
+//! runs, and stays coloured once it is done. Large graphs are drawn as squares, a column of them for each level.
 //!
 //! The picture is a component of its own: moments in which no task began or ended draw nothing.
 
@@ -35,7 +34,7 @@ pub fn panel(scene: &Scene) -> Html {
 pub(super) enum State {
     /// It waits for others.
     Held,
-    /// It waits for nobody but a node.
+    /// It waits only for a node.
     Ready,
     /// It runs.
     Runs,

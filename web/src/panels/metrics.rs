@@ -1,4 +1,4 @@
-//! Figures: how the run does so far, over time, by node and by class of tasks.
+//! The metrics panel: totals so far, over time, by node and by class of tasks.
 //!
 //! The charts show all that was seen of this branch: after going back, what is known to come is veiled.
 

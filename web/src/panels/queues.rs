@@ -1,4 +1,4 @@
-//! Who waits where, in the order in which they would run.
+//! The queues panel: waiting tasks, in the order in which they would run.
 
 use crate::state::{Command, Scene, Subject, about};
 use switchyard::scenario::Binding;
@@ -19,7 +19,7 @@ pub fn panel(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let late = view.binding == Binding::Late;
     let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed && !late);
-    // Of very many, those where somebody waits.
+    // Of very many, those where a task waits.
     let many = view.workers.len() > ROWS;
     let workers = workers.filter(|worker| !many || worker.queue.length > 0).take(ROWS);
     html! {

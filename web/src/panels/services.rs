@@ -1,5 +1,5 @@
-//! What runs, and what waits for what: services as boxes in the waves in which they start, lines to those that depend on
-//! them. A box fills as its containers become ready; a line is full once what it asks for is there.
+//! The dependency graph of services: boxes in the waves in which they start, lines to those that depend on them.
+//! A box fills as its containers become ready; a line is full once what it asks for is there.
 //!
 //! All boxes together are one stop of the tab key. Arrows go from box to box, Enter looks closer.
 
@@ -22,7 +22,7 @@ const JOINED: Sizes = Sizes { cell: BOX, between: 112, gap: 14, lane: 24, rows: 
 /// The same on a phone: the first on top.
 const JOINED_BELOW: Sizes = Sizes { between: 40, gap: 10, lane: 16, down: true, ..JOINED };
 
-/// Boxes that wait for nobody stand close together.
+/// Boxes without dependencies stand close together.
 const LOOSE: Sizes = Sizes { between: 14, ..JOINED };
 
 /// The same on a phone: two in a row.

@@ -1,5 +1,5 @@
-//! The run in space and time: a lane for everybody who takes part, time to the right, and every message a slanted line
-//! from lane to lane. A lost one ends in a cross.
+//! The space-time diagram: a lane for each participant, time to the right, and a slanted line for each message. A lost one
+//! ends in a cross.
 //!
 //! What is pointed at shows its causal past and future as a light cone, and its thread of causes. The picture is painted on
 //! a canvas with every frame while time passes, and not at all while it stands still. For the keyboard the diagram is one

@@ -1,4 +1,4 @@
-//! The edges between parts of the page that can be moved: by pointer, and by arrows. Twice pressed, they go back.
+//! Splitters: dividers that are dragged by pointer or moved by arrow keys. A double click resets them.
 
 use crate::browser;
 use crate::state::{Command, Layout, Scene};

@@ -1,4 +1,4 @@
-//! Terms over time: a lane for each control node, coloured by term; elections are striped, reigns are full, and who is
+//! Terms over time: a lane for each control node, coloured by term; elections are striped, leaderships are solid, and who is
 //! down is dotted. A click goes to where the stretch began.
 
 use crate::state::{Command, Scene, Subject, about};
@@ -8,7 +8,7 @@ use switchyard::consensus::Role;
 use switchyard::view::ControlView;
 use switchyard_picture::layout::ring::term_class;
 use switchyard_picture::numbers::{decimal, stamp};
-use switchyard_picture::term_history::Reign;
+use switchyard_picture::term_history::RoleSpan;
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use switchyard_picture::wording::vocabulary::role_text;
@@ -36,37 +36,32 @@ fn lane(scene: &Scene, node: &ControlView, reach: Time) -> Html {
         <div class="lane" key={node.id.0} data-about={about(Subject::Replica(node.id))}>
             <button class="link" onclick={scene.on(Command::Look(Subject::Replica(node.id)))}>{ &node.name }</button>
             <div class="line">
-                { for scene.frame.timeline.reigns().of(node.id).map(|(reign, end)| stretch(scene, node, reign, end, reach)) }
+                { for scene.frame.timeline.term_history().of(node.id).map(|(span, end)| stretch(scene, node, span, end, reach)) }
             </div>
         </div>
     }
 }
 
-fn stretch(scene: &Scene, node: &ControlView, reign: Reign, end: Option<Time>, reach: Time) -> Html {
+fn stretch(scene: &Scene, node: &ControlView, span: RoleSpan, end: Option<Time>, reach: Time) -> Html {
     let end = end.unwrap_or(scene.frame.known_until).min(reach);
     let share = |at: Time| at.0 as f64 / reach.0.max(1) as f64 * 100.0;
-    let style =
-        format!("left:{}%;width:{}%", decimal(share(reign.from), 3), decimal(share(end) - share(reign.from), 3));
-    let (class, name) = match reign.role {
+    let style = format!("left:{}%;width:{}%", decimal(share(span.from), 3), decimal(share(end) - share(span.from), 3));
+    let (class, name) = match span.role {
         None => ("down", Text::Crashed),
         Some(Role::Leader) => ("leader", Text::Leader),
         Some(role @ (Role::Candidate | Role::PreCandidate)) => ("candidate", role_text(role, false)),
         Some(Role::Follower) => ("follower", Text::Follower),
     };
     let words = scene.words();
-    let period = words.label(reign.period);
-    let title = format!(
-        "{} · {} · {}",
-        node.name,
-        words.fill(Text::RoleInTerm, &[scene.say(name), &period]),
-        stamp(reign.from)
-    );
+    let period = words.label(span.period);
+    let title =
+        format!("{} · {} · {}", node.name, words.fill(Text::RoleInTerm, &[scene.say(name), &period]), stamp(span.from));
     let said = if class == "leader" { period.clone() } else { String::new() };
     // Leaders and candidates are worth a stop of the tab key; the rest is one click away all the same.
     let tabindex = if class == "leader" { "0" } else { "-1" };
     html! {
-        <button key={reign.seq.0} class={classes!("reign", class, term_class(reign.term))} ~style={style} data-about={format!("event-{}", reign.seq.0)}
+        <button key={span.seq.0} class={classes!("reign", class, term_class(span.term))} ~style={style} data-about={format!("event-{}", span.seq.0)}
             aria-label={title} {tabindex} data-term={period} data-role={class}
-            onclick={scene.on(Command::Visit(reign.seq))}>{ said }</button>
+            onclick={scene.on(Command::Visit(span.seq))}>{ said }</button>
     }
 }

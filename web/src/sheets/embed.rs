@@ -1,5 +1,4 @@
-//! The dialog that writes what puts this figure into another page: its choices, a live preview, the snippet, and what all
-//! of it weighs.
+//! The embed dialog: options, a live preview, the snippet, and download sizes.
 
 mod face;
 
@@ -32,7 +31,7 @@ use yew::{Component, Context, Html, html};
 
 /// The widths of the preview, in CSS pixels; the last is all there is.
 const WIDTHS: [Option<u32>; 3] = [Some(360), Some(720), None];
-/// The heights that somebody may choose, in CSS pixels: what the element takes.
+/// The heights that the user may choose, in CSS pixels: what the element takes.
 const HEIGHTS: std::ops::RangeInclusive<u32> = 120..=4_000;
 /// What the files are called that lie beside a page.
 const PICTURE_FILE: &str = "switchyard-figure.svg";
@@ -62,7 +61,7 @@ impl Place {
 /// What a visitor of the page fetches, in bytes as a static host sends them. The build knows.
 #[derive(Clone, Copy, Debug, PartialEq, serde::Deserialize)]
 pub struct Sizes {
-    /// Before anybody starts the figure: the element's script.
+    /// Before the figure is started: the element's script.
     element: u32,
     /// When it is started.
     figure: u32,

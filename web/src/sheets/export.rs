@@ -1,4 +1,4 @@
-//! The sheet from which figures and data leave the page as files, of the moment at which it was opened.
+//! The export sheet: saves figures and data of the moment at which it was opened.
 //!
 //! The background worker draws and writes; what it draws is shown before it is saved. The same run gives the same file as
 //! `switchyard-site figure`, byte for byte.

@@ -1,4 +1,4 @@
-//! The sheet of stops and jumps: sentences that stop the run when they become true, and the events before and after.
+//! The sheet of breakpoints and jumps: conditions that pause the run, and the previous and next event of a kind.
 
 use crate::state::{Command, Direction, Scene};
 use crate::widgets::icons::icon;

@@ -1,6 +1,6 @@
-//! What is read aloud while time passes: one sentence at a time, never faster than it can be heard.
+//! Announcements for screen readers: one sentence at a time, never faster than it can be heard.
 //!
-//! More happens than anybody can listen to. What is heaviest of what happened since the last sentence is said, the newest of
+//! More happens than a listener can follow. What is heaviest of what happened since the last sentence is said, the newest of
 //! equals, and the rest is left to the list of events. A step by hand says what it did, at once.
 
 use switchyard::ids::Seq;
@@ -91,7 +91,7 @@ fn weight(kind: &EventKind) -> u8 {
         | EventKind::NetworkHealed
         | EventKind::PolicyChanged { .. } => 3,
         EventKind::TaskRejected { .. } => 2,
-        // What was sent to somebody who is down, or twice, follows from what was said already.
+        // What was sent to a node that is down, or twice, follows from what was said already.
         EventKind::MessageDropped { reason: DropReason::ReceiverDown | DropReason::Duplicate, .. } => 0,
         EventKind::MessageDropped { .. } => 2,
         EventKind::TaskCompleted { late: true, .. } => 1,

@@ -106,7 +106,7 @@ impl Headline {
                 Self { said, offer: back(first) }
             }
             (None, Some(first)) => {
-                // Whoever stands for election is the next to be crashed, as long as a majority is left.
+                // The candidate is the next to be crashed, as long as a majority is left.
                 let stands =
                     nodes.iter().find(|node| node.replica.role == Role::Candidate && node.health == Health::Up);
                 let next = stands.filter(|_| up > majority);

@@ -1,6 +1,6 @@
 //! From a pressed key to a verb of the table.
 //!
-//! Keys belong to the control that has the focus first: nobody loses a letter typed into a filter, and the arrows of a
+//! Keys belong to the control that has the focus first: a letter typed into a filter is never lost, and the arrows of a
 //! slider move the slider.
 
 use crate::browser;

@@ -1,4 +1,4 @@
-//! A sentence with one thing to do about it, at the foot of the page: it covers nothing that is needed and waits for nobody.
+//! An offer: a notice with one action at the foot of the page. It covers nothing and does not block.
 
 use crate::state::offer::{Keep, Offer};
 use crate::state::{Command, Scene};

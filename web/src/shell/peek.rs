@@ -1,7 +1,7 @@
-//! A small card beside whatever the pointer or the focus rests on: what it is, and why it is so.
+//! Tooltips: a small card that describes and explains what is hovered or focused.
 //!
 //! Every mark says what it is about, for the selection; the card reads the same words. It comes after a moment of rest and
-//! goes at once, so that nobody meets it on the way to something else. It never takes the pointer.
+//! goes at once, so that it is not in the way of the next click. It never takes the pointer.
 
 use crate::browser;
 use crate::inspector::why;
@@ -104,7 +104,7 @@ impl Component for Peek {
         }
         let card = match term {
             Some(title) => Some(Card { title: title.clone(), lines: vec![words.clone()] }),
-            None => words.split(' ').find_map(|word| told(&scene, word)),
+            None => words.split(' ').find_map(|word| card_of(&scene, word)),
         };
         let Some(card) = card else { return html! {} };
         html! {
@@ -135,7 +135,7 @@ struct Card {
 }
 
 /// What there is to say about a word of `data-about`.
-fn told(scene: &Scene, word: &str) -> Option<Card> {
+fn card_of(scene: &Scene, word: &str) -> Option<Card> {
     if let Some(seq) = word.strip_prefix("event-").and_then(|seq| seq.parse().ok()) {
         return event(scene, Seq(seq));
     }

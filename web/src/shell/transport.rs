@@ -104,7 +104,7 @@ fn timeline(scene: &Scene) -> Html {
             <div class="rail">
                 <div class="known" ~style={format!("width:{}%", decimal(share(frame.known_until).min(100.0), 2))}></div>
                 // Who led when, in the colours of the terms; a later leader lies over a stale one.
-                { for frame.timeline.reigns().leaders().into_iter().take(LEADERS).rev().map(|(term, from, end)| {
+                { for frame.timeline.term_history().leaders().into_iter().take(LEADERS).rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(frame.known_until).min(reach);
                     let width = share(end) - share(from);
                     html! { <i class={term_class(term)} ~style={format!("left:{}%;width:{}%", decimal(share(from), 2), decimal(width.max(0.0), 2))}></i> }
@@ -114,7 +114,7 @@ fn timeline(scene: &Scene) -> Html {
                 let (class, sign) = sign(group);
                 let count = (group.len() > 1).then(|| group.len().to_string());
                 html! {
-                    <span key={group[0].seq.0} {class} ~style={place(group[0].at)} title={told(scene, group)} aria-hidden="true">
+                    <span key={group[0].seq.0} {class} ~style={place(group[0].at)} title={describe_marks(scene, group)} aria-hidden="true">
                         { sign }{ count }
                     </span>
                 }
@@ -154,7 +154,7 @@ pub(crate) fn sign(group: &[Notable]) -> (&'static str, &'static str) {
 }
 
 /// What a group of marks stands for, a line for each; long groups end with how many more there are.
-fn told(scene: &Scene, group: &[Notable]) -> String {
+fn describe_marks(scene: &Scene, group: &[Notable]) -> String {
     let session = scene.frame.session();
     let events = group.iter().take(MARKS_TOLD).filter_map(|notable| session.trace().get(notable.seq));
     let mut lines: Vec<_> = events

@@ -1,4 +1,4 @@
-//! What stands below the stage: what happened last, told so that it can be read.
+//! The caption under the stage: the latest event, paced so that it can be read.
 //!
 //! While time passes, a sentence stays until it can have been read; what happens meanwhile is in the list of events.
 

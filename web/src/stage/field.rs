@@ -1,4 +1,4 @@
-//! Many workers: too many for cards, so each is a tile of a map, and the tiles of a region stand together.
+//! The map of workers, for clusters too large for cards: a tile for each, grouped by region.
 //!
 //! Up to some hundreds a tile shows its worker's processors and queue; beyond, it is a spot of heat. The map is painted on
 //! a canvas when the moment is another, and only those tiles that look different. It can be made larger by buttons, by a

@@ -1,4 +1,4 @@
-//! How a message looks: its shape says what it is, its colour whose it is.
+//! The style of a message: the shape shows its kind, the colour its sender.
 
 use crate::widgets::ink::Ink;
 use switchyard::consensus::Purpose;

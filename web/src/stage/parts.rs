@@ -1,4 +1,4 @@
-//! What gateway, ring and cards have in common.
+//! Components that the gateway, the ring and the cards share.
 
 use crate::browser;
 use crate::state::{Command, Subject};

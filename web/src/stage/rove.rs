@@ -1,4 +1,4 @@
-//! Arrows among the nodes of the stage.
+//! Roving focus: arrow keys move among the nodes of the stage.
 //!
 //! The ring is one stop of the tab key, and so are the cards. Inside, an arrow goes to the nearest node that lies that way,
 //! Home and End to the first and the last. Only where keys brought the focus: after a click the arrows are the page's.

@@ -1,4 +1,4 @@
-//! What the page can be asked to do.
+//! Commands: every request that a component can send to the root.
 
 use super::cluster::Dump;
 use super::database;

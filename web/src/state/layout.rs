@@ -1,4 +1,4 @@
-//! How the page is divided: how high the panels are, and which one stands beside the others. Remembered by the browser.
+//! The page layout: how high the panels are, and which one stands beside the others. Remembered by the browser.
 
 use crate::browser;
 use switchyard_picture::numbers;
@@ -15,7 +15,7 @@ const SPLITS: [u32; 2] = [250, 750];
 pub struct Layout {
     /// The panel that stands beside the chosen one.
     pub pinned: Option<Tab>,
-    /// The height of the panels in CSS pixels, where somebody chose one.
+    /// The height of the panels in CSS pixels, if the user chose one.
     pub height: Option<u32>,
     /// The share of the width that the first panel has, in thousandths.
     pub split: u32,

@@ -1,4 +1,4 @@
-//! Runs that the browser keeps: those that a person saved under a name, and the state that a tab left behind.
+//! Saved runs in the browser's storage: those saved under a name, and the autosaved state of a closed tab.
 //!
 //! A kept run is the text of a link ([`switchyard::link`]): scenario, branches with what was done, moment, view and hashes.
 //! Beside it stands an [`Entry`], which says what it is without its being opened. Whatever is read back, from the browser's
@@ -6,7 +6,7 @@
 //!
 //! When a tab's state is offered again. A tab keeps its state only after something was done in it by hand: who came by
 //! a link or only looks on has lost nothing. It keeps it under a number of its own, half a second after a change and
-//! every few seconds while time passes, and holds a lock with that number: a number whose lock nobody holds is that of a
+//! every few seconds while time passes, and holds a lock with that number: a number whose lock is free is that of a
 //! tab that is gone, by a crash or by being closed. The newest such state is offered once, within a day, to a page that is
 //! opened without a run in its address, or with the one that the lost tab had there when it knew more (a reload after
 //! a crash). The first thing that is done takes the offer away; the state stays in the sheet of saved runs, under what was

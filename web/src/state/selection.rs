@@ -1,4 +1,4 @@
-//! What is selected: the one answer for every view, so that a thing that is selected in one is selected in all.
+//! The selection, which all views share.
 //!
 //! Whatever a view draws says what it is about, in its `data-about` attribute: a word for each thing, as [`about`] spells
 //! it. The selection is one rule of style for these words. So a view marks what is selected without being drawn anew, and

@@ -1,4 +1,4 @@
-//! Where the tiles of the map stand: written by the map when it is laid out, read by the painter with every frame.
+//! The positions of the map's tiles: written by the map when it is laid out, read by the painter with every frame.
 
 use std::cell::RefCell;
 use std::rc::Rc;

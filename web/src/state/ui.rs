@@ -1,4 +1,4 @@
-//! What the page remembers besides the run: the choices of the person before it, none of which change the run.
+//! UI state: the user's choices, none of which change the run.
 
 use super::cluster::Dump;
 use super::database::Opened;

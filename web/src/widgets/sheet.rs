@@ -1,4 +1,4 @@
-//! What lies over the page: a modal dialog of the browser's own, which keeps the focus and closes on Escape.
+//! A sheet: a native modal dialog, which traps the focus and closes on Escape.
 
 use super::icons::icon;
 use crate::state::{Command, Scene, Sheet};

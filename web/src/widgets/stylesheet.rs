@@ -1,5 +1,5 @@
-//! Rules of style that depend on what is shown: a sheet of the document's own. A policy that forbids style elements allows
-//! it, as no markup can bring one along.
+//! A constructed stylesheet, for CSS rules that depend on what is shown. A policy that forbids style elements allows it, as
+//! no markup can bring one along.
 
 use crate::browser;
 use js_sys::{Array, Reflect};

@@ -1,4 +1,4 @@
-//! What a file of the site says: which files it names, which of its elements can be linked to, and whose page it is.
+//! The links of a file of the site: the files that it names, its anchors, and the page that it belongs to.
 
 use std::{cell::RefCell, collections::BTreeSet};
 

@@ -22,7 +22,7 @@ pub struct Offline<'a> {
     pub title: &'a str,
     /// The still picture, with its transcript in it.
     pub svg: &'a str,
-    /// Where the site is, for the way to the playground; empty where nobody knows.
+    /// Where the site is, for the way to the playground; empty if unknown.
     pub site: &'a str,
 }
 

@@ -1,9 +1,9 @@
-//! The markup that puts a figure into somebody else's page.
+//! The HTML snippet that embeds a figure in another page.
 //!
 //! It is one block of HTML without an empty line, made of what editors and Markdown converters let through: attributes are
 //! quoted, empty elements are closed (MDX reads them as JSX, where a `style` would be no text, too), and what is asked for
-//! stands in the `data-` attributes of a `<div>`. It degrades by what HTML itself does, from one text:
-//! 1. Where our script runs, a live figure. It shows the picture until somebody starts the figure, and again, with the
+//! stands in the `data-` attributes of a `<div>`. The one snippet has fallbacks that need only standard HTML:
+//! 1. Where our script runs, a live figure. It shows the picture until the reader starts the figure, and again, with the
 //!    reason, where the figure cannot run. The script is a plain one: for a module, the browser would ask the site's host for
 //!    a header that not every host sends.
 //! 2. Where the script is refused, taken out or never comes, the picture with a disclosure under it, which says so. In it is
@@ -19,7 +19,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use std::fmt::Write as _;
 
-/// The longest picture that stands in the snippet itself unless somebody wants it there, in characters.
+/// The longest picture that stands in the snippet itself unless the user asks for it, in characters.
 pub const PICTURE_LIMIT: usize = 32_000;
 
 /// How a figure is put into a page.
@@ -94,7 +94,7 @@ impl Snippet<'_> {
         attributes.extend(others.map(|(name, value)| (format!("data-{name}"), value.clone())));
         attributes.extend(self.height.map(|height| ("data-height".to_owned(), height.to_string())));
         let attributes: Vec<_> = attributes.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-        // A frame cannot fetch a file that lies beside somebody else's page.
+        // A frame cannot fetch a file that lies beside the host page.
         let frame = match self.wanted.scenario.starts_with("./") {
             true => String::new(),
             false => format!("<details><summary>{}</summary>{}</details>\n", attribute_value(self.start), self.frame()),

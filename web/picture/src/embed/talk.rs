@@ -1,9 +1,9 @@
-//! What a figure and the page around it say to each other, as messages between windows.
+//! The `postMessage` protocol between a figure and its host page.
 //!
 //! Orders come as `{switchyard: 1, id, do, with}`: `play`, `pause`, `reset`, `state`, `seek` with a moment such as `12.5s`,
 //! `act` with an input such as `crash: w1`. Each is answered with `{switchyard: 1, id, ok}` and the state as JSON, or with
 //! `error`. By itself a figure tells `ready`, `height`, `event` with lines of NDJSON, `solved` with a code, and `error`.
-//! Anybody may be the page around a figure, and may do what its visitors can; nothing here is a secret.
+//! Any site may host a figure, and may do what its visitors can; nothing here is a secret.
 
 use switchyard::clock::{Duration, Time};
 use switchyard::export::ndjson::Lines;

@@ -1,5 +1,5 @@
-//! Where the network is cut, as lines: rifts between groups of control nodes, arrows where one way is still open, and who
-//! else does not reach which of them.
+//! Network partitions as lines: rifts between groups of control nodes, arrows for one-way links, and the control nodes that
+//! each other site cannot reach.
 //!
 //! Pure: what a reader sees goes in, places in percent of the ring's box come out.
 
@@ -97,20 +97,20 @@ pub fn arrow([x1, y1, x2, y2]: Line) -> (f64, f64, f64) {
     ((x1 + x2) / 2.0, (y1 + y2) / 2.0, libm::atan2(y2 - y1, x2 - x1) * 360.0 / TAU)
 }
 
-/// For everybody else the control nodes that they do not reach, or that do not reach them.
+/// For every other site, the control nodes that they do not reach, or that do not reach them.
 #[must_use]
-pub fn strangers(view: &View) -> BTreeMap<Site, BTreeSet<ReplicaId>> {
-    let mut strangers: BTreeMap<Site, BTreeSet<ReplicaId>> = BTreeMap::new();
+pub fn unreachable(view: &View) -> BTreeMap<Site, BTreeSet<ReplicaId>> {
+    let mut unreachable: BTreeMap<Site, BTreeSet<ReplicaId>> = BTreeMap::new();
     for way in &view.cuts {
         match *way {
             (Site::Control(_), Site::Control(_)) => {}
             (Site::Control(id), other) | (other, Site::Control(id)) => {
-                strangers.entry(other).or_default().insert(id);
+                unreachable.entry(other).or_default().insert(id);
             }
             _ => {}
         }
     }
-    strangers
+    unreachable
 }
 
 #[cfg(test)]
@@ -167,9 +167,9 @@ mod tests {
     #[test]
     fn workers_know_whom_they_do_not_reach() {
         let view = view("partition: [[n1, n2], [n3, n4, n5, w1, gateway]]");
-        let strangers = strangers(&view);
-        let cut_off: Vec<u8> = strangers[&Site::Worker(NodeId(0))].iter().map(|id| id.0).collect();
+        let unreachable = unreachable(&view);
+        let cut_off: Vec<u8> = unreachable[&Site::Worker(NodeId(0))].iter().map(|id| id.0).collect();
         assert_eq!(cut_off, [0, 1]);
-        assert!(strangers.contains_key(&Site::Gateway) && !strangers.contains_key(&Site::Worker(NodeId(1))));
+        assert!(unreachable.contains_key(&Site::Gateway) && !unreachable.contains_key(&Site::Worker(NodeId(1))));
     }
 }

@@ -1,4 +1,4 @@
-//! Where messages travel: tracks between the rims of things, laid like those of a yard.
+//! The geometry of message paths: tracks between the edges of shapes.
 //!
 //! Pure: rectangles in, points out. A track is a line of straight pieces; a message's place on it is a share of its
 //! length, so that no place is ever accumulated. Workers stand in rows; the track to a worker runs along the gap above its

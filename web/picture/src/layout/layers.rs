@@ -1,5 +1,5 @@
-//! Where things stand that need each other: a layer for each wave, in each layer as near as may be to what they need.
-//! A line that passes a layer has a lane of its own in it, so that it runs beside boxes and never behind them.
+//! Layered graph layout: a layer for each wave, and each box as near as possible to its dependencies. A line that passes a
+//! layer has a lane of its own in it, so that it runs beside boxes and never behind them.
 //!
 //! Layers stand side by side, or below each other; everything here is reckoned along and across them, and turned when
 //! it is told.

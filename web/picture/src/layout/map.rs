@@ -1,4 +1,4 @@
-//! Where the tiles of the map stand, and how warm each is. Pure.
+//! The map of workers: the position and heat of each tile. Pure.
 
 use switchyard::ids::{NodeId, RegionId};
 use switchyard::view::{Health, WorkerView};

@@ -1,4 +1,4 @@
-//! What is said about protocols side by side, as plain text.
+//! The text of the protocol comparison.
 
 use crate::frame::Frame;
 use crate::numbers::{self, decimal, length};

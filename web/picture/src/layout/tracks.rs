@@ -1,5 +1,5 @@
-//! Where the things of the stage stand, and on which tracks messages go between them. The page measures the places, a still
-//! figure reckons them; the tracks are the same.
+//! The positions on the stage, and the message tracks between them. The page measures the places, a still figure reckons
+//! them; the tracks are the same.
 
 use super::geometry::{self, Rect, Track};
 use std::collections::BTreeMap;

@@ -1,4 +1,4 @@
-//! From cue to cue: what a presenter's remote does with a run.
+//! Navigation between cues, for a presenter's remote.
 
 use super::{BATCH, Player};
 use crate::cue::run_up;

@@ -1,4 +1,4 @@
-//! Time slows down while control nodes elect a leader: an election of 180 ms is over before it can be seen.
+//! Slow motion during elections: an election of 180 ms is over before it can be seen.
 //!
 //! An election that does not end would hold the run for minutes, so slow motion ends after [`HOLD`] of watching.
 

@@ -1,4 +1,4 @@
-//! What the player does about the past: undo and redo, branches, stops and jumps.
+//! The player's history: undo and redo, branches, stops and jumps.
 
 use super::{BATCH, Player, STOPS_MAX, speed_for};
 use crate::speed::Carry;

@@ -1,5 +1,4 @@
-//! Figures over time: who waits and runs, how long tasks take, how busy the nodes are, how much gets done. The same charts
-//! as the page's.
+//! Still charts of metrics over time: queue lengths, turnaround, utilisation and throughput. The same charts as the page's.
 
 use super::words::width_of;
 use crate::frame::Frame;

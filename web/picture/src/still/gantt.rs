@@ -1,4 +1,4 @@
-//! What ran when: a row for each node, a bar for each stretch of running, up to the moment the figure is of.
+//! The still Gantt chart: a row for each node, a bar for each stretch of running, up to the moment the figure is of.
 
 use super::sample::{self, Legend, Sample, mean};
 use super::words::{fitted, width_of};

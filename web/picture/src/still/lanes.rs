@@ -1,5 +1,5 @@
-//! Space and time: a lane for everybody who takes part, and every message a slanted line. The rows, the messages and what
-//! lies behind them are those of the page's panel; the picture ends at the moment it is of.
+//! The still space-time diagram: a lane for each participant, and a slanted line for each message. The rows, the messages and
+//! what lies behind them are those of the page's panel; the picture ends at the moment it is of.
 
 use super::sample::{self, Legend, Sample, mean};
 use super::words::fitted;
@@ -45,7 +45,7 @@ pub fn lanes(pen: &mut Pen, frame: &Frame, lang: Lang, width: f64) -> f64 {
         let window = Window { from: Time(now.0.saturating_sub(span)), span: Duration(span) };
         (window, Marks::read(session.trace(), &window, &rows))
     };
-    // Nobody points at a still picture: it has to be read as it is.
+    // A still picture has no tooltips: it has to be read as it is.
     let places = (0..=fitting(session.trace())).rev();
     let readable = places.map(ending).find(|(_, marks)| marks.lines.len() <= LINES);
     let (window, marks) = readable.unwrap_or_else(|| ending(0));
@@ -113,15 +113,15 @@ impl Picture<'_> {
         let y = self.y(stretch.row);
         let bar = |part: f64| [left, y - self.lane * part / 2.0, (right - left).max(1.0), self.lane * part];
         match stretch.what {
-            What::Reign(term, Role::Leader) => {
+            What::Role(term, Role::Leader) => {
                 pen.rect(bar(0.78), 3.0, Look::fill(Ink::term(term)).thin(0.3));
                 mean(legend, lang, Sample::Crown(term), Text::Leader);
             }
-            What::Reign(term, Role::Candidate | Role::PreCandidate) => {
+            What::Role(term, Role::Candidate | Role::PreCandidate) => {
                 pen.hatch(bar(0.78), 6.0, Look::line(Ink::term(term), 2.5));
                 mean(legend, lang, Sample::Candidate(term), Text::Candidate);
             }
-            What::Reign(_, Role::Follower) => {}
+            What::Role(_, Role::Follower) => {}
             What::Down => {
                 pen.rect([left, y - 1.5, right - left, 3.0], 0.0, Look::fill(Ink::Panel));
                 pen.line([left, y, right, y], Look::line(Ink::Bad, 1.4).dash("4 3"));

@@ -1,4 +1,4 @@
-//! What leaves the page as a file, as it is asked of the background worker: a figure, or data, of a run in a link.
+//! Export requests to the background worker: a figure, or data, of a run in a link.
 
 use super::{Kind, Request, draw};
 use crate::player::Player;

@@ -1,4 +1,4 @@
-//! Small marks: what stands for a task and for a message, and the legend that says what they mean.
+//! The symbols for tasks and messages, and their legend.
 
 use super::words::width_of;
 use crate::frame::Frame;

@@ -93,7 +93,7 @@ fn lay_out(view: &View, workers: &[&WorkerView], width: f64, bare: bool) -> (Pla
     let replicated = !view.control.is_empty();
     let inner = width - 2.0 * MARGIN;
     let below = !bare && width < ABREAST;
-    // Where nobody sends tasks, nothing enters.
+    // Without a workload, nothing enters.
     let entered = !view.classes.is_empty() || view.services.is_empty();
     let plane = match (bare, replicated) {
         (true, _) => inner.min(460.0),
@@ -224,18 +224,18 @@ fn sources(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan) {
         let y = at.y + 41.0 + place as f64 * 18.0;
         pen.text(x, y, Type::new(12.0, Ink::Soft).middle(), &fitted(line, 12.0, at.width - 12.0));
     }
-    if cuts::strangers(view).contains_key(&Site::Gateway) {
+    if cuts::unreachable(view).contains_key(&Site::Gateway) {
         card::cut(pen, [at.x + at.width - 16.0, at.y + 17.0]);
     }
 }
 
 fn cards(pen: &mut Pen, frame: &Frame, lang: Lang, plan: &Plan, workers: &[&WorkerView], legend: &mut Legend) {
-    let strangers = cuts::strangers(&frame.view);
+    let unreachable = cuts::unreachable(&frame.view);
     let room = sizes(workers.len(), plan.grid.width, 0.0, &frame.view, false).room;
     let taskless = frame.view.classes.is_empty() && !frame.view.services.is_empty();
     for worker in workers {
         let site = Site::Worker(worker.id);
-        let cut = strangers.get(&site).map(|ids| {
+        let cut = unreachable.get(&site).map(|ids| {
             let names: Vec<String> = ids.iter().map(|id| frame.replica_name(*id)).collect();
             lang.fill(Text::CutFrom, &[&names.join(" ")])
         });

@@ -1,4 +1,4 @@
-//! What a figure shows, in words: its transcript, for those who do not see it.
+//! A figure's transcript: its text alternative.
 
 use super::{Kind, Request, charts, protocols, story};
 use crate::frame::Frame;

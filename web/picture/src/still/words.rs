@@ -1,4 +1,4 @@
-//! Widths, cuts and lines of plain text, by its size.
+//! Text measurement, truncation and wrapping.
 
 use switchyard_diagram::svg::Font;
 

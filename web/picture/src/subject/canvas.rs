@@ -1,4 +1,4 @@
-//! What a picture is drawn from and on, and the groups that move or can be touched.
+//! The canvas of a picture: its inputs, its drawing surface, and its animated and interactive groups.
 
 use crate::frame::Frame;
 use crate::text::{Lang, Text};

@@ -1,4 +1,4 @@
-//! What every picture has to keep, and a drawing as tests read it.
+//! Test support: the invariants of every picture, and a parsed drawing.
 
 use super::{Canvas, Picture};
 use crate::frame::Frame;

@@ -1,4 +1,4 @@
-//! The world of a frame, and a bounded part of what has happened in it.
+//! The world of a frame, and a bounded window of its recent events.
 
 use crate::frame::{Frame, Side};
 use crate::text::Text;

@@ -1,4 +1,4 @@
-//! What the labels of the page mean, in one line each, for readers who meet a word for the first time.
+//! The glossary: a one-line definition of the page's labels, shown as tooltips.
 //!
 //! A line belongs to the strings under which the word stands. A figure's line gives its formula, as
 //! [`switchyard::view::Metrics`] and [`switchyard::view::Summary`] compute it.

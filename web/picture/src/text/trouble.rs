@@ -1,4 +1,4 @@
-//! What the core says of a scenario, a link, a file or an input that it refuses, in Chinese.
+//! Chinese translations of the core's errors about scenarios, links, files and inputs.
 //!
 //! The core says it in English, for every host alike. [`run`] and [`file`] hold its messages as its source spells them, with
 //! their holes, each beside its Chinese, in which `{0}` is what stood in the first hole. What stood there may be a message

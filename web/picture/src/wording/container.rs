@@ -1,4 +1,4 @@
-//! What happens to containers, services and the nodes that are emptied of them, as sentences.
+//! Events about containers, services and drains, as sentences.
 
 use crate::frame::Frame;
 use crate::numbers::{length, stamp};

@@ -91,7 +91,7 @@ fn containers(view: &View, lang: Lang) -> Option<String> {
     }
 }
 
-/// Who leads, how many led, and for how long nobody did.
+/// The leader, the number of leaders elected, and the time without one.
 fn elections(frame: &Frame, lang: Lang) -> String {
     let tally = &frame.view.control_tally;
     let text = if tally.offices == 1 { Text::EndOfficesOne } else { Text::EndOffices };

@@ -1,4 +1,4 @@
-//! What each exercise asks for, and each of its goals, in sentences.
+//! The task and the goals of each exercise, in both languages.
 
 use crate::text::{Lang, Text};
 

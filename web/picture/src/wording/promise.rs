@@ -1,4 +1,4 @@
-//! Promises in words: what each is called, and what the step did that broke one.
+//! Safety properties as text: the name of each, and the description of a violation.
 
 use super::vocabulary::Vocabulary;
 use crate::frame::Frame;

@@ -119,10 +119,10 @@ fn refusal_text(reason: Refusal) -> Text {
     }
 }
 
-fn follow_text(reason: FollowReason, nobody: bool) -> Text {
+fn follow_text(reason: FollowReason, no_leader: bool) -> Text {
     match reason {
         FollowReason::Started => Text::WhyFollowStarted,
-        FollowReason::LeaderFound if !nobody => Text::WhyFollowLeader,
+        FollowReason::LeaderFound if !no_leader => Text::WhyFollowLeader,
         FollowReason::HigherTerm | FollowReason::LeaderFound => Text::WhyFollowTerm,
         FollowReason::PreVoteLost => Text::WhyFollowPreVote,
         FollowReason::QuorumSilent => Text::WhyFollowSilent,

@@ -1,4 +1,4 @@
-//! How things stand at a moment, read from the view alone.
+//! The status sentence of a moment, read from the view alone.
 //!
 //! An event stays in the caption after it happened, and the state may move on meanwhile. What is said here cannot be out
 //! of date, so the caption falls back on it.
@@ -17,7 +17,7 @@ pub(super) fn able_leader(frame: &Frame) -> Option<&ControlView> {
     frame.leader().filter(|leader| is_awake(leader) && !leader.stale && has_support(leader))
 }
 
-/// Who leads, or why nobody does.
+/// The leader, or why there is none.
 #[must_use]
 pub fn leadership(frame: &Frame, lang: Lang) -> String {
     let words = Vocabulary::of(&frame.view, lang);

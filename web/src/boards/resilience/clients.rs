@@ -1,4 +1,4 @@
-//! What the clients saw.
+//! The clients' metrics and states.
 
 use super::{bigs, reach, table};
 use crate::state::{Command, Scene};

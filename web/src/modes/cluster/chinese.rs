@@ -1,4 +1,4 @@
-//! What answers about a cluster say, in Chinese.
+//! Chinese translations of the answers about a cluster.
 
 use switchyard::cluster::{Detail, Phrase, Sentence, fill};
 

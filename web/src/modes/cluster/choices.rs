@@ -1,4 +1,4 @@
-//! What the reader has chosen in the view of a cluster, and the question that follows from it.
+//! The user's choices in the cluster view, and the query that they make.
 
 use crate::background::cluster::Question;
 use switchyard::cluster::{Change, Names, Overview};

@@ -1,4 +1,4 @@
-//! What stands around the answers: the tabs, the ways to another cluster and back to the run, the notes on the files.
+//! The header of the cluster view: the tabs, the ways to another cluster and back to the run, the notes on the files.
 
 use super::choices::{Choice, TABS};
 use super::parts::Board;

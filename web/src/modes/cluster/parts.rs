@@ -1,4 +1,4 @@
-//! What the answers about a cluster have in common: sentences, choosers, long lists, the table of moves.
+//! Shared components of the cluster view: sentences, choosers, long lists, the table of moves.
 
 use super::chinese;
 use super::choices::{Choice, Choices, ROWS_MAX};

@@ -1,4 +1,4 @@
-//! The room that a cluster has: how many more of a pod fit, and what a repacking frees.
+//! Spare capacity: how many more of a pod fit, and what a repacking frees.
 
 use super::choices::Choice;
 use super::parts::{Board, host, option, percent, short};

@@ -1,4 +1,4 @@
-//! What follows from a change: the ready pods over time, what does not end well, and the moves.
+//! What-if analysis of a change: ready pods over time, problems, and pod moves.
 
 use super::choices::{Choice, VERBS, Verb};
 use super::parts::{Board, group, option};

@@ -1,5 +1,5 @@
-//! What an exercise allows, as buttons and choosers: a node is selected in the figure, and what may be done to it is
-//! pressed here. Nothing has to be typed, and a rule with its values counts as one action.
+//! The actions that an exercise allows, as buttons and choosers: a node is selected in the figure, and what may be done to it
+//! is pressed here. Nothing has to be typed, and a rule with its values counts as one action.
 
 use crate::inspector::policies::{Chooser, viewed};
 use crate::state::action::{Situation, doing};

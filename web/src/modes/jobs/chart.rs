@@ -1,4 +1,4 @@
-//! What ran when: a row for each job with its waiting times, and all jobs in one strip.
+//! The Gantt chart of typed jobs: a row for each job with its waiting times, and all jobs in one strip.
 //!
 //! Bars have their places as parts of the width, so that a chart fits every column without being measured.
 

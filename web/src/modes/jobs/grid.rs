@@ -1,4 +1,4 @@
-//! The cells in which jobs are typed or pasted, and what textbooks settle differently.
+//! The input grid for typed or pasted jobs, and the tie rules on which textbooks differ.
 
 use super::fault;
 use crate::browser;

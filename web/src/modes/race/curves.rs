@@ -67,7 +67,7 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, high: f64) -> Html {
     let last = |lane: usize| curves.points.iter().rev().find_map(|point| Some((point.rho, value(point, lane)?)));
     let ends = (0..lanes).filter_map(|lane| last(lane).map(|(rho, value)| (lane, rho, value / top))).collect();
     let crossings = curves.crossings(measure);
-    let told = told(scene, curves, measure, &crossings);
+    let told = describe_curves(scene, curves, measure, &crossings);
     html! {
         <figure class="curve" data-testid={format!("sweep-{}", measure.key())}>
             <figcaption>{ scene.say(title(measure)) }</figcaption>
@@ -141,7 +141,7 @@ fn loads(right: f64) -> Vec<f64> {
 }
 
 /// Who is best where, in sentences.
-fn told(scene: &Scene, curves: &Curves, measure: Measure, crossings: &[Crossing]) -> Vec<String> {
+fn describe_curves(scene: &Scene, curves: &Curves, measure: Measure, crossings: &[Crossing]) -> Vec<String> {
     let name = |lane: usize| letter(lane).to_string();
     if crossings.is_empty() {
         let winner = curves.clear_winners(measure).into_iter().flatten().next();

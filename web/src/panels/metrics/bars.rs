@@ -1,4 +1,4 @@
-//! How the turnarounds of all completed tasks are distributed: a bar for each range, two ranges to the doubling.
+//! The histogram of turnaround times: two buckets per doubling.
 
 use crate::state::Scene;
 use crate::widgets::plot::left;

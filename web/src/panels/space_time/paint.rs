@@ -148,11 +148,11 @@ impl Canvas {
         let (lane, y) = (self.lane(picture.rows), self.y(picture.rows, stretch.row));
         let bar = |part: f64| pen.fill_rect(left, y - lane * part / 2.0, (right - left).max(1.0), lane * part);
         match stretch.what {
-            What::Reign(term, Role::Leader) => {
+            What::Role(term, Role::Leader) => {
                 self.fill(ink.term(term - 1), 0.34);
                 bar(0.78);
             }
-            What::Reign(term, Role::Candidate | Role::PreCandidate) => {
+            What::Role(term, Role::Candidate | Role::PreCandidate) => {
                 // Striped, as in the panel of terms.
                 self.fill(ink.term(term.saturating_sub(1)), 0.5);
                 let mut x = left;
@@ -161,7 +161,7 @@ impl Canvas {
                     x += 6.0;
                 }
             }
-            What::Reign(_, Role::Follower) => {}
+            What::Role(_, Role::Follower) => {}
             What::Down => {
                 self.fill(&ink.panel, 1.0);
                 pen.fill_rect(left, y - 1.5, right - left, 3.0);

@@ -1,4 +1,4 @@
-//! What lies under the pointer, and where the arrows lead.
+//! Hit testing and keyboard navigation in the space-time diagram.
 
 use super::SpaceTime;
 use super::paint::Canvas;

@@ -1,4 +1,4 @@
-//! A kept run as a line of the sheet: what made it, how far it got, and what became of its claims.
+//! A stored run as a row of the sheet: its origin, how far it got, and whether its expectations were met.
 
 use super::clipped;
 use crate::state::database::Request;

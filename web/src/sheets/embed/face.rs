@@ -1,4 +1,4 @@
-//! What the dialog shows: choices, preview, and what comes of them.
+//! The markup of the embed dialog: options, preview and snippet.
 
 use super::{Dialog, HEIGHTS, Msg, PICTURE_FILE, Place, RUN_FILE, WIDTHS};
 use crate::state::{Scene, when};

@@ -1,4 +1,4 @@
-//! What the verbs do to workers, control nodes, the gateway and the ways between them.
+//! The rules of verbs on workers, control nodes, the gateway and network links.
 
 use super::{Situation, refuse};
 use crate::state::command::Command;
@@ -37,7 +37,7 @@ pub(super) fn lie(s: &Situation, writes: u32) -> Result<Command, String> {
 }
 
 /// Cuts the selected site off: a control node from its peers, while workers and the gateway still reach it; others from
-/// everybody.
+/// every site.
 pub(super) fn isolate(s: &Situation) -> Result<Command, String> {
     if !matches!(s.subject, Subject::Replica(_)) {
         return allowed(s, Input::Isolate(selected_site(s)?));

@@ -1,4 +1,4 @@
-//! The rules of what is done about the past: undoing, comparing, jumping.
+//! The rules of verbs on history: undo, compare, jump.
 
 use super::Situation;
 use crate::state::command::Command;

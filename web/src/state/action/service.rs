@@ -1,4 +1,4 @@
-//! What the verbs do to services.
+//! The rules of verbs on services.
 
 use super::node::allowed;
 use super::{Situation, refuse};

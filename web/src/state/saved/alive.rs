@@ -1,4 +1,4 @@
-//! Which tabs are still there. Each holds a lock of the browser under its number as long as it lives; the browser lets go
+//! Liveness of tabs, by Web Locks. Each holds a lock of the browser under its number as long as it lives; the browser lets go
 //! of it when the tab is closed or crashes. Where there are no locks, as on an address without https, every tab counts as
 //! gone: then the worst is an offer of what another tab still has.
 

@@ -1,4 +1,4 @@
-//! Files with runs, taken among those that are saved.
+//! Import of files into the saved runs.
 
 use super::file;
 use super::store::{self, Trouble};

@@ -217,7 +217,7 @@ pub async fn bring(runs: Vec<Brought>) -> Result<usize, Trouble> {
 async fn open() -> Result<Database, Trouble> {
     let mut request = Factory::new()?.open(DATABASE, Some(VERSION))?;
     request.on_upgrade_needed(|event| {
-        // Stores that cannot be made are missed by whoever opens them, and told then.
+        // Stores that cannot be made are reported as missing when they are opened.
         if let Ok(database) = event.database() {
             for store in [ENTRIES, LINKS] {
                 drop(database.create_object_store(store, ObjectStoreParams::new()));

@@ -1,4 +1,4 @@
-//! What lies behind the messages: who reigned, who was down, what ran. And of which class each task is.
+//! The background of the space-time diagram: roles, downtime, running tasks, and each task's class.
 
 use super::marks::Line;
 use super::plan::{Owner, Rows, Window};
@@ -48,9 +48,9 @@ pub fn stretches(frame: &Frame, rows: &Rows, window: Window) -> Vec<Stretch> {
     for (row, owner) in rows.owners.iter().enumerate() {
         match *owner {
             Owner::Control(id) => {
-                let own = frame.timeline.reigns().of(id).map(|(reign, end)| {
-                    let what = reign.role.map_or(What::Down, |role| What::Reign(reign.term, role));
-                    Stretch { row, from: reign.from, to: end.unwrap_or(Time::NEVER), what }
+                let own = frame.timeline.term_history().of(id).map(|(span, end)| {
+                    let what = span.role.map_or(What::Down, |role| What::Role(span.term, role));
+                    Stretch { row, from: span.from, to: end.unwrap_or(Time::NEVER), what }
                 });
                 stretches.extend(own.filter(|own| own.from <= to && own.to >= from));
             }
@@ -90,7 +90,7 @@ pub struct Stretch {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum What {
     /// A control node in a term.
-    Reign(u64, Role),
+    Role(u64, Role),
     /// Down.
     Down,
     /// A worker ran a task.
@@ -101,7 +101,7 @@ pub enum What {
 pub fn term_of(stretches: &[Stretch], line: &Line) -> Option<u64> {
     let (row, sent) = (line.rows.0, line.times.0);
     stretches.iter().find_map(|stretch| match stretch.what {
-        What::Reign(term, _) if stretch.row == row && stretch.from <= sent && sent <= stretch.to => Some(term),
+        What::Role(term, _) if stretch.row == row && stretch.from <= sent && sent <= stretch.to => Some(term),
         _ => None,
     })
 }

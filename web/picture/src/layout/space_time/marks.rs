@@ -1,4 +1,4 @@
-//! What the space-time diagram shows of a stretch of time: messages from lane to lane, and what happened on each.
+//! The marks of the space-time diagram in a time range: messages from lane to lane, and what happened on each.
 
 use super::plan::{Rows, Window};
 use switchyard::clock::Time;
@@ -37,7 +37,7 @@ pub enum Weight {
     Light,
     /// Something was decided or done.
     Plain,
-    /// Somebody leads from here on.
+    /// A node is the leader from here on.
     Crown,
     /// Something broke.
     Fault,

@@ -1,4 +1,4 @@
-//! Where things stand in the space-time diagram: which lane is whose, and which stretch of time fills the width.
+//! The axes of the space-time diagram: the order of lanes, and the visible time range.
 
 use crate::frame::Frame;
 use std::collections::BTreeMap;
@@ -96,7 +96,7 @@ pub struct Rows {
 }
 
 impl Rows {
-    /// A lane for everybody who takes part in this run; of many workers for the first [`WORKERS`], and the one that is
+    /// A lane for each participant of this run; of many workers for the first [`WORKERS`], and the one that is
     /// looked at.
     #[must_use]
     pub fn of(frame: &Frame, looked_at: Option<NodeId>) -> Self {

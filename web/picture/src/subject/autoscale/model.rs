@@ -1,4 +1,4 @@
-//! What the run says about its autoscalers and containers.
+//! The picture's model: autoscalers and containers, read from the run.
 
 use crate::frame::{Frame, Side};
 use crate::numbers::{decimal, length, short};

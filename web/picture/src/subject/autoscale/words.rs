@@ -83,9 +83,9 @@ fn result(model: &Model) -> Story {
     let (bill, pools) = (model.money(elastic.bill.total), elastic.pools.unwrap_or_default());
     let said = match elastic.autoscalers.first() {
         Some(it) => {
-let peak = format_replicas(model.lang, it.peak.into());
-filled(model, Text::AutoscaleResult, &[&brief(&it.name), &peak, &it.reversals, &bill])
-}
+            let peak = format_replicas(model.lang, it.peak.into());
+            filled(model, Text::AutoscaleResult, &[&brief(&it.name), &peak, &it.reversals, &bill])
+        }
         None => {
             let hours = short(elastic.bill.node_hours, 2);
             filled(model, Text::AutoscaleResultPools, &[&bill, &hours, &pools.replaced, &pools.reclaimed])

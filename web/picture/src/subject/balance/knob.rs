@@ -1,4 +1,4 @@
-//! The setting that matters: that of the healing rule, the number of choices or of workers, the binding, or else the balancer.
+//! The knob: the healing rule's parameter, the number of choices or of workers, the binding, or else the balancer.
 
 use super::reason::balancer_name;
 use crate::numbers::short;

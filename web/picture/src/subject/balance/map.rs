@@ -38,7 +38,7 @@ struct Region<'a> {
 }
 
 /// Texts that wait for a free place near their point: its distance from them, their lines, and the key of a region's.
-type Wish = (Point, f64, Vec<(Type, String)>, Option<usize>);
+type LabelRequest = (Point, f64, Vec<(Type, String)>, Option<usize>);
 
 impl<'a> Map<'a> {
     /// `None` unless the workers stand in several regions.
@@ -215,7 +215,7 @@ fn flow(pen: &mut Pen, [from, to]: [Point; 2], thickness: f64, ink: Ink) {
 }
 
 /// Writes as many lines as find room, on the first free side of their point.
-fn write(pen: &mut Pen, bounds: Area, ((x, y), gap, lines, region): &Wish, taken: &mut Vec<Area>) {
+fn write(pen: &mut Pen, bounds: Area, ((x, y), gap, lines, region): &LabelRequest, taken: &mut Vec<Area>) {
     let outward = if *y < bounds.middle().1 - 10.0 { -1.0 } else { 1.0 };
     let sides =
         [(0.0, outward), (-1.0, 0.0), (1.0, 0.0), (0.0, -outward), (-1.0, 1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, -1.0)];

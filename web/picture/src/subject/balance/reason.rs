@@ -1,4 +1,4 @@
-//! Why a task went where it did: the scores in the trace, in the terms of the balancer that noted them.
+//! The reason for a balancer's decision: the scores in the trace, in the terms of the balancer that noted them.
 
 use super::recent::Pick;
 use crate::frame::Frame;

@@ -1,4 +1,4 @@
-//! States over time, a lane for each who has one: the members' opinions of one worker, and the verdicts on all.
+//! Timelines of states: the members' opinions of one worker, and the verdicts on all.
 
 use super::titled;
 use super::watch::{Method, Watch};

@@ -1,4 +1,4 @@
-//! What just happened to the job, and the picture in sentences.
+//! The caption and the description of a job.
 
 use super::model::{Model, Race, Shape};
 use super::tile::State;
@@ -28,7 +28,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
     let [idle, all] = model.idle();
     let said = match (model.races.first(), latest(frame, rank)) {
         (Some(race), _) => raced(&model, race),
-        (None, Some(event)) => told(&model, &event),
+        (None, Some(event)) => describe_event(&model, &event),
         (None, None) => lang.say(Text::JobNotYet).to_owned(),
     };
     Story { said, more: lang.fill(Text::JobCounts, &[&done, &total, &idle, &all]) }
@@ -78,7 +78,7 @@ fn rank(kind: &EventKind) -> u8 {
     }
 }
 
-fn told(model: &Model, event: &Event) -> String {
+fn describe_event(model: &Model, event: &Event) -> String {
     let (frame, lang) = (model.frame, model.lang);
     let name = |task: TaskId| brief(&frame.task_name(task));
     match event.kind {

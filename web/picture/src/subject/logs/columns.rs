@@ -1,4 +1,4 @@
-//! Which indices get a column: those at which logs end, part or are damaged, and their neighbours. The rest is folded.
+//! The choice of columns: indices at which logs end, diverge or are corrupted, and their neighbours. The rest is folded.
 
 use super::model::Logs;
 

@@ -1,4 +1,4 @@
-//! Where the rows and columns of the table stand.
+//! The positions of the table's rows and columns.
 
 use super::columns::Column;
 use super::model::Logs;

@@ -1,4 +1,4 @@
-//! Logs in words.
+//! The caption and the description of the logs.
 
 use super::model::{Logs, REACH, Row};
 use crate::frame::{Frame, Side};

@@ -1,4 +1,4 @@
-//! What the run says about room: who has it, who is promised some, and who fits nowhere.
+//! The picture's model: allocations, reservations, and tasks that fit on no node.
 
 use crate::frame::{Frame, Side};
 use crate::numbers::short;

@@ -214,7 +214,7 @@ impl Decree {
         let same = index.and_then(|_| self.attempts.iter().rfind(|attempt| attempt.index == index));
         let decree = same.map_or(self.open[proposer.index()], |attempt| attempt.decree);
         self.open[proposer.index()] = decree;
-        let (nobody, place) = ([ReplicaSet::EMPTY; 2], self.attempts.len());
+        let (empty, place) = ([ReplicaSet::EMPTY; 2], self.attempts.len());
         self.attempts.push(Attempt {
             seq: event.seq,
             at: event.at,
@@ -223,8 +223,8 @@ impl Decree {
             value: if index.is_some() { Value::Lock(proposer) } else { Value::Commands(proposer) },
             adopted: None,
             phase: 0,
-            agreed: nobody,
-            refused: nobody,
+            agreed: empty,
+            refused: empty,
             outbid_by: None,
             chosen_at: None,
             is_late: false,

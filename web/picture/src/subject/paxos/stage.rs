@@ -1,4 +1,4 @@
-//! Where proposers and acceptors stand, and the messages between them.
+//! The layout of proposers and acceptors, and the messages between them.
 
 use super::decree::{Attempt, Decree};
 use super::nodes::{self, ink};

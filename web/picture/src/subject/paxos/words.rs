@@ -1,4 +1,4 @@
-//! A decree in words.
+//! The caption and the description of a decree.
 
 use super::decree::{Attempt, Decree, Link, News, Value};
 use crate::frame::{Frame, Side};

@@ -1,4 +1,4 @@
-//! What a discipline is judged by: one figure for the run, and one for each task or class.
+//! The metric by which a discipline is judged: one value for the run, and one for each task or class.
 
 use super::model::Model;
 use crate::numbers::percent;

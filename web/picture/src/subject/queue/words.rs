@@ -1,4 +1,4 @@
-//! What just happened to the queue, and the picture in sentences.
+//! The caption and the description of the queue.
 
 use super::model::{Entry, Model};
 use super::score::{figure, rows};
@@ -23,8 +23,8 @@ pub fn caption(frame: &Frame, lang: Lang) -> Story {
             lang.fill(Text::QueueResult, &[&done, &all, &time(model.past.now.since(Time::ZERO)), &result(&model)]);
         return ending(frame, lang, said, row_figures(&model));
     }
-    let said =
-        latest(frame, rank).map_or_else(|| lang.say(Text::QueueNobodyYet).to_owned(), |event| told(&model, &event));
+    let said = latest(frame, rank)
+        .map_or_else(|| lang.say(Text::QueueNobodyYet).to_owned(), |event| describe_event(&model, &event));
     let more = match &model.running[..] {
         [] => lang.fill(Text::QueueNoneRuns, &[&model.length.to_string()]),
         all => {
@@ -63,7 +63,7 @@ fn rank(kind: &EventKind) -> u8 {
     }
 }
 
-fn told(model: &Model, event: &Event) -> String {
+fn describe_event(model: &Model, event: &Event) -> String {
     let (frame, lang) = (model.frame, model.lang);
     let name = |task: TaskId| brief(&frame.task_name(task));
     let waited = |task| time(frame.session().world().time_waited(task).unwrap_or_default());

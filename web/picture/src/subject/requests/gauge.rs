@@ -1,4 +1,4 @@
-//! What the retry policy, the guards and the admission rules of a layer are called, and the state that each is in.
+//! Gauges: the name and state of a layer's retry policy, guards and admission rules.
 
 use crate::frame::Frame;
 use crate::numbers::{seconds, short};

@@ -71,7 +71,7 @@ pub fn queue(pen: &mut Pen, layer: &Layer, area: Area) {
     pen.path(&slashes, Look::line(Ink::Strong, 1.0));
 }
 
-/// How many wait, and how many of them for nobody, at the lower edge of an area.
+/// The numbers of waiting and of abandoned attempts, at the lower edge of an area.
 pub fn queue_words(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
     let (abandoned, mut y) = (layer.abandoned(), area.bottom() - 4.0);
     if area.height >= 36.0 {

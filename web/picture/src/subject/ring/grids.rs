@@ -1,4 +1,4 @@
-//! Things one by one, in the order of their numbers: with their owners, and as two methods would move them.
+//! Keys or shards as grids, in numerical order: with their owners, and as two methods would move them.
 
 use super::dots::{Dots, Grid};
 use super::owners::{MOVED, Owners, State, Thing, ink};

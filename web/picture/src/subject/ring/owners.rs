@@ -1,4 +1,4 @@
-//! Who owns what, before and after the members last changed. Keys and the replicas of shards are alike here.
+//! Ownership before and after the last membership change. Keys and the replicas of shards are alike here.
 
 use crate::frame::{Frame, Side};
 use crate::subject::balance::reason::balancer_name;

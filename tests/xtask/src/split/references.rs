@@ -1,6 +1,6 @@
-//! Which constants each function of a linked program refers to, out of what `--emit-relocs` makes the linker tell: the
-//! symbol table, and for code and data the places at which an address stands.
-//! Format: <https://github.com/WebAssembly/tool-conventions/blob/main/Linking.md>.
+//! Relocations: which constants each function of a linked program refers to, out of what `--emit-relocs` makes the linker
+//! tell: the symbol table, and for code and data the places at which an address stands. Format:
+//! <https://github.com/WebAssembly/tool-conventions/blob/main/Linking.md>.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -194,7 +194,7 @@ impl Read {
         ensure!(!self.in_code.is_empty(), "the program was linked without --emit-relocs");
         let place = |&(segment, offset, size): &(u32, u32, u32)| {
             let start = self.segments.get(segment as usize).map_or(u32::MAX, |segment| segment.address + offset);
-            // What is not in the file is zero at the start, and nobody's constant.
+            // What is not in the file is zero at the start, and is no function's constant.
             if start == u32::MAX { start..start } else { start..start + size }
         };
         let places: Vec<_> = self.symbols.iter().map(|symbol| symbol.as_ref().map(place)).collect();

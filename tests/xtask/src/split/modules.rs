@@ -1,4 +1,4 @@
-//! The parts as modules.
+//! Emission of each part as a wasm module.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 

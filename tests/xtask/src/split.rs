@@ -1,10 +1,10 @@
-//! Parts a program: what its first view runs is one wasm module, and the rest is others, which share its memory and its
-//! table of functions and are fetched when one of their functions is first called.
+//! Code splitting. The functions that a first view runs form one wasm module, the first *part*. The other parts share its
+//! memory and function table, and are loaded lazily, when one of their functions is first called.
 //!
-//! A function of a later part has a stand-in where it is called, which loads its part and calls it through the table. So any
+//! A function of a later part has a stub where it is called, which loads its part and calls it through the table. So any
 //! function can be in any part, whatever the source looks like: which ones are in the first is measured ([`visit`]), not
 //! declared. Binaryen's `wasm-split` does the same but leaves all constants in the first part, and is a native program to
-//! install; the crates that part Rust programs at `async` functions keep every policy in the first part, because a table names
+//! install; the crates that split Rust programs at `async` functions keep every policy in the first part, because a table names
 //! them all. A function is never divided.
 //! Constants go with the functions that refer to them, by what the linker tells ([`references`]).
 
@@ -128,7 +128,7 @@ pub fn watched(wasm: &[u8]) -> Result<Vec<u8>> {
 ///
 /// # Errors
 /// When one of them is not what rustc, its linker and wasm-bindgen make.
-pub fn parted(wasm: &[u8], linked: &[u8], views: &[Vec<usize>]) -> Result<Vec<Vec<u8>>> {
+pub fn split(wasm: &[u8], linked: &[u8], views: &[Vec<usize>]) -> Result<Vec<Vec<u8>>> {
     ensure!(views.len() == NEXT + 1, "the last visit is the one with clicks");
     let (program, ran) = (Program::read(wasm)?, ran(views));
     let mut of: Vec<_> = (0..program.functions.len()).map(|place| *ran.get(&place).unwrap_or(&views.len())).collect();

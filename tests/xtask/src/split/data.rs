@@ -1,4 +1,4 @@
-//! Which part brings which constants.
+//! Assignment of constants to parts.
 
 use std::{
     collections::{BTreeSet, HashMap},

@@ -1,4 +1,4 @@
-//! The lanes in figures: a small table for each lane, the best of each marked, each held against the first lane.
+//! The metrics of a race: a small table for each lane, with the best values marked and each compared with the first lane.
 
 use super::lane::letter_class;
 use crate::state::Scene;
@@ -37,7 +37,7 @@ pub(super) struct Line {
     barred: Vec<bool>,
 }
 
-/// All figures of all lanes.
+/// All metrics of all lanes.
 pub(super) fn table(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Work>]) -> Vec<Line> {
     let (due, reserves) = (has_deadlines(scene), scene.frame.session().scenario().reserves_cpu());
     let line = |(key, label): (&'static str, Text)| {
@@ -60,7 +60,7 @@ pub(super) fn table(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Wo
         false => shown,
     };
     let known = |figures: &[(&'static str, Text)]| -> Vec<Line> {
-        // The lanes' figures keep their places while a run has no value for them yet.
+        // The lanes' metrics keep their places while a run has no value for them yet.
         let is_due = |line: &Line| ["turnaround_p99", "batch_turnaround"].contains(&line.key);
         figures
             .iter()
@@ -85,8 +85,8 @@ fn has_deadlines(scene: &Scene) -> bool {
     sources.any(|source| source.deadline.is_some() || source.tasks.iter().any(|task| task.deadline.is_some()))
 }
 
-/// The figures of one lane.
-pub(super) fn figures(scene: &Scene, place: usize, table: &[Line]) -> Html {
+/// The metrics of one lane.
+pub(super) fn of_lane(scene: &Scene, place: usize, table: &[Line]) -> Html {
     let is_wordy = table.iter().any(|line| ["batch_", "elastic_", "disks_"].iter().any(|it| line.key.starts_with(it)));
     html! {
         <dl class={classes!("racer-figures", is_wordy.then_some("wordy"))}>

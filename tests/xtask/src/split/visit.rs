@@ -1,4 +1,4 @@
-//! Which functions a first view runs: the built page is opened in a browser, with a program that tells.
+//! Profiling of a first view: the built page is opened in a browser, with a program that reports which functions run.
 
 use std::{
     fs,
