@@ -4,7 +4,7 @@ use switchyard::consensus::{Invariant, ReplicaSet, profile};
 use switchyard::trace::Site;
 use switchyard::view::{ControlView, Health, View};
 
-/// True while a node takes part: it is neither down nor frozen.
+/// True while a node takes part: it is neither down nor paused.
 #[must_use]
 pub fn is_awake(node: &ControlView) -> bool {
     matches!(node.health, Health::Up | Health::Slow)

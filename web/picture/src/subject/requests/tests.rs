@@ -57,7 +57,7 @@ fn the_queue_is_that_of_the_workers() {
             let abandoned = &frame.view.metrics.clients().unwrap().abandoned;
             let all: usize = model.layers.iter().map(|layer| layer.queue.len()).sum();
             assert_eq!(all as u64, frame.view.tally.waiting, "{key}");
-            // A view does not list what has reached a frozen worker.
+            // A view does not list what has reached a paused worker.
             for layer in model.layers.iter().filter(|_| frame.view.workers.iter().all(|it| it.health == Health::Up)) {
                 let queues = layer.nodes.iter().map(|node| &frame.worker(*node).unwrap().queue);
                 let waiting: Vec<_> = queues.flat_map(|queue| &queue.tasks).collect();

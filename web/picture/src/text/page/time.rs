@@ -96,7 +96,7 @@ sections! { $ time:
     }
 
     {
-    // Stops and jumps.
+    // Breakpoints and jumps.
     Stops: "Breakpoints and jumps", "断点与跳转";
     StopsAction: "Breakpoints: pause on a condition", "断点：当条件成立时暂停";
     StopsIntro: "The run pauses right after the event that makes a condition true. A scenario's expectations use the same syntax.", "某个事件使条件成立时，运行立即暂停。场景中的预期也用同样的写法。";

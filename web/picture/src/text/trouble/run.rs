@@ -288,8 +288,8 @@ lines! {
     "{name} was taken out of service", "{0} 已被移除";
     "is down already", "已经宕机";
     "is not down", "没有宕机";
-    "is down or paused already", "已经宕机或冻结";
-    "is not paused", "没有冻结";
+    "is down or paused already", "已经宕机或暂停";
+    "is not paused", "没有暂停";
     "a factor of {factor}: expected more than 0, at most 100", "倍数 {0}：应大于 0，不超过 100";
     "is down", "已宕机";
     "{node} is a worker: expected a factor, and nothing else", "{0} 是工作节点：只需写 factor";
@@ -311,7 +311,7 @@ lines! {
     "votes already", "已经有投票权";
     "is no member", "不是成员";
     "{name:?} is no control node: expected n1 to n{CONTROL_NODES}", "“{0}”不是控制节点：应为 n1 到 n{1}";
-    "{name} is down or paused", "{0} 已宕机或冻结";
+    "{name} is down or paused", "{0} 已宕机或暂停";
     "the disk of {name} {otherwise}", "{0} 的磁盘{1}";
     "a rate of {rate} for {node}: expected 0.1 to 10", "{1} 的时钟速率 {0}：应为 0.1 到 10";
     "is full already", "已经写满";
@@ -322,7 +322,7 @@ lines! {
     "the disk of {name} has no entry to corrupt there", "{0} 的磁盘在该位置没有可损坏的条目";
     "the disk of {name} has no intact result", "{0} 的磁盘上没有完好的结果";
     "workers keep no results: expected disks.results", "工作节点不保存结果：需要设置 disks.results";
-    "is down or paused", "已宕机或冻结";
+    "is down or paused", "已宕机或暂停";
     "{name} leads already", "{0} 已经是领导者";
     "nothing is cut", "网络没有切断";
     "{} is as slow as that already", "{0} 已经是这个速度";
