@@ -1,4 +1,4 @@
-//! An outage is made and cured; failures tell why; detectors, alarms and spares have their figures.
+//! Resilience: an outage is caused and cured, failures have reasons, and detectors, alerts and spares have metrics.
 
 use crate::access::{axe, look};
 use crate::harness::{Page, few, visit};
@@ -29,7 +29,7 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
             page.open("").await?;
             page.choose("scenario", "retry-storm").await?;
             until_number(page, "goodput", |rate| rate > 40.0).await?;
-            page.says("lead-do", &["Stop w1 for 1"]).await?;
+            page.says("lead-do", &["Stall w1 for 1"]).await?;
             page.click("lead-do").await?;
             page.says("lead", &["the outage is not"]).await?;
             until_number(page, "goodput", |rate| rate == 0.0).await?;

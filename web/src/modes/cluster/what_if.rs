@@ -1,4 +1,4 @@
-//! What follows from a change: the ready pods over time, what does not end well, and the moves.
+//! What-if analysis of a change: ready pods over time, problems, and pod moves.
 
 use super::choices::{Choice, VERBS, Verb};
 use super::parts::{Board, group, option};
@@ -37,7 +37,7 @@ fn targets(board: &Board) -> Html {
         };
         groups.iter().map(line).collect()
     };
-    let (overview, nodes) = (board.overview, (Text::ClusterOneNode, Text::ClusterNodes));
+    let (overview, nodes) = (board.overview, (Text::NodeCountOne, Text::NodeCount));
     html! {
         <>
             { group(board.say(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }
