@@ -9,14 +9,13 @@ use std::process::ExitCode;
 use switchyard::hint::hint;
 use switchyard::import;
 use switchyard_history::staleness::Bound;
-use switchyard_history::transactions::{self, Isolation};
+use switchyard_history::transactions;
 use switchyard_history::verdict::Finding;
 use switchyard_history::{
-    Consistency, History, Holds, Model, Question, Value, Verdict, Work, judge, read_all, tell_as,
+    Consistency, Criterion, History, Holds, Model, Question, Value, Verdict, Work, describe_as, read_all,
 };
 
 const STRICT: &str = "strict-serializable";
-const UNCOMMITTED: &str = "read-uncommitted";
 
 const HELP: &str = "\
 A table has a row for each operation; an empty `answered` is one that never returned:
@@ -44,8 +43,8 @@ pub struct Options {
     /// monotonic-reads, monotonic-writes, writes-follow-reads, session, bounded-staleness, fencing, read-uncommitted,
     /// read-committed, snapshot-isolation, serializable or strict-serializable [default: linearizable; serializable for Elle's
     /// lists; fencing for writes under a lock]
-    #[arg(long, value_parser = promise)]
-    consistency: Option<Promise>,
+    #[arg(long, value_parser = criterion)]
+    consistency: Option<Criterion>,
     /// The initial value of each key, such as nil, 0 or '{:x 1 :y 2}' [default: 0 if that is read and nil is not, else
     /// nil]
     #[arg(long, value_name = "VALUE", value_parser = Value::read, allow_negative_numbers = true)]
@@ -72,35 +71,6 @@ enum Format {
     Json,
 }
 
-/// What `--consistency` names.
-#[derive(Clone, Copy)]
-enum Promise {
-    Known(Consistency),
-    /// Linearizability, by its name for transactions.
-    Strict,
-    ReadUncommitted,
-}
-
-impl Promise {
-    /// Its name, and what a history that keeps it is called.
-    fn words(self) -> (&'static str, &'static str) {
-        match self {
-            Self::Known(consistency) => consistency.words(),
-            Self::Strict => (STRICT, "strictly serializable"),
-            Self::ReadUncommitted => (UNCOMMITTED, "read uncommitted"),
-        }
-    }
-
-    /// The nearest consistency model that the library has a name for.
-    fn consistency(self) -> Consistency {
-        match self {
-            Self::Known(consistency) => consistency,
-            Self::Strict => Consistency::Linearizable,
-            Self::ReadUncommitted => Consistency::Isolation(Isolation::ReadCommitted),
-        }
-    }
-}
-
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Report<'a> {
@@ -123,13 +93,9 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     reading.history.model = options.model.unwrap_or(reading.history.model);
     reading.history.initial = options.initial.clone().unwrap_or(reading.history.initial);
     let (history, question) = (&reading.history, options.question(&reading.history));
-    let promise = options.consistency.unwrap_or(Promise::Known(question.consistency));
-    let verdict = match promise {
-        Promise::ReadUncommitted => transactions::read_uncommitted(history, question.work),
-        _ => judge(history, &question),
-    };
-    let (verdict, (consistency, called)) = (verdict.with_context(name)?, promise.words());
-    let mut sentences = tell_as(history, question.consistency, called, &verdict);
+    let criterion = options.consistency.unwrap_or(Criterion::Plain(question.consistency));
+    let (verdict, (consistency, called)) = (criterion.judge(history, &question).with_context(name)?, criterion.words());
+    let mut sentences = describe_as(history, question.consistency, called, &verdict);
     let is_timeless = verdict.holds == Holds::Yes && matches!(question.consistency, Consistency::Isolation(_));
     // They follow the verdict and the count of operations.
     sentences.splice(2..2, reading.note().into_iter().chain(is_timeless.then(|| options.real_time(history, question))));
@@ -163,7 +129,7 @@ impl Options {
             question.bound = Bound { versions: self.max_versions, behind: self.max_behind.map(units) };
             question.consistency = Consistency::BoundedStaleness;
         }
-        Question { consistency: self.consistency.map_or(question.consistency, Promise::consistency), ..question }
+        Question { consistency: self.consistency.map_or(question.consistency, Criterion::consistency), ..question }
     }
 
     /// Isolation allows stale reads. Without `--consistency`, a note reports whether there is one.
@@ -184,20 +150,11 @@ fn model(name: &str) -> Result<Model, String> {
     Model::named(name).ok_or_else(|| expected(name, &Model::ALL.map(|(name, _)| name)))
 }
 
-pub fn consistency(name: &str) -> Result<Consistency, String> {
-    Consistency::named(name).ok_or_else(|| expected(name, &names(&[STRICT])))
-}
-
-fn promise(name: &str) -> Result<Promise, String> {
-    match name {
-        STRICT | "strong-serializable" => Ok(Promise::Strict),
-        UNCOMMITTED => Ok(Promise::ReadUncommitted),
-        _ => Consistency::named(name).map(Promise::Known).ok_or_else(|| expected(name, &names(&[STRICT, UNCOMMITTED]))),
-    }
-}
-
-fn names(more: &[&'static str]) -> Vec<&'static str> {
-    [&Consistency::ALL.map(|(name, ..)| name), more].concat()
+/// Eventual consistency is left out: it takes a run that compares the replicas, and cannot be read from a history.
+pub fn criterion(name: &str) -> Result<Criterion, String> {
+    let is_checkable = |it: &Criterion| *it != Criterion::Plain(Consistency::EVENTUAL);
+    let names: Vec<_> = Criterion::all().filter(is_checkable).map(|it| it.words().0).collect();
+    Criterion::named(name).filter(is_checkable).ok_or_else(|| expected(name, &names))
 }
 
 fn expected(name: &str, known: &[&str]) -> String {

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::lab::Subject;
 use switchyard_diagram::{Judged, Language, Options, Theme, View};
-use switchyard_history::{Consistency, Question, Verdict, judge};
+use switchyard_history::{Consistency, Criterion, Question, Verdict, judge};
 
 #[derive(Args)]
 pub struct Draw {
@@ -22,8 +22,8 @@ pub struct Draw {
     #[arg(long, value_parser = word::<View>)]
     view: Option<View>,
     /// The consistency model that a history is checked against, as for `check`
-    #[arg(long, value_parser = check::consistency)]
-    consistency: Option<Consistency>,
+    #[arg(long, value_parser = check::criterion)]
+    consistency: Option<Criterion>,
     /// The key whose operations are shown [default: that of the violation]
     #[arg(long)]
     key: Option<String>,
@@ -54,10 +54,10 @@ fn word<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_value(text.into()).map_err(|error| error.to_string())
 }
 
-fn judged(subject: &Subject, consistency: Option<Consistency>) -> Result<Judged> {
+fn judged(subject: &Subject, consistency: Option<Criterion>) -> Result<Judged> {
     let recording = subject.recording().map_err(Error::msg)?;
     let recording = recording.context("this is a scenario of the scheduler: the playground draws it")?;
-    Ok(Judged::new(recording, consistency)?)
+    Ok(Judged::under(recording, consistency)?)
 }
 
 impl Draw {
