@@ -1,8 +1,8 @@
-//! Replicas that agree on one log of commands: what every protocol of the control plane has in common.
+//! Consensus protocols: the interface that they share. Their replicas agree on one log of commands.
 //!
 //! A [`Protocol`] is a state machine without input or output: the host (a world, a test, a bench) hands it messages,
 //! due timers and requests, and carries out the [`Effect`]s that it finds in the [`Outbox`] afterwards. There is no
-//! clock here, no network, no chance and no disk: a timer is a range from which the host draws, a message is a value,
+//! clock here, no network, no randomness and no disk: a timer is a range from which the host draws, a message is a value,
 //! and what must survive a crash leaves as [`Effect::Persist`].
 //!
 //! The host's side of the contract, for each handler that it calls:
@@ -87,7 +87,7 @@ any::protocols! {
     PrimaryBackup(primary_backup),
 }
 
-/// A period with at most one leader, counted from 1; 0 is before the first election.
+/// A term (or ballot, epoch, view): it has at most one leader. It is counted from 1; 0 is before the first election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(transparent)]
@@ -160,7 +160,7 @@ pub struct Boot<P: Protocol> {
     pub id: ReplicaId,
     /// How the protocol is set up; the same for all replicas, as a rule.
     pub params: P::Params,
-    /// The members before the first change of membership. A replica that joins later starts with nobody in it and
+    /// The members before the first change of membership. A replica that joins later starts with an empty set and
     /// learns the members from the leader.
     pub membership: Membership,
     /// What was durable when it stopped; the default on the first start.
@@ -189,16 +189,20 @@ pub trait Protocol: Clone + Debug + 'static {
     /// Starts or restarts a replica.
     fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self;
 
+    /// Switches on a mistake that [`Self::Params`] cannot name, because a released struct takes no more fields. The host calls
+    /// it after each start with the value of the parameter [`MISTAKE`]; other keys are ignored.
+    fn break_rule(&mut self, _mistake: &str) {}
+
     /// A message from another replica arrived.
     fn on_message(&mut self, from: ReplicaId, message: Self::Message, out: &mut Outbox<Self>);
 
     /// A timer that was set, and not cancelled or set anew, is due.
     fn on_timer(&mut self, timer: Self::Timer, out: &mut Outbox<Self>);
 
-    /// Somebody at this replica wants something.
+    /// A local client or the host makes a request.
     fn on_request(&mut self, request: Request<Self::Command, Self::Snapshot>, out: &mut Outbox<Self>);
 
-    /// Where it stands, in words that all protocols share.
+    /// Its role, term and log positions, in a form that all protocols share.
     fn status(&self) -> Status;
 
     /// The term of the entry at `index`, or of the last one that was cut off; `None` where nothing is known.
@@ -212,7 +216,7 @@ pub trait Protocol: Clone + Debug + 'static {
         true
     }
 
-    /// A promise of its own that it does not keep, apart from those that all protocols make.
+    /// A violated invariant of this protocol, apart from those that all protocols have.
     fn broken(&self) -> Option<Invariant> {
         None
     }

@@ -242,7 +242,7 @@ macro_rules! protocols {
         const NUMBERINGS: &[Numbering] = &[Numbering::FromOne, $($module::PROFILE.numbering),+];
 
         impl AnyNote {
-            /// How its protocol numbers periods.
+            /// How its protocol numbers terms.
             #[must_use]
             pub fn numbering(&self) -> Numbering {
                 match self {
@@ -366,6 +366,12 @@ macro_rules! protocols {
                         let boot = Boot { id, params, membership, storage };
                         Self::$Name(any::Hosted::start(|out| $module::$Name::start(boot, out), out))
                     })),+
+                }
+            }
+
+            fn break_rule(&mut self, mistake: &str) {
+                match self {
+                    $(Self::$Name(hosted) => hosted.replica.break_rule(mistake)),+
                 }
             }
 

@@ -1,4 +1,4 @@
-//! Ballots: the periods of Paxos, of which every replica has its own.
+//! Ballot numbers of Paxos. Each belongs to one replica.
 
 use super::{REPLICAS_MAX, Term};
 use crate::ids::ReplicaId;

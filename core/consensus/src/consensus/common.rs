@@ -11,7 +11,7 @@ pub(super) const TIMEOUT_MIN: Param =
 pub(super) const TIMEOUT_MAX: Param =
     time("election_timeout_max", "The longest wait; a wide range makes split votes rare.", 300);
 pub(super) const HEARTBEAT: Param =
-    time("heartbeat", "How often a leader makes itself heard; well below the election timeout.", 50);
+    time("heartbeat", "How often a leader sends heartbeats; well below the election timeout.", 50);
 pub(super) const SNAPSHOT_ENTRIES: Param =
     count("snapshot_entries", "Take a snapshot after so many entries; 0 for never.", 0, 1_000);
 
@@ -44,7 +44,7 @@ impl Keyed<'_> {
 pub struct Common {
     /// The shortest and the longest wait for a silent leader.
     pub timeout: [Duration; 2],
-    /// How often a leader makes itself heard, and unanswered messages are sent again.
+    /// How often a leader sends heartbeats, and unanswered messages are sent again.
     pub heartbeat: Duration,
     /// A snapshot is due after so many applied entries; 0 for never.
     pub snapshot_entries: u64,

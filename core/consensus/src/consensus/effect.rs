@@ -1,4 +1,4 @@
-//! What a handler wants done, and the box in which it leaves it.
+//! Effects: the output of a handler, and the outbox that collects it.
 
 use super::{Entries, Index, Protocol, Response, Term};
 use crate::clock::Duration;
@@ -38,7 +38,7 @@ pub enum Effect<P: Protocol> {
     },
     /// This replica decides from here on: it leads in `term`, and everything that earlier leaders may have committed is applied.
     Lead {
-        /// The period in which it leads.
+        /// The term in which it leads.
         term: Term,
     },
     /// Replace the state machine's state: everything up to and including `index` is in it.
@@ -80,7 +80,7 @@ impl<P: Protocol> fmt::Debug for Effect<P> {
 #[derive(Clone, Debug)]
 pub struct Outbox<P: Protocol> {
     effects: Vec<Effect<P>>,
-    /// False where nobody reads notes.
+    /// False when the host does not read notes.
     notes: bool,
     /// False where messages and answers are all that is wanted.
     whole: bool,
@@ -93,7 +93,7 @@ impl<P: Protocol> Default for Outbox<P> {
 }
 
 impl<P: Protocol> Outbox<P> {
-    /// An outbox that drops notes: for runs that nobody watches.
+    /// An outbox that drops notes: for runs that are not traced.
     #[must_use]
     pub fn without_notes() -> Self {
         Self { notes: false, ..Self::default() }

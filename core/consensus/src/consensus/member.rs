@@ -1,4 +1,4 @@
-//! Sets of replicas, and who votes.
+//! Membership: sets of replicas, voters and learners.
 
 use crate::ids::ReplicaId;
 use serde::{Deserialize, Serialize};
@@ -14,7 +14,7 @@ pub const REPLICAS_MAX: usize = 16;
 pub struct ReplicaSet(u16);
 
 impl ReplicaSet {
-    /// Nobody.
+    /// The empty set.
     pub const EMPTY: Self = Self(0);
 
     /// The replicas with the ids below `count`.
@@ -23,7 +23,7 @@ impl ReplicaSet {
         (0..count.min(REPLICAS_MAX) as u8).map(ReplicaId).collect()
     }
 
-    /// True for nobody.
+    /// True for the empty set.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
@@ -147,7 +147,7 @@ impl Membership {
         self.voters.contains(id) || self.outgoing.contains(id)
     }
 
-    /// Everybody who gets the log.
+    /// All replicas that get the log: voters and learners.
     #[must_use]
     pub const fn everybody(&self) -> ReplicaSet {
         self.voters.union(self.outgoing).union(self.learners)

@@ -36,6 +36,8 @@ use crate::ids::ReplicaId;
 pub struct MultiPaxos<C, S> {
     group: Group,
     params: Params,
+    /// The mistake `holes_ignored`.
+    skips_holes: bool,
     /// What is durable, and besides which instances are known to be chosen.
     #[doc(hidden)]
     pub state: Storage<C, S>,
@@ -72,6 +74,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         Self {
             group: Group::of(&boot),
             params: boot.params,
+            skips_holes: false,
             commit: boot.storage.base(),
             state: boot.storage,
             role: Role::Follower,
@@ -82,6 +85,10 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
             sent: Index::ZERO,
             waiting: Waiting::default(),
         }
+    }
+
+    fn break_rule(&mut self, mistake: &str) {
+        self.skips_holes = mistake == "holes_ignored";
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {

@@ -62,6 +62,8 @@ pub enum Write<C, S> {
 pub struct Paxos<C, S> {
     group: Group,
     params: Params,
+    /// The mistake `any_value`.
+    adopts_any: bool,
     /// Invariant: all of it is applied.
     chosen: Executor<C, S>,
     /// How much of `chosen` is on disk.
@@ -100,6 +102,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         Self {
             group,
             params,
+            adopts_any: false,
             chosen,
             stored,
             decrees,
@@ -108,6 +111,10 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
             assigned: stored,
             waiting,
         }
+    }
+
+    fn break_rule(&mut self, mistake: &str) {
+        self.adopts_any = mistake == "any_value";
     }
 
     fn on_message(&mut self, from: ReplicaId, message: Message<C, S>, out: &mut Outbox<Self>) {

@@ -1,4 +1,4 @@
-//! What a protocol tells readers about itself: its words, its reasons, its promises and its classic mistakes.
+//! Profiles: the terminology, reasons, invariants and mistakes of a protocol.
 
 use super::{Ballot, Index, Invariant, ReplicaSet, Term};
 use crate::ids::ReplicaId;
@@ -6,18 +6,18 @@ use serde::Serialize;
 
 /// The questions that [`Profile::rosetta`] answers, in its order.
 pub const ROSETTA: [&str; 14] = [
-    "Period",
-    "Who leads",
-    "The others",
-    "Place in the log",
-    "Asks to lead",
+    "Term or equivalent",
+    "Leader role",
+    "Other roles",
+    "Log position",
+    "Election message",
     "Who may lead",
-    "What a leader left open",
-    "Replicates",
+    "Uncommitted entries after failover",
+    "Replication message",
     "Committed",
-    "Messages a command",
-    "Round trips a command",
-    "Disk writes a command and replica",
+    "Messages per command",
+    "Round trips per command",
+    "Disk writes per command per replica",
     "Messages for a new leader",
     "Disk writes for a new leader",
 ];
@@ -25,9 +25,9 @@ pub const ROSETTA: [&str; 14] = [
 /// A protocol for readers, in English.
 #[derive(Debug)]
 pub struct Profile {
-    /// How its periods are written.
+    /// How its terms are written.
     pub numbering: Numbering,
-    /// Its answers to [`ROSETTA`]. The first is its word for a period.
+    /// Its answers to [`ROSETTA`]. The first is its word for a term.
     pub rosetta: [&'static str; ROSETTA.len()],
     /// What a change of leader is busy with while there is a pre-candidate, a candidate, and a leader that has not answered.
     pub failover: [&'static str; 3],
@@ -39,7 +39,7 @@ pub struct Profile {
     pub reasons: &'static [(&'static str, &'static str)],
 }
 
-/// How the periods of a protocol fit into a [`Term`].
+/// How the terms, ballots, epochs or views of a protocol fit into a [`Term`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -47,14 +47,14 @@ pub enum Numbering {
     /// As they are.
     #[default]
     FromOne,
-    /// Period 0 is term 1.
+    /// View 0 is term 1.
     FromZero,
     /// Sixteen times the round, plus the replica.
     Ballots,
 }
 
 impl Numbering {
-    /// The period as its protocol writes it.
+    /// The number as its protocol writes it.
     #[must_use]
     pub fn label(self, term: Term) -> String {
         match self {
@@ -64,7 +64,7 @@ impl Numbering {
         }
     }
 
-    /// Which period it is, counted from 1. The ballots of one round count as one.
+    /// Which term it is, counted from 1. The ballots of one round count as one.
     #[must_use]
     pub fn ordinal(self, term: Term) -> u64 {
         if self == Self::Ballots { Ballot(term).round() } else { term.0 }
@@ -78,7 +78,7 @@ pub struct BrokenRule {
     pub key: &'static str,
     /// What it changes, as a question.
     pub question: &'static str,
-    /// The promises of which one is the first to break. None where the harm is a stale read or a lack of progress.
+    /// The invariants of which one is violated first. None where the harm is a stale read or a lack of progress.
     pub breaks: &'static [Invariant],
     /// A scenario that breaks one of them, or meets its own claims, with the mistake and not without it.
     pub example: &'static str,
@@ -162,7 +162,8 @@ macro_rules! reasons {
 
 /// Makes a protocol's `Mistake`, the parameter that chooses one, and `MISTAKES`. Examples are in `mistakes/KEY.yaml`.
 ///
-/// A released `Mistake` takes no more variants, so those in braces at the end have only their keys.
+/// A released `Mistake` takes no more variants, so those in braces at the end have only their keys. Raft reads them
+/// into its `Rules`, the other protocols in [`super::Protocol::break_rule`].
 macro_rules! mistakes {
     (
         $($Name:ident $key:literal [$($breaks:ident),*] $question:literal;)+

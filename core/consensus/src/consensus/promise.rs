@@ -1,10 +1,10 @@
-//! What must always hold, by the names of the papers.
+//! Safety properties, under their names in the papers.
 
 use super::{Index, Term};
 use crate::ids::ReplicaId;
 use serde::Serialize;
 
-/// A promise.
+/// A safety property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -23,14 +23,14 @@ pub enum Invariant {
     ExactlyOnce,
     /// Only the latest attempt of a task is recorded as done.
     Fencing,
-    /// A replica holds nothing of a period above the one that it has promised.
+    /// A replica holds nothing of a ballot, epoch or view above the one that it has promised.
     PeriodOrder,
     /// At most one replica serves under a lease at any moment.
     OneLease,
 }
 
 impl Invariant {
-    /// Those that every protocol makes.
+    /// Those that every protocol has.
     pub const COMMON: [Self; 6] = [
         Self::ElectionSafety,
         Self::LeaderAppendOnly,
@@ -54,11 +54,11 @@ impl Invariant {
     ];
 }
 
-/// A broken promise, and where it showed.
+/// A safety violation, and where it was detected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Violation {
-    /// Which promise.
+    /// The violated invariant.
     pub invariant: Invariant,
     /// The replica whose step broke it.
     pub replica: ReplicaId,

@@ -45,7 +45,7 @@ pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> O
     Some(sorted[majority(count) - 1])
 }
 
-/// The highest index that a quorum of `membership` has reached; `None`, standing for any index, when nobody votes.
+/// The highest index that a quorum of `membership` has reached; `None`, standing for any index, when there is no voter.
 #[must_use]
 pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     let incoming = reached_by(membership.voters, &reached);

@@ -1,4 +1,4 @@
-//! Raft: one leader a term, elected by a majority, decides the order of a log that everybody copies.
+//! Raft: one leader a term, elected by a majority, decides the order of a log that all replicas copy.
 //!
 //! Time is cut into terms. A follower that hears of no leader for a randomized timeout becomes candidate in the next
 //! term and asks for votes; a replica votes once a term, for a candidate whose log is at least as up to date as its
@@ -68,7 +68,7 @@ pub struct Raft<C, S> {
     id: ReplicaId,
     params: Params,
     initial: Membership,
-    /// What is durable, or will be before anybody hears of it.
+    /// What is durable, or will be before another replica hears of it.
     storage: Storage<C, S>,
     /// The latest configuration in the log, committed or not, and its place: it counts from when it is appended.
     membership: Membership,
@@ -108,7 +108,7 @@ struct Leadership {
     lapsed_round: u64,
     reading: Reading,
     transfer: Option<Transfer>,
-    /// True once this term's leader has told anybody to campaign: stickiness protects it no longer.
+    /// True once this term's leader has told a follower to campaign: stickiness protects it no longer.
     gave_up_lease: bool,
 }
 
@@ -151,7 +151,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             out.restore(snapshot.last_included_index, snapshot.state.clone());
         }
         raft.become_follower(raft.storage.current_term, None, FollowReason::Started, out);
-        // Whoever promised a leader its lease may have forgotten it in the crash, so it waits before it votes.
+        // A replica that granted a lease may have forgotten it in the crash, so it waits before it votes.
         if raft.params.reads == Reads::Lease && raft.storage.current_term > Term(0) {
             raft.leader_was_heard(out);
         }
@@ -174,7 +174,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
                 let last = LastEntry { term: last_log_term, index: last_log_index };
                 self.on_request_vote(from, term, last, campaign, out);
             }
-            // A pre-vote is granted for a term that nobody is in yet.
+            // A pre-vote is granted for a term that no replica is in yet.
             Message::RequestVoteReply { term, granted: true, pre_vote: true } => {
                 self.on_pre_vote_granted(from, term, out);
             }

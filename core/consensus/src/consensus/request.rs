@@ -1,4 +1,4 @@
-//! What is asked of a replica, and what it answers.
+//! Requests to a replica, and its responses.
 
 use super::{Batch, Index, ReplicaSet, Stamp, Term};
 use crate::ids::ReplicaId;
@@ -18,7 +18,7 @@ pub enum Reads {
     ReadIndex,
     /// The leader answers at once while it holds a lease: no messages, but linearizable only while clocks run alike.
     Lease,
-    /// Whoever is asked answers at once, from what it has: fast, and possibly stale.
+    /// Any replica answers at once from its own state: fast, and possibly stale.
     Local,
 }
 

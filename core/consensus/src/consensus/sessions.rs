@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 /// The most replies that are kept for one session: a client that waits for more has to wait with the next.
 pub const REPLIES: usize = 4_096;
 
-/// How many sessions stay open unless somebody says another number.
+/// How many sessions stay open by default.
 pub const SESSIONS: usize = 1_000;
 
 /// A client's session.
@@ -30,7 +30,7 @@ pub enum Admission<'a, R> {
     Duplicate(&'a R),
     /// The client has its reply and does not wait any more.
     Stale,
-    /// The session is not open, or no longer: whether the command was applied, nobody knows.
+    /// The session is not open, or no longer: it is unknown whether the command was applied.
     Unknown,
     /// It is new, and too many replies are kept for this client already: it has to ask again later.
     Full,
@@ -172,7 +172,7 @@ mod tests {
     fn commands_may_be_applied_in_another_order_than_they_were_numbered_in() {
         let mut sessions = opened(4, &[7]);
         sessions.record(stamp(7, 3, 1), "third");
-        assert_eq!(sessions.admit(stamp(7, 1, 1)), Admission::Fresh, "nobody has answered it");
+        assert_eq!(sessions.admit(stamp(7, 1, 1)), Admission::Fresh, "it has no answer yet");
         sessions.record(stamp(7, 1, 1), "first");
         assert_eq!(sessions.admit(stamp(7, 3, 2)), Admission::Duplicate(&"third"));
     }

@@ -1,4 +1,4 @@
-//! Words that all protocols share: a host, a checker or a page asks them, and need not know which protocol runs.
+//! Types and traits that all protocols share, so that a host, a checker or a page need not know which protocol runs.
 //!
 //! A protocol keeps its own names for everything. What stands here says what each of them comes to.
 
@@ -14,7 +14,7 @@ use std::hash::Hash;
 pub struct Status {
     /// What it is to the others. A leader would take a proposal now.
     pub role: Role,
-    /// The latest period that it has seen: a term, a ballot, an epoch or a view.
+    /// The latest term, ballot, epoch or view that it has seen.
     pub term: Term,
     /// Who leads, as far as it knows.
     pub leader: Option<ReplicaId>,
@@ -29,7 +29,7 @@ pub struct Status {
 /// What a disk has at a glance.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Stored {
-    /// The latest period.
+    /// The latest term.
     pub term: Term,
     /// The entry before the first.
     pub base: Index,
@@ -100,7 +100,7 @@ pub enum Purpose {
 }
 
 impl Purpose {
-    /// True for what nobody but a leader says.
+    /// True for messages that only a leader sends.
     #[must_use]
     pub fn is_from_leader(self) -> bool {
         matches!(self, Self::Replicate | Self::Beat | Self::State)
@@ -141,7 +141,7 @@ pub trait Named: Copy + Ord + Hash + Debug + 'static {
 /// What a decision means in every protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Milestone {
-    /// From here on the replica is this, in this period.
+    /// The replica takes this role in this term.
     Became(Role, Term),
     /// It was due to ask for the leadership, and may not.
     Barred,

@@ -152,7 +152,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         match (timer, self.status().role) {
             (Timer::Failure, role) if role != Role::Leader => self.look(out),
             (Timer::Settle, Role::PreCandidate) => self.on_settled(out),
-            (Timer::Heartbeat, Role::PreCandidate) => self.tell_vote(out),
+            (Timer::Heartbeat, Role::PreCandidate) => self.broadcast_vote(out),
             (Timer::Heartbeat, Role::Leader) => self.ping(out),
             (Timer::Quorum, Role::Leader | Role::Candidate) => self.count_followers(out),
             _ => {}

@@ -1,16 +1,26 @@
 //! The learner: which instances are chosen, and applying them in order.
 
 use super::{Message, Mistake, MultiPaxos, Why, Write};
-use crate::consensus::{Ballot, Checkpoint, Index, Outbox, Role, Suffix, Value};
+use crate::consensus::{Ballot, Checkpoint, Entry, Index, Outbox, Payload, Role, Suffix, Term, Value};
 use crate::ids::ReplicaId;
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// The leader of `ballot` says that an instance is chosen. A value of another ballot may not be the one it means.
     #[inline]
     pub(super) fn confirm(&mut self, index: Index, ballot: Ballot) -> bool {
-        let Some(instance) = self.state.get_mut(index) else { return false };
+        let Some(instance) = self.state.get_mut(index) else { return self.skips_holes && self.skip_hole(index) };
         instance.chosen |= instance.ballot == ballot || self.params.mistake == Some(Mistake::CommitAnyBallot);
         instance.chosen
+    }
+
+    /// Treats a missing instance as a no-op instead of asking for its value. False at the end of the log, which is no hole.
+    #[cold]
+    fn skip_hole(&mut self, index: Index) -> bool {
+        let is_hole = index < self.state.last();
+        if is_hole {
+            self.state.learn(index, Entry { term: Term(0), payload: Payload::Noop });
+        }
+        is_hole
     }
 
     pub(super) fn on_commit(&mut self, from: ReplicaId, ballot: Ballot, commit: Index, out: &mut Outbox<Self>) {

@@ -1,4 +1,4 @@
-//! Multi-Paxos for readers: its words, its reasons and its classic mistakes.
+//! The profile of Multi-Paxos: its terminology, the reasons of its decisions, and its mistakes.
 
 use crate::consensus::Milestone::{Became, Committed, Other, Voted};
 use crate::consensus::profile::{mistakes, reasons};
@@ -34,6 +34,9 @@ mistakes! {
     NoAdoption "no_adoption" [LeaderCompleteness, StateMachineSafety] "What if a new leader preferred its own values to those of the highest ballot?";
     CommitAnyBallot "commit_any_ballot" [StateMachineSafety] "What if Commit also counted for values of older ballots?";
     PromisePerInstance "promise_per_instance" [StateMachineSafety, LeaderCompleteness] "What if a promise did not hold for new instances?";
+    {
+        "holes_ignored" [StateMachineSafety] "What if a replica skipped the holes in its log?";
+    }
 }
 
 reasons! { "MultiPaxosWhy":

@@ -1,4 +1,4 @@
-//! Multi-Paxos among the control planes: what can be set.
+//! The parameters of Multi-Paxos, and its entry in the table of control planes.
 
 use super::Mistake;
 use crate::clock::Duration;
@@ -13,7 +13,7 @@ const WINDOW: u32 = 4_096;
 pub const ENTRY: Entry<Plan> = Entry {
     key: "multi_paxos",
     name: "Multi-Paxos",
-    summary: "Any replica may lead once a majority has promised its ballot; each place of the log is chosen by itself.",
+    summary: "Any replica may lead once a majority has promised its ballot; each log entry is chosen separately.",
     source: "Lamport, Paxos Made Simple (2001), section 3; Chandra, Griesemer and Redstone, Paxos Made Live (2007)",
     measure: Measure::Count,
     params: PARAMS,

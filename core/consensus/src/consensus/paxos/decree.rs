@@ -27,7 +27,7 @@ pub enum Step<V> {
 #[derive(Clone, Debug, Hash)]
 struct Attempt<V> {
     ballot: Ballot,
-    wish: V,
+    own_value: V,
     /// The accepted proposal with the highest ballot among the promises.
     highest: Option<(Ballot, V)>,
     /// The value of phase 2, once that has begun.
@@ -41,6 +41,8 @@ struct Attempt<V> {
 pub struct Decree<V> {
     group: Group,
     mistake: Option<Mistake>,
+    /// The mistake `any_value`: the first value that a promise reports is kept.
+    pub(super) adopts_any: bool,
     pub acceptor: Acceptor<V>,
     /// The highest ballot in a message.
     seen: Ballot,
@@ -50,7 +52,7 @@ pub struct Decree<V> {
 
 impl<V: Clone> Decree<V> {
     pub fn new(group: Group, mistake: Option<Mistake>, acceptor: Acceptor<V>) -> Self {
-        Self { group, mistake, acceptor, seen: Ballot::NONE, attempt: None, chosen: None }
+        Self { group, mistake, adopts_any: false, acceptor, seen: Ballot::NONE, attempt: None, chosen: None }
     }
 
     pub fn answers(&self) -> ReplicaSet {
@@ -61,17 +63,17 @@ impl<V: Clone> Decree<V> {
         self.attempt.is_some()
     }
 
-    pub fn propose(&mut self, wish: V, steps: &mut Vec<Step<V>>) {
+    pub fn propose(&mut self, own_value: V, steps: &mut Vec<Step<V>>) {
         let owner = if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
         let ballot = self.acceptor.promised.max(self.seen).outbid(owner);
         steps.push(Step::Note(Why::Prepared { ballot }));
-        self.attempt = Some(Attempt { ballot, wish, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
-        self.tell_all(Synod::Prepare { ballot }, steps);
+        self.attempt = Some(Attempt { ballot, own_value, highest: None, proposed: None, answers: ReplicaSet::EMPTY });
+        self.broadcast(Synod::Prepare { ballot }, steps);
     }
 
     pub fn retry(&mut self, steps: &mut Vec<Step<V>>) {
         if let Some(attempt) = self.attempt.take() {
-            self.propose(attempt.wish, steps);
+            self.propose(attempt.own_value, steps);
         }
     }
 
@@ -107,7 +109,7 @@ impl<V: Clone> Decree<V> {
         }
     }
 
-    fn tell_all(&mut self, message: Synod<V>, steps: &mut Vec<Step<V>>) {
+    fn broadcast(&mut self, message: Synod<V>, steps: &mut Vec<Step<V>>) {
         steps.push(Step::Send(self.group.others(), message.clone()));
         self.on_message(self.group.id, message, steps);
     }
@@ -147,7 +149,8 @@ impl<V: Clone> Decree<V> {
             return;
         };
         attempt.answers = attempt.answers.with(from);
-        if accepted.as_ref().map(|it| it.0) > attempt.highest.as_ref().map(|it| it.0) {
+        let is_higher = accepted.as_ref().map(|it| it.0) > attempt.highest.as_ref().map(|it| it.0);
+        if is_higher && !(self.adopts_any && attempt.highest.is_some()) {
             attempt.highest = accepted;
         }
         if !self.group.is_majority(attempt.answers) {
@@ -155,9 +158,9 @@ impl<V: Clone> Decree<V> {
         }
         let adopted = attempt.highest.take().filter(|_| self.mistake != Some(Mistake::OwnValue));
         steps.extend(adopted.as_ref().map(|&(ballot, _)| Step::Note(Why::Adopted { ballot })));
-        let value = adopted.map_or_else(|| attempt.wish.clone(), |(_, value)| value);
+        let value = adopted.map_or_else(|| attempt.own_value.clone(), |(_, value)| value);
         (attempt.proposed, attempt.answers) = (Some(value.clone()), ReplicaSet::EMPTY);
-        self.tell_all(Synod::Accept { ballot, value }, steps);
+        self.broadcast(Synod::Accept { ballot, value }, steps);
     }
 
     fn on_accepted(&mut self, from: ReplicaId, ballot: Ballot, steps: &mut Vec<Step<V>>) {
@@ -167,7 +170,7 @@ impl<V: Clone> Decree<V> {
         attempt.answers = attempt.answers.with(from);
         if let Some(value) = attempt.proposed.take_if(|_| self.group.is_majority(attempt.answers)) {
             steps.push(Step::Note(Why::Chosen { ballot, acceptors: attempt.answers }));
-            self.tell_all(Synod::Chosen { value }, steps);
+            self.broadcast(Synod::Chosen { value }, steps);
         }
     }
 }

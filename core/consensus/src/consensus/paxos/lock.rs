@@ -21,8 +21,8 @@ impl<C: Value, S: Value> Serve for Paxos<C, S> {
         self.role = Role::Candidate;
         self.params.common.set_timeout(Timer::Failure, out);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
-        let wish = Entries::one(Entry { term: self.lock().outbid(self.group.id).0, payload: Payload::Noop });
-        self.in_decree(self.open(), out, |decree, steps| decree.propose(wish, steps));
+        let value = Entries::one(Entry { term: self.lock().outbid(self.group.id).0, payload: Payload::Noop });
+        self.in_decree(self.open(), out, |decree, steps| decree.propose(value, steps));
     }
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
@@ -61,7 +61,9 @@ impl<C: Value, S: Value> Paxos<C, S> {
     ) {
         let mut steps = Vec::new();
         let new = || Decree::new(self.group, self.params.mistake, Acceptor::default());
-        handler(self.decrees.entry(index).or_insert_with(new), &mut steps);
+        let decree = self.decrees.entry(index).or_insert_with(new);
+        decree.adopts_any = self.adopts_any;
+        handler(decree, &mut steps);
         self.perform(index, steps, out);
     }
 
@@ -155,8 +157,8 @@ impl<C: Value, S: Value> Paxos<C, S> {
 
     fn propose_queue(&mut self, out: &mut Outbox<Self>) {
         if !self.queue.is_empty() && !self.decrees.get(&self.open()).is_some_and(Decree::is_proposing) {
-            let wish = self.queue.drain(..).collect();
-            self.in_decree(self.open(), out, |decree, steps| decree.propose(wish, steps));
+            let value = self.queue.drain(..).collect();
+            self.in_decree(self.open(), out, |decree, steps| decree.propose(value, steps));
         }
     }
 

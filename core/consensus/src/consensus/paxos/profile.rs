@@ -1,4 +1,4 @@
-//! Paxos for readers: its words, its reasons and its classic mistakes.
+//! The profile of Paxos: its terminology, the reasons of its decisions, and its mistakes.
 
 use crate::consensus::Milestone::{Became, Committed, Other, Voted};
 use crate::consensus::profile::{mistakes, reasons};
@@ -35,6 +35,9 @@ mistakes! {
     OwnValue "own_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer kept its own value?";
     AcceptWithoutPromise "accept_without_promise" [StateMachineSafety, LeaderCompleteness] "What if accepting a ballot did not promise it too?";
     SameBallot "same_ballot" [StateMachineSafety, LeaderCompleteness] "What if two proposers could use the same ballot?";
+    {
+        "any_value" [StateMachineSafety, LeaderCompleteness] "What if a proposer adopted any accepted value, whatever its ballot?";
+    }
 }
 
 reasons! { "PaxosWhy":

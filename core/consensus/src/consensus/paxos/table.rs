@@ -1,4 +1,4 @@
-//! Paxos among the control planes: what can be set.
+//! The parameters of Paxos, and its entry in the table of control planes.
 
 use super::Mistake;
 use crate::clock::Duration;

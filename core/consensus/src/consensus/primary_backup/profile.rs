@@ -1,4 +1,4 @@
-//! Primary-backup for readers: its words, its reasons and its classic mistakes.
+//! The profile of primary-backup: its terminology, the reasons of its decisions, and its mistakes.
 
 use crate::consensus::Milestone::{Became, Committed, Other};
 use crate::consensus::profile::{mistakes, reasons};

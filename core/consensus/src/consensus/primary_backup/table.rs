@@ -1,4 +1,4 @@
-//! Primary-backup among the control planes: what can be set.
+//! The parameters of primary-backup, and its entry in the table of control planes.
 
 use super::Mistake;
 use crate::clock::Duration;
@@ -43,7 +43,7 @@ const PARAMS: &[Param] = &[
     time("lease", "How long the service waits for a silent primary; servers ping four times as often.", 150),
     Param {
         key: "drift",
-        help: "How wrong a clock may be, as a share; the primary ends its lease early by twice that.",
+        help: "How far a clock may drift, as a fraction; the primary ends its lease early by twice that.",
         kind: ParamKind::Real { min: 0.0, max: 0.5, default: 0.05 },
     },
     SNAPSHOT_ENTRIES,

@@ -79,7 +79,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Asks whether the next election could be won. Term and vote stay as they are, so nobody is disturbed.
+    /// Asks whether the next election could be won. Term and vote stay as they are, so no leader is deposed.
     fn become_pre_candidate(&mut self, out: &mut RaftOutbox<C, S>) {
         self.role = Role::PreCandidate;
         self.leader = None;
@@ -120,7 +120,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         let own_term = self.storage.current_term;
         let pre_vote = campaign == Campaign::PreVote;
         let sticky = self.leader_alive() && campaign != Campaign::Transfer && term > own_term;
-        // Whoever disturbs a living leader does not even get its term noticed.
+        // The term of a candidate that disturbs a live leader is ignored too.
         if term > own_term && !pre_vote && !sticky {
             self.become_follower(term, None, FollowReason::HigherTerm, out);
         }
@@ -174,7 +174,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
     }
 
-    /// Somebody would vote for it in `term`. An answer to an earlier campaign is for an earlier term.
+    /// A voter would vote for it in `term`. An answer to an earlier campaign is for an earlier term.
     pub(super) fn on_pre_vote_granted(&mut self, from: ReplicaId, term: Term, out: &mut RaftOutbox<C, S>) {
         let current = self.storage.current_term;
         if self.role != Role::PreCandidate || term < current || term > current.next() {
@@ -267,7 +267,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.append_as_leader(Entries::one(Entry { term, payload: Payload::Noop }), out);
     }
 
-    /// An election timeout has passed: does a quorum still answer? Whoever does not hear a quorum cannot commit, and
+    /// An election timeout has passed: does a quorum still answer? A leader that hears no quorum cannot commit, and
     /// its clients are better off elsewhere (dissertation section 6.2).
     pub(super) fn on_check_quorum(&mut self, out: &mut RaftOutbox<C, S>) {
         let heard = self.lead.peers.iter_mut().filter_map(|peer| std::mem::take(&mut peer.active).then_some(peer.id));

@@ -104,10 +104,10 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Knows exactly the peers of the present configuration. What is known of old ones stays; new ones are taken to have
     /// everything up to `last`.
     pub(super) fn meet_peers(&mut self, last: Index) {
-        let everybody = self.membership.everybody().without(self.id);
-        self.lead.peers.retain(|peer| everybody.contains(peer.id));
+        let others = self.membership.everybody().without(self.id);
+        self.lead.peers.retain(|peer| others.contains(peer.id));
         let known: ReplicaSet = self.lead.peers.iter().map(|peer| peer.id).collect();
-        self.lead.peers.extend(everybody.difference(known).iter().map(|id| Peer::new(id, last)));
+        self.lead.peers.extend(others.difference(known).iter().map(|id| Peer::new(id, last)));
         self.lead.peers.order_by_key(|peer| peer.id);
     }
 

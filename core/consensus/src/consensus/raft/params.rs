@@ -1,4 +1,4 @@
-//! What can be set.
+//! The parameters of Raft.
 
 use crate::clock::Duration;
 use crate::consensus::Reads;
@@ -22,7 +22,7 @@ pub struct Params {
     /// A leader that hears from no quorum for an election timeout steps down, so that its clients look elsewhere.
     /// Default true.
     pub check_quorum: bool,
-    /// Ignore requests for votes while a leader is heard: removed or half cut off replicas disturb nobody. Leases need
+    /// Ignore requests for votes while a leader is heard: removed or half cut off replicas depose no leader. Leases need
     /// it. Default true.
     pub leader_stickiness: bool,
     /// A refused append tells where the logs may part, so that the leader goes back a term at a time, not an entry at

@@ -1,4 +1,4 @@
-//! Raft for readers: its words and its classic mistakes.
+//! The profile of Raft: its terminology and its mistakes.
 
 use super::Rules;
 use crate::consensus::common::Keyed;

@@ -1,10 +1,10 @@
 //! Reads that see every completed write, without an entry in the log (paper section 8; dissertation section 6.4).
 //!
 //! A leader does not know by itself that it still leads. It notes its commit index, sends a round of heartbeats, and
-//! answers when a quorum has answered the round: nobody else can have been elected before the read was asked. It also
+//! answers when a quorum has answered the round: no other leader can have been elected before the read was asked. It also
 //! must have committed an entry of its own term, or its commit index may be behind that of the leader before.
 //!
-//! A lease saves the round: whoever answered a round votes for nobody for the shortest election timeout after, so the
+//! A lease saves the round: a replica that answered a round grants no vote for the shortest election timeout after, so the
 //! leader may answer alone for a shorter time than that, counted from when it sent the round. This is an assumption
 //! about clocks, and the only place where safety rests on one: the leader's `lease` must be over before
 //! `election_timeout_min` is over on any follower's clock.
@@ -23,7 +23,7 @@ struct Pending {
     round: u64,
 }
 
-/// Who asked: somebody at this replica, or another replica for somebody there.
+/// The origin of a read: a local client, or another replica on behalf of its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Asker {
     id: RequestId,

@@ -1,4 +1,4 @@
-//! Replication, the leader's side: its log becomes everybody's (paper section 5.3; dissertation section 10.2).
+//! Replication, the leader's side: followers copy its log (paper section 5.3; dissertation section 10.2).
 
 use super::{Appended, LastEntry, Message, Raft, RaftOutbox, Timer, Why};
 use crate::consensus::{
@@ -108,7 +108,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 self.send_entries(place, out);
             }
         }
-        // Nobody else can have them yet.
+        // No follower can have them yet.
         let Membership { voters, outgoing, .. } = self.deciding();
         if voters.union(outgoing).without(self.id).is_empty() {
             self.count_matches(out);
@@ -268,7 +268,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     pub(super) fn on_accepted(&mut self, place: usize, match_index: Index, round: u64, out: &mut RaftOutbox<C, S>) {
-        // Nobody can have more of this log than it has; a replica whose disk lied might say so.
+        // No follower can have more of this log than the leader; a replica whose disk lied might say so.
         let match_index = match_index.min(self.storage.log.last_index());
         let peer = &mut self.lead.peers[place];
         let news = match_index > peer.match_index;

@@ -1,4 +1,4 @@
-//! A replica in the middle of things: for exercises that begin with "given a leader whose log is ...".
+//! A replica in a given state, for exercises that begin with "given a leader whose log is ...".
 
 use super::replication::Progress;
 use super::{Raft, RaftOutbox, Storage};

@@ -1,4 +1,4 @@
-//! Raft among the control planes: what can be set, and what goes together.
+//! The parameters of Raft, and its entry in the table of control planes.
 
 use super::{Mistake, Params, Reads, Rules};
 use crate::clock::Duration;
@@ -30,10 +30,14 @@ const PARAMS: &[Param] = &[
     TIMEOUT_MIN,
     TIMEOUT_MAX,
     HEARTBEAT,
-    flag("pre_vote", "Ask whether an election could be won before starting one: who returns deposes nobody.", true),
+    flag(
+        "pre_vote",
+        "Ask whether an election could be won before starting one, so a returning node deposes no leader.",
+        true,
+    ),
     flag("check_quorum", "A leader that hears from no majority steps down.", true),
     flag("leader_stickiness", "Refuse votes while a leader is heard; leases need it.", true),
-    flag("fast_backtracking", "A refused append tells where the logs may part: terms are skipped, not entries.", true),
+    flag("fast_backtracking", "A refused append reports where the logs may diverge, so whole terms are skipped.", true),
     flag("pipelining", "Send entries without waiting for the answer to those before.", true),
     count("append_entries_max", "The most entries in one message.", 1, 256),
     count("in_flight_entries_max", "The most entries on the way to one follower.", 1, 4_096),

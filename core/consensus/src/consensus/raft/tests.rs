@@ -1,4 +1,4 @@
-//! Raft by itself: logs, and pairs of replicas whose logs part.
+//! Unit tests of Raft: logs, and pairs of replicas whose logs diverge.
 
 use super::{Appended, Log, Message, Params, Raft, Setting, SettingRole, Storage, Timer, Write};
 use crate::consensus::{
@@ -73,7 +73,7 @@ fn a_log_forgets_its_beginning_and_its_end() {
     }
 }
 
-/// Single entries are gathered in runs of the log's own: nobody can tell.
+/// Single entries are gathered in runs of the log's own: callers see no difference.
 #[test]
 fn single_entries_gathered_in_runs_are_found_cut_and_handed_out_like_others() {
     let wanted: Vec<u64> = (0..400).map(|place| 1 + place / 90).collect();

@@ -1,4 +1,4 @@
-//! Why: the reason of every decision, as plain data.
+//! The reason of every decision, as plain data.
 
 use super::{Campaign, Timer};
 use crate::consensus::{Index, Membership, Milestone, Reason, Refusal, Role, Term};
@@ -20,7 +20,7 @@ pub struct LastEntry {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum VoteRule {
-    /// Granted: nobody else has the vote, and the candidate's log is as up to date.
+    /// Granted: no other candidate has the vote, and the candidate's log is as up to date.
     FirstCome,
     /// Granted: this candidate has the vote already.
     SameCandidate,
@@ -43,9 +43,9 @@ pub enum VoteRule {
 pub enum FollowReason {
     /// It has just started.
     Started,
-    /// Somebody is in a later term.
+    /// Another replica is in a later term.
     HigherTerm,
-    /// Somebody was elected in this term.
+    /// Another replica was elected in this term.
     LeaderFound,
     /// A quorum would not vote for it (pre-vote).
     PreVoteLost,

@@ -1,4 +1,4 @@
-//! Viewstamped Replication for readers: its words, its reasons and its classic mistakes.
+//! The profile of Viewstamped Replication: its terminology, the reasons of its decisions, and its mistakes.
 
 use super::term;
 use crate::consensus::Milestone::{Became, Committed, Other, Voted};

@@ -1,4 +1,4 @@
-//! Viewstamped Replication among the control planes: what can be set.
+//! The parameters of Viewstamped Replication, and its entry in the table of control planes.
 
 use super::Mistake;
 use crate::clock::Duration;

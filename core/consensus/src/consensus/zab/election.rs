@@ -45,11 +45,11 @@ impl<C: Value, S: Value> Zab<C, S> {
         out.note(Why::Looks { epoch: self.accepted_epoch, zxid: self.last_zxid });
         self.turn_to(None, out);
         self.election = Election::new(self.election.round + 1, self.own_vote());
-        self.tell_vote(out);
+        self.broadcast_vote(out);
         self.count_votes(out);
     }
 
-    pub(super) fn tell_vote(&self, out: &mut Outbox<Self>) {
+    pub(super) fn broadcast_vote(&self, out: &mut Outbox<Self>) {
         let Election { round, vote, .. } = self.election;
         out.send_all(self.group.others(), || Message::Vote { round, vote });
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
@@ -73,7 +73,7 @@ impl<C: Value, S: Value> Zab<C, S> {
             }
             out.cancel_timer(Timer::Settle);
             self.params.common.set_timeout(Timer::Failure, out);
-            self.tell_vote(out);
+            self.broadcast_vote(out);
         }
         if self.election.vote == vote {
             self.election.agreeing = self.election.agreeing.with(from);

@@ -1,4 +1,4 @@
-//! Zab for readers: its words, its reasons and its classic mistakes.
+//! The profile of Zab: its terminology, the reasons of its decisions, and its mistakes.
 
 use super::Zxid;
 use crate::consensus::Milestone::{Became, Committed, Other, Voted};

@@ -1,4 +1,4 @@
-//! What survives a crash, and how it changes.
+//! Persistent state, and the writes that change it.
 
 use super::Zxid;
 use crate::consensus::{Edit, Journal, Term, Value};

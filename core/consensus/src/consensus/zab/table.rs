@@ -1,4 +1,4 @@
-//! Zab among the control planes: what can be set.
+//! The parameters of Zab, and its entry in the table of control planes.
 
 use super::Mistake;
 use crate::clock::Duration;

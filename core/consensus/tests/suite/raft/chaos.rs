@@ -289,7 +289,7 @@ impl Chaos {
         }
     }
 
-    fn anybody(&mut self) -> ReplicaId {
+    fn any_replica(&mut self) -> ReplicaId {
         let count = self.cluster.ids().count() as u64;
         id(self.rng.below(count) as u8)
     }
@@ -301,7 +301,7 @@ impl Chaos {
         let kept = self.rng.below(4) as usize;
         self.seen.unsynced_writes_lost += self.cluster.crash(replica, kept);
         self.timers.retain(|(of, _), _| *of != replica);
-        // Often at once: whoever forgets something must be asked again soon for it to show.
+        // Often at once: a replica that forgets something must be asked again soon for it to show.
         let wait = if self.rng.below(2) == 0 { self.rng.below(10 * MS) } else { self.rng.below(500 * MS) };
         self.later(wait, Event::Restart(replica));
     }
@@ -334,7 +334,7 @@ impl Chaos {
             return;
         }
         let everybody: ReplicaSet = self.cluster.ids().collect();
-        let replica = self.anybody();
+        let replica = self.any_replica();
         match self.faults[self.rng.below(self.faults.len() as u64) as usize] {
             Fault::Crash => self.crash(replica),
             Fault::CrashLeader => {
@@ -433,7 +433,7 @@ impl Chaos {
         self.later(wait, Event::Client(number));
     }
 
-    /// Faults stop: everybody runs, every message arrives.
+    /// Faults stop: every replica runs, every message arrives.
     fn make_peace(&mut self) {
         (self.lost_of_1000, self.doubled_of_1000, self.late_of_1000) = (0, 0, 0);
         self.cut.clear();

@@ -82,7 +82,7 @@ impl Checker {
         }
     }
 
-    /// State machine safety: everybody applies the same entry at a place.
+    /// State machine safety: all replicas apply the same entry at an index.
     pub fn on_apply(&mut self, id: ReplicaId, index: Index, entry: &Entry<Command>, by: Term) {
         let place = index.0 as usize - 1;
         let before = place.checked_sub(1).map_or(0, |place| self.committed.get(place).map_or(0, |c| c.digest));

@@ -49,7 +49,7 @@ pub struct Cluster {
     out: Outbox<Replica>,
     /// Sent, not delivered.
     pub network: Vec<Envelope>,
-    /// Timers set and cancelled since somebody took them out.
+    /// Timers set and cancelled since a test took them out.
     pub timer_changes: Vec<TimerChange>,
     pub answers: Vec<(ReplicaId, Response)>,
     pub notes: Vec<(ReplicaId, Why)>,
@@ -342,7 +342,7 @@ impl Cluster {
         self.answers.iter().map(|(_, response)| *response).find(is_it)
     }
 
-    /// Proposes a command of nobody in particular.
+    /// Proposes a command without a session.
     pub fn propose(&mut self, id: ReplicaId, command: Command) -> Option<Response> {
         self.propose_as(id, Stamp::default(), command)
     }
@@ -405,7 +405,7 @@ impl Cluster {
         self.settle_if(|envelope| among.contains(envelope.from) && among.contains(envelope.to));
     }
 
-    /// Makes `leader` the leader, with everybody's help, and lets the news spread.
+    /// Makes `leader` the leader, with all votes, and lets the news spread.
     pub fn elect(&mut self, leader: ReplicaId) {
         self.time_out(leader);
         self.settle();

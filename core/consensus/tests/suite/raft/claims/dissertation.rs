@@ -33,7 +33,7 @@ fn pre_vote_a_rejoining_server_disturbs_nobody() {
     }
 }
 
-/// 9.6: the pre-vote changes neither term nor vote, of nobody.
+/// 9.6: the pre-vote changes no replica's term or vote.
 #[test]
 fn pre_vote_changes_no_persistent_state() {
     let mut cluster = Cluster::with_disks(
@@ -180,7 +180,7 @@ fn lease_ends_with_a_transfer() {
     assert!(!cluster.view(id(0)).lease);
 }
 
-/// Whoever restarts may have promised a lease and forgotten it, so it waits before it votes.
+/// A replica that restarts may have promised a lease and forgotten it, so it waits before it votes.
 #[test]
 fn lease_a_restarted_follower_waits_before_it_votes() {
     let mut cluster = Cluster::new(3, leases());

@@ -35,7 +35,7 @@ fn a_follower_that_stored_and_did_not_answer_is_asked_again() {
     cluster.propose(id(0), 1);
     cluster.settle();
     assert_eq!(cluster.commit(id(0)), 1);
-    // The write reached the disk, the answer nobody.
+    // The write reached the disk, and the answer was lost.
     assert_eq!(cluster.crash(id(1), 1), 0);
     cluster.restart(id(1));
     cluster.fire(id(0), Timer::Heartbeat);
@@ -61,7 +61,7 @@ fn a_crash_keeps_term_vote_and_log_and_nothing_else() {
     assert_eq!((after.role, after.leader, after.commit_index.0, after.last_applied.0), (Role::Follower, None, 0, 0));
 }
 
-/// What was written and not yet durable is lost, and nobody was told otherwise.
+/// What was written and not yet durable is lost, and was never acknowledged.
 #[test]
 fn a_write_that_is_lost_was_never_acknowledged() {
     let mut cluster = Cluster::new(3, Params::paper());
