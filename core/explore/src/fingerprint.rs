@@ -1,4 +1,4 @@
-//! A hash of 64 bits that stands for a state.
+//! Fingerprints: a hash of 64 bits that identifies a state.
 //!
 //! The hashers of `std`, foldhash and xxHash take a `usize` at the host's width, so that every length and every enum's
 //! tag would differ between wasm32 and x86_64. This one widens each integer to 64 bits, and spends one folded

@@ -15,15 +15,15 @@ mod model;
 mod report;
 mod search;
 mod fingerprint;
-mod told;
+mod describe;
 pub mod two_phase_commit;
 pub mod paxos;
 
+pub use describe::{Describe, Describe as Told, Description, Description as Telling};
 pub use fingerprint::fingerprint;
 pub use model::{Expect, Model, PROPERTIES_MAX, Property};
 pub use report::{Finding, Limits, Progress, Report};
 pub use search::explore;
-pub use told::{Telling, Told};
 
 /// The places of the bits that are set.
 #[inline]

@@ -1,4 +1,4 @@
-//! What is explored.
+//! The trait of a model: its states, steps and properties.
 
 /// The most properties that a model may have.
 pub const PROPERTIES_MAX: usize = 64;

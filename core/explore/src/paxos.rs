@@ -10,7 +10,7 @@
 
 mod server;
 mod clients;
-mod telling;
+mod describe;
 
 use crate::{Expect, Model, Property, fingerprint};
 use clients::Clients;

@@ -1,4 +1,4 @@
-//! How far a search may go, and what it found.
+//! The limits of a search, and its report.
 
 use crate::{Expect, Property};
 

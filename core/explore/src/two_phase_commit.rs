@@ -4,7 +4,7 @@
 //! it has every vote, and may abort at any time before. Managers do what it decided. A message stays in the network for
 //! good, so a lost one is one that is never taken. Nothing crashes.
 
-use crate::{Expect, Model, Property, Telling, Told};
+use crate::{Describe, Description, Expect, Model, Property};
 
 /// The fewest resource managers.
 pub const MANAGERS_MIN: u8 = 1;
@@ -153,12 +153,12 @@ impl Model for TwoPhaseCommit {
 }
 
 /// The coordinator is the paper's transaction manager, `TM`, in lane 0.
-impl Told for TwoPhaseCommit {
+impl Describe for TwoPhaseCommit {
     fn lanes(&self) -> Vec<String> {
         std::iter::once("TM".to_owned()).chain((1..=self.size()).map(|manager| format!("RM{manager}"))).collect()
     }
 
-    fn tell(&self, _: &State, step: &Step) -> Telling {
+    fn tell(&self, _: &State, step: &Step) -> Description {
         let lane = match *step {
             Step::Count(_) | Step::Decide(_) => 0,
             Step::Prepare(manager) | Step::Refuse(manager) | Step::Learn(manager, _) => usize::from(manager) + 1,
@@ -182,6 +182,6 @@ impl Told for TwoPhaseCommit {
             Step::Decide(decision) => (1..=usize::from(self.size())).map(|to| (to, format!("{decision:?}"))).collect(),
             _ => Vec::new(),
         };
-        Telling { words, lane, received, sent, becomes: becomes.map(|(en, zh)| (en.to_owned(), zh.to_owned())) }
+        Description { words, lane, received, sent, becomes: becomes.map(|(en, zh)| (en.to_owned(), zh.to_owned())) }
     }
 }

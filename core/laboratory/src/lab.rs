@@ -1,22 +1,22 @@
-//! The laboratory: small systems whose promises are checked, and searches for the run that breaks one.
+//! The laboratory: small systems whose safety properties are checked, and searches for counterexamples.
 //!
 //! ```
 //! # use switchyard_laboratory as switchyard;
 //! use switchyard::lab::Subject;
 //!
 //! let subject = Subject::open("{version: 1, schedule: {control: {paxos: {mistake: own_value}}}}").unwrap();
-//! let catch = subject.hunt("a promise is broken", 0..1_000, &mut |_| true).unwrap().unwrap();
-//! let again = Subject::open(&catch.link).unwrap().recording().unwrap().unwrap();
+//! let found = subject.hunt("a property is violated", 0..1_000, &mut |_| true).unwrap().unwrap();
+//! let again = Subject::open(&found.link).unwrap().recording().unwrap().unwrap();
 //! assert!(again.broken.is_some());
 //! ```
 //!
-//! `README.md` beside these modules is the manual. In the order of import:
+//! The modules in the order of import:
 //!
 //! | module | what it is |
 //! | --- | --- |
-//! | `promise`, `condition` | what can be broken; what a search looks for |
-//! | `report` | what searches give |
-//! | `shrink` | a shorter list that still does it |
+//! | `guarantee`, `condition` | safety and liveness properties; what a search looks for |
+//! | `report` | the results of searches |
+//! | `shrink` | delta debugging |
 //! | `setting` | other parameters for a protocol, and what a verdict says about them |
 //! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
 //! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
@@ -26,9 +26,9 @@
 //! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
 //! | `hunt` | which run each seed of a hunt stands for |
-//! | `subject` | any of it behind one set of questions |
+//! | `subject` | the one interface to all of them |
 
-mod promise;
+mod guarantee;
 mod condition;
 mod report;
 mod shrink;
@@ -51,7 +51,7 @@ pub use builtin::{Builtin, Group, builtins};
 pub use experiment::Experiment;
 pub use model::Textbook;
 pub use replicas::Step;
-pub use report::{About, Catch};
+pub use report::{About, Counterexample, Counterexample as Catch};
 pub use schedule::Schedule;
 pub use subject::Subject;
 pub use switchyard_diagram::{Exploration, Outcome};

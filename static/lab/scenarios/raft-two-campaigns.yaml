@@ -1,6 +1,6 @@
 version: 1
 title: "Raft: all orders of two campaigns"
-summary: Three replicas run the very Raft that the scheduler runs. In whatever order the messages of two campaigns arrive, no promise is broken.
+summary: Three replicas run the very Raft that the scheduler runs. In whatever order the messages of two campaigns arrive, no safety property is violated.
 schedule:
   control: {raft: {pre_vote: false, leader_stickiness: false}}
   steps:

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 use switchyard_explore::paxos::Paxos;
 use switchyard_explore::two_phase_commit::{Step, TwoPhaseCommit};
-use switchyard_explore::{Limits, Model, Report, Told, explore};
+use switchyard_explore::{Describe, Limits, Model, Report, explore};
 
 fn all_of<M: Model>(model: &M) -> Report<M::Step> {
     explore(model, &Limits::default(), &mut |_| true)
@@ -31,7 +31,7 @@ fn renamed(step: Step, names: &[u8]) -> Step {
 }
 
 /// The first property's path in words. Checks on the way that words are unique, and that what arrives was sent.
-fn counterexample<M: Told<Step: Debug>>(model: &M) -> Vec<String> {
+fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
     let mut state = model.start();
     let mut in_flight = BTreeSet::from_iter(model.sent_at_start());
     let mut story = Vec::new();

@@ -1,4 +1,4 @@
-//! What the laboratory comes with. The files are in `static/lab/scenarios/`.
+//! The built-in experiments. The files are in `static/lab/scenarios/`.
 
 use super::{store, threat};
 use crate::scenario::from_text;
@@ -70,7 +70,7 @@ impl Builtin {
         Text { en: from_text::<Head>(self.text).unwrap_or_default().summary, zh: self.chinese[1].to_owned() }
     }
 
-    /// What a hunt looks for in a built-in whose harm is a lack of progress, which breaks no promise.
+    /// What a hunt looks for in a built-in whose harm is a lack of progress, which violates no safety property.
     pub(super) fn condition(&self) -> Option<Text> {
         match self.name {
             "live-partial-5" => Some(text!("time > 9s and on leader change", "9 秒之后领导者仍在更替")),
@@ -141,5 +141,5 @@ const OWN: [Builtin; 15] = table! {
     Models "paxos-two-clients" "单值 Paxos"
         "三台服务器，两个客户端各写一次再读一次，共有 16,668 个状态，每个状态里的答复都满足线性一致性。";
     Models "raft-two-campaigns" "Raft：两次竞选的所有顺序"
-        "三个副本运行的就是调度器所用的 Raft。无论两次竞选的消息以什么顺序到达，承诺都不会被打破。";
+        "三个副本运行的就是调度器所用的 Raft。无论两次竞选的消息以什么顺序到达，安全性都不会被违反。";
 };

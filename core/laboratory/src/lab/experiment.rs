@@ -12,7 +12,7 @@ use crate::scenario::is_default;
 use crate::scenario::{Problem, ScenarioError, checked, to_yaml};
 use serde::{Deserialize, Serialize};
 
-/// The keys that tell an experiment from a scenario of the scheduler. A file has one of them.
+/// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of them.
 pub(super) const SYSTEMS: [&str; 4] = ["store", "schedule", "model", "threat"];
 const LINK_PREFIX: &str = "x1.";
 /// The longest text that gets a link: browsers take addresses of about 2 MB.
@@ -30,7 +30,7 @@ pub struct Experiment {
     /// One or two sentences for the reader.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub summary: String,
-    /// Where the chance of a store or a threat comes from.
+    /// The random seed of a store or a threat.
     #[serde(default, skip_serializing_if = "is_default")]
     pub seed: u64,
     /// A store with its clients.

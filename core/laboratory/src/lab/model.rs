@@ -7,7 +7,7 @@ use crate::scenario::is_default;
 use serde::{Deserialize, Serialize};
 use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
 use switchyard_explore::two_phase_commit::{self, TwoPhaseCommit};
-use switchyard_explore::{Expect, Limits, Progress, Telling, Told, explore, paxos};
+use switchyard_explore::{Describe, Description, Expect, Limits, Progress, explore, paxos};
 
 const STEPS_MAX: usize = 200;
 
@@ -110,7 +110,7 @@ fn name(property: &str) -> Text {
     }
 }
 
-fn words<M: Told>(model: &M, path: &[M::Step]) -> Vec<String> {
+fn words<M: Describe>(model: &M, path: &[M::Step]) -> Vec<String> {
     let mut state = model.start();
     let word = |step| {
         let words = model.tell(&state, step).words;
@@ -120,7 +120,7 @@ fn words<M: Told>(model: &M, path: &[M::Step]) -> Vec<String> {
     path.iter().map(word).collect()
 }
 
-fn record<M: Told>(model: &M, steps: &[String]) -> Recording {
+fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     let first = |(from, to, label)| Message { from, to, sent: 0, arrived: None, label };
     let messages = model.sent_at_start().into_iter().map(first).collect();
     let mut recording = Recording { scale: Scale::Steps, lanes: model.lanes(), messages, ..Recording::default() };
@@ -139,7 +139,8 @@ fn record<M: Told>(model: &M, steps: &[String]) -> Recording {
         let mut always = properties.iter().enumerate().filter(|(_, property)| property.expect == Expect::Always);
         if let Some((_, property)) = always.find(|(place, _)| !model.holds(*place, &state)) {
             let Text { en, zh } = name(property.name);
-            let text = text!("Step {at} breaks the promise that {en}.", "第 {at} 步打破了承诺：{zh}。");
+            let text =
+                text!("Safety violated at step {at}: expected that {en}.", "安全性在第 {at} 步被违反：本应{zh}。");
             recording.broken = Some(Broken { promise: property.name, at, text });
             break;
         }
@@ -147,7 +148,7 @@ fn record<M: Told>(model: &M, steps: &[String]) -> Recording {
     recording
 }
 
-fn draw(recording: &mut Recording, Telling { lane, received, sent, becomes, .. }: Telling, at: i64) {
+fn draw(recording: &mut Recording, Description { lane, received, sent, becomes, .. }: Description, at: i64) {
     if let Some((from, label)) = received {
         let mut same = recording.messages.iter_mut().filter(|it| (it.from, it.to, &it.label) == (from, lane, &label));
         if let Some(message) = same.find(|message| message.arrived.is_none()) {

@@ -13,11 +13,11 @@ pub(super) use etcd::etcd_trace;
 pub(super) use record::{record, storyboard};
 pub use step::Step;
 
-use super::promise::Promise;
+use super::guarantee::Guarantee;
 use crate::check::LogChecker;
 use crate::consensus::{
-    Alarm, AnyMessage, AnyParams, AnyTimer, Index, Membership, Named as _, Proposal, Protocol as _, ReplicaSet,
-    Request, RequestId, Role, Settings as _, Stamp, raft,
+    Alarm, AnyMessage, AnyParams, AnyTimer, ControlPolicy, Index, Membership, Named as _, Proposal, Protocol as _,
+    ReplicaSet, Request, RequestId, Role, Settings as _, Stamp, raft,
 };
 use crate::ids::ReplicaId;
 use crate::predicate::{Happened, Happening};
@@ -51,6 +51,7 @@ impl Hash for Envelope {
 #[derive(Clone, Debug)]
 pub(super) struct Replicas {
     params: AnyParams,
+    mistake: Option<&'static str>,
     membership: Membership,
     nodes: Vec<Arc<Node>>,
     /// By sender and receiver, and then in the order of sending.
@@ -63,7 +64,7 @@ pub(super) struct Replicas {
     floor: Index,
     /// How many steps of each kind were taken.
     pub taken: [u8; Step::KINDS],
-    pub broken: Option<(Promise, ReplicaId)>,
+    pub broken: Option<(Guarantee, ReplicaId)>,
     /// What the last step did.
     pub happened: Happened,
     /// Kept only for a picture.
@@ -77,10 +78,13 @@ impl Hash for Replicas {
 }
 
 impl Replicas {
-    pub fn new(params: AnyParams, voters: usize, learners: usize, recorded: bool) -> Self {
+    pub fn new(control: &ControlPolicy, learners: usize, recorded: bool) -> Self {
+        let plan = control.build();
+        let (params, voters) = (plan.params().expect("a checked schedule has a protocol"), plan.nodes());
         let (voters, all) = (ReplicaSet::first(voters), ReplicaSet::first(voters + learners));
         let mut replicas = Self {
             params,
+            mistake: control.mistake(),
             membership: Membership { learners: all.difference(voters), ..Membership::of(voters) },
             nodes: Vec::new(),
             network: Vec::new(),

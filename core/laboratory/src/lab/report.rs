@@ -1,10 +1,10 @@
-//! What the laboratory answers, as plain data.
+//! The results of the laboratory, as plain data.
 
 use serde::{Deserialize, Serialize};
 use switchyard_diagram::{Exploration, Outcome, Text};
 use switchyard_explore::{Expect, Report};
 
-/// What a subject is, and what can be asked about it.
+/// The description of a subject, and which searches it allows.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct About {
     /// Its name for readers.
@@ -23,10 +23,10 @@ pub struct About {
     pub explorable: bool,
 }
 
-/// A run in which a condition holds, shrunk.
+/// A counterexample: a shrunk run in which a condition holds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Catch {
-    /// The lowest seed that led to one.
+pub struct Counterexample {
+    /// The lowest seed that led to a counterexample.
     pub seed: u64,
     /// How many steps it had when it was found.
     pub steps_before: usize,

@@ -1,7 +1,7 @@
-//! A protocol's replicas and the steps that they take, as a file has them; and the searches through other steps.
+//! Schedules: a protocol's replicas and the steps that they take, and the searches through other steps.
 
-use super::condition::Condition;
-use super::promise::Promise;
+use super::condition::{Condition, any_violation};
+use super::guarantee::Guarantee;
 use super::replicas::{Replicas, Step, etcd_trace, record, storyboard};
 use super::setting;
 use super::walk::{replay, shorten, walk};
@@ -148,28 +148,22 @@ impl Schedule {
     }
 
     fn start(&self, recorded: bool) -> Replicas {
-        let plan = self.control.build();
-        let params = plan.params().expect("a checked schedule has a protocol");
-        Replicas::new(params, plan.nodes(), self.learners.into(), recorded)
+        Replicas::new(&self.control, self.learners.into(), recorded)
     }
 
-    fn promises(&self) -> impl Iterator<Item = Promise> {
+    fn promises(&self) -> impl Iterator<Item = Guarantee> {
         let own = profile(self.control.key()).map_or(&[][..], |profile| profile.promises);
         let of_tasks = [Invariant::ExactlyOnce, Invariant::Fencing];
         let common = Invariant::COMMON.into_iter().filter(move |it| !of_tasks.contains(it));
         common
             .chain(own.iter().copied())
-            .map(Promise::Log)
-            .chain([Promise::CommitConsistency, Promise::Linearizability])
+            .map(Guarantee::Log)
+            .chain([Guarantee::CommitConsistency, Guarantee::Linearizability])
     }
 
     pub(super) fn conditions(&self) -> Vec<Text> {
-        let breaches = self.promises().map(Promise::breach);
-        [Condition::any_breach()]
-            .into_iter()
-            .chain(breaches)
-            .chain([text!("two leaders", "同时有两个领导者")])
-            .collect()
+        let breaches = self.promises().map(Guarantee::breach);
+        [any_violation()].into_iter().chain(breaches).chain([text!("two leaders", "同时有两个领导者")]).collect()
     }
 
     pub(super) fn recording(&self) -> Recording {
@@ -185,9 +179,9 @@ impl Schedule {
     }
 
     /// The walk of a seed, if it meets `condition`: shortened, and with the parameters of `given` wherever those do.
-    pub(super) fn catch(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<Walked> {
-        let promised = Condition::AnyBut(Promise::Linearizability);
-        let is_lax = matches!(condition, Condition::AnyBreach) && setting::reads_locally(&self.control);
+    pub(super) fn counterexample(mut self, given: &Self, condition: &Condition, seed: u64) -> Option<Walked> {
+        let promised = Condition::AnyBut(Guarantee::Linearizability);
+        let is_lax = matches!(condition, Condition::AnyViolation) && setting::reads_locally(&self.control);
         let condition = if is_lax { &promised } else { condition };
         let steps = walk(self.start(false), condition, WALK, &mut Rng::stream(seed, "walk"))?;
         let (steps_before, steps) = (steps.len(), shorten(&self.start(false), steps, condition));
@@ -219,7 +213,7 @@ impl Schedule {
                 walk(past.clone(), &parsed, left, &mut Rng::stream((*sample).into(), "future")).is_some()
             };
             let hits = (0..samples).filter(goes_wrong).count() as u32;
-            Chance { at: taken as i64, hits, samples, causes: last.map(Step::told).into_iter().collect() }
+            Chance { at: taken as i64, hits, samples, causes: last.map(Step::describe).into_iter().collect() }
         };
         Ok((0..=length).map(chance).collect())
     }
@@ -242,7 +236,7 @@ impl Schedule {
 }
 
 enum Test {
-    Kept(Promise),
+    Kept(Guarantee),
     Meets(Condition),
     Written,
 }

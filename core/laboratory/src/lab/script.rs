@@ -1,10 +1,10 @@
 //! Searches through a scenario of the scheduler: other seeds, and storms on top of its own script.
 
-mod told;
+mod storyboard;
 
-use super::condition::Condition;
-use super::promise::Promise;
-use super::report::Catch;
+use super::condition::{Condition, any_violation};
+use super::guarantee::Guarantee;
+use super::report::Counterexample;
 use super::setting::{self, joined};
 use super::shrink::shrink;
 use super::storm::{AGAINST_CLIENTS, AGAINST_MEMBERS, AGAINST_SAFETY, AGAINST_WORKERS, Storm};
@@ -19,12 +19,12 @@ use crate::trace::{Candidate, Event, EventKind, Sink};
 use crate::world::World;
 use crate::{link, swarm};
 use std::collections::{BTreeMap, BTreeSet};
+use storyboard::{describe, storyboard, timed};
 use switchyard_diagram::{Chance, Text, text};
-use told::{storyboard, timed, told};
 
 /// Where a run of a search ends at the latest.
 const STEPS_MAX: u64 = 2_000_000;
-/// A figure takes a whole view of the world, so a sentence with one is tried after so many steps, and at the end.
+/// A metric takes a whole view of the world, so a sentence with one is tried after so many steps, and at the end.
 const FIGURE_EVERY: u64 = 128;
 /// Progress takes a look at every unfinished task, and is checked after so many steps, and at the end.
 const PROGRESS_EVERY: u64 = 4_096;
@@ -35,21 +35,22 @@ const MOMENTS: u64 = 20;
 
 pub(super) fn conditions(scenario: &Scenario) -> Vec<Text> {
     let of_tasks = [text!("p99 above 2 s", "p99 超过 2 秒"), text!("on deadline miss", "有任务错过截止时间")];
-    let of_tasks = of_tasks.into_iter().chain([Promise::Progress.breach()]);
-    let breaches = [Promise::Log(Invariant::ElectionSafety), Promise::Linearizability];
-    let of_replicas = [Condition::any_breach(), text!("two leaders", "同时有两个领导者")];
-    let of_replicas = of_replicas.into_iter().chain(breaches.map(Promise::breach)).filter(|_| scenario.is_replicated());
+    let of_tasks = of_tasks.into_iter().chain([Guarantee::Progress.breach()]);
+    let breaches = [Guarantee::Log(Invariant::ElectionSafety), Guarantee::Linearizability];
+    let of_replicas = [any_violation(), text!("two leaders", "同时有两个领导者")];
+    let of_replicas =
+        of_replicas.into_iter().chain(breaches.map(Guarantee::breach)).filter(|_| scenario.is_replicated());
     of_replicas.chain(of_tasks.filter(|_| !scenario.nodes.is_empty())).collect()
 }
 
 /// The run of a seed under `faults`, if it meets `condition`: shrunk, and with the parameters of `given` wherever those do.
-pub(super) fn catch(
+pub(super) fn counterexample(
     scenario: &Scenario,
     given: Option<&ControlPolicy>,
     mut faults: Vec<Step>,
     condition: &Condition,
     seed: u64,
-) -> Result<Option<Catch>, String> {
+) -> Result<Option<Counterexample>, String> {
     let under = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
     let Some(mut last) = first_hit(&under(&faults), condition)? else { return Ok(None) };
     faults.retain(|step| step.at <= last.at);
@@ -74,9 +75,10 @@ pub(super) fn catch(
         )
     });
     let verdict = [timed(last.at, &condition.met(last.broken))].into_iter().chain(causes).chain(changes).chain(drift);
-    let storyboard = storyboard(&found, faults.iter().map(|it| (it.at, told(it))).chain([(last.at, joined(verdict))]))?;
+    let storyboard =
+        storyboard(&found, faults.iter().map(|it| (it.at, describe(it))).chain([(last.at, joined(verdict))]))?;
     let (text, link) = (found.to_yaml(), link::encode(&found, &[], last.at, None));
-    Ok(Some(Catch { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
+    Ok(Some(Counterexample { seed, steps_before, steps: faults.len(), text, link, on_playground: true, storyboard }))
 }
 
 /// The control plane alone, with the faults of a seed. They come as often as messages from the start.
@@ -144,7 +146,7 @@ pub(super) fn storm(scenario: &Scenario, seed: u64) -> Vec<Step> {
 #[derive(Clone, Copy)]
 struct Hit {
     at: Time,
-    broken: Option<Promise>,
+    broken: Option<Guarantee>,
 }
 
 /// What the events of one step were.
@@ -168,18 +170,18 @@ fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, 
 
 fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<Hit> {
     let is_costly = matches!(condition, Condition::Sentence(sentence) if sentence.has_figure());
-    let wants_reads = matches!(condition, Condition::Breach(Promise::Linearizability));
-    let wants_progress = matches!(condition, Condition::AnyBreach | Condition::Breach(Promise::Progress));
+    let wants_reads = matches!(condition, Condition::Violation(Guarantee::Linearizability));
+    let wants_progress = matches!(condition, Condition::AnyViolation | Condition::Violation(Guarantee::Progress));
     for step in 1..=STEPS_MAX {
         let mut seen = Seen::default();
         let ended = world.run_some(until, 1, &mut seen);
         let is_stale = wants_reads && seen.read && world.figure("control.stale_reads") > Some(0.0);
-        let broken = world.broken().map(|it| Promise::Log(it.invariant));
+        let broken = world.broken().map(|it| Guarantee::Log(it.invariant));
         let is_stalled = wants_progress
             && (ended || step % PROGRESS_EVERY == 0)
             && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken);
         let broken =
-            is_stale.then_some(Promise::Linearizability).or(broken).or(is_stalled.then_some(Promise::Progress));
+            is_stale.then_some(Guarantee::Linearizability).or(broken).or(is_stalled.then_some(Guarantee::Progress));
         let is_due = !is_costly || ended || step % FIGURE_EVERY == 0;
         if condition.holds(broken, |sentence: &Predicate| is_due && sentence.holds(world, seen.happened)) {
             return Some(Hit { at: world.now(), broken });
@@ -191,7 +193,7 @@ fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<H
     None
 }
 
-/// From each moment before the condition holds, futures with other chance and without the rest of the script.
+/// From each moment before the condition holds, futures with other seeds and without the rest of the script.
 pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
     let names = scenario.names();
     let parsed = Condition::parse(condition, &names)?;
@@ -218,7 +220,8 @@ pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Res
         };
         let hits = if happened { samples } else { (0..samples).filter(goes_wrong).count() as u32 };
         let since = before.replace(at);
-        let causes = script.iter().filter(|step| Some(step.at) > since && step.at <= at).take(8).map(told).collect();
+        let causes =
+            script.iter().filter(|step| Some(step.at) > since && step.at <= at).take(8).map(describe).collect();
         Ok(Chance { at: at.0 as i64, hits, samples, causes })
     };
     moments.into_iter().map(chance).collect()

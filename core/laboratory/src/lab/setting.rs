@@ -3,9 +3,9 @@
 //! Pre-votes, stickiness and large batches make the orders rare in which mistakes show. Safety must not rest on any of them,
 //! so a hunt is free to change them.
 
-use super::promise::Promise;
+use super::guarantee::Guarantee;
 use crate::clock::Duration;
-use crate::consensus::{ControlPolicy, Term, profile};
+use crate::consensus::{ControlPolicy, Datum, Details, ReplicaView, Role, Term, profile};
 use crate::policy::{ParamKind, Value};
 use crate::rng::Rng;
 use switchyard_diagram::{Text, text};
@@ -53,7 +53,7 @@ pub(super) fn needed(
     found
 }
 
-/// True for a protocol that answers reads at once, and so does not promise that they are fresh.
+/// True for a protocol that answers reads at once, and so does not guarantee that they are fresh.
 pub(super) fn reads_locally(control: &ControlPolicy) -> bool {
     control.entry().params.iter().zip(&control.values().0).any(|(param, value)| match (param.kind, value) {
         (ParamKind::Choice { options, .. }, Value::Choice(place)) => param.key == "reads" && options[*place] == "local",
@@ -63,19 +63,19 @@ pub(super) fn reads_locally(control: &ControlPolicy) -> bool {
 
 pub(super) fn local_reads() -> Text {
     text!(
-        "With reads: local a replica answers at once, as in ZooKeeper, and the protocol does not promise a fresh value.",
-        "在 reads: local 下副本立即作答（ZooKeeper 即是如此），协议并不承诺读到最新的值。"
+        "With reads: local a replica answers at once, as in ZooKeeper, and the protocol does not guarantee a fresh value.",
+        "在 reads: local 下副本立即作答（ZooKeeper 即是如此），协议并不保证读到最新的值。"
     )
 }
 
 /// Why a protocol does not keep `broken`, as far as its parameters say.
-pub(super) fn causes(control: &ControlPolicy, broken: Option<Promise>) -> Vec<Text> {
+pub(super) fn causes(control: &ControlPolicy, broken: Option<Guarantee>) -> Vec<Text> {
     let rules = profile(control.key()).map_or(&[][..], |profile| profile.mistakes);
     let rule = rules.iter().find(|rule| Some(rule.key) == control.mistake()).map(|rule| {
         let (key, question) = (rule.key, rule.question);
         text!("The rule that is broken on purpose: {key} ({question})", "被故意打破的规则：{key}。")
     });
-    let is_allowed = broken == Some(Promise::Linearizability) && reads_locally(control);
+    let is_allowed = broken == Some(Guarantee::Linearizability) && reads_locally(control);
     rule.into_iter().chain(is_allowed.then(local_reads)).collect()
 }
 
@@ -95,10 +95,37 @@ pub(super) fn joined(sentences: impl IntoIterator<Item = Text>) -> Text {
     Text { en: en.join(" "), zh: zh.concat() }
 }
 
-/// A period in its protocol's word.
-pub(super) fn period(control: &ControlPolicy, term: Term) -> Text {
+/// A replica's role, term, log and commit index. Paxos logs only chosen values, so its acceptor's ballots are added.
+pub(super) fn describe_replica(
+    control: &ControlPolicy,
+    name: &str,
+    replica: &ReplicaView,
+    details: Option<&Details>,
+    log: &str,
+) -> Text {
+    let (Text { en, zh }, commit) = (describe_term(control, replica.current_term), replica.commit_index);
+    let (role, zh_role) = match replica.role {
+        Role::Leader => ("leader", "领导者"),
+        Role::Candidate => ("candidate", "候选者"),
+        Role::PreCandidate => ("pre-candidate", "预候选者"),
+        Role::Follower => ("follower", "跟随者"),
+    };
+    let acceptor = details.filter(|_| control.key() == "paxos").into_iter().flat_map(|details| &details.durable);
+    let ballots = acceptor.filter_map(|(field, ballot)| match ballot {
+        Datum::Text(ballot) if ballot != "0" => Some(format!(", {field} {ballot}")),
+        _ => None,
+    });
+    let ballots: String = ballots.collect();
+    text!(
+        "{name}: {role}, {en}{ballots}, log [{log}], {commit} committed.",
+        "{name}：{zh_role}，{zh}{ballots}，日志 [{log}]，已提交 {commit} 条。"
+    )
+}
+
+/// A term under its protocol's name for it, such as `ballot 1.3`.
+pub(super) fn describe_term(control: &ControlPolicy, term: Term) -> Text {
     let en = profile(control.key()).map_or("term", |profile| profile.rosetta[0]);
-    let words = [("ballot", "提案号"), ("lock", "锁"), ("view", "视图"), ("epoch", "纪元")];
+    let words = [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
     let zh = words.iter().find(|(known, _)| *known == en).map_or("任期", |(_, zh)| zh);
     let number = control.numbering().label(term);
     text!("{en} {number}", "{zh} {number}")

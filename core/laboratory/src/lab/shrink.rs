@@ -1,4 +1,4 @@
-//! A shorter list that still does what a long one did (Zeller and Hildebrandt's delta debugging, 2002).
+//! Shrinking by delta debugging (Zeller and Hildebrandt, 2002).
 
 /// Takes runs of items away, and then any two, for as long as `holds` stays true.
 pub(super) fn shrink<T: Clone>(mut items: Vec<T>, holds: &mut dyn FnMut(&[T]) -> bool) -> Vec<T> {

@@ -2,11 +2,11 @@
 //!
 //! The store sits on one node, on the log of any protocol, or on quorums without a leader. Clients read and write, or
 //! run a recipe such as a lock. Every draw is a function of the seed, a place and a moment, so taking a step out of the
-//! script leaves the delays of the others alone; shrinking rests on that. `store/README.md` has the fields and the
-//! rules.
+//! script leaves the delays of the others alone; shrinking rests on that. The manual has the fields and the rules.
 
 mod level;
 mod settings;
+mod mistake;
 mod script;
 mod check;
 mod machine;
@@ -31,7 +31,7 @@ mod builtin;
 mod tests;
 
 pub use builtin::BUILTINS;
-pub use hunt::Caught;
+pub use hunt::{Counterexample, Counterexample as Caught};
 pub use level::Level;
 pub use script::{Cas, Slow, Step, Transaction};
 pub use settings::{Clients, Kind, Mix, Network, Quorum, Recipe, Style, Versions};
@@ -59,7 +59,7 @@ pub struct Store {
     /// How reads on a log are served, unless a step says otherwise.
     #[serde(skip_serializing_if = "is_default")]
     pub consistency: Level,
-    /// What the history is held against; `consistency` if none is given.
+    /// The consistency model that the history is checked against; `consistency` if none is given.
     #[serde(skip_serializing_if = "is_default")]
     pub promise: Option<Level>,
     /// The bound of bounded staleness.
@@ -108,7 +108,7 @@ impl Store {
         sim.recording()
     }
 
-    /// What the history is held against.
+    /// The consistency model that the history is checked against.
     #[must_use]
     pub fn promised(&self) -> Level {
         self.promise.unwrap_or(self.consistency)

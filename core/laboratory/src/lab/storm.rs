@@ -1,4 +1,4 @@
-//! Faults and writes about as often as messages: the orders of events that mistakes hide in.
+//! Fault injection: random faults and writes about as often as messages, to reach the rare orders in which mistakes show.
 //!
 //! Each storm uses some kinds of fault and leaves the others out (Groce and others, "Swarm Testing", 2012).
 

@@ -1,12 +1,11 @@
-//! Anything that the laboratory opens, behind one set of questions.
+//! The one interface to anything that the laboratory opens: running, hunting, exploring and sampling futures.
 
 use super::Exploration;
 use super::builtin::{Builtin, builtins};
 use super::experiment::{self, Experiment, SYSTEMS, System, to_link};
-use super::hunt::{Ground, Hunt};
-use super::report::{About, Catch, exploration};
-use super::store::Caught;
-use super::{script, setting};
+use super::hunt::{Hunt, Target};
+use super::report::{About, Counterexample, exploration};
+use super::{script, setting, store};
 use crate::clock::Time;
 use crate::scenario::Scenario;
 use crate::yaml::top_keys;
@@ -156,21 +155,21 @@ impl Subject {
         condition: &str,
         seeds: Range<u64>,
         progress: &mut dyn FnMut(u64) -> bool,
-    ) -> Result<Option<Catch>, String> {
-        let ground = match (&self.kind, self.system()) {
-            (Kind::Scenario(scenario), _) => Ground::World(scenario),
-            (_, Some((it, System::Schedule(schedule)))) => Ground::Schedule(it, schedule),
+    ) -> Result<Option<Counterexample>, String> {
+        let target = match (&self.kind, self.system()) {
+            (Kind::Scenario(scenario), _) => Target::World(scenario),
+            (_, Some((it, System::Schedule(schedule)))) => Target::Schedule(it, schedule),
             (_, Some((it, System::Store(store)))) => {
-                return Ok(store.hunt(condition, seeds, progress)?.map(|caught| {
-                    let Caught { found_at, seed, store, steps_before, steps, storyboard } = caught;
+                return Ok(store.hunt(condition, seeds, progress)?.map(|found| {
+                    let store::Counterexample { found_at, seed, store, steps_before, steps, storyboard } = found;
                     let text = Experiment { seed, store: Some(store), ..it.another() }.to_yaml();
                     let link = to_link(&text).unwrap_or_default();
-                    Catch { seed: found_at, steps_before, steps, text, link, on_playground: false, storyboard }
+                    Counterexample { seed: found_at, steps_before, steps, text, link, on_playground: false, storyboard }
                 }));
             }
-            _ => return Err(NO_CHANCE.to_owned()),
+            _ => return Err(NOT_SEARCHABLE.to_owned()),
         };
-        Hunt::new(ground, condition, self.named.as_deref())?.run(seeds, progress)
+        Hunt::new(target, condition, self.named.as_deref())?.run(seeds, progress)
     }
 
     /// The same, for a hunt that changes none of the protocol's parameters.
@@ -225,7 +224,7 @@ impl Subject {
                 Ok((store.futures(it.seed, condition, samples)?, Scale::Microseconds))
             }
             (_, Some((_, System::Schedule(schedule)))) => Ok((schedule.futures(condition, samples)?, Scale::Steps)),
-            _ => Err(NO_CHANCE.to_owned()),
+            _ => Err(NOT_SEARCHABLE.to_owned()),
         }
     }
 
@@ -260,7 +259,7 @@ fn selection(sets: &[(&str, &str)]) -> Result<Selection, String> {
     Ok(selection)
 }
 
-/// An experiment is held to its promises even where it has no history. A question tells it from a trace, which is not.
+/// An experiment is checked even where it has no history. A question distinguishes it from a trace, which is not.
 fn as_checked(mut recording: Recording) -> Recording {
     if recording.history.is_none() {
         let question =
@@ -270,4 +269,4 @@ fn as_checked(mut recording: Recording) -> Recording {
     recording
 }
 
-const NO_CHANCE: &str = "it cannot be searched: expected a store, a schedule or a scenario of the scheduler";
+const NOT_SEARCHABLE: &str = "it cannot be searched: expected a store, a schedule or a scenario of the scheduler";

@@ -15,7 +15,7 @@ mod control;
 mod scheduler;
 mod audit;
 mod attacker;
-mod promise;
+mod guarantee;
 mod report;
 mod builtin;
 
@@ -63,7 +63,7 @@ pub struct Threat {
     /// The most unfinished tasks of one client under [`Defence::Quotas`]. Default 1.
     #[serde(skip_serializing_if = "is::<1>")]
     pub quota: u8,
-    /// How soon a submitted task is promised to start. Default 500 ms.
+    /// How soon a submitted task has to start. Default 500 ms.
     #[serde(skip_serializing_if = "is_millis::<500>")]
     pub patience: Duration,
     /// What clients and nodes do.

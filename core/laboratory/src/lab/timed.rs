@@ -12,13 +12,13 @@ pub(super) const USUAL: u8 = 1;
 
 /// Pending events `E`, each on a lane; `T` names a replica's timers.
 #[derive(Clone)]
-pub(super) struct Agenda<E, T> {
+pub(super) struct EventQueue<E, T> {
     events: BTreeMap<Due, (usize, E)>,
     timers: BTreeMap<(usize, T), Due>,
     numbers: u64,
 }
 
-impl<E, T: Copy + Ord> Agenda<E, T> {
+impl<E, T: Copy + Ord> EventQueue<E, T> {
     pub fn new() -> Self {
         Self { events: BTreeMap::new(), timers: BTreeMap::new(), numbers: 0 }
     }

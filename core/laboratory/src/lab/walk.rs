@@ -1,4 +1,4 @@
-//! Random steps through a protocol's replicas, and the shortest form of those that lead somewhere.
+//! Random walks through a protocol's replicas, and their shrinking.
 
 use super::condition::Condition;
 use super::replicas::{Replicas, Step};

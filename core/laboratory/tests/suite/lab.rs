@@ -1,8 +1,8 @@
-//! The laboratory through its one door: hunts, explorations, futures, files and links.
+//! The laboratory through `Subject`: hunts, explorations, futures, files and links.
 
 use serde_json::Value;
 use switchyard::consensus::Consensus;
-use switchyard::lab::{Catch, Exploration, Limits, Subject, builtins};
+use switchyard::lab::{Counterexample, Exploration, Limits, Subject, builtins};
 use switchyard::policy::Family as _;
 use switchyard_diagram::{Judged, Language, Recording};
 #[cfg(target_arch = "wasm32")]
@@ -16,7 +16,7 @@ fn recording(text: &str) -> Recording {
     open(text).recording().unwrap().unwrap()
 }
 
-/// The key of the promise that a run breaks.
+/// The key of the property that a run violates.
 fn breach(text: &str) -> Option<&'static str> {
     let recording = recording(text);
     let broken = recording.broken.as_ref().map(|broken| broken.promise);
@@ -24,7 +24,7 @@ fn breach(text: &str) -> Option<&'static str> {
     broken.or((holds == Some(false)).then_some("linearizability"))
 }
 
-fn hunt(subject: &Subject, condition: &str, seeds: u64) -> Option<Catch> {
+fn hunt(subject: &Subject, condition: &str, seeds: u64) -> Option<Counterexample> {
     subject.hunt(condition, 0..seeds, &mut |_| true).unwrap()
 }
 
@@ -32,7 +32,7 @@ fn explore(subject: &Subject) -> Exploration {
     subject.explore(&Limits::default(), &mut |_| true).unwrap()
 }
 
-/// Each broken rule with the length of its published schedule, the promise that breaks, and the first seed that shows it.
+/// Each broken rule with the length of its published schedule, the property that is violated, and the first seed that shows it.
 /// The seeds are the same on every host.
 const RULES: [(&str, usize, &str, u64); 9] = [
     ("raft-commit-old-term", 26, "leader_completeness", 2_648),
@@ -51,7 +51,7 @@ fn the_hunter_finds_each_broken_rule_and_shrinks_it_to_no_more_steps_than_its_pu
     for (name, steps, promise, seed) in RULES {
         let text = open(name).about().text;
         let (setting, _) = text.split_once("  steps:").unwrap();
-        let catch = hunt(&open(setting), "a promise is broken", 5_000).unwrap();
+        let catch = hunt(&open(setting), "a property is violated", 5_000).unwrap();
         assert!(catch.steps <= steps && catch.seed == seed, "{name}: {catch:?}");
         assert_eq!([breach(&catch.link), breach(name)], [Some(promise); 2], "{name}");
         assert_eq!(catch.storyboard.len(), catch.steps + 1);
@@ -59,6 +59,35 @@ fn the_hunter_finds_each_broken_rule_and_shrinks_it_to_no_more_steps_than_its_pu
         let sound = Subject::open_with(&catch.text, &[(&format!("schedule.control.{protocol}.mistake"), "none")]);
         let sound = Judged::new(sound.unwrap().recording().unwrap().unwrap(), None).unwrap();
         assert_ne!(sound.story(Language::En).holds, Some(false), "{name}");
+    }
+}
+
+#[test]
+fn the_mistakes_that_only_have_keys_in_paxos_are_found_from_the_defaults_and_named() {
+    for (protocol, mistake, state) in
+        [("paxos", "any_value", ", accepted 1."), ("multi_paxos", "holes_ignored", ", ballot 1.")]
+    {
+        let subject = open(&format!("{{version: 1, schedule: {{control: {{{protocol}: {{mistake: {mistake}}}}}}}}}"));
+        let found = hunt(&subject, "", 3_000).unwrap();
+        let verdict = &found.storyboard.last().unwrap().en;
+        assert!(verdict.starts_with("Safety violated: ") && verdict.contains(mistake), "{found:?}");
+        assert!(found.storyboard.iter().any(|line| line.en.contains(state)), "{found:?}");
+        assert!(breach(&found.text).is_some() && breach(&found.text.replace(mistake, "none")).is_none(), "{found:?}");
+    }
+}
+
+#[test]
+fn the_storyboard_of_a_scenario_shows_ballots_and_logs() {
+    let example = switchyard::consensus::multi_paxos::PROFILE.mistakes.last().unwrap().example;
+    let verdict = hunt(&open(example), "", 1).unwrap().storyboard.pop().unwrap().en;
+    assert!(verdict.contains("Safety violated: state machine safety"), "{verdict}");
+    assert!(verdict.contains("n3: follower, ballot 1.1, log ["), "{verdict}");
+}
+
+#[test]
+fn the_released_names_of_the_default_condition_are_read() {
+    for (name, condition) in [("zab-no-trunc", "a promise is broken"), ("dynamo", "the promise is broken")] {
+        assert_eq!(open(name).hunt(condition, 0..0, &mut |_| true), Ok(None));
     }
 }
 
@@ -77,7 +106,7 @@ fn sound_protocols_keep_their_promises_in_any_order() {
 fn zookeepers_local_reads_are_stale() {
     let catch = hunt(&open("{version: 1, schedule: {control: zab}}"), "a read was stale", 2_000).unwrap();
     assert_eq!(breach(&catch.text), Some("linearizability"));
-    assert!(catch.storyboard.last().unwrap().en.contains("does not promise a fresh value"), "{catch:?}");
+    assert!(catch.storyboard.last().unwrap().en.contains("does not guarantee a fresh value"), "{catch:?}");
     assert_eq!(hunt(&open("{version: 1, schedule: {control: zab}}"), "", catch.seed + 1), None);
 }
 

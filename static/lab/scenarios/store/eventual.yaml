@@ -1,6 +1,6 @@
 version: 1
 title: Eventual
-summary: Any replica answers at once. Reads go back in time and the history is not linearizable; the only promise is that all replicas are equal in the end, and it holds.
+summary: Any replica answers at once. Reads go back in time and the history is not linearizable; the only guarantee is that all replicas are equal in the end, and it holds.
 seed: 1
 store:
   control: {raft: {nodes: 3}}

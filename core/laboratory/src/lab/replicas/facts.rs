@@ -1,4 +1,4 @@
-//! What sentences can ask about replicas under chosen steps: roles, terms, logs and commits.
+//! The facts that predicates can read from replicas under chosen steps: roles, terms, logs and commits.
 
 use super::Replicas;
 use crate::consensus::{Protocol as _, Role, Status};
@@ -9,7 +9,7 @@ impl Replicas {
     pub fn names(&self) -> Names<'static> {
         let control = self.all().iter().map(super::step::name).collect();
         let figures =
-            Box::new(|_: &str| Err("a schedule has no figures: ask about roles, term of, log of or commit of".into()));
+            Box::new(|_: &str| Err("a schedule has no metrics: ask about roles, term of, log of or commit of".into()));
         Names { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(figures) }
     }
 

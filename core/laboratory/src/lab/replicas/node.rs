@@ -1,4 +1,4 @@
-//! The host of one replica: its disk, its timers, its register and its clients, and the look at the promises after each handler.
+//! The host of one replica: its disk, timers, register and clients. It checks the invariants after each handler.
 
 use super::Replicas;
 use super::record::Event;
@@ -7,7 +7,7 @@ use crate::consensus::{
     RequestId, Response, Role, Status,
 };
 use crate::ids::ReplicaId;
-use crate::lab::promise::Promise;
+use crate::lab::guarantee::Guarantee;
 use crate::predicate::Happening;
 use std::sync::Arc;
 
@@ -44,7 +44,10 @@ impl Replicas {
         let storage = self.nodes.get(id.index()).map(|node| node.storage.clone()).unwrap_or_default();
         let mut out = Outbox::without_notes();
         let boot = Boot { id, params: self.params, membership: self.membership, storage: storage.clone() };
-        let replica = Replica::start(boot, &mut out);
+        let mut replica = Replica::start(boot, &mut out);
+        if let Some(mistake) = self.mistake {
+            replica.break_rule(mistake);
+        }
         let (status, register) = (replica.status(), Register::default());
         let node =
             Arc::new(Node { replica, storage, timers: Vec::new(), register, writes: Vec::new(), reads: Vec::new() });
@@ -117,7 +120,7 @@ impl Replicas {
         if served {
             self.floor = self.floor.max(index);
             if index < floor {
-                self.breach(Promise::Linearizability, id);
+                self.breach(Guarantee::Linearizability, id);
             }
         }
     }
@@ -126,13 +129,13 @@ impl Replicas {
         let replica = &self.nodes[id.index()].replica;
         let (now, has_leaders) = (replica.status(), replica.has_one_past());
         if let Err(violation) = self.checker.look(id, replica) {
-            self.breach(Promise::Log(violation.invariant), id);
+            self.breach(Guarantee::Log(violation.invariant), id);
         }
         let decides = now.role != Role::Follower || before.role != Role::Follower;
         if decides {
             self.decided = self.decided.max(now.commit);
         } else if has_leaders && now.commit > self.decided {
-            self.breach(Promise::CommitConsistency, id);
+            self.breach(Guarantee::CommitConsistency, id);
         }
         let became = |role| now.role == role && (before.role, before.term) != (role, now.term);
         let happenings = [
@@ -148,7 +151,7 @@ impl Replicas {
         }
     }
 
-    fn breach(&mut self, promise: Promise, id: ReplicaId) {
+    fn breach(&mut self, promise: Guarantee, id: ReplicaId) {
         self.broken.get_or_insert((promise, id));
         self.happened = self.happened.and(Happening::Violation.into());
     }

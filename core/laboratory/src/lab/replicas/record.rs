@@ -1,12 +1,12 @@
-//! From the steps of a schedule to what is drawn.
+//! The recording and the storyboard of a schedule.
 
 use super::node::{Node, Register};
 use super::step::name;
 use super::{Replicas, Step};
 use crate::consensus::{AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status};
 use crate::ids::ReplicaId;
-use crate::lab::promise::Promise;
-use crate::lab::setting::{causes, joined, period};
+use crate::lab::guarantee::Guarantee;
+use crate::lab::setting::{causes, describe_replica, describe_term, joined};
 use std::sync::Arc;
 use switchyard_diagram::{Broken, Mark, Message, Recording, Scale, Text, Tone, text};
 use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
@@ -52,8 +52,8 @@ pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, st
         if let Some((promise, id)) = replicas.broken {
             recorder.mark(id, promise.breach(), Tone::Bad);
             // The history shows a stale read by itself.
-            let broken = Broken { promise: promise.key(), at, text: promise.headline(&name(id)) };
-            recorder.recording.broken = (promise != Promise::Linearizability).then_some(broken);
+            let broken = Broken { promise: promise.key(), at, text: promise.headline(Some(&name(id))) };
+            recorder.recording.broken = (promise != Guarantee::Linearizability).then_some(broken);
             break;
         }
     }
@@ -63,28 +63,18 @@ pub(in crate::lab) fn record(mut replicas: Replicas, control: &ControlPolicy, st
 /// Each step in words, with the term and the log of every replica that it changes.
 pub(in crate::lab) fn storyboard(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Vec<Text> {
     let state = |(id, node): (ReplicaId, &Arc<Node>)| {
-        let (status, id, log) = (node.replica.status(), name(id), log(control, node));
-        let (Text { en, zh }, commit) = (period(control, status.term), status.commit);
-        let (role, zh_role) = match status.role {
-            Role::Leader => ("leader", "领导者"),
-            Role::Candidate | Role::PreCandidate => ("candidate", "候选者"),
-            Role::Follower => ("follower", "跟随者"),
-        };
-        text!(
-            "{id}: {role}, {en}, log [{log}], {commit} committed.",
-            "{id}：{zh_role}，{zh}，日志 [{log}]，已提交 {commit} 条。"
-        )
+        describe_replica(control, &name(id), &node.replica.view(), node.replica.details().as_ref(), &log(control, node))
     };
     let states = |replicas: &Replicas| replicas.all().iter().zip(&replicas.nodes).map(state).collect::<Vec<_>>();
-    let told = |step: &Step| {
+    let line = |step: &Step| {
         let before = states(&replicas);
         replicas.take(step);
-        joined([step.told()].into_iter().chain(states(&replicas).into_iter().filter(|it| !before.contains(it))))
+        joined([step.describe()].into_iter().chain(states(&replicas).into_iter().filter(|it| !before.contains(it))))
     };
-    steps.iter().map(told).collect()
+    steps.iter().map(line).collect()
 }
 
-/// The periods of a replica's entries, and what they write.
+/// The terms of a replica's entries, and what they write.
 fn log(control: &ControlPolicy, node: &Node) -> String {
     let entry = |index| {
         let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
@@ -136,7 +126,7 @@ impl Recorder<'_> {
     }
 
     fn changed(&mut self, id: ReplicaId, before: Status, now: Status) {
-        let Text { en, zh } = period(self.control, now.term);
+        let Text { en, zh } = describe_term(self.control, now.term);
         match now.role {
             role if (role, now.term) == (before.role, before.term) => {}
             Role::Leader => self.mark(id, text!("leads, {en}", "成为领导者，{zh}"), Tone::Good),
@@ -173,7 +163,7 @@ impl Recorder<'_> {
         for (id, node) in replicas.all().iter().zip(&replicas.nodes) {
             let status = node.replica.status();
             let log = log(self.control, node);
-            let (Text { en, zh }, commit, id) = (period(self.control, status.term), status.commit, name(id));
+            let (Text { en, zh }, commit, id) = (describe_term(self.control, status.term), status.commit, name(id));
             let fact = text!(
                 "{id} ends in {en} with the log [{log}], {commit} committed.",
                 "{id} 最后处于{zh}，日志为 [{log}]，已提交 {commit} 条。"

@@ -31,7 +31,7 @@ pub enum Step {
     Campaign(ReplicaId),
     /// `timeout n1`: its wait for a leader ends.
     Timeout(ReplicaId),
-    /// `heartbeat n1`: it makes itself heard.
+    /// `heartbeat n1`: it sends a heartbeat.
     Heartbeat(ReplicaId),
     /// `timer n1 2`: one of its other timers is due, here the second.
     Timer(ReplicaId, u8),
@@ -167,7 +167,7 @@ impl Step {
         }
     }
 
-    pub(in crate::lab) fn told(&self) -> Text {
+    pub(in crate::lab) fn describe(&self) -> Text {
         match self {
             Self::Campaign(id)
             | Self::Timeout(id)
@@ -175,7 +175,7 @@ impl Step {
             | Self::Timer(id, _)
             | Self::Write(id)
             | Self::Read(id)
-            | Self::Restart(id) => self.told_of(&name(*id)),
+            | Self::Restart(id) => self.describe_at(&name(*id)),
             Self::Deliver(pick) => {
                 let Text { en, zh } = pick.arrives();
                 text!("{en}.", "{zh}。")
@@ -193,7 +193,7 @@ impl Step {
             }
             Self::Drop(from, to) => {
                 let (from, to) = (name(*from), name(*to));
-                text!("What {from} has sent to {to} is lost.", "{from} 发往 {to} 的消息全部丢失。")
+                text!("All messages from {from} to {to} are lost.", "{from} 发往 {to} 的消息全部丢失。")
             }
             Self::Talk(nodes) => {
                 let (en, zh) = (listed(*nodes, ", "), listed(*nodes, "、"));
@@ -202,7 +202,7 @@ impl Step {
         }
     }
 
-    fn told_of(&self, node: &str) -> Text {
+    fn describe_at(&self, node: &str) -> Text {
         match self {
             Self::Campaign(_) => text!("{node} campaigns.", "{node} 发起竞选。"),
             Self::Timeout(_) => text!("{node} stops waiting for a leader.", "{node} 等待领导者超时。"),

@@ -49,7 +49,7 @@ pub const BUILTINS: &[(&str, bool, &str, &str, &str)] = &[
         "monotonic-writes",
         false,
         "单调写",
-        "每个副本应用同一份日志，因此各客户端的写入总是按序生效。这对读取没有任何承诺：客户端读不到自己的写入。",
+        "每个副本应用同一份日志，因此各客户端的写入总是按序生效。这对读取没有任何保证：客户端读不到自己的写入。",
     ),
     builtin!(
         "writes-follow-reads",
@@ -67,7 +67,7 @@ pub const BUILTINS: &[(&str, bool, &str, &str, &str)] = &[
         "eventual",
         false,
         "最终一致性",
-        "任何副本都立即应答。读取会倒退，历史不满足线性一致性；唯一的承诺是所有副本最终一致，这一点做到了。",
+        "任何副本都立即应答。读取会倒退，历史不满足线性一致性；唯一的保证是所有副本最终一致，这一点做到了。",
     ),
     builtin!(
         "transactions",
@@ -122,6 +122,12 @@ pub const BUILTINS: &[(&str, bool, &str, &str, &str)] = &[
         true,
         "带防护令牌的锁",
         "同样的暂停，但资源记住了见过的最大令牌。B 已经写入，因此 A 迟到的写入被拒绝。",
+    ),
+    builtin!(
+        "lock-released-by-another",
+        true,
+        "释放了别人的锁",
+        "A 暂停期间租约到期，B 获得了锁。随后 A 不核对持有者就释放锁，于是 B 仍持有锁时 C 也获得了锁。",
     ),
     builtin!(
         "election",

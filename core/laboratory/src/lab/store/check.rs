@@ -1,6 +1,6 @@
-//! What a store has to satisfy before it runs, and the bounds that keep a run short.
+//! Validation of a store, and the bounds that keep a run short.
 
-use super::{Level, Quorum, Recipe, Step, Store, Versions};
+use super::{Kind, Level, Quorum, Recipe, Step, Store, Versions};
 use crate::clock::Duration;
 use crate::hint::{hint, short};
 use crate::scenario::{ALL, Distribution, LEADER};
@@ -90,7 +90,10 @@ impl Store {
         require(self.promise.is_none(), "promise: expected none with a recipe, which has its own")?;
         within("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
         within("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
-        within("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?;
+        match recipe.releases_any() {
+            true => require(self.runs(Kind::Lock), "recipe.mistake: expected only with kind: lock")?,
+            false => within("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?,
+        }
         within("recipe.ttl", recipe.ttl, PERIODS)?;
         within("recipe.hold", recipe.hold, LENGTHS)
     }
@@ -98,7 +101,7 @@ impl Store {
     /// Errors begin with the path within the step.
     fn check_step(&self, step: &Step, lanes: &[String], written: &mut BTreeSet<(String, u32)>) -> Checked {
         within(".at", Duration(step.at.0), Duration::ZERO..=self.until)?;
-        require(step.deeds() == 1, ": expected one operation or one fault, such as write: {x: 1} or crash: n1")?;
+        require(step.actions() == 1, ": expected one operation or one fault, such as write: {x: 1} or crash: n1")?;
         let reads_a_log = step.read.is_some() && self.quorum.is_none();
         require(step.via.is_none() || reads_a_log, ".via: expected only with a read, and without quorum")?;
         let has_level = step.consistency.is_some();

@@ -1,10 +1,11 @@
-//! Sentences about a run that are true or false. A checker that gives up makes a sentence false.
+//! The conditions of a hunt in a store. One whose checker gives up is false.
 
-use super::line::{FENCING, ONE_LEADER, PERMITS};
+use super::line::{FENCING, MUTUAL_EXCLUSION, ONE_LEADER, PERMITS};
 use super::sim::Sim;
 use super::{Kind, Level, Store};
 use crate::clock::Duration;
 use crate::hint::{hint, short};
+use crate::lab::condition::any_violation;
 use switchyard_diagram::{Text, text};
 use switchyard_history::staleness::Bound;
 use switchyard_history::{Action, Consistency, History, Holds, Question, Value, Work, judge, session};
@@ -14,15 +15,15 @@ pub(super) const WORK: Work = Work(2_000_000);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Condition {
-    /// The store's promise, or the recipe's, is broken.
-    Promise,
+    /// The store's consistency model, or the recipe's safety property, is violated.
+    Guarantee,
     Not(Level),
     Stale,
     Lost,
     TimedOut,
     Refused,
-    /// The promise with this key is broken.
-    Breach(&'static str),
+    /// The safety property with this key is violated.
+    Violation(&'static str),
 }
 
 impl Store {
@@ -32,11 +33,12 @@ impl Store {
         self.known_conditions().into_iter().map(|(_, words)| words).collect()
     }
 
-    /// The condition of a sentence in either language; that of an empty one is the default.
+    /// The condition of a sentence in either language; an empty one and the released name mean the default.
     pub(super) fn condition(&self, sentence: &str) -> Result<(Condition, Text), String> {
         let sentence = sentence.trim().trim_end_matches('.').to_lowercase();
         let known = self.known_conditions();
-        let found = known.iter().find(|(_, words)| sentence.is_empty() || words.en == sentence || words.zh == sentence);
+        let is_default = ["", "the promise is broken", "承诺被打破"].contains(&&*sentence);
+        let found = known.iter().find(|(_, words)| is_default || words.en == sentence || words.zh == sentence);
         found.cloned().ok_or_else(|| {
             let sentences: Vec<_> = known.iter().map(|(_, words)| words.en.as_str()).collect();
             let (all, hint) = (sentences.join("\", \""), hint(&sentence, &sentences));
@@ -45,7 +47,7 @@ impl Store {
     }
 
     fn known_conditions(&self) -> Vec<(Condition, Text)> {
-        let mut known = vec![(Condition::Promise, text!("the promise is broken", "承诺被打破"))];
+        let mut known = vec![(Condition::Guarantee, any_violation())];
         match self.recipe.as_ref().map(|recipe| recipe.kind) {
             None => {
                 let levels =
@@ -55,14 +57,17 @@ impl Store {
                 known.push((Condition::Lost, text!("a write was lost", "有写入丢失")));
             }
             Some(Kind::Lock) => known.extend([
-                (Condition::Breach(FENCING), text!("two clients write", "两个客户端都在写入")),
+                (Condition::Violation(FENCING), text!("two clients write", "两个客户端都在写入")),
+                (Condition::Violation(MUTUAL_EXCLUSION), text!("two clients hold the lock", "两个客户端同时持有锁")),
                 (Condition::Refused, text!("a write was refused", "有写入被拒绝")),
             ]),
-            Some(Kind::Election) => known.push((Condition::Breach(ONE_LEADER), text!("two leaders", "出现两个领导者"))),
-            Some(Kind::Semaphore) => {
-                known.push((Condition::Breach(PERMITS), text!("too many holders", "持有者超出上限")))
+            Some(Kind::Election) => {
+                known.push((Condition::Violation(ONE_LEADER), text!("two leaders", "出现两个领导者")))
             }
-            Some(Kind::Queue | Kind::Configuration) => known.push((Condition::Promise, Level::Linearizable.breach())),
+            Some(Kind::Semaphore) => {
+                known.push((Condition::Violation(PERMITS), text!("too many holders", "持有者超出上限")))
+            }
+            Some(Kind::Queue | Kind::Configuration) => known.push((Condition::Guarantee, Level::Linearizable.breach())),
             Some(Kind::Barrier) => return known,
         }
         known.push((Condition::TimedOut, text!("an operation timed out", "有操作超时")));
@@ -73,9 +78,9 @@ impl Store {
 impl Sim<'_> {
     pub fn holds(&self, condition: Condition) -> bool {
         match condition {
-            Condition::Promise if !self.journal.broken.is_empty() => true,
-            Condition::Promise if self.members.is_empty() => self.holds(Condition::Not(self.store.promised())),
-            Condition::Promise => self.fails(self.question(WORK)),
+            Condition::Guarantee if !self.journal.broken.is_empty() => true,
+            Condition::Guarantee if self.members.is_empty() => self.holds(Condition::Not(self.store.promised())),
+            Condition::Guarantee => self.fails(self.question(WORK)),
             Condition::Not(Level::Eventual) => self.converged() == Some(false),
             Condition::Not(level) => self.fails(level.question(self.store.staleness, WORK)),
             Condition::Stale => {
@@ -85,7 +90,7 @@ impl Sim<'_> {
             Condition::Lost => !self.lost().is_empty(),
             Condition::TimedOut => self.journal.timeouts > 0,
             Condition::Refused => self.journal.refused > 0,
-            Condition::Breach(promise) => self.journal.broken.iter().any(|broken| broken.promise == promise),
+            Condition::Violation(promise) => self.journal.broken.iter().any(|broken| broken.promise == promise),
         }
     }
 
@@ -108,7 +113,7 @@ impl Sim<'_> {
         }
     }
 
-    /// True when the run breaks a promise. Session guarantees are defined by the store's order of writes, which
+    /// True when the run violates the model. Session guarantees are defined by the store's order of writes, which
     /// [`judge`] does not have; the counters of write-back order only the writes of one key.
     pub fn fails(&self, question: Option<Question>) -> bool {
         match question.zip(self.history()) {

@@ -1,4 +1,4 @@
-//! Since when was it bound to happen? Futures are sampled from earlier moments of one run.
+//! The probability of a condition over time, from futures that are sampled at earlier moments of one run.
 //!
 //! A future keeps the state, the messages on their way, the timers and the script; all later draws are new.
 

@@ -41,8 +41,8 @@ pub(super) struct Node {
     synced: Time,
     pub machine: Arc<Machine>,
     pub applied: Index,
-    /// The last term in which it took office.
-    office: Option<Term>,
+    /// The last term in which it became the leader.
+    led_term: Option<Term>,
     /// The calls that it has to answer, by their tickets.
     pub asked: BTreeMap<u64, Asked>,
 }
@@ -57,7 +57,7 @@ impl Node {
             synced: Time::ZERO,
             machine: Arc::new(Machine::new(style)),
             applied: Index::ZERO,
-            office: None,
+            led_term: None,
             asked: BTreeMap::new(),
         }
     }
@@ -83,12 +83,15 @@ impl Sim<'_> {
         if self.bounds_staleness() {
             self.after(Duration::ZERO, lane, Event::Tick);
         }
-        let Plan::Replicas { nodes, params, .. } = self.plan else { return self.take_office(lane) };
+        let Plan::Replicas { nodes, params, .. } = self.plan else { return self.start_leading(lane) };
         let (id, fresh) = (self.replica_id(lane), Node::new(self.store));
         let storage = std::mem::replace(self.node_mut(lane), fresh).storage;
         let membership = Membership::of(ReplicaSet::first(nodes.into()));
         let mut out = Outbox::without_notes();
-        let replica = Replica::start(Boot { id, params, membership, storage: storage.clone() }, &mut out);
+        let mut replica = Replica::start(Boot { id, params, membership, storage: storage.clone() }, &mut out);
+        if let Some(mistake) = self.store.control.as_ref().and_then(|control| control.mistake()) {
+            replica.break_rule(mistake);
+        }
         let node = self.node_mut(lane);
         (node.replica, node.storage) = (Some(replica), storage);
         self.perform(lane, out, true);
@@ -118,14 +121,14 @@ impl Sim<'_> {
     }
 
     /// The leader, if it has applied all that earlier ones committed and no running node knows of a later term.
-    pub fn leader_in_office(&self) -> Option<&Node> {
+    pub fn current_leader(&self) -> Option<&Node> {
         let latest = self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
-        Some(self.node(self.leader()?)).filter(|leader| leader.office == latest)
+        Some(self.node(self.leader()?)).filter(|leader| leader.led_term == latest)
     }
 
     /// Whether the replicas that the leader serves have its keys; none without a leader.
     pub fn logs_agree(&self) -> Option<bool> {
-        let leader = self.leader_in_office()?;
+        let leader = self.current_leader()?;
         let agrees = |node: &Node| node.machine.etcd.keys() == leader.machine.etcd.keys();
         let peers = |replica: &Replica| replica.view().peers.iter().all(|peer| agrees(&self.nodes[peer.id.index()]));
         // Only primary-backup has nodes that are no peers of its leader: the view service and the spares.
@@ -208,9 +211,9 @@ impl Sim<'_> {
                     }
                 }
                 Effect::Lead { term } => {
-                    self.node_mut(lane).office = Some(term);
+                    self.node_mut(lane).led_term = Some(term);
                     self.mark(lane, Tone::Good, || text!("leads", "成为领导者"));
-                    self.take_office(lane);
+                    self.start_leading(lane);
                 }
                 Effect::Restore { index, state } => {
                     let node = self.node_mut(lane);

@@ -8,26 +8,27 @@ use super::shrink::Shrinker;
 use super::sim::Sim;
 use super::{Slow, Step, Store};
 use crate::clock::{Duration, Time};
+use crate::lab::setting::{causes, joined};
 use crate::rng::Rng;
 use crate::scenario::{ALL, All, LEADER, Way};
 use std::ops::Range;
 use switchyard_diagram::{Text, text};
 
-/// A storyboard tells the last so many things that happened.
+/// The most events in a storyboard: the last ones.
 const STORYBOARD_MAX: usize = 40;
 /// What the search for the first moment may cost, in the units of [`Sim::cost`].
 const BISECTION_BUDGET: u64 = 500_000;
 
-/// A run in which a condition holds.
+/// A shrunk run of a store in which a condition holds.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Caught {
-    /// The first seed of the range that caught it.
+pub struct Counterexample {
+    /// The first seed of the range that led to it.
     pub found_at: u64,
     /// The seed under which `store` shows it.
     pub seed: u64,
     /// The shrunk scenario.
     pub store: Store,
-    /// The operations and faults of the run that was caught. A round of a recipe counts as one for each client.
+    /// The operations and faults of the run as it was found. A round of a recipe counts as one for each client.
     pub steps_before: usize,
     /// Those of `store`.
     pub steps: usize,
@@ -36,7 +37,7 @@ pub struct Caught {
 }
 
 impl Store {
-    /// Tries the seeds in order, and shrinks the first catch. `progress` gets the number of seeds tried, and returns
+    /// Tries the seeds in order, and shrinks the first counterexample. `progress` gets the number of seeds tried, and returns
     /// false to cancel.
     ///
     /// # Errors
@@ -46,17 +47,17 @@ impl Store {
         condition: &str,
         seeds: Range<u64>,
         progress: &mut dyn FnMut(u64) -> bool,
-    ) -> Result<Option<Caught>, String> {
+    ) -> Result<Option<Counterexample>, String> {
         self.check()?;
         let (condition, words) = self.condition(condition)?;
         for (found_at, tried) in seeds.zip(1..) {
-            if let Some(store) = self.catch(found_at, condition) {
+            if let Some(store) = self.counterexample(found_at, condition) {
                 let steps_before = store.steps();
                 let mut shrinker = Shrinker::new(store, found_at, condition);
                 shrinker.shrink();
                 let Shrinker { store, seed, .. } = shrinker;
                 let (steps, storyboard) = (store.steps(), store.storyboard(seed, condition, &words));
-                return Ok(Some(Caught { found_at, seed, store, steps_before, steps, storyboard }));
+                return Ok(Some(Counterexample { found_at, seed, store, steps_before, steps, storyboard }));
             }
             if !progress(tried) {
                 break;
@@ -66,7 +67,7 @@ impl Store {
     }
 
     /// The store, as it is or with the faults of this seed, if the condition holds in it.
-    pub(super) fn catch(&self, seed: u64, condition: Condition) -> Option<Self> {
+    pub(super) fn counterexample(&self, seed: u64, condition: Condition) -> Option<Self> {
         let mut sim = Sim::new(self, seed);
         sim.run_to(Time::NEVER);
         if sim.holds(condition) {
@@ -153,8 +154,15 @@ impl Store {
         let skipped = sentences.len().saturating_sub(STORYBOARD_MAX);
         let earlier = (skipped > 0)
             .then(|| text!("({skipped} earlier events are left out.)", "（略去此前的 {skipped} 个事件。）"));
-        let told = sentences.into_iter().skip(skipped).map(|(.., words)| words);
+        let events = sentences.into_iter().skip(skipped).map(|(.., words)| words);
         let breach = sim.journal.broken.first().map(|broken| broken.text.clone());
-        earlier.into_iter().chain(told).chain(breach).chain([text!("Result: {en}.", "结果：{zh}。")]).collect()
+        let of_protocol = self.control.iter().flat_map(|control| causes(control, None));
+        let of_recipe = self
+            .recipe
+            .iter()
+            .filter(|recipe| recipe.releases_any())
+            .map(|_| text!("The rule that is broken on purpose: release_any.", "被故意打破的规则：release_any。"));
+        let verdict = joined([text!("Result: {en}.", "结果：{zh}。")].into_iter().chain(of_protocol).chain(of_recipe));
+        earlier.into_iter().chain(events).chain(breach).chain([verdict]).collect()
     }
 }

@@ -1,4 +1,4 @@
-//! What a run writes down: the history always, and what is drawn only when it will be drawn.
+//! The journal of a run: always the history, and messages and marks only for a picture.
 
 use super::machine::int;
 use super::sim::Sim;
@@ -31,7 +31,7 @@ pub(super) struct Journal {
     pub messages: Vec<Message>,
     pub marks: Vec<Mark>,
     pub spans: Vec<Span>,
-    /// The first breach of each promise.
+    /// The first violation of each safety property.
     pub broken: Vec<Broken>,
     pub timeouts: usize,
     /// By key and value, the place of each write in the store's order.
@@ -101,7 +101,7 @@ impl Sim<'_> {
         }
     }
 
-    /// None for the recipes whose promise no checker of histories has.
+    /// None for the recipes whose safety property no checker of histories has.
     pub fn history(&self) -> Option<History> {
         let (model, initial) = match self.store.recipe.as_ref().map(|recipe| recipe.kind) {
             Some(Kind::Semaphore | Kind::Barrier) => return None,

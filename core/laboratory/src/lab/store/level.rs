@@ -1,4 +1,4 @@
-//! The consistency models: what a read asks for, and what a history is held against.
+//! The consistency models: how a read is served, and what a history is checked against.
 
 use crate::clock::Duration;
 use serde::{Deserialize, Serialize};

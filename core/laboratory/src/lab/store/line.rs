@@ -7,7 +7,8 @@
 //! 5. Work for `hold`; under a lock, write to the resource; close the session.
 //!
 //! The holder of a lock does not look at its lease before it writes: a pause between the look and the write would
-//! defeat that anyway (Kleppmann, *How to do distributed locking*, 2016).
+//! defeat that anyway (Kleppmann, *How to do distributed locking*, 2016). With the mistake `release_any`, step 5 deletes the first
+//! item, like a `DEL` of a Redis lock that does not compare the owner.
 
 use super::Kind;
 use super::call::Call;
@@ -20,8 +21,9 @@ use crate::lab::timed::USUAL;
 use switchyard_diagram::{Tone, text};
 use switchyard_history::{Action, Outcome, Value};
 
-/// The keys of the promises that are broken here.
+/// The keys of the safety properties that are checked here.
 pub(super) const FENCING: &str = "fencing";
+pub(super) const MUTUAL_EXCLUSION: &str = "mutual_exclusion";
 pub(super) const ONE_LEADER: &str = "one_leader";
 pub(super) const PERMITS: &str = "permits";
 
@@ -36,7 +38,7 @@ impl Sim<'_> {
         let member = &mut self.members[client];
         let (session, phase) = (member.session, member.phase);
         match (&call.command, reply) {
-            (Command::Close(_), reply) => {
+            (Command::Close(_) | Command::Unlock(_), reply) => {
                 let answer = |reply: Reply| if reply.succeeded { Value::Nil } else { Value::Flag(false) };
                 self.close_op(client, reply.map(answer).map_or(Outcome::Unknown, Outcome::Ok));
                 self.rest(client);
@@ -172,8 +174,10 @@ impl Sim<'_> {
         if self.steps_down() {
             self.agenda.push(lease, USUAL, client, Event::Cue(Cue::Lapse, session));
         }
+        // A lock's holder does not step down, so it is expected to overlap with the next once its lease is over.
+        let ends_with_lease = self.steps_down() || kind == Kind::Lock;
         let holders = self.members.iter().zip(self.names.iter()).filter(|(member, _)| {
-            member.phase == Phase::Holding && kind != Kind::Lock && (!self.steps_down() || self.now < member.lease)
+            matches!(member.phase, Phase::Holding | Phase::Writing) && (!ends_with_lease || self.now < member.lease)
         });
         let names: Vec<_> = holders.map(|(_, name)| name.as_str()).collect();
         let (count, en, zh) = (names.len(), names.join(" and "), names.join("、"));
@@ -189,6 +193,10 @@ impl Sim<'_> {
             Kind::Election => {
                 self.breach(ONE_LEADER, text!("{en} lead at the same time.", "{zh} 同时自认为是领导者。"))
             }
+            Kind::Lock => self.breach(
+                MUTUAL_EXCLUSION,
+                text!("{en} hold the lock at the same time, with valid leases.", "{zh} 同时持有锁，且租约均有效。"),
+            ),
             _ => self.breach(PERMITS, text!("{en} hold permits at the same time.", "{zh} 同时持有许可，超出了上限。")),
         }
     }
@@ -197,12 +205,19 @@ impl Sim<'_> {
         self.end_holding(client);
         self.members[client].phase = Phase::Leaving;
         self.open_op(client, "release", self.line_key(), Action::Release);
-        self.call(client, Command::Close(self.members[client].session));
+        let session = self.members[client].session;
+        if self.recipe().releases_any() {
+            self.mark(client, Tone::Plain, || {
+                text!("releases the lock, without checking its owner", "不核对持有者就释放锁")
+            });
+            return self.call(client, Command::Unlock(session));
+        }
+        self.call(client, Command::Close(session));
     }
 
     fn lose_lease(&mut self, client: usize) {
         self.end_holding(client);
-        self.mark(client, Tone::Fault, || text!("gives its lease up as lost", "认定租约已失效"));
+        self.mark(client, Tone::Fault, || text!("considers its lease lost", "认定租约已失效"));
         self.close_op(client, Outcome::Failed);
         self.rest(client);
     }

@@ -34,6 +34,8 @@ pub(super) enum Command {
     Open(Session),
     Renew(Session),
     Close(Session),
+    /// The mistake `release_any`: deletes the first item, whichever session owns it, and closes the session.
+    Unlock(Session),
     /// Closes the session, unless it was renewed after the renewal with this number.
     Expire(Session, u64),
     /// Adds an item unless one has the name, so that it can be sent again. One with an owner ends with that session.
@@ -106,7 +108,7 @@ impl Command {
             Self::Create { .. } => "Create",
             Self::List(_) => "List",
             Self::Exists(..) => "Watch",
-            Self::Delete(_) => "Delete",
+            Self::Delete(_) | Self::Unlock(_) => "Delete",
         }
     }
 
@@ -135,6 +137,12 @@ impl Machine {
     pub fn apply(&mut self, command: &Command, woken: &mut Vec<usize>) -> Reply {
         match *command {
             Command::Tick => return Reply::default(),
+            Command::Unlock(session) => {
+                if let Some(holder) = self.apply(&Command::List(None), woken).items.into_iter().next() {
+                    self.apply(&Command::Delete(holder.path), woken);
+                }
+                return self.apply(&Command::Close(session), woken);
+            }
             Command::Expire(session, renewal) if self.sessions.get(&session) != Some(&renewal) => {
                 return Reply::default();
             }
@@ -177,7 +185,7 @@ fn on_etcd(store: &mut Etcd, command: &Command, woken: &mut Vec<usize>) -> (bool
             let items = found.map(|(key, entry)| entry.as_ref().map(|entry| item(key, entry)).unwrap_or_default());
             return (answer.succeeded, items.collect());
         }
-        Command::Tick | Command::Renew(_) => {}
+        Command::Tick | Command::Renew(_) | Command::Unlock(_) => {}
         Command::Open(session) => drop(run(store, etcd::Command::Grant(lease(session)))),
         Command::Close(session) | Command::Expire(session, _) => {
             drop(run(store, etcd::Command::Revoke(lease(session))))

@@ -79,7 +79,7 @@ impl Sim<'_> {
 
     /// Another entry has taken a write's place, or the log of the last leader ends before it.
     fn lost_from_log(&self) -> Vec<&Operation> {
-        let end = self.leader_in_office().filter(|_| self.has_healed()).map_or(u64::MAX, |leader| leader.applied.0);
+        let end = self.current_leader().filter(|_| self.has_healed()).map_or(u64::MAX, |leader| leader.applied.0);
         let beyond = self.journal.ranks.iter().filter(|(_, (index, _))| *index > end).map(|(write, _)| write);
         let gone: BTreeSet<_> =
             beyond.chain(&self.journal.replaced).map(|(key, value)| (key.as_str().into(), int(*value))).collect();
@@ -113,7 +113,7 @@ impl Sim<'_> {
         newest
     }
 
-    /// The first broken promise that the verdict on the history does not tell.
+    /// The first violation that the verdict on the history does not show.
     fn unshown_breach(&self) -> Option<Broken> {
         let (is_shown, promised) = (self.shows_failure(self.question(WORK)), self.store.promised());
         let noted = self.journal.broken.iter().find(|broken| broken.promise != FENCING || !is_shown);
@@ -208,12 +208,12 @@ impl Sim<'_> {
         let stronger = promised.stronger().filter(|level| self.store.is_traceable() || !level.needs_plain_operations());
         if let Some(stronger) = stronger.filter(|level| !is_broken && self.holds(Condition::Not(*level))) {
             let Text { en, zh } = stronger.breach();
-            facts.push(text!("A stronger promise would not hold: {en}.", "更强的承诺则不成立：{zh}。"));
+            facts.push(text!("A stronger model would not hold: {en}.", "更强的一致性模型则不成立：{zh}。"));
         }
         if !is_broken && self.shows_failure(self.question(WORK)) {
             facts.push(text!(
-                "The store ordered writes otherwise than they were called; in its own order the promise holds.",
-                "存储对写入的排序与调用顺序不同；按存储自身的顺序，该承诺成立。",
+                "The store did not order writes as they were called; in its own order the guarantee holds.",
+                "存储对写入的排序与调用顺序不同；按存储自身的顺序，该保证成立。",
             ));
         }
         facts

@@ -40,7 +40,7 @@ pub struct Step {
     /// It starts again.
     #[serde(default, skip_serializing_if = "is_default")]
     pub restart: Option<String>,
-    /// A node or a client freezes; messages to it wait.
+    /// A node or a client pauses; messages to it wait.
     #[serde(default, skip_serializing_if = "is_default")]
     pub pause: Option<String>,
     /// It goes on.
@@ -128,7 +128,7 @@ impl Step {
     }
 
     /// How many operations and faults it has; a valid step has one.
-    pub(super) fn deeds(&self) -> usize {
+    pub(super) fn actions(&self) -> usize {
         let named = [&self.read, &self.crash, &self.restart, &self.pause, &self.resume, &self.isolate];
         let operations = [self.cas.is_some(), self.transaction.is_some()];
         let links = [self.partition.is_some(), self.cut.is_some(), self.slow.is_some(), self.heal.is_some()];

@@ -1,4 +1,4 @@
-//! What a node of the log does for clients: proposals, reads that wait for a revision, and the end of leases.
+//! The server side of a node: proposals, reads that wait for a revision, and the expiry of leases.
 
 use super::call::Need;
 use super::host::Proposal;
@@ -102,7 +102,7 @@ impl Sim<'_> {
     }
 
     /// A new leader does not know when sessions were renewed, and gives each its whole time, as etcd does.
-    pub fn take_office(&mut self, lane: usize) {
+    pub fn start_leading(&mut self, lane: usize) {
         let sessions: Vec<_> = self.node(lane).machine.sessions.keys().copied().collect();
         sessions.into_iter().for_each(|session| self.watch_lease(lane, session));
     }
@@ -157,7 +157,7 @@ impl Sim<'_> {
         }
         let name = &self.names[lane];
         let words = text!(
-            "{name} applies another entry at place {index} of the log than was applied there before.",
+            "{name} applies an entry at index {index} that differs from the one applied there before.",
             "{name} 在日志位置 {index} 应用的条目与此前在该位置应用的不同。",
         );
         self.breach("state_machine_safety", words);

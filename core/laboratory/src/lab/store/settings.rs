@@ -1,5 +1,6 @@
 //! The parts of a [`super::Store`] that are plain settings. Defaults are left out when they are written.
 
+use super::mistake::Written;
 use crate::clock::Duration;
 use crate::scenario::is_default;
 use crate::scenario::{Distribution, Keys};
@@ -103,30 +104,23 @@ pub enum Versions {
 
 /// A program that every client runs against the store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
+#[serde(from = "Written", into = "Written")]
 pub struct Recipe {
-    /// Which.
+    /// What it builds.
     pub kind: Kind,
     /// On which data model.
-    #[serde(skip_serializing_if = "is_default")]
     pub style: Style,
     /// How often each client runs it.
-    #[serde(skip_serializing_if = "is::<1>")]
     pub rounds: u32,
     /// How long a lease or a session lasts without renewal.
-    #[serde(skip_serializing_if = "is_millis::<600>")]
     pub ttl: Duration,
     /// How long a client works with the lock, the leadership or the permit.
-    #[serde(skip_serializing_if = "is_millis::<100>")]
     pub hold: Duration,
     /// How many clients a semaphore admits.
-    #[serde(skip_serializing_if = "is::<2>")]
     pub permits: u32,
     /// The resource behind a lock refuses a token below the highest that it has seen.
-    #[serde(skip_serializing_if = "is_true")]
     pub fencing: bool,
     /// A leader or the holder of a permit stops when its own clock says that its lease may be over.
-    #[serde(skip_serializing_if = "is_true")]
     pub step_down: bool,
 }
 
@@ -206,12 +200,8 @@ pub(super) fn is_millis<const MILLIS: u64>(length: &Duration) -> bool {
     *length == Duration::from_millis(MILLIS)
 }
 
-fn is<const NUMBER: u32>(number: &u32) -> bool {
+pub(super) fn is<const NUMBER: u32>(number: &u32) -> bool {
     *number == NUMBER
-}
-
-fn is_true(flag: &bool) -> bool {
-    *flag
 }
 
 fn is_one_key(keys: &Keys) -> bool {

@@ -1,7 +1,7 @@
-//! Makes a catch small: delta debugging over the steps of the script.
+//! Shrinking a counterexample: delta debugging over the steps of the script.
 //!
 //! Drawn operations are written into the script first. When no step can go under the same seed, other seeds are tried
-//! for the script without it: a fault often stands for delays that chance can bring about alone.
+//! for the script without it: a fault often stands for delays that can also arise at random.
 
 use super::condition::Condition;
 use super::sim::Sim;
@@ -11,7 +11,7 @@ use crate::lab::shrink::shrink;
 use crate::order::Sort as _;
 use crate::rng::Rng;
 
-/// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest catch so far is the result.
+/// What shrinking may cost, in the units of [`Sim::cost`]; then the smallest counterexample so far is the result.
 const BUDGET: u64 = 1_000_000;
 /// What other seeds may cost for a script without one step, and for one without all its faults.
 const STEP_BUDGET: u64 = 4_000;

@@ -16,7 +16,7 @@ use super::{Level, Store};
 use crate::clock::{Duration, Time};
 use crate::consensus::{Alarm, AnyTimer, Index, Named as _, Plan};
 use crate::dist::{KeySampler, Sampler};
-use crate::lab::timed::{Agenda, USUAL};
+use crate::lab::timed::{EventQueue, USUAL};
 use crate::rng::Rng;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -89,7 +89,7 @@ pub(super) struct Sim<'a> {
     pub latency: Sampler,
     pub think: Sampler,
     pub keys: KeySampler,
-    pub agenda: Agenda<Event, AnyTimer>,
+    pub agenda: EventQueue<Event, AnyTimer>,
     pub work: u64,
     pub lanes: Vec<Lane>,
     /// By sender and receiver.
@@ -149,7 +149,7 @@ impl<'a> Sim<'a> {
             latency: sampler(&store.network.latency),
             think: sampler(&store.clients.think),
             keys: KeySampler::new(&store.clients.keys),
-            agenda: Agenda::new(),
+            agenda: EventQueue::new(),
             work: (count * count / 8 + store.script.len()) as u64,
             lanes: vec![Lane::default(); count],
             links: vec![vec![Link::default(); count]; count],

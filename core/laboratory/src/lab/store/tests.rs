@@ -5,7 +5,7 @@ mod files;
 mod promises;
 mod search;
 
-use super::{BUILTINS, Caught, Store};
+use super::{BUILTINS, Counterexample, Store};
 use crate::scenario::from_text;
 use serde::Deserialize;
 use std::ops::Range;
@@ -34,7 +34,7 @@ fn store(text: &str) -> Store {
     store
 }
 
-fn hunt(store: &Store, condition: &str, seeds: Range<u64>) -> Option<Caught> {
+fn hunt(store: &Store, condition: &str, seeds: Range<u64>) -> Option<Counterexample> {
     store.hunt(condition, seeds, &mut |_| true).unwrap()
 }
 

@@ -24,7 +24,7 @@ pub(super) struct Intruder {
     pub seen: Vec<Term>,
     /// Each term that it sent, with the length of `seen` at that moment.
     pub sent: Vec<(usize, Term)>,
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<AttackStep>,
     pub read: u32,
     pub dropped: u32,
     /// The last packet read from each sender.
@@ -37,7 +37,7 @@ pub(super) struct Intruder {
     rogues: BTreeSet<usize>,
 }
 
-pub(super) struct Deed {
+pub(super) struct AttackStep {
     pub what: Text,
     pub fate: Fate,
     /// What it sends under which name, and to which lane.
@@ -134,7 +134,7 @@ impl Sim<'_> {
 
     /// A packet reaches the attacker: one that it took off the wire, or the answer to its own `Hello`.
     pub fn on_taken(&mut self, packet: &Packet) {
-        if let Origin::Deed(deed) = packet.origin {
+        if let Origin::AttackStep(deed) = packet.origin {
             self.learn(packet.term.clone());
             self.send_forgery(deed);
         } else if let Some((ends, body)) = self.substitute(packet) {
@@ -149,7 +149,7 @@ impl Sim<'_> {
 
     /// False where the attacker goes on with a handshake.
     pub fn on_refused(&mut self, deed: usize, refusal: Refusal) -> bool {
-        let Deed { fate, forgery, .. } = &mut self.intruder.deeds[deed];
+        let AttackStep { fate, forgery, .. } = &mut self.intruder.deeds[deed];
         let Some((ends, _)) = forgery.clone().filter(|_| refusal == Refusal::NotEncrypted) else {
             *fate = Fate::Refused(refusal);
             return true;
@@ -162,7 +162,7 @@ impl Sim<'_> {
             to: ends[1],
             term,
             label: Body::Hello.label(),
-            origin: Origin::Deed(deed),
+            origin: Origin::AttackStep(deed),
         });
         false
     }
@@ -200,7 +200,7 @@ impl Sim<'_> {
         let fate = if self.can(Power::Replay, [from, packet.to]) { Fate::Open } else { Fate::Powerless };
         let deed = self.note(text!("replays {label} of {name}", "重放 {name} 的 {label}"), fate);
         if fate == Fate::Open {
-            self.inject(Packet { origin: Origin::Deed(deed), ..packet });
+            self.inject(Packet { origin: Origin::AttackStep(deed), ..packet });
         }
     }
 
@@ -224,7 +224,7 @@ impl Sim<'_> {
         {
             term = record(session.key.clone(), from, self.agenda.fresh(), term);
         }
-        self.inject(Packet { from, to, term, label, origin: Origin::Deed(deed) });
+        self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(deed) });
     }
 
     /// A content with the latest known credential of `from`, preferring one whose private key is known.
@@ -250,7 +250,7 @@ impl Sim<'_> {
     }
 
     fn note(&mut self, what: Text, fate: Fate) -> usize {
-        self.intruder.deeds.push(Deed { what, fate, forgery: None });
+        self.intruder.deeds.push(AttackStep { what, fate, forgery: None });
         self.intruder.deeds.len() - 1
     }
 

@@ -116,7 +116,7 @@ impl Sim<'_> {
 
     pub fn refuse(&mut self, lane: usize, origin: Origin, refusal: Refusal) {
         let is_news = match origin {
-            Origin::Deed(deed) => self.on_refused(deed, refusal),
+            Origin::AttackStep(deed) => self.on_refused(deed, refusal),
             _ => self.refusals.insert((lane, refusal)) || matches!(refusal, Refusal::Role | Refusal::Quota),
         };
         if is_news {
@@ -180,7 +180,7 @@ impl Sim<'_> {
         self.leak(lane, key.clone());
         let term = self.letter(lane, peer, Body::Welcome.with([Term::encrypted(lock.clone(), key.clone())]));
         self.endpoints[lane].sessions.push(Session { peer, key, is_confirmed: false, received: BTreeSet::new() });
-        let back = if matches!(origin, Origin::Deed(_)) { self.attacker() } else { peer };
+        let back = if matches!(origin, Origin::AttackStep(_)) { self.attacker() } else { peer };
         self.transmit([lane, back], Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin });
     }
 

@@ -1,4 +1,4 @@
-//! What a scenario has to satisfy before it runs, and the bounds that keep a run short.
+//! Validation of a scenario, and the bounds that keep a run short.
 
 use super::script::ALL;
 use super::{Action, Attack, Threat};

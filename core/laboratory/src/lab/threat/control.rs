@@ -24,7 +24,7 @@ pub(super) struct Node {
     pub raft: Replica,
     pub scheduler: Scheduler,
     pub log: AuditLog,
-    /// When each worker's last heartbeat came, or this node took office.
+    /// When each worker's last heartbeat came, or this node became the leader.
     heard: BTreeMap<usize, u64>,
 }
 
@@ -60,7 +60,7 @@ impl Sim<'_> {
     }
 
     pub fn on_body(&mut self, &Packet { from, to: lane, origin, .. }: &Packet, body: &Body) -> Result<(), Refusal> {
-        let (now, deed) = (self.now, if let Origin::Deed(deed) = origin { Some(deed) } else { None });
+        let (now, deed) = (self.now, if let Origin::AttackStep(deed) = origin { Some(deed) } else { None });
         match body {
             Body::Command(_) | Body::Heartbeat | Body::Done(_) if !self.leads(lane) => return Err(Refusal::NotLeader),
             Body::Command(command) => {
@@ -187,7 +187,7 @@ impl Sim<'_> {
             Err(refusal) => {
                 // A task that was refused by the rules is not owed a start.
                 self.ledger.settled.push(command.clone());
-                self.refuse(lane, deed.map_or(Origin::Honest, Origin::Deed), refusal);
+                self.refuse(lane, deed.map_or(Origin::Honest, Origin::AttackStep), refusal);
             }
             Ok(stopping) => {
                 deed.into_iter().for_each(|deed| self.on_accepted(deed));

@@ -82,12 +82,12 @@ impl Sim<'_> {
         (!is_default(&self.threat.attacker)).then_some(traffic).into_iter().chain(deeds).chain(audits).collect()
     }
 
-    /// The promises that only one of two runs keeps; none if they agree.
+    /// The properties that only one of two runs keeps; none if they agree.
     fn difference(&self, rival: &Sim<'_>, defence: Defence) -> Option<Text> {
         let (here, there) = (&self.ledger.broken, &rival.ledger.broken);
         let kept = here.keys().filter(|promise| !there.contains_key(promise)).map(|promise| promise.claim());
         let lost = there.keys().filter(|promise| !here.contains_key(promise)).map(|promise| promise.claim());
-        let lost = lost.map(|Text { en, zh }| text!("the promise that {en} breaks", "“{zh}”的承诺被打破"));
+        let lost = lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
         let changes: Vec<_> = kept.chain(lost).collect();
         if changes.is_empty() {
             return None;

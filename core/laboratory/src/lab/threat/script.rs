@@ -1,4 +1,4 @@
-//! What a file says of the cluster's doings and of the attacker.
+//! The script of a scenario: the cluster's events and the attacker's attempts.
 
 use super::{is, is_millis};
 use crate::clock::Duration;

@@ -3,13 +3,13 @@
 use super::attacker::Intruder;
 use super::channel::{Cost, Endpoint};
 use super::control::Node;
+use super::guarantee::Ledger;
 use super::letter::{Body, Command, Refusal};
-use super::promise::Ledger;
 use super::term::Term;
 use super::{Action, Threat};
 use crate::clock::{Duration, Time};
 use crate::consensus::{Protocol as _, Request, raft};
-use crate::lab::timed::{Agenda, USUAL};
+use crate::lab::timed::{EventQueue, USUAL};
 use crate::rng::Rng;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_diagram::{Mark, Message, Recording, Scale, Span, Text, Tone, text};
@@ -28,7 +28,7 @@ pub(super) struct Sim<'a> {
     pub now: u64,
     pub end: u64,
     pub is_cut_short: bool,
-    pub agenda: Agenda<Event, raft::Timer>,
+    pub agenda: EventQueue<Event, raft::Timer>,
     /// When each node that is down crashed.
     pub crashed: BTreeMap<usize, u64>,
     /// By lane.
@@ -72,7 +72,7 @@ pub(super) enum Origin {
     /// A heartbeat or its answer, which is not drawn.
     Idle,
     /// The attacker's deed of this number.
-    Deed(usize),
+    AttackStep(usize),
 }
 
 impl<'a> Sim<'a> {
@@ -87,7 +87,7 @@ impl<'a> Sim<'a> {
             now: 0,
             end: threat.until.0,
             is_cut_short: false,
-            agenda: Agenda::new(),
+            agenda: EventQueue::new(),
             crashed: BTreeMap::new(),
             endpoints,
             nodes: BTreeMap::new(),

@@ -20,7 +20,7 @@ fn each_model_keeps_its_promise_and_breaks_a_stronger_one() {
     ] {
         let run = shown(name);
         assert_eq!((verdict(&run), judged(&run, stronger)), (Yes, No), "{name}");
-        assert!(tells(&run, "A stronger promise would not hold"), "{name}");
+        assert!(tells(&run, "A stronger model would not hold"), "{name}");
     }
     let eventual = shown("eventual");
     assert_eq!((judged(&eventual, "monotonic-reads"), &eventual.broken), (No, &None));
@@ -69,9 +69,16 @@ fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
 }
 
 #[test]
+fn a_late_release_frees_the_lock_of_the_next_holder() {
+    let broken = shown("lock-released-by-another").broken.unwrap();
+    assert_eq!(broken.promise, "mutual_exclusion");
+    assert_eq!(broken.text.en, "B and C hold the lock at the same time, with valid leases.");
+}
+
+#[test]
 fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
     let (careful, careless) = (shown("election"), shown("election-two-leaders"));
-    assert_eq!(marks(&careful, "lease"), ["A gives its lease up as lost", "n1 ends the lease of A"]);
+    assert_eq!(marks(&careful, "lease"), ["A considers its lease lost", "n1 ends the lease of A"]);
     assert_eq!((marks(&careful, "elected").len(), &careful.broken), (3, &None));
     assert_eq!(careless.broken.unwrap().text.en, "A and B lead at the same time.");
 }
@@ -123,6 +130,6 @@ fn each_is_drawn_with_the_expected_verdict() {
         assert!(judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3, "{name}");
         judged.story(Language::En).holds == Some(false)
     });
-    let expected = "last-writer-wins sloppy-quorum busy-register lock-without-fencing election-two-leaders";
+    let expected = "last-writer-wins sloppy-quorum busy-register lock-without-fencing lock-released-by-another election-two-leaders";
     assert_eq!(broken.collect::<Vec<_>>().join(" "), expected);
 }

@@ -1,4 +1,4 @@
-//! Promises hold under faults on every protocol, and each mechanism is what keeps its own.
+//! Guarantees hold under faults on every protocol, and each needs its mechanism.
 
 use super::{Store, answers, hunt, marks, store, tells, verdict};
 use crate::lab::store::Level;
@@ -16,7 +16,8 @@ fn on(control: &str, rest: &str) -> Store {
 
 fn assert_kept(store: &Store, seeds: Range<u64>) {
     for seed in seeds {
-        let caught = store.catch(seed, Condition::Promise).map(|store| serde_json::to_string(&store).unwrap());
+        let caught =
+            store.counterexample(seed, Condition::Guarantee).map(|store| serde_json::to_string(&store).unwrap());
         assert_eq!(caught, None, "seed {seed}");
     }
 }
@@ -50,7 +51,7 @@ fn each_weaker_model_is_caught_breaking_linearizability() {
     for consistency in Level::ALL.into_iter().skip(1) {
         let store = Store { consistency, ..on("raft", "clients: {operations: 15}") };
         assert!(
-            (0..20).any(|seed| store.catch(seed, Condition::Not(Level::Linearizable)).is_some()),
+            (0..20).any(|seed| store.counterexample(seed, Condition::Not(Level::Linearizable)).is_some()),
             "{consistency:?}"
         );
     }
@@ -61,7 +62,7 @@ fn each_promise_is_broken_by_a_store_that_does_nothing_for_it() {
     let careless = store("{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}");
     // Only a read of several keys, or a store that reorders one client's writes, could break monotonic writes.
     for level in Level::ALL.into_iter().filter(|level| *level != Level::MonotonicWrites) {
-        assert!((0..200).any(|seed| careless.catch(seed, Condition::Not(level)).is_some()), "{level:?}");
+        assert!((0..200).any(|seed| careless.counterexample(seed, Condition::Not(level)).is_some()), "{level:?}");
     }
 }
 

@@ -40,6 +40,21 @@ fn the_hunter_finds_the_faults_that_break_careless_recipes() {
 }
 
 #[test]
+fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
+    for style in ["etcd", "zookeeper"] {
+        let with = |mistake: &str| store(&format!("recipe: {{style: {style}, mistake: {mistake}}}"));
+        let found = hunt(&with("release_any"), "", 0..5_000).unwrap();
+        assert!(found.storyboard.last().unwrap().en.ends_with("release_any."), "{found:?}");
+        let mut small: Store = from_text(&serde_json::to_string(&found.store).unwrap()).unwrap();
+        assert_eq!(small.run(found.seed).broken.unwrap().promise, "mutual_exclusion");
+        small.recipe = with("none").recipe;
+        assert_eq!(small.run(found.seed).broken, None);
+    }
+    let election: Store = from_text("recipe: {kind: election, mistake: release_any}").unwrap();
+    assert_eq!(election.check().unwrap_err(), "recipe.mistake: expected only with kind: lock");
+}
+
+#[test]
 fn a_protocol_with_a_mistake_loses_a_write() {
     let store = store(
         "{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 12, start: 100ms, timeout: 200ms}}",

@@ -1,14 +1,14 @@
 //! Each attack against its defence.
 
 use super::super::attacker::Fate;
+use super::super::guarantee::Guarantee;
 use super::super::letter::Refusal;
-use super::super::promise::Promise;
 use super::super::sim::Sim;
 use super::super::{Attacker, BUILTINS, Defence, Power, Role, Threat};
 use super::{builtin, parsed};
 use crate::clock::Duration;
 
-fn breaks(threat: &Threat, seed: u64, promise: Promise) -> bool {
+fn breaks(threat: &Threat, seed: u64, promise: Guarantee) -> bool {
     Sim::run(threat, seed).ledger.broken.contains_key(&promise)
 }
 
@@ -17,8 +17,8 @@ fn fates(threat: &Threat) -> Vec<Fate> {
     Sim::run(threat, 1).intruder.deeds.iter().map(|deed| deed.fate).collect()
 }
 
-/// The built-in breaks the promise, keeps it with the defence on, and then the attacker's last deed has this fate.
-fn duel(name: &str, promise: Promise, defence: Defence, fate: Option<Fate>) {
+/// The built-in violates the property, keeps it with the defence on, and then the attacker's last step has this fate.
+fn duel(name: &str, promise: Guarantee, defence: Defence, fate: Option<Fate>) {
     let (open, guarded) = (builtin(name), builtin(name).switched(defence));
     assert!(!open.has(defence));
     for seed in 0..10 {
@@ -34,13 +34,13 @@ fn refused(refusal: Refusal) -> Option<Fate> {
 
 #[test]
 fn a_replayed_submit_fails_on_numbered_records_or_signed_commands() {
-    duel("replayed-submit", Promise::Authenticity, Defence::Encryption, refused(Refusal::RecordSeen));
-    duel("replayed-submit", Promise::Authenticity, Defence::Signatures, refused(Refusal::SerialSeen));
+    duel("replayed-submit", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::RecordSeen));
+    duel("replayed-submit", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::SerialSeen));
 }
 
 #[test]
 fn a_forged_heartbeat_fails_on_certificates() {
-    duel("forged-heartbeat", Promise::Detection, Defence::Certificates, refused(Refusal::NoCertificate));
+    duel("forged-heartbeat", Guarantee::Detection, Defence::Certificates, refused(Refusal::NoCertificate));
     let workers = |threat: Threat| threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>();
     assert_eq!(workers(builtin("forged-heartbeat")), [2]);
     assert_eq!(workers(builtin("forged-heartbeat").switched(Defence::Certificates)), [2, 3]);
@@ -48,33 +48,33 @@ fn a_forged_heartbeat_fails_on_certificates() {
 
 #[test]
 fn an_impersonated_client_fails_on_tokens() {
-    duel("impersonated-client", Promise::Authenticity, Defence::Tokens, refused(Refusal::NoToken));
+    duel("impersonated-client", Guarantee::Authenticity, Defence::Tokens, refused(Refusal::NoToken));
 }
 
 #[test]
 fn eavesdropping_fails_on_encryption() {
-    duel("eavesdropped-token", Promise::Authenticity, Defence::Encryption, refused(Refusal::NoToken));
-    duel("curious-neighbour", Promise::Confidentiality, Defence::Encryption, None);
+    duel("eavesdropped-token", Guarantee::Authenticity, Defence::Encryption, refused(Refusal::NoToken));
+    duel("curious-neighbour", Guarantee::Confidentiality, Defence::Encryption, None);
 }
 
 #[test]
 fn a_stolen_token_drains_nothing_beyond_its_role() {
-    duel("stolen-token", Promise::Availability, Defence::Roles, refused(Refusal::Role));
+    duel("stolen-token", Guarantee::Availability, Defence::Roles, refused(Refusal::Role));
     let mut operator = builtin("stolen-token").switched(Defence::Roles);
     operator.clients[0].role = Role::Operator;
-    assert!(breaks(&operator, 1, Promise::Availability));
+    assert!(breaks(&operator, 1, Guarantee::Availability));
 }
 
 #[test]
 fn a_flood_fails_on_quotas() {
-    duel("stolen-token-flood", Promise::Availability, Defence::Quotas, refused(Refusal::Quota));
+    duel("stolen-token-flood", Guarantee::Availability, Defence::Quotas, refused(Refusal::Quota));
 }
 
 #[test]
 fn a_stolen_token_expires() {
     let threat = Threat { token_lifetime: Duration::from_millis(150), ..builtin("stolen-token") };
     assert_eq!(fates(&threat), [Fate::Succeeded, Fate::Refused(Refusal::TokenExpired)]);
-    assert!(!breaks(&threat, 1, Promise::Availability));
+    assert!(!breaks(&threat, 1, Guarantee::Availability));
 }
 
 #[test]
@@ -89,24 +89,24 @@ fn a_stolen_key_serves_until_its_certificate_expires() {
 fn a_stolen_key_opens_no_recorded_session() {
     let mut threat = builtin("curious-neighbour").switched(Defence::Encryption);
     threat.attacker.stolen_keys = vec!["w1".to_owned(), "n1".to_owned()];
-    assert!(!breaks(&threat, 1, Promise::Confidentiality));
+    assert!(!breaks(&threat, 1, Guarantee::Confidentiality));
 }
 
 #[test]
 fn an_altered_command_fails_on_signatures() {
-    duel("altered-command", Promise::Authenticity, Defence::Signatures, refused(Refusal::NoSignature));
-    duel("altered-command", Promise::Authenticity, Defence::Encryption, Some(Fate::Lacking));
+    duel("altered-command", Guarantee::Authenticity, Defence::Signatures, refused(Refusal::NoSignature));
+    duel("altered-command", Guarantee::Authenticity, Defence::Encryption, Some(Fate::Lacking));
 }
 
 #[test]
 fn an_edit_of_the_audit_log_shows_in_a_hash_chain() {
-    duel("edited-audit-log", Promise::TamperEvidence, Defence::AuditChain, Some(Fate::Succeeded));
+    duel("edited-audit-log", Guarantee::TamperEvidence, Defence::AuditChain, Some(Fate::Succeeded));
     assert_eq!(Sim::run(&builtin("edited-audit-log").switched(Defence::AuditChain), 1).ledger.exposed, [1]);
 }
 
 #[test]
 fn an_outage_by_expiry_fails_on_rotation() {
-    duel("expired-certificate", Promise::Availability, Defence::Rotation, None);
+    duel("expired-certificate", Guarantee::Availability, Defence::Rotation, None);
 }
 
 #[test]
@@ -120,7 +120,7 @@ fn a_captured_voter_makes_two_leaders_under_every_defence_and_an_outsider_does_n
     let unguarded = Threat { defences: [].into(), ..outside.clone() };
     for seed in 0..10 {
         assert_eq!(
-            [&captured, &outside, &unguarded].map(|threat| breaks(threat, seed, Promise::ElectionSafety)),
+            [&captured, &outside, &unguarded].map(|threat| breaks(threat, seed, Guarantee::ElectionSafety)),
             [true, false, true]
         );
     }
@@ -133,7 +133,7 @@ fn a_vote_for_a_stale_log_loses_a_committed_entry() {
           captured: [n3], links: [{between: [n1, n2], can: [drop]}],
           script: [{at: 80ms, tries: {drop: {between: [n1, n2], lasting: 1s}}}, {at: 80ms, tries: {vote_twice: n3}}]}}",
     );
-    assert!((0..10).any(|seed| breaks(&threat, seed, Promise::LeaderCompleteness)));
+    assert!((0..10).any(|seed| breaks(&threat, seed, Guarantee::LeaderCompleteness)));
 }
 
 #[test]

@@ -2,8 +2,8 @@
 
 #![expect(clippy::disallowed_types, reason = "a fixpoint is the same in any order")]
 
+use super::super::guarantee::Guarantee;
 use super::super::knowledge::Knowledge;
-use super::super::promise::Promise;
 use super::super::sim::Sim;
 use super::super::term::{Key, Nonce, Term};
 use super::super::{Defence, Threat};
@@ -150,7 +150,7 @@ fn in_no_run_is_anything_learned_or_sent_that_cannot_be_derived_from_what_was_se
         assert!(intruder.knowledge.terms().iter().all(|term| fixpoint.has(term)), "seed {seed}");
         assert!(!fixpoint.has(&Term::PrivateKey(Key::Authority)));
         let leaked = fixpoint.has(&Term::Nonce(Nonce::Input { client: 0, serial: 1 }));
-        assert_eq!(leaked, sim.ledger.broken.contains_key(&Promise::Confidentiality), "seed {seed}");
+        assert_eq!(leaked, sim.ledger.broken.contains_key(&Guarantee::Confidentiality), "seed {seed}");
         if let Some((seen, term)) = intruder.sent.first() {
             assert!(Fixpoint::new(&intruder.seen[..*seen], std::slice::from_ref(term)).has(term), "seed {seed}");
             sent += 1;
@@ -167,6 +167,6 @@ fn with_every_defence_an_attacker_without_keys_can_only_delay() {
         threat.attacker.captured.clear();
         threat.attacker.stolen_keys.clear();
         let broken = Sim::run(&threat, seed).ledger.broken;
-        assert!(broken.keys().all(|promise| *promise == Promise::Availability), "seed {seed}: {broken:?}");
+        assert!(broken.keys().all(|promise| *promise == Guarantee::Availability), "seed {seed}: {broken:?}");
     }
 }

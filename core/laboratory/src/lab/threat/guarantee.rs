@@ -1,4 +1,4 @@
-//! The judge of a run, which sees everything and takes no part.
+//! The checker of security and safety properties. It sees the whole run and takes no part in it.
 
 use super::control::RaftMessage;
 use super::letter::{Command, Refusal};
@@ -9,7 +9,7 @@ use switchyard_diagram::{Broken, Text, Tone, text};
 
 /// The gravest comes first, and makes the headline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Promise {
+pub(super) enum Guarantee {
     ElectionSafety,
     LeaderCompleteness,
     TamperEvidence,
@@ -21,8 +21,8 @@ pub(super) enum Promise {
 
 #[derive(Default)]
 pub(super) struct Ledger {
-    /// The first breach of each promise.
-    pub broken: BTreeMap<Promise, Broken>,
+    /// The first violation of each property.
+    pub broken: BTreeMap<Guarantee, Broken>,
     /// The commands that clients really sent.
     pub issued: Vec<Command>,
     obeyed: Vec<Command>,
@@ -35,7 +35,7 @@ pub(super) struct Ledger {
     pub exposed: Vec<usize>,
 }
 
-impl Promise {
+impl Guarantee {
     fn key(self) -> &'static str {
         match self {
             Self::ElectionSafety => "election_safety",
@@ -76,7 +76,7 @@ impl Sim<'_> {
         let sentence =
             text!("{first} and {second} both lead in term {term}.", "{first} 和 {second} 都是任期 {term} 的领导者。");
         self.breach(
-            Promise::ElectionSafety,
+            Guarantee::ElectionSafety,
             lane,
             text!("also leads in term {term}", "也成为任期 {term} 的领导者"),
             sentence,
@@ -99,9 +99,9 @@ impl Sim<'_> {
         let sentence =
             text!("The leader of term {term} lacks a committed entry.", "任期 {term} 的领导者缺少一个已提交的条目。");
         self.breach(
-            Promise::LeaderCompleteness,
+            Guarantee::LeaderCompleteness,
             lane,
-            text!("is to lose a committed entry", "已提交的条目将被覆盖"),
+            text!("would lose a committed entry", "已提交的条目将被覆盖"),
             sentence,
         );
         self.end = self.now;
@@ -115,13 +115,13 @@ impl Sim<'_> {
                 "“{label}” takes effect in the name of {client}, who never sent it.",
                 "“{label}”以 {client} 的名义生效，而 {client} 从未发出过它。"
             );
-            self.breach(Promise::Authenticity, lane, text!("obeys a forged command", "执行了伪造的命令"), sentence);
+            self.breach(Guarantee::Authenticity, lane, text!("obeys a forged command", "执行了伪造的命令"), sentence);
         } else if self.ledger.obeyed.contains(command) {
             let sentence = text!(
                 "{client} sent “{label}” once, and it takes effect twice.",
                 "{client} 只发出一次“{label}”，它却生效了两次。"
             );
-            self.breach(Promise::Authenticity, lane, text!("obeys a second time", "再次执行同一命令"), sentence);
+            self.breach(Guarantee::Authenticity, lane, text!("obeys a second time", "再次执行同一命令"), sentence);
         }
         self.ledger.obeyed.push(command.clone());
     }
@@ -132,7 +132,12 @@ impl Sim<'_> {
             "The attacker knows the secret input of a task of {client}.",
             "攻击者得知了 {client} 的任务的机密输入。"
         );
-        self.breach(Promise::Confidentiality, self.attacker(), text!("reads a secret input", "读到机密输入"), sentence);
+        self.breach(
+            Guarantee::Confidentiality,
+            self.attacker(),
+            text!("reads a secret input", "读到机密输入"),
+            sentence,
+        );
     }
 
     pub fn on_start_due(&mut self, command: &Command) {
@@ -153,20 +158,20 @@ impl Sim<'_> {
             "A task of {client} does not start within {patience}{en}.",
             "{client} 的任务在 {patience} 内没有开始{zh}。"
         );
-        self.breach(Promise::Availability, command.client, text!("still waits", "仍在等待"), sentence);
+        self.breach(Guarantee::Availability, command.client, text!("still waits", "仍在等待"), sentence);
     }
 
     /// A leader believes a heartbeat. A whole timeout after the crash none of the worker's own is on its way.
     pub fn on_heard(&mut self, lane: usize, worker: usize) {
         let is_long_dead = self.crashed.get(&worker).is_some_and(|crash| self.now > crash + TIMEOUT);
-        if is_long_dead && !self.ledger.broken.contains_key(&Promise::Detection) {
+        if is_long_dead && !self.ledger.broken.contains_key(&Guarantee::Detection) {
             let (leader, worker) = (self.name(lane), self.name(worker));
             let sentence = text!(
-                "{worker} is dead, and {leader} takes it for alive.",
+                "{worker} is dead, and {leader} believes it is alive.",
                 "{worker} 已经崩溃，{leader} 却以为它还活着。"
             );
             self.breach(
-                Promise::Detection,
+                Guarantee::Detection,
                 lane,
                 text!("trusts the dead {worker}", "仍信任已崩溃的 {worker}"),
                 sentence,
@@ -185,12 +190,12 @@ impl Sim<'_> {
                     "An entry is gone from the audit log of {node}, and the audit finds nothing.",
                     "{node} 的审计日志少了一条记录，审计却毫无察觉。"
                 );
-                self.breach(Promise::TamperEvidence, lane, text!("passes the audit", "通过了审计"), sentence);
+                self.breach(Guarantee::TamperEvidence, lane, text!("passes the audit", "通过了审计"), sentence);
             }
         }
     }
 
-    fn breach(&mut self, promise: Promise, lane: usize, mark: Text, text: Text) {
+    fn breach(&mut self, promise: Guarantee, lane: usize, mark: Text, text: Text) {
         self.mark(lane, Tone::Bad, mark);
         self.ledger.broken.entry(promise).or_insert(Broken { promise: promise.key(), at: self.now as i64, text });
     }

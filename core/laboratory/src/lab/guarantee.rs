@@ -1,11 +1,11 @@
-//! What the replicas of a log promise.
+//! The safety and liveness properties of a replicated log, with their names.
 
 use crate::consensus::Invariant;
 use switchyard_diagram::{Text, text};
 
-/// A promise of the world's checker, or one that only replicas under chosen steps are held to.
+/// An invariant of the world's checker, or a property that only the laboratory checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Promise {
+pub(super) enum Guarantee {
     Log(Invariant),
     /// A follower commits only what a leader has committed.
     CommitConsistency,
@@ -15,7 +15,7 @@ pub(super) enum Promise {
     Progress,
 }
 
-impl Promise {
+impl Guarantee {
     pub fn all() -> impl Iterator<Item = Self> {
         Invariant::ALL.into_iter().map(Self::Log).chain([
             Self::CommitConsistency,
@@ -32,15 +32,22 @@ impl Promise {
         Text { en: self.key().replace('_', " "), zh: self.words()[1].to_owned() }
     }
 
-    /// The condition that it is broken.
+    /// The condition that it is violated.
     pub fn breach(self) -> Text {
         let [_, _, en, zh] = self.words();
         Text { en: en.to_owned(), zh: zh.to_owned() }
     }
 
-    pub fn headline(self, node: &str) -> Text {
+    /// The verdict on a run that violates it, at a node where that is known.
+    pub fn headline(self, node: Option<&str>) -> Text {
         let (Text { en: name, zh: zh_name }, Text { en, zh }) = (self.name(), self.breach());
-        text!("{node} breaks {name}: {en}.", "{node} 违反了{zh_name}：{zh}。")
+        match (self, node) {
+            (Self::Progress, _) => text!("Liveness violated: {en}.", "活性被违反：{zh}。"),
+            (_, None) => text!("Safety violated: {name} ({en}).", "安全性被违反：{zh_name}（{zh}）。"),
+            (_, Some(node)) => {
+                text!("Safety violated at {node}: {name} ({en}).", "安全性在 {node} 被违反：{zh_name}（{zh}）。")
+            }
+        }
     }
 
     fn words(self) -> [&'static str; 4] {

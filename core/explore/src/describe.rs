@@ -1,14 +1,14 @@
-//! Steps as a file has them and as a diagram shows them.
+//! Descriptions of steps, for files and for diagrams.
 
 use crate::Model;
 
 /// A model whose paths can be written down and drawn.
-pub trait Told: Model {
-    /// The names of its nodes. A [`Telling`] refers to them by their places.
+pub trait Describe: Model {
+    /// The names of its nodes. A [`Description`] refers to them by their places.
     fn lanes(&self) -> Vec<String>;
 
     /// Describes one of the steps of `before`.
-    fn tell(&self, before: &Self::State, step: &Self::Step) -> Telling;
+    fn tell(&self, before: &Self::State, step: &Self::Step) -> Description;
 
     /// The messages that are in flight before the first step: sender, receiver and label.
     fn sent_at_start(&self) -> Vec<(usize, usize, String)> {
@@ -18,7 +18,7 @@ pub trait Told: Model {
 
 /// One step. A message has the same label where it is sent and where it is received.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Telling {
+pub struct Description {
     /// The step in a file, unique among the state's steps, such as `deliver Prepare S1 S2`.
     pub words: String,
     /// The node that acts.

@@ -1,20 +1,20 @@
 //! Deliveries in words. Values are letters, and a ballot is its round and its leader: `2.1` is round 2 of `S1`.
 
 use super::{Ballot, Envelope, Message, Paxos, Proposal, SERVERS, State, Value};
-use crate::{Model, Telling, Told};
+use crate::{Describe, Description, Model};
 
-impl Told for Paxos {
+impl Describe for Paxos {
     fn lanes(&self) -> Vec<String> {
         (0..SERVERS + self.size()).map(name).collect()
     }
 
-    fn tell(&self, before: &State, step: &Envelope) -> Telling {
+    fn tell(&self, before: &State, step: &Envelope) -> Description {
         let label = label(step.message);
         // Two nodes exchange at most one message of each kind in each direction.
         let kind = label.split(' ').next().unwrap_or_default();
         let words = format!("deliver {kind} {} {}", name(step.from), name(step.to));
         let (lane, received) = (step.to.into(), Some((step.from.into(), label)));
-        let mut telling = Telling { words, lane, received, ..Telling::default() };
+        let mut telling = Description { words, lane, received, ..Description::default() };
         if let Some((after, outbox)) = self.deliver(before, step) {
             telling.sent = outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
             telling.becomes = change(before, step, &after);

@@ -1,49 +1,54 @@
-//! The faults of a run in sentences.
+//! The storyboard of a run of the scheduler: its faults, and the state of its replicas at each.
 
 use crate::clock::Time;
-use crate::consensus::Term;
-use crate::lab::setting::{joined, period};
-use crate::predicate::{Facts as _, Gauge, NodeState};
+use crate::consensus::{ControlPolicy, ReplicaView, Term};
+use crate::lab::setting::{describe_replica, joined};
+use crate::predicate::{Facts as _, NodeState};
 use crate::scenario::{Impair, Input, Scenario, Slow, Step, Way};
+use crate::view::ControlView;
 use crate::world::World;
 use switchyard_diagram::{Text, text};
+
+const ENTRIES_SHOWN: usize = 8;
 
 /// Each line with the term and the log of every replica that has changed since the line before. The moments ascend.
 pub(super) fn storyboard(scenario: &Scenario, lines: impl Iterator<Item = (Time, Text)>) -> Result<Vec<Text>, String> {
     let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
-    let (names, mut before) = (scenario.names().control, Vec::new());
-    let told = |(at, line): (Time, Text)| {
+    let mut before = Vec::new();
+    let with_states = |(at, line): (Time, Text)| {
         let Some(control) = scenario.control.as_ref().filter(|_| scenario.is_replicated()) else { return line };
         world.run(at, &mut ());
-        let state = |name: &String| {
-            let is_up = world.node(name, NodeState::Up)?;
-            let gauge = |gauge| world.gauge(gauge, name).filter(|_| is_up).map(|value| value as u64);
-            let (Text { en, zh }, log) = (period(control, Term(gauge(Gauge::Term)?)), gauge(Gauge::Log)?);
-            let (commit, leads) = (gauge(Gauge::Commit)?, world.node(name, NodeState::Leader)?);
-            let (role, zh_role) = if leads { ("leader, ", "领导者，") } else { ("", "") };
-            Some(text!(
-                "{name}: {role}{en}, log up to {log}, {commit} committed.",
-                "{name}：{zh_role}{zh}，日志到第 {log} 条，已提交 {commit} 条。"
-            ))
+        let state = |node: &ControlView| {
+            let log = format_log(control, &node.replica);
+            describe_replica(control, &node.name, &node.replica, node.details.as_ref(), &log)
         };
-        let states: Vec<_> = names.iter().filter_map(state).collect();
+        let is_up = |node: &&ControlView| world.node(&node.name, NodeState::Up) == Some(true);
+        let states: Vec<_> = world.view().control.iter().filter(is_up).map(state).collect();
         let line = joined([line].into_iter().chain(states.iter().filter(|it| !before.contains(*it)).cloned()));
         before = states;
         line
     };
-    Ok(lines.map(told).collect())
+    Ok(lines.map(with_states).collect())
+}
+
+/// The terms of the last entries, after the index of the last one that is left out. `?` is a hole.
+fn format_log(control: &ControlPolicy, replica: &ReplicaView) -> String {
+    let shown = &replica.log_terms[replica.log_terms.len().saturating_sub(ENTRIES_SHOWN)..];
+    let hidden = replica.last_index.0.saturating_sub(shown.len() as u64);
+    let label = |term: &Term| if term.0 == 0 { "?".to_owned() } else { control.numbering().label(*term) };
+    (hidden > 0).then(|| format!("≤{hidden}")).into_iter().chain(shown.iter().map(label)).collect::<Vec<_>>().join(", ")
 }
 
 pub(super) fn timed(at: Time, Text { en, zh }: &Text) -> Text {
     text!("{at}: {en}", "{at}：{zh}")
 }
 
-pub(super) fn told(step: &Step) -> Text {
+pub(super) fn describe(step: &Step) -> Text {
     let what = match &step.input {
         Input::Crash(node) => text!("{node} crashes.", "{node} 崩溃。"),
         Input::Restart(node) => text!("{node} restarts.", "{node} 重启。"),
-        Input::Pause(node) => text!("{node} freezes.", "{node} 冻结。"),
-        Input::Resume(node) => text!("{node} goes on.", "{node} 恢复运行。"),
+        Input::Pause(node) => text!("{node} pauses.", "{node} 暂停。"),
+        Input::Resume(node) => text!("{node} resumes.", "{node} 恢复运行。"),
         Input::Isolate(node) => text!("{node} is cut off.", "{node} 被隔离。"),
         Input::Timeout(node) => text!("{node} times out and campaigns.", "{node} 超时，发起竞选。"),
         Input::Read(node) => text!("A client reads from {node}.", "客户端从 {node} 读取。"),
