@@ -212,7 +212,7 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::Nines],
-        "= −log₁₀ of the share of time down: 99.9 % available is 3 nines",
+        "Minus the decimal logarithm of the share of time down: 99.9 % is three nines.",
         "停机时间占比的常用对数取负：99.9% 即三个九。",
     ),
     (
