@@ -15,6 +15,8 @@ mod memory;
 mod output;
 mod progress;
 mod race;
+#[cfg(test)]
+mod reference;
 mod run;
 mod store;
 mod sweep;

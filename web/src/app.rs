@@ -47,6 +47,7 @@ use crate::stage::stage;
 use crate::state::action::Situation;
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Layout, Mode, Pane, Scene, Sheet, Subject, Ui};
+use crate::widgets::field::field_link;
 use crate::widgets::pulse::Pulse;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{address, browser, crash_box};
@@ -592,7 +593,9 @@ fn banner(scene: &Scene) -> Html {
 fn across(scene: &Scene, banner: &Banner) -> Html {
     html! {
         <div class={classes!("banner", banner.calm.then_some("calm"))} role={if banner.calm { "status" } else { "alert" }} data-testid="banner">
-            <p><strong>{ &banner.title }</strong><span>{ &banner.detail }</span></p>
+            <p><strong>{ &banner.title }</strong><span>{ &banner.detail }</span>
+                if !banner.field.is_empty() { { field_link(scene, &banner.field, "error-field") } }
+            </p>
             <button class="plain boxed" data-testid="dismiss" onclick={scene.on(Command::Dismiss)}>{ scene.say(Text::Dismiss) }</button>
         </div>
     }

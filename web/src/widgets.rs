@@ -2,6 +2,7 @@
 
 pub mod arrows;
 pub mod headline;
+pub mod field;
 pub mod form;
 pub mod icons;
 pub mod ink;

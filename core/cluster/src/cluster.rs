@@ -13,7 +13,7 @@
 //!
 //! Every placement is decided by [`crate::kube`]. A [`Snapshot`] never changes: each question works on a copy of its
 //! scheduler. Answers are plain data with [`Sentence`]s, which the command line prints and the page says in its language.
-//! `cluster/README.md` lists what is read and what is simplified.
+//! The manual lists what is read and what is simplified.
 
 mod sentence;
 mod detail;

@@ -128,7 +128,7 @@ macro_rules! with_traits {
             #[doc = concat!($default, "no I/O.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub io: Option<Io>,
-            /// Tenant that owns a task, for the fair-share policies.
+            /// Tenant that owns a task, for the fair-share policies. Only tenants that `workload` names exist.
             #[doc = concat!($default, "one unnamed tenant.")]
             #[serde(default, skip_serializing_if = "Option::is_none")]
             pub tenant: Option<String>,

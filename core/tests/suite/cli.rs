@@ -288,7 +288,7 @@ fn bad_input_is_refused_with_its_place() {
     );
     assert_eq!(
         refused("cycle.yaml", &with("notes: &a [*a]\n")),
-        "line 5, column 12, notes.0: this alias stands inside what it names"
+        "line 5, column 12, notes.0: this alias is inside its own anchor"
     );
     assert_eq!(
         refused("cut.swf", b"; MaxProcs: 8\n1 0 -1 10 4 -1 -1 4"),

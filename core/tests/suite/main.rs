@@ -15,6 +15,7 @@ mod edited_cli;
 mod formulas;
 mod input_cli;
 mod lab_cli;
+mod manual;
 mod metrics_cli;
 mod package;
 mod pipes_cli;

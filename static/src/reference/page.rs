@@ -135,7 +135,7 @@ impl Page<'_> {
         let found: Vec<Option<Vec<Claim>>> = found.collect();
         let names = others.iter().map(|other| format!("<a href=\"{}\">{}</a>", other.file(), other.name));
         let head =
-            [self.say("Figure", "数值").to_owned(), self.say("Claimed", "断言").to_owned(), self.policy.name.clone()];
+            [self.say("Metric", "指标").to_owned(), self.say("Expected", "预期").to_owned(), self.policy.name.clone()];
         let head: String = head.into_iter().chain(names).map(|name| format!("<th scope=\"col\">{name}</th>")).collect();
         let row = |claim: &Claim| {
             let name = figure_name(&claim.name, self.lang).map(|name| escaped(&name));

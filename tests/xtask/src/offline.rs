@@ -27,7 +27,7 @@ const DOORS: [&str; 2] = ["play/index.html", "embed/index.html"];
 /// What the files of the program are called first of all.
 const PROGRAM: &str = "switchyard-";
 /// Where the books are.
-const BOOKS: [&str; 3] = ["learn/", "reference/", "embed/guide/"];
+const BOOKS: [&str; 4] = ["learn/", "reference/", "manual/", "embed/guide/"];
 /// How a page that brings its icon along begins to.
 const ICON: &str = "<link rel=\"icon\" href=\"data:";
 /// The folders of what there is to read.

@@ -10,7 +10,7 @@
 //! | modules | what they are |
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
-//! | [`theme`], [`verbs`], [`library`] | colour themes; the table of verbs with their keys; the sources of scenarios |
+//! | [`theme`], [`verbs`], [`library`], [`caret`] | colour themes; the table of verbs with their keys; the sources of scenarios |
 //! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`race`] | quorum checks; playback speed; roles, event density and cues, read incrementally from the trace; the runs of a race |
 //! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
 //! | [`wording`] | events and states as sentences |
@@ -28,6 +28,7 @@ pub mod ticks;
 pub mod theme;
 pub mod verbs;
 pub mod library;
+pub mod caret;
 pub mod quorum;
 pub mod speed;
 pub mod term_history;

@@ -78,6 +78,12 @@ pub fn open(name: &str, bytes: &[u8]) -> Result<(Scenario, Vec<String>), Refusal
     Ok((imported.scenario, imported.ignored))
 }
 
+/// True for a scenario file, valid or not. The paths in the errors of other formats are not scenario fields.
+#[must_use]
+pub fn is_scenario(name: &str, bytes: &[u8]) -> bool {
+    import::text(bytes).is_ok_and(|text| import::format_of(name, &text) == Some(import::Format::Scenario))
+}
+
 /// The text of a file that holds a link, in whatever encoding it was saved.
 #[must_use]
 pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {

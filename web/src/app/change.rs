@@ -246,13 +246,16 @@ impl App {
             Ok((scenario, ignored)) => (Ok(scenario), ignored),
             Err(refusal) => (Err(refusal), Vec::new()),
         };
-        if self.begin(opened, &name) {
-            if ignored.is_empty() {
-                self.say(cx, self.ui.lang.fill(Text::Opened, &[&name]));
-            } else {
-                let title = self.ui.lang.fill(Text::OpenedWithout, &[&name]);
-                self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
-            }
+        let wrong = opened.as_ref().err().filter(|_| library::is_scenario(&name, &bytes));
+        let field = wrong.map(|refusal| refusal.path.clone()).unwrap_or_default();
+        if !self.begin(opened, &name) {
+            let ui = self.ui_mut();
+            ui.banner = ui.banner.take().map(|banner| Banner { field, ..banner });
+        } else if ignored.is_empty() {
+            self.say(cx, self.ui.lang.fill(Text::Opened, &[&name]));
+        } else {
+            let title = self.ui.lang.fill(Text::OpenedWithout, &[&name]);
+            self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
         }
     }
 

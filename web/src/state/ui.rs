@@ -50,6 +50,8 @@ pub struct Banner {
     pub title: String,
     /// Why, with its place.
     pub detail: String,
+    /// The path of the scenario field that an error is about, or empty.
+    pub field: String,
     /// True when nothing went wrong.
     pub calm: bool,
 }
@@ -58,13 +60,13 @@ impl Banner {
     /// Something went wrong.
     #[must_use]
     pub fn error(title: String, detail: String) -> Self {
-        Self { title, detail, calm: false }
+        Self { title, detail, field: String::new(), calm: false }
     }
 
     /// Something was done, and there is more to say about it than a note can hold.
     #[must_use]
     pub fn notice(title: String, detail: String) -> Self {
-        Self { title, detail, calm: true }
+        Self { title, detail, field: String::new(), calm: true }
     }
 }
 

@@ -20,7 +20,7 @@ pub enum Effect {
     NoSchedule,
     /// They are placed there when nothing else is better.
     PreferNoSchedule,
-    /// They are not placed there, and those that are there have to go.
+    /// Containers are not placed on the node, and those on it are evicted when the taint is added.
     NoExecute,
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Messages are symbolic terms, and cryptography is perfect: a term opens only with its key. The attacker learns by the
 //! rules in `knowledge`, sends only what it can derive, and never reads a switch; the receivers' checks decide.
-//! `threat/README.md` has the file format and what is simplified.
+//! The manual has the file format and what is simplified.
 
 mod script;
 mod check;

@@ -47,7 +47,7 @@ pub struct FaultRates {
     /// Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub impair: f64,
-    /// Clock drifts per second: a control node's clock runs up to 25% fast or slow. Default 0.
+    /// Clock drifts per second: a control node's clock runs at 0.8 to 1.25 times its rate. Default 0.
     #[serde(skip_serializing_if = "super::is_zero")]
     pub drift: f64,
     /// Full disks per second: a control node's disk temporarily accepts no writes. Default 0.

@@ -60,7 +60,7 @@ pub struct ServiceSpec {
     /// or else 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub requests: Amounts,
-    /// Resource limits: the maximum amounts that each container may use. Default: no limits.
+    /// Resource limits: they bound the requests, and `cpu` the tasks that a container serves at once. Default: no limits.
     #[serde(default, skip_serializing_if = "is_default")]
     pub limits: Amounts,
     /// Dependencies: a map from service names to the condition that each must reach before this service's first
@@ -128,7 +128,7 @@ pub struct ServiceSpec {
     #[serde(default, skip_serializing_if = "is_default")]
     pub eviction_delay: EvictionDelay,
     /// Initial placement: the names of the nodes on which containers 1, 2 and so on are already running and ready; an
-    /// empty name leaves that container pending. Default: all start pending.
+    /// empty name leaves that container pending. Taints are not checked. Default: all start pending.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub placed_on: Vec<String>,
 }

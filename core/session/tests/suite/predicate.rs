@@ -241,7 +241,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
     for (expect, words) in [
         ("{queue of w3: 1}", "expect.queue of w3: character 10: there is no worker \"w3\""),
         ("{queue of w1 >: true}", "character 14: the text ends"),
-        ("{makespam: 1}", "there is no figure \"makespam\""),
+        ("{makespam: 1}", "there is no metric \"makespam\""),
         ("{makespan: soon}", "makespan"),
         ("{makespan: {}}", "expected min, max or both"),
     ] {

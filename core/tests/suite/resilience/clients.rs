@@ -139,7 +139,7 @@ fn mistakes_are_told_with_their_place() {
     let source = |more: &str| format!("workload: [{{service: {{fixed: 1s}}, think: {{fixed: 1s}}, limit: 1, {more}}}]");
     let alarm = |more: &str| format!("until: 1s\nalarms: [{{name: a, {more}}}]");
     for (text, path, message) in [
-        (source("calls: tasks"), "workload.0.calls", "no circle"),
+        (source("calls: tasks"), "workload.0.calls", "no cycle"),
         (source("calls: db"), "workload.0.calls", "no class"),
         (source("clients: 0"), "workload.0.clients", "1 to 100000"),
         (source("nodes: [w9]"), "workload.0.nodes", "no node"),
@@ -149,7 +149,7 @@ fn mistakes_are_told_with_their_place() {
         ("policies: {guard: [bulkhead, {aimd: {min: 0}}]}".into(), "policies.guard.1.aimd.min", "from 1"),
         ("policies: {detect: {swim: {indirect: 99}}}".into(), "policies.detect.swim.indirect", "0 to 16"),
         ("policies: {detect: {hartbeat: 1s}}".into(), "policies.detect", "did you mean \"heartbeat\""),
-        ("policies: {detect: swim}".into(), "until", "never rest"),
+        ("policies: {detect: swim}".into(), "until", "never stop"),
         ("policies: {standby: hot}".into(), "policies.standby", "without redundancy"),
         ("script: [{at: 1s, set_errors: {rate: 2}}]".into(), "script.0.set_errors.rate", "0 to 1"),
         ("until: 1s\nredundancy: {needed: 2, mttf: 1h, repair: 1h}".into(), "redundancy.needed", "1 to 1"),

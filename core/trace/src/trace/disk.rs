@@ -53,17 +53,18 @@ impl DiskEvent {
     }
 }
 
-/// The reaction of a control node to a corrupted entry. With any checksums a worker discards a corrupted result.
+/// Checksum policy: a control node's reaction to a corrupted log entry. With any value but `none`, a worker discards a
+/// corrupted result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum Checksums {
-    /// There are no checksums: a node believes what it reads.
+    /// No checksums: the node uses the corrupted entry without noticing.
     #[default]
     None,
     /// The node stays down.
     Crash,
-    /// The node cuts its log before the entry, which may lose committed entries.
+    /// The node truncates its log before the entry, which may lose committed entries.
     Truncate,
     /// The node fetches the entry from a peer, and stays out of the protocol until then.
     Repair,

@@ -6,18 +6,18 @@ use switchyard::consensus::profile;
 
 pub(super) const PHRASES: &[(&str, &str)] = &[
     // The rows of the Rosetta table.
-    ("Period", "时期"),
-    ("Who leads", "谁来领导"),
-    ("The others", "其余节点"),
-    ("Place in the log", "日志中的位置"),
-    ("Asks to lead", "争取领导权"),
+    ("Term or equivalent", "任期或对应概念"),
+    ("Leader role", "谁来领导"),
+    ("Other roles", "其余节点"),
+    ("Log position", "日志中的位置"),
+    ("Election message", "争取领导权"),
     ("Who may lead", "谁有资格"),
-    ("What a leader left open", "前任未决的条目"),
-    ("Replicates", "复制"),
+    ("Uncommitted entries after failover", "前任未决的条目"),
+    ("Replication message", "复制"),
     ("Committed", "已提交"),
-    ("Messages a command", "每条命令的消息数"),
-    ("Round trips a command", "每条命令的往返次数"),
-    ("Disk writes a command and replica", "每条命令各副本的落盘次数"),
+    ("Messages per command", "每条命令的消息数"),
+    ("Round trips per command", "每条命令的往返次数"),
+    ("Disk writes per command per replica", "每条命令各副本的落盘次数"),
     ("Messages for a new leader", "更换领导者的消息数"),
     ("Disk writes for a new leader", "更换领导者的落盘次数"),
     // Its cells.
@@ -115,6 +115,11 @@ pub(super) const PHRASES: &[(&str, &str)] = &[
         "如果让刚加入的跟随者提交它确认过的全部内容呢？",
     ),
     ("What if the promise were not on disk?", "如果承诺不落盘呢？"),
+    (
+        "What if a proposer adopted any accepted value, whatever its ballot?",
+        "如果提议者不看提案号，任选一个已被接受的值呢？",
+    ),
+    ("What if a replica skipped the holes in its log?", "如果副本跳过日志中的空洞呢？"),
     ("What if a proposer kept its own value?", "如果提议者坚持自己的值呢？"),
     ("What if accepting a ballot did not promise it too?", "如果接受提案时不同时作出承诺呢？"),
     (

@@ -30,7 +30,7 @@ const PLACES: &[(&str, &str)] = &[
 const WORDS: &[(&str, &str)] = &[
     ("there is no field {:?}: expected one of {}", "没有字段“{0}”：可用的有 {1}"),
     ("there is no kind {:?}: expected one of {}", "没有类型“{0}”：可用的有 {1}"),
-    ("there is no figure {:?}: expected one of {}", "没有指标“{0}”：可用的有 {1}"),
+    ("there is no metric {:?}: expected one of {}", "没有指标“{0}”：可用的有 {1}"),
     ("there is no worker {:?}: {}", "没有工作节点“{0}”：{1}"),
     ("there is no node {:?}: {}", "没有节点“{0}”：{1}"),
     ("nothing where {} was expected", "这里是空的，应为{0}"),

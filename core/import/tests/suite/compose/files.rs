@@ -220,6 +220,6 @@ services:
     assert_eq!((opened.service("two").requests.memory, opened.service("three").replicas), (Some(1_024.0), 2));
     refused(
         &[("compose.yaml", "services:\n  web: {image: x}\n  db: {image: y}\n  web: {image: z}\n")],
-        "line 4, column 3, services: \"web\" stands here twice, first in line 2",
+        "line 4, column 3, services: \"web\" is a duplicate key, first in line 2",
     );
 }

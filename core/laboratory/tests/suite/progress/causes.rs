@@ -70,7 +70,7 @@ fn the_summary_says_how_much_since_when_and_why() {
         page.contains("\n1 task is unfinished, stuck since 5s: no majority of the control nodes is up.\n"),
         "{page}"
     );
-    assert!(!page.contains("promise broken"), "{page}");
+    assert!(!page.contains("liveness violated"), "{page}");
     assert!(!super::page(TASK).contains("unfinished"));
 }
 

@@ -172,7 +172,10 @@ impl World {
         node.ledger = (*initial).clone();
         replica.applied = Index::ZERO;
         let boot = Boot { id: control, params, membership, storage: replica.disk.storage.clone() };
-        replica.process = Some(Process::start(boot, out));
+        let process = replica.process.insert(Process::start(boot, out));
+        if let Some(mistake) = plane.protocol.mistake {
+            process.break_rule(mistake);
+        }
     }
 
     /// Calls a handler of a node's protocol and does what it wants done.

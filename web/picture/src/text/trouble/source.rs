@@ -14,7 +14,7 @@ const ELSEWHERE: [&str; 19] = [
     "cluster/detail.rs",
     "cluster/sentence.rs",
     "consensus/effect.rs",
-    "expect.rs",
+    "expect",
     "export",
     "kube/funnel.rs",
     "lab",
