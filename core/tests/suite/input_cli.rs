@@ -36,7 +36,7 @@ fn manifests_are_run_together() {
         ("app/api.yaml app/mail.yml", 7, ""),
         ("app app/mail.yml", 8, ""),
         ("app/jobs", 1, "cron.json from the folder"),
-        ("app more.yaml", 11, "Deployment api stands in app/api.yaml and in more.yaml: the later counts"),
+        ("app more.yaml", 11, "Deployment api is defined in app/api.yaml and in more.yaml: the later counts"),
     ] {
         let (code, page, notes) = folder.call(&format!("run {words}"));
         let is_ready = page.contains(&format!("{ready} of {ready} containers ready"));

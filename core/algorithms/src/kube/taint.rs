@@ -16,11 +16,11 @@ const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Effect {
-    /// They are not placed there.
+    /// Containers that do not tolerate the taint are not placed on the node.
     NoSchedule,
-    /// They are placed there when nothing else is better.
+    /// They are placed on the node only when no other is better.
     PreferNoSchedule,
-    /// Containers are not placed on the node, and those on it are evicted when the taint is added.
+    /// They are not placed on the node, and those on it are evicted when the taint is added.
     NoExecute,
 }
 

@@ -95,7 +95,7 @@ fn what_makes_no_sense_is_not_offered() {
         (Input::Promote("n2".into()), "votes already"),
         (Input::Promote("n4".into()), "there is no control node"),
         (Input::RemoveMember("n4".into()), "there is no control node"),
-        (Input::ReadAs { node: "n1".into(), way: ReadWay::Lease }, "no node holds a lease"),
+        (Input::ReadAs { node: "n1".into(), way: ReadWay::Lease }, "there are no leases"),
     ] {
         let said = session.allows(&input).unwrap_err().0;
         assert!(said.contains(wanted), "{said}");

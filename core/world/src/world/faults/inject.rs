@@ -52,10 +52,9 @@ impl World {
             Input::FillDisk(name) => Some(disk(name, false, "is full already")),
             Input::FreeDisk(name) => Some(disk(name, true, "is not full")),
             Input::Snapshot(name) | Input::Read(name) => Some(well(name)),
-            Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => Some(
-                well(node)
-                    .and(Err("no node holds a lease: the control plane has to be set to reads: lease".to_owned())),
-            ),
+            Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => {
+                Some(well(node).and(Err("there are no leases: set reads: lease on the control plane".to_owned())))
+            }
             Input::ReadAs { node, .. } => Some(well(node)),
             Input::SplitVote(_) | Input::AlignTimers(_) | Input::SpreadTimers(_) | Input::Write(_) => {
                 Some(replicated())

@@ -304,7 +304,6 @@ lines! {
     "no node is large enough for such a task", "没有节点放得下这样的任务";
     "there is no node {name:?}", "没有节点“{0}”";
     "there are two nodes named {name:?}", "有两个节点都叫“{0}”";
-    "no node holds a lease: the control plane has to be set to reads: lease", "没有租约可用：控制平面应设为 reads: lease";
     "there is no leader", "没有领导者";
     "there are no control nodes", "没有控制节点";
     "no voting member would be left", "这样就没有投票成员了";

@@ -31,12 +31,10 @@ const ELSEWHERE: [&str; 19] = [
     "solve",
 ];
 /// What stands around names and messages and says nothing itself, Kubernetes' own syntax, and parts of summaries.
-const AROUND: [&str; 12] = [
+const AROUND: [&str; 10] = [
     "({name}, volumeBindingMode: Immediate)",
     "{key} in ({})",
     "{key} notin ({})",
-    "1 workload",
-    "{} workloads",
     "at: {error}",
     "character {}: {}",
     "control network",
