@@ -12,6 +12,7 @@ mod rollouts;
 mod what_if;
 mod room;
 mod sharing;
+mod recorded;
 
 use serde_json::{Value, json};
 use switchyard::cluster::{EXAMPLE, File, Sentence, Snapshot};
@@ -104,6 +105,10 @@ fn cluster(items: &[Value]) -> Snapshot {
 #[track_caller]
 fn cause(items: &[Value], name: &str) -> String {
     cluster(items).why(name).unwrap().cause.text
+}
+
+fn each(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
 }
 
 fn example() -> Snapshot {

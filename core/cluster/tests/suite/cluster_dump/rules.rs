@@ -1,7 +1,7 @@
 //! Placements on dumps follow Kubernetes: the published vectors of `oracles/kube.json` written as objects, and the formulas
 //! of the default scores on a cluster of real size.
 
-use super::{Edit, cluster, node, object, pod};
+use super::{Edit, cluster, each, node, object, pod};
 use serde_json::{Value, json};
 use switchyard::cluster::{Change, Phrase};
 use switchyard::kube::Plugin;
@@ -18,10 +18,6 @@ fn vectors(plugin: &str) -> Vec<Value> {
     let cases: Vec<_> = cases.filter(|case| case["plugin"] == plugin).collect();
     assert!(!cases.is_empty(), "{plugin}");
     cases
-}
-
-fn each(list: &Value) -> &[Value] {
-    list.as_array().map_or(&[], Vec::as_slice)
 }
 
 fn entries(map: &Value) -> impl Iterator<Item = (&String, &Value)> {

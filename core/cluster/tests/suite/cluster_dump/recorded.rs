@@ -1,0 +1,101 @@
+//! Recorded answers of a real control plane: Kubernetes 1.34.3, with its API server, scheduler and controllers, and stand-ins
+//! for kubelets and the volume provisioner.
+//!
+//! Each case of `tests/recorded.json` is a random cluster as `kubectl get` printed it, a question, and what the control plane
+//! then did. Ids, unused classes and namespaces, and fields without effect on scheduling are removed; timestamps are shifted.
+
+use super::{cluster, each};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use switchyard::cluster::{Change, Phrase, Sentence, Snapshot, Why, listed};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// The rows of the funnel, each with its words in the scheduler's message. Resources are not among them: the scheduler counts
+/// a node once for each that it lacks.
+const FILTERS: [(Phrase, &str); 7] = [
+    (Phrase::RowCordon, "were unschedulable"),
+    (Phrase::RowTaints, "untolerated taint"),
+    (Phrase::RowLabels, "Pod's node affinity/selector"),
+    (Phrase::RowVolume, "persistent volumes"),
+    (Phrase::RowPorts, "free ports"),
+    (Phrase::RowSpread, "topology spread"),
+    (Phrase::RowAffinity, "affinity rules"),
+];
+
+#[test]
+fn answers_are_those_of_a_real_control_plane() {
+    let cases: Vec<Value> = serde_json::from_str(include_str!("../../recorded.json")).unwrap();
+    assert!(cases.len() >= 25);
+    for case in &cases {
+        let (name, subject, real) = (text(&case["name"]), text(&case["subject"]), &case["real"]);
+        let snapshot = cluster(each(&case["items"]));
+        match text(&case["question"]) {
+            "why" if real["scores"].is_object() => {
+                assert_placed(name, &snapshot.why(subject).unwrap(), &real["scores"])
+            }
+            "why" => assert_pending(name, &snapshot.why(subject).unwrap(), real),
+            "fits" => assert_eq!(snapshot.fits_like(subject).unwrap().count, real["replicas"], "{name}"),
+            "drain" => assert_eq!(&setbacks(&snapshot, subject), real, "{name}"),
+            "repack" => {
+                let freed: Vec<_> = snapshot.repack().freed.into_iter().map(|it| it.node).collect();
+                assert_eq!(json!(freed), real["drained"], "{name}");
+            }
+            other => panic!("{name}: unknown question {other}"),
+        }
+    }
+}
+
+/// The feasible nodes are those that the scheduler scored. It draws among ties, so any node with the best score is right.
+fn assert_placed(name: &str, why: &Why, scores: &Value) {
+    let scores = scores.as_object().unwrap();
+    let bars = why.zones.iter().flat_map(|zone| &zone.bars);
+    let mut feasible: Vec<_> = bars.filter(|bar| bar.passed >= why.rows.len()).flat_map(|bar| &bar.nodes).collect();
+    feasible.sort();
+    assert_eq!(feasible, scores.keys().collect::<Vec<_>>(), "{name}: {}", why.cause);
+    let chosen = why.node.as_ref().and_then(|node| scores[node].as_u64());
+    assert_eq!(chosen, scores.values().filter_map(Value::as_u64).max(), "{name}: {:?}", why.node);
+}
+
+/// Each filter rules out as many nodes, the victims are the same, and every remedy that really helped is still offered.
+fn assert_pending(name: &str, why: &Why, real: &Value) {
+    assert!(!why.schedulable, "{name}: {}", why.cause);
+    let reasons = text(&real["message"]).split_once(": ").unwrap().1;
+    for (phrase, words) in FILTERS {
+        let counts = reasons.split(", ").filter(|it| it.contains(words)).map(|it| it.split_once(' ').unwrap().0);
+        let expected: usize = counts.map(|count| count.parse::<usize>().unwrap()).sum();
+        assert_eq!(ruled_out(why, phrase), expected, "{name}: {reasons}: {phrase:?}");
+    }
+    let preempt = why.remedies.iter().find(|it| it.change.phrase == Phrase::Preempt);
+    let victims: Vec<&str> = each(&real["victims"]).iter().map(text).collect();
+    assert_eq!(
+        preempt.map(|it| (it.node.as_deref().unwrap(), it.change.values[0].clone())),
+        real["nominated"].as_str().map(|node| (node, listed(&victims))),
+        "{name}"
+    );
+    for helped in each(&real["helped"]) {
+        let is_it = |change: &Sentence| json!([change.phrase, change.values]) == *helped;
+        assert!(why.remedies.iter().any(|it| is_it(&it.change)), "{name}: {helped}");
+    }
+}
+
+fn ruled_out(why: &Why, phrase: Phrase) -> usize {
+    let before = std::iter::once(why.nodes).chain(why.rows.iter().map(|row| row.left));
+    before.zip(&why.rows).filter(|(_, row)| row.title.phrase == phrase).map(|(before, row)| before - row.left).sum()
+}
+
+/// The pods that a drain leaves blocked, pending or lost, counted by workload: `{"blocked shop/web": 2}`.
+fn setbacks(snapshot: &Snapshot, nodes: &str) -> Value {
+    let mut counts = BTreeMap::<String, usize>::new();
+    for setback in snapshot.what_if(&Change::Drain(nodes.to_owned())).unwrap().setbacks {
+        for pod in &setback.pods {
+            let workload = pod.split('-').next().unwrap();
+            *counts.entry(format!("{} {workload}", text(&json!(setback.kind)))).or_default() += 1;
+        }
+    }
+    json!(counts)
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
