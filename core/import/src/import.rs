@@ -1,8 +1,11 @@
 //! Files of other formats, read into scenarios.
 //!
-//! Each format is one file here: text in, [`Imported`] out, and what the scenario cannot say is told in plain
-//! sentences. [`open`] looks at a file's name and content and takes scenarios too, so that every door of the program
+//! Each format is one file here: text in, [`Imported`] out, with a note on each thing that the scenario cannot
+//! express. [`open`] looks at a file's name and content and takes scenarios too, so that every entry point
 //! (command line, file picker, drag and drop) opens the same files.
+//!
+//! The key of a sweep hashes the imported scenario with its summary, so a reworded summary separates a sweep from
+//! its stored trials.
 
 mod assumed;
 mod compose;
@@ -205,7 +208,7 @@ pub fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     let bytes = bytes.strip_suffix(b"\x1a").unwrap_or(bytes);
     let Some(text) = encoding::decode(bytes) else {
         return Err(ScenarioError::whole(
-            "a text in UTF-8 was expected: save it as that. This is another encoding, or binary data",
+            "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
         ));
     };
     let control = |byte: u8| byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c') || byte == 0x7f;
@@ -228,7 +231,7 @@ fn no_text(bytes: &[u8]) -> Option<&'static str> {
     let has = |name: &[u8]| head.windows(name.len()).any(|part| part == name);
     const KNOWN: [(&[u8], &str); 4] = [
         (b"\x1f\x8b", "packed by gzip: unpack it first"),
-        (b"\xd0\xcf\x11\xe0", "a document of an office program: save it as CSV"),
+        (b"\xd0\xcf\x11\xe0", "an office document: save it as CSV"),
         (b"%PDF", "a PDF: copy its table into a text"),
         (b"PK\x03\x04", "a zip archive: unpack it first"),
     ];
@@ -272,4 +275,9 @@ fn by_content(text: &str) -> Option<Format> {
 
 fn is_number(word: &str) -> bool {
     word.parse::<f64>().is_ok()
+}
+
+/// `1 task`, `2 tasks`.
+fn counted(count: usize, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
 }

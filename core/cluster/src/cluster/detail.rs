@@ -1,4 +1,4 @@
-//! Details: what a sentence says beyond its phrase.
+//! Details: additions to a sentence beyond its phrase.
 //!
 //! The phrases are a closed set, which scripts and translations match. A detail adds to a phrase or words it more exactly. It
 //! stands in the sentence's values behind those of the phrase: its key, such as `+claim_missing`, and then its own values.
@@ -37,8 +37,8 @@ details! {
     AttachLimits: "Limits on attached volumes (CSINode) and storage capacity (CSIStorageCapacity) are not read.";
     // Pods that are not created.
     NoSuchClass: "It is not created: the {1} {2} does not exist.";
-    BelowMinimum: "It is not created: the LimitRange {1} makes {2} ask for at least {3}.";
-    AboveMaximum: "It is not created: the LimitRange {1} makes {2} state a limit of at most {3}.";
+    BelowMinimum: "It is not created: the LimitRange {1} requires {2} to request at least {3}.";
+    AboveMaximum: "It is not created: the LimitRange {1} requires {2} to have a limit of at most {3}.";
     AboveRatio: "It is not created: under the LimitRange {1} the {3} limit of {2} is missing, or too far above its request.";
     AboveLimit: "It is not created: {1} asks for {2}, and its limit is {3}.";
     Unstated: "{0} The container {1} does not.";
@@ -62,10 +62,10 @@ details! {
     Full: "{0} {1} takes no more pods.";
     Short: "{0} {1} lacks {2}.";
     Uneven: "{0} On {1} it would break its spread by {2}.";
-    Unaccompanied: "{0} Near {1} is no pod with {2}.";
+    Unaccompanied: "{0} No pod with {2} runs near {1}.";
     Collides: "{0} On {1} it collides with {2}.";
     AwaitsVictims: "It is nominated for {1}, and waits there for {2} to stop.";
-    Promised: "{0} Room is kept for the nominated {1}.";
+    Promised: "{0} Room is reserved for nominated pods: {1}.";
     // Remedies.
     ByItself: "Wait: the scheduler preempts {1} by itself";
     MayNotPreempt: "{0}, by a class whose preemptionPolicy is not Never";
@@ -81,7 +81,7 @@ details! {
     BesidesOverhead: "{0}; the overhead of {1} comes on top";
     // Disruption budgets.
     NoRule: "The disruption budget {1} has neither minAvailable nor maxUnavailable, so it allows no eviction.";
-    NoScale: "The disruption budget {1} allows no eviction: it counts replicas, and {2} has none. Only a whole minAvailable works there.";
+    NoScale: "The disruption budget {1} allows no eviction: it needs a replica count, and {2} has none. Only an integer minAvailable works there.";
     // What follows from a change.
     Settled: "The last step ends after {1}.";
     Outages: "{0} {1} {1|workload has|workloads have} an outage.";

@@ -1,4 +1,4 @@
-//! How many more of a pod fit, and where room is stranded that it cannot use.
+//! Remaining capacity: how many more replicas of a pod fit, and which resources are stranded.
 
 use super::gate::{Gate, Verdict};
 use super::node;

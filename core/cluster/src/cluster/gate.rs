@@ -1,4 +1,4 @@
-//! The scheduler's filters as gates that nodes pass one after the other, and the sentence about the nodes that get farthest.
+//! The scheduler's filters in their order, here called gates, and the sentence about the nodes that pass the most.
 
 use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
 use super::resource::{CPU, MEMORY, PORT, VOLUME, amount, named};

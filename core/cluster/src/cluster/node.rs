@@ -1,4 +1,4 @@
-//! Nodes by what their labels and taints mean: zones, pools, cordons.
+//! Well-known labels and taints of nodes: zones, pools, cordons.
 
 use crate::kube::{Cluster, Effect, Node, NodeId, NodeTerm, PodTemplate, Requirement, Scheduler, Taint, TemplateId};
 

@@ -1,4 +1,4 @@
-//! What is in a pod's way, by name: the taint, the label, the claim, the holder of a port, the pod that it collides with.
+//! Obstacles to scheduling a pod, by name: the taint, the label, the claim, the holder of a port, the conflicting pod.
 
 use super::detail::Detail;
 use super::gate::{self, Gate, Verdict, distinct, topology};
@@ -27,14 +27,14 @@ impl Obstacles<'_> {
         let passing = || verdicts.iter().filter(|verdict| verdict.rejections.iter().all(|it| Gate::of(it) != gate));
         if let Some(mount) = self.mount(reason).filter(|_| said.phrase == Phrase::VolumeConfines) {
             said = said.and(Detail::ClaimTies, &[&mount.claim, &passing().count()]);
-            said = self.tell(said, last.node, reason);
+            said = self.describe(said, last.node, reason);
         }
         let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
         let example = passing().next().filter(|_| is_confined).unwrap_or(last);
         match said.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => said,
-            _ if is_confined => self.tell_all(said, example, &|own| own <= gate),
-            _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => self.tell(said, last.node, reason),
+            _ if is_confined => self.describe_all(said, example, &|own| own <= gate),
+            _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => self.describe(said, last.node, reason),
             _ => said,
         }
     }
@@ -47,15 +47,15 @@ impl Obstacles<'_> {
         };
         let Some(nearest) = verdicts.iter().min_by_key(distance) else { return said };
         let said = said.and(Detail::Nearest, &[&node::get(self.cluster, nearest.node).name]);
-        self.tell_all(said, nearest, &|_| true)
+        self.describe_all(said, nearest, &|_| true)
     }
 
-    fn tell_all(&self, said: Sentence, verdict: &Verdict, gates: &dyn Fn(Gate) -> bool) -> Sentence {
+    fn describe_all(&self, said: Sentence, verdict: &Verdict, gates: &dyn Fn(Gate) -> bool) -> Sentence {
         let rejections = verdict.rejections.iter().filter(|it| gates(Gate::of(it)));
-        rejections.fold(said, |said, Rejection { reason, .. }| self.tell(said, verdict.node, reason))
+        rejections.fold(said, |said, Rejection { reason, .. }| self.describe(said, verdict.node, reason))
     }
 
-    fn tell(&self, said: Sentence, id: NodeId, reason: &Reason) -> Sentence {
+    fn describe(&self, said: Sentence, id: NodeId, reason: &Reason) -> Sentence {
         let (node, pod) = (node::get(self.cluster, id), self.template());
         let (detail, what) = match reason {
             Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => return said,
@@ -81,20 +81,22 @@ impl Obstacles<'_> {
             Reason::Insufficient { resource, asked, .. } if !resource.starts_with(VOLUME) => {
                 (Detail::Short, named(resource, asked - gate::free(reason)))
             }
-            Reason::Insufficient { .. } | Reason::OtherNode { .. } => return self.tell_claim(said, &node.name, reason),
+            Reason::Insufficient { .. } | Reason::OtherNode { .. } => {
+                return self.describe_claim(said, &node.name, reason);
+            }
             Reason::Skew { key, .. } => (Detail::Uneven, topology(key).to_owned()),
             Reason::NotMet { .. } => {
                 let selectors = pod.affinity.iter().filter_map(|term| Some(term.selector.as_ref()?.to_string()));
                 (Detail::Unaccompanied, selectors.collect::<Vec<_>>().join(","))
             }
             Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } => {
-                return self.tell_rivals(said, id, key);
+                return self.describe_rivals(said, id, key);
             }
         };
         if what.is_empty() { said.and(detail, &[&node.name]) } else { said.and(detail, &[&node.name, &what]) }
     }
 
-    fn tell_claim(&self, said: Sentence, node: &str, reason: &Reason) -> Sentence {
+    fn describe_claim(&self, said: Sentence, node: &str, reason: &Reason) -> Sentence {
         let Some(Mount { claim, tie, .. }) = self.mount(reason) else { return said };
         match tie {
             Tie::Volume { name, terms } => said.and(Detail::OutOfReach, &[&node, claim, name, terms]),
@@ -104,7 +106,7 @@ impl Obstacles<'_> {
     }
 
     /// The pods in a node's domain between which and the pod there is an anti-affinity.
-    fn tell_rivals(&self, said: Sentence, id: NodeId, key: &str) -> Sentence {
+    fn describe_rivals(&self, said: Sentence, id: NodeId, key: &str) -> Sentence {
         let (cluster, pod) = (self.cluster, self.template());
         let domain = |id| node::get(cluster, id).labels.get(key);
         let avoids = |own: &PodTemplate, other: &PodTemplate| {

@@ -1,4 +1,4 @@
-//! What a cluster has, and what can be asked about.
+//! The overview of a cluster: nodes, zones, pools, requests, workloads and pending pods.
 
 use super::node;
 use super::pod::Controller;

@@ -1,4 +1,4 @@
-//! From files to a snapshot. Objects refer to each other across files, so all are parsed first and then read kind by kind.
+//! The reader of dumps. Objects refer to each other across files, so all are parsed first and then read kind by kind.
 
 mod admission;
 mod amounts;

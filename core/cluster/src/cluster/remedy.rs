@@ -75,7 +75,7 @@ struct Trial<'a> {
 impl<'a> Trial<'a> {
     /// The remedy, if more pods run once a change of the template is rolled out.
     fn confirm(&self, edit: &dyn Fn(&mut PodTemplate), change: Sentence, effect: Sentence) -> Option<Remedy> {
-        let (change, effect, node) = Rollout::new(self.snapshot, self.pod, edit).tell(change, effect)?;
+        let (change, effect, node) = Rollout::new(self.snapshot, self.pod, edit).describe(change, effect)?;
         Some(Remedy { change, effect, node: Some(self.snapshot.node(node).name.clone()) })
     }
 

@@ -1,4 +1,4 @@
-//! Which nodes a repacking frees, move by move.
+//! Repacking (consolidation): the nodes that can be emptied, move by move.
 //!
 //! The least used node is tried first. It is freed if each of its pods may be evicted and passes the filters elsewhere,
 //! the largest pod first, each onto the fullest node. A node that has received a pod stays, so no pod moves twice. A move

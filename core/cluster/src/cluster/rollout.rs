@@ -48,7 +48,7 @@ impl<'a> Rollout<'a> {
 
     /// The words of a remedy with what else it takes and touches, and the first new pod's node; `None` when no more pods run
     /// after it than before.
-    pub fn tell(&self, change: Sentence, effect: Sentence) -> Option<(Sentence, Sentence, NodeId)> {
+    pub fn describe(&self, change: Sentence, effect: Sentence) -> Option<(Sentence, Sentence, NodeId)> {
         let update = self.pod.workload.map_or(Update::None, |place| self.snapshot.workloads[place].update);
         let (state, change) = match update {
             _ if self.replicas > REPLICAS_MAX => (self.alone()?, change.and(Detail::Untried, &[])),

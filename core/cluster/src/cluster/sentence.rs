@@ -1,4 +1,4 @@
-//! What answers say: a phrase and its values, so that another language can put the same values into words of its own.
+//! Sentences of answers: a phrase and its values, so that a translation can use the same values.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -92,9 +92,9 @@ phrases! {
     NoPod: "there is no pod or workload \"{0}\"{1}";
     NoWorkload: "there is no workload \"{0}\"{1}";
     NoNode: "there is no node \"{0}\"{1}: expected a name, zone=NAME, pool=NAME or LABEL=VALUE";
-    Ambiguous: "\"{0}\" means several: {1}";
+    Ambiguous: "\"{0}\" is ambiguous: {1}";
     NoPodInManifest: "{0} describes no pod: expected a Pod, Deployment, StatefulSet or Job";
-    DaemonHasNoReplicas: "{0} has a pod on each node, and no replicas to set";
+    DaemonHasNoReplicas: "{0} is a DaemonSet, and has no replicas to set";
     TooManyReplicas: "at most {0} pods can be added";
     // Notes on the files.
     AbsentPods: "{0} {0|replica has|replicas have} no pod in the files, and {0|takes|take} no room.";
@@ -113,23 +113,23 @@ phrases! {
     OtherScheduler: "It waits for the scheduler {0}, whose rules may differ from these.";
     ClaimUnbound: "Its claim {0} has no volume, and needs one before any node is tried.";
     QuotaExceeded: "It is not created: the quota {0} limits {1} to {2}, of which {3} {3|is|are} used, and it needs {4}.";
-    QuotaNeedsAmount: "It is not created: the quota {0} makes every pod state {1}.";
+    QuotaNeedsAmount: "It is not created: the quota {0} requires every pod to specify {1}.";
     AllCordoned: "Every node is cordoned.";
-    AllTainted: "Every open node has a taint that it does not tolerate: {0}.";
+    AllTainted: "Every uncordoned node has a taint that it does not tolerate: {0}.";
     NoNodeMatches: "No node has the labels that its node selector or node affinity asks for.";
     MatchesCordoned: "Only {0} {0|node has|nodes have} the labels that it asks for, and {0|that is|all are} cordoned.";
     MatchesTainted: "Only {0} {0|node has|nodes have} the labels that it asks for, and it does not tolerate {1} there.";
     VolumeUnreachable: "No node can reach its volume.";
     VolumeConfines: "Its volume ties it to {0} {0|node|nodes}, where a cordon, a taint or a label keeps it out.";
     PortTaken: "It may go to {0} {0|node|nodes}, but the host port {1} is taken there.";
-    NodesFull: "It may go to {0} {0|node|nodes}, but {0|that|each} has as many pods as it takes.";
-    LargerThanNodes: "It asks for {0}, but the largest node that it may use has {1} in all.";
+    NodesFull: "It may go to {0} {0|node|nodes}, but {0|that|each} is at its pod limit.";
+    LargerThanNodes: "It asks for {0}, but the largest node that it may use has {1} allocatable.";
     NoRoom: "It asks for {0}, but the {1} {1|node|nodes} that it may use {1|has|have} at most {2} free ({3}).";
     NoRoomTogether: "It asks for {0}, but the {1} {1|node|nodes} that {1|passes|pass} the earlier filters {1|has|have} at most {2} free ({3}).";
     NoTopology: "It fits on {0} {0|node|nodes}, but its constraints need the label {1}, which is missing there.";
     WrongDomain: "It fits on {0} {0|node|nodes}, but {0|that is|all are} in {1} {2}, and the next replica has to go to {1} {3}.";
     Skewed: "It fits on {0} {0|node|nodes}, but one more replica there would break its spread by {1} (maxSkew {2}).";
-    NoCompanion: "It fits on {0} {0|node|nodes}, but its affinity needs a pod of the same {1} that is not there.";
+    NoCompanion: "It fits on {0} {0|node|nodes}, but its pod affinity matches no pod in the same {1}.";
     AvoidsOthers: "It fits on {0} {0|node|nodes}, but would share a {1} with a pod that its anti-affinity avoids.";
     AvoidedByOthers: "It fits on {0} {0|node|nodes}, but would share a {1} with a pod whose anti-affinity keeps it away.";
     // The rows of the funnel.
@@ -143,7 +143,7 @@ phrases! {
     RowSpread: "Spread by {0}";
     RowAffinity: "Pod affinities met";
     AsksFor: "asks for {0}";
-    AtMostApart: "at most {0} apart";
+    AtMostApart: "maxSkew {0}";
     // Remedies, each with its effect.
     RequestLess: "Ask for {0} instead of {1}";
     TouchesNothing: "touches no other pod";
@@ -157,7 +157,7 @@ phrases! {
     AllowSkew: "Raise the maxSkew of its {0} spread to {1}";
     LessEven: "one {0} then has {1} {1|replica|replicas}, another {2}";
     DropAffinity: "Drop the required pod affinity";
-    FartherApart: "it runs away from the pods that it names";
+    FartherApart: "it no longer runs near the pods that it selects";
     DropAntiAffinity: "Drop the required anti-affinity from all replicas";
     FailTogether: "pods that were kept apart may fail together";
     Preempt: "Let it preempt {0}";
@@ -166,7 +166,7 @@ phrases! {
     BreaksBudget: "stops {0} {0|pod|pods}, and breaks a disruption budget";
     AddNode: "Add a node like {0}";
     AddLargerNode: "Add a node like {0}, but larger";
-    NodeNeeds: "it needs {0}, daemons included";
+    NodeNeeds: "it needs {0}, DaemonSets included";
     RaiseQuota: "Raise {0} of the quota {1} to {2}";
     OneMorePod: "admits one more such pod";
     // What follows from a change.
@@ -197,7 +197,7 @@ phrases! {
     StrandedByPods: "{0} on {1} {1|node that takes|nodes that take} no more pods";
     // Repacking.
     Frees: "{4} {4|move frees|moves free} {0} of {1} nodes, with {2} and {3}. One by one that takes {5}.";
-    EmptyAlready: "{0} of {1} {1|node|nodes} {0|is|are} empty but for daemons, with {2} and {3}. No move frees another.";
+    EmptyAlready: "{0} of {1} {1|node|nodes} {0|is|are} empty but for DaemonSets, with {2} and {3}. No move frees another.";
     FreesNothing: "No node was found that can be emptied.";
     ControlPlane: "The node runs the control plane.";
     Annotated: "An annotation tells autoscalers to leave it alone.";

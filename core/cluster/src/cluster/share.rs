@@ -1,4 +1,4 @@
-//! A cluster for others to see: a Kubernetes List in JSON with only the fields that answers depend on, and its link.
+//! Sharing of a cluster: a Kubernetes List in JSON with only the fields that answers depend on, and its link.
 //!
 //! Anonymous names are numbers in the order of appearance, not hashes, which a list of likely names would undo. Equal words
 //! get equal names wherever they stand, so selectors select what they did.

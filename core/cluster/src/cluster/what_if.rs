@@ -1,5 +1,5 @@
-//! What follows from a drain, an outage, an upgrade or a change of replicas: what moves where, what does not, how long it
-//! takes. [`run`] plays the controllers and the scheduler; [`queue`] keeps the pods that wait for a node.
+//! What-if analysis of a drain, an outage, an upgrade or a change of replicas: which pods move where, which do not, and how
+//! long it takes. [`run`] plays the controllers and the scheduler; [`queue`] keeps the pods that wait for a node.
 
 mod queue;
 mod run;

@@ -1,4 +1,4 @@
-//! Why a pod is pending: the funnel over the nodes, in which nodes that fail alike are one bar.
+//! The diagnosis of a pending pod: the funnel of filters over the nodes, in which nodes that fail alike are one bar.
 
 use super::detail::Detail;
 use super::gate::{self, Gate, Verdict, distinct, topology};

@@ -1,4 +1,4 @@
-//! What files of containers do not say, and a simulation needs: machines, sizes of images, times.
+//! Assumptions for what Compose files and manifests leave out: machines, image sizes, start-up times.
 
 mod labels;
 mod machines;

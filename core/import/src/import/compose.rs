@@ -1,4 +1,4 @@
-//! Compose files: the services of an application, what they depend on and how they are watched.
+//! Compose files: the services of an application, their dependencies and their health checks.
 //!
 //! Read as the Compose specification has them: `depends_on` (a list, or a map with conditions), `links` and what else makes
 //! a service wait for another, `healthcheck`, `restart`, `deploy` (replicas, mode, resources, restart policy, update order,
@@ -10,7 +10,7 @@
 //!
 //! A service that others wait for to complete is a job, and one that they wait for to become healthy has the check of its
 //! image if it says none. A file says nothing of machines, sizes of images and times to start, so these are assumed, which
-//! the summary tells; what else is not used is told too.
+//! the summary reports; notes list the unused fields.
 
 mod depends;
 mod deploy;
@@ -28,7 +28,7 @@ mod variables;
 use super::assumed;
 use super::quantity::bytes;
 use super::tree::{each, entries, field, labels, misfit, need, note_others, read, text as word};
-use super::{Beside, Imported};
+use super::{Beside, Imported, counted};
 use crate::clock::Duration;
 use crate::scenario::{
     Condition, Expression, Image, Operator, RestartPolicy, Scenario, ScenarioError, ServiceKind, ServiceSpec,
@@ -99,7 +99,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
         return Err(ScenarioError::whole(format!("there are no services in this file{missing}")));
     }
     profiles::choose(&mut services, project.variables.get("COMPOSE_PROFILES").unwrap_or_default(), &mut files.ignored);
-    project.variables.tell(&mut files.ignored);
+    project.variables.note_unset(&mut files.ignored);
     note_others(&root, &SILENT, "the file", &mut files.ignored)?;
     let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
     let nodes = assumed::nodes(&services, assumed::HOST);
@@ -107,10 +107,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     let count = nodes.iter().map(|node| node.count).sum();
     services.iter_mut().for_each(|service| deploy::bound(service, count));
     let title = read(&root, "name", word)?.unwrap_or_else(|| name.to_owned());
-    let count = match services.len() {
-        1 => "1 service".to_owned(),
-        count => format!("{count} services"),
-    };
+    let count = counted(services.len(), "service", "services");
     let summary = format!(
         "{count} of a Compose file. It says nothing of machines, sizes of images and times to start: {}.",
         assumed::WORDS

@@ -1,17 +1,17 @@
 //! Comma-separated values and other tables: one task a row, under a row that names the columns.
 //!
-//! What is read is told in [`table`](super::table): `arrival` and `length` by all their usual names, and where a column is
+//! [`table`](super::table) reads the columns: `arrival` and `length` by all their usual names, and where a column is
 //! there `id` or `name`, `class`, `priority` (the smaller goes first), `cpu`, `memory`, `disk`, `deadline` (how long after
 //! the arrival), `estimate` (of the length), `weight`, `period`, `io_every` with `io_length` (I/O of that length after
 //! every so much work), `tenant`, `region`, `key`, `after` (names with semicolons between them) and `output`. Times are
 //! seconds, or have a unit. A file of tasks says nothing of machines, so there is one node that holds the largest task (or
 //! one in each region that a task names), and it runs them in the order of arrival, that of the rows among equals.
-//! Where a table has estimates, disciplines that go by lengths go by these, as with a log in SWF.
+//! Where a table has estimates, size-based policies use these, as with a log in SWF.
 
 mod periodic;
 
-use super::Imported;
 use super::table::{self, Kind, Table};
+use super::{Imported, counted};
 use crate::policy::Policy;
 use crate::scenario::{NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
 use std::collections::BTreeSet;
@@ -37,7 +37,7 @@ pub(super) fn read(name: &str, text: &str) -> Result<Imported, ScenarioError> {
     let scenario = Scenario {
         version: VERSION,
         title: name.to_owned(),
-        summary: format!("{count} tasks of a table, on a machine that just holds the largest."),
+        summary: format!("{} of a table, on a machine that just holds the largest.", counted(count, "task", "tasks")),
         seed: 1,
         nodes,
         until,
@@ -55,12 +55,12 @@ fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
         return Policies::default();
     }
     notes.push(
-        "disciplines that go by lengths go by the time limits or estimates: policies.predict = exact gives them the true \
+        "size-based policies use the time limits or estimates: policies.predict = exact gives them the true \
          lengths"
             .to_owned(),
     );
     if count > 0 {
-        let what = "have no time limit or estimate: their true lengths are used";
+        let what = "had no time limit or estimate: the true length is used";
         notes.push(format!("{count} of {all} jobs {what}"));
     }
     Policies { predict: Policy::new("estimate").expect("the table has estimate"), ..Policies::default() }

@@ -13,8 +13,8 @@ mod label;
 mod parser;
 mod token;
 
-use super::Imported;
 use super::tree::Ignored;
+use super::{Imported, counted};
 use crate::clock::Duration;
 use crate::hint::short;
 use crate::policy::Policy;
@@ -73,7 +73,7 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
     let loops: Vec<_> = (0..names.len()).filter(|place| graph.vertices[*place].before.remove(place)).collect();
     if let Some(first) = loops.first() {
         let (count, first) = (loops.len(), short(&names[*first]));
-        ignored.add(format!("arrows from a vertex to itself are left out: {count}, the first at {first:?}"));
+        ignored.add(format!("self-loops are left out: {count}, the first at {first:?}"));
     }
     let mut sources: Vec<Source> = Vec::new();
     for (vertex, name) in graph.vertices.iter().zip(&names) {
@@ -100,8 +100,9 @@ pub(super) fn read_file(name: &str, text: &str, arrows: Option<Arrows>) -> Resul
         version: VERSION,
         title: if graph.name.is_empty() { name.to_owned() } else { graph.name.clone() },
         summary: format!(
-            "{} tasks of a graph, {edges} dependencies between them, on four nodes that each hold the largest.",
-            graph.vertices.len()
+            "{} of a graph, {} between them, on four nodes that each hold the largest.",
+            counted(graph.vertices.len(), "task", "tasks"),
+            counted(edges, "dependency", "dependencies")
         ),
         seed: 1,
         nodes: vec![node],

@@ -1,4 +1,4 @@
-//! Bytes as text, whatever program saved them.
+//! Detection and decoding of text encodings.
 //!
 //! UTF-8 is taken as it is. UTF-16 is known by its byte order mark, or by the zero that every ASCII character has in it.
 //! Bytes that are neither are Windows-1252, which Latin-1 is a part of: single letters between ASCII. Those that mostly

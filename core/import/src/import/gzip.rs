@@ -30,12 +30,12 @@ impl<R: BufRead> Read for Unpacked<R> {
 
 fn reworded(error: io::Error, has_header: bool) -> io::Error {
     let message = match error.kind() {
-        ErrorKind::UnexpectedEof => "the file is packed by gzip and ends too early: it was cut",
-        ErrorKind::InvalidInput if !has_header => "the file is packed in a way that gzip does not know",
+        ErrorKind::UnexpectedEof => "the gzip file is truncated",
+        ErrorKind::InvalidInput if !has_header => "the gzip file has an unknown compression method",
         ErrorKind::InvalidInput if error.to_string().contains("checksum") => {
-            "the file is packed by gzip and damaged: its checksum does not match"
+            "the gzip file is damaged: its checksum does not match"
         }
-        ErrorKind::InvalidInput => "the file is packed by gzip and damaged",
+        ErrorKind::InvalidInput => "the gzip file is damaged",
         _ => return error,
     };
     io::Error::new(ErrorKind::InvalidData, message)

@@ -1,4 +1,4 @@
-//! Files as they come: unpacked, and read in blocks of whole lines.
+//! Streaming input: files are unpacked, and read in blocks of whole lines.
 //!
 //! Logs of workloads are long, and what is kept of a line is little. So they need not be in memory as a whole: a
 //! [`Lines`] holds one block of text, in UTF-8 whatever the file is written in.
@@ -123,7 +123,7 @@ impl Lines<'_> {
         } else if !bytes.is_empty() && !bytes.ends_with(b"\n") {
             let line = self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;
             if line == TEXT_LIMIT {
-                let message = format!("a line of more than {} MB: this is no log", TEXT_LIMIT / 1_000_000);
+                let message = format!("a line of more than {} MB: this is not a log", TEXT_LIMIT / 1_000_000);
                 return Err(io::Error::other(ScenarioError::whole(message)));
             }
         }

@@ -1,4 +1,4 @@
-//! Kubernetes manifests and clusters: what runs, where it may run or is running, and the nodes there are.
+//! Kubernetes manifests and cluster dumps: workloads, their constraints and placements, and nodes.
 //!
 //! A file may have several documents, in block or flow style or as JSON, Lists, templates of OpenShift, and objects in
 //! maps or arrays. What is read:
@@ -10,10 +10,10 @@
 //!   replaced after 50 s and 300 s more, those of StatefulSets and bare ones never.
 //! - **Rules**: PriorityClasses, PodDisruptionBudgets, LimitRanges, and of autoscalers the fewest and most pods.
 //! - **Nodes**, with the labels that a kubelet sets. Without any, machines are made up on which each pod finds a place.
-//! - **A cluster as it is**: owners and what they own are one service, pods stand where they are (`live`).
+//! - **A live cluster**: an owner and its dependents are one service, and pods stay on their nodes (`live`).
 //!
 //! Other kinds are listed and not used. Memory and disk are counted in mebibytes. What a manifest does not say and a
-//! simulation needs is assumed, which the summary tells. What is no manifest yet is told by its name (`source`).
+//! simulation needs is assumed, which the summary reports. Unrendered templates are refused (`source`).
 
 mod brief;
 mod container;
@@ -32,7 +32,7 @@ pub mod source;
 mod workload;
 
 use super::tree::{Ignored, each, misfit, read};
-use super::{Imported, assumed};
+use super::{Imported, assumed, counted};
 use crate::clock::{Duration, Time};
 use crate::hint::short;
 use crate::scenario::{Detect, NodeSpec, Policies, Scenario, ScenarioError, ServiceSpec};
@@ -58,7 +58,7 @@ struct Context {
     namespace: String,
     range: Range,
     /// Whether there are pods of several namespaces.
-    tells_namespaces: bool,
+    has_several_namespaces: bool,
 }
 
 /// A service with its namespace.
@@ -119,7 +119,7 @@ fn read_workloads(
         namespaces.insert(object.namespace().map_err(|error| object.locate(error))?);
     }
     namespaces.extend(cluster.orphans.keys().map(|maker| maker.namespace.clone()));
-    cx.tells_namespaces = namespaces.len() > 1;
+    cx.has_several_namespaces = namespaces.len() > 1;
     if cluster.finished > 0 {
         cx.ignored.add(format!("pods and jobs that have finished hold no room: {}", cluster.finished));
     }
@@ -147,7 +147,7 @@ fn read_workloads(
         };
         read_one().map_err(|error| object.locate(error))?;
     }
-    tell(others, &bare, &mut cx.ignored);
+    note_unused_and_bare(others, &bare, &mut cx.ignored);
     for (maker, pods) in cluster.orphans {
         enter(&maker.namespace, cx);
         for made in live::adopt(&maker, pods, &names, cx)? {
@@ -157,8 +157,8 @@ fn read_workloads(
     Ok(services)
 }
 
-/// Kinds that make no pods, and pods that nothing looks after.
-fn tell(others: BTreeSet<String>, bare: &[String], ignored: &mut Ignored) {
+/// Kinds that make no pods, and pods without a controller.
+fn note_unused_and_bare(others: BTreeSet<String>, bare: &[String], ignored: &mut Ignored) {
     const SHOWN: usize = 8;
     if !others.is_empty() {
         let kinds = if others.len() == 1 { "kind" } else { "kinds" };
@@ -168,7 +168,7 @@ fn tell(others: BTreeSet<String>, bare: &[String], ignored: &mut Ignored) {
         let names: Vec<_> = bare.iter().take(SHOWN).map(|name| short(name)).collect();
         let more = if bare.len() > SHOWN { ", ..." } else { "" };
         let names = names.join(", ");
-        ignored.add(format!("bare pods, in whose place no others are made when their nodes are lost: {names}{more}"));
+        ignored.add(format!("bare pods, which are not replaced when their nodes are lost: {names}{more}"));
     }
 }
 
@@ -180,7 +180,7 @@ fn nothing(objects: &[Object]) -> ReadError {
     let kinds: BTreeSet<_> = objects.iter().map(|object| short(&object.kind)).collect();
     let kinds: Vec<_> = kinds.into_iter().take(8).collect();
     let found = match kinds.iter().any(|kind| kind == "Pod" || kind == "Job") {
-        true => "; those that there are have finished".to_owned(),
+        true => "; its pods and jobs have finished".to_owned(),
         false if kinds.is_empty() => String::new(),
         false => format!(", found {}", kinds.join(", ")),
     };
@@ -220,7 +220,7 @@ fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, 
             node.containers = Some(PODS);
         }
     }
-    let count = if services.len() == 1 { "1 workload".to_owned() } else { format!("{} workloads", services.len()) };
+    let count = counted(services.len(), "workload", "workloads");
     let summary = format!("{count} of a Kubernetes manifest. What it does not say is assumed: {words}.");
     let assumed = assumed::scenario(services);
     let scenario = Scenario {
@@ -246,7 +246,8 @@ fn forget_absent(services: &mut [ServiceSpec], ignored: &mut Ignored) {
         let before = required.len();
         required.retain(|term| labels.iter().any(|labels| term.labels.iter().all(|it| it.holds(labels))));
         if required.len() < before {
-            ignored.add(format!("{} is to be near pods that are not in the file: it may be anywhere", service.name));
+            ignored
+                .add(format!("{} has an affinity to pods that are not in the file: it may run anywhere", service.name));
         }
     }
 }

@@ -1,5 +1,5 @@
-//! What only shows once a file of services has become a scenario, told at its place in the file: the service or the
-//! manifest that it is about, by its name. Of a table or a graph, the task is named.
+//! Positions for errors that only the check of the imported scenario finds: the service or the manifest in the file, by its
+//! name. Of a table or a graph, the task is named.
 
 use super::Format;
 use crate::scenario::{Problem, Scenario, ScenarioError};

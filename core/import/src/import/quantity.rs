@@ -40,13 +40,13 @@ pub fn quantity(node: &Node) -> Result<f64, ReadError> {
     match value {
         value if !value.is_finite() => Err(misfit(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
         value if value < 0.0 => {
-            Err(ReadError::at(node.mark, format!("{} is negative: expected 0 or more", said(node))))
+            Err(ReadError::at(node.mark, format!("{} is negative: expected 0 or more", format_value(node))))
         }
         value => Ok(value),
     }
 }
 
-fn said(node: &Node) -> String {
+fn format_value(node: &Node) -> String {
     super::tree::text(node).map_or_else(|_| "it".to_owned(), |text| short(&text))
 }
 

@@ -43,7 +43,7 @@ pub fn open_several(
                 && let Some(earlier) = parts.get_mut(file)
             {
                 earlier.remove_document(line);
-                notes.push(format!("{object} stands in {} and in {name}: the later counts", earlier.name));
+                notes.push(format!("{object} is defined in {} and in {name}: the later counts", earlier.name));
             }
         }
         let lines = text.lines().map(|line| format!("{line}\n")).collect();

@@ -2,20 +2,20 @@
 //!
 //! One job a line, 18 numbers, -1 for unknown; before them a header of comments, `; Key: value`. A job becomes a task:
 //! submit time is its arrival, run time its work, the processors it was given (or, when unknown, the ones it asked
-//! for) what it holds; its user is the tenant. Classes are the queues when the log tells of two to eight of them,
+//! for) what it holds; its user is the tenant. Classes are the queues when the log has 2 to 8 of them,
 //! by the names in the header; else the jobs' sizes, so that there are always few and each means something. The
 //! machine becomes one node with as many processors as the header says, and jobs wait in one central queue. The time
-//! that a job asked for is its estimate, and where a log tells any, disciplines that go by lengths go by these.
+//! that a job asked for is its estimate, and where a log has any, size-based policies use these.
 //!
 //! Jobs that never started hold nothing up: they are left out. So are the parts of a job that was swapped out, which a
-//! line of its own tells in whole; where there is no such line, the parts together are the job.
+//! summary line covers; where there is no such line, the parts together are the job.
 //!
 //! Left out: the order between jobs, and what the log says of waits,
 //! which the simulation is there to find out.
 
 mod job;
 
-use super::{Imported, incoming};
+use super::{Imported, counted, incoming};
 use crate::clock::{Duration, Time};
 use crate::order::Gather as _;
 use crate::policy::Policy;
@@ -57,27 +57,27 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
 /// The jobs that can be run; the others are counted.
 fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
     let all = jobs.len();
-    let mut tell = |count: usize, what: &str| {
+    let mut note = |count: usize, what: &str| {
         if count > 0 {
             ignored.push(format!("{count} of {all} jobs {what}"));
         }
     };
     if jobs.iter().any(Job::is_part) {
         let whole: BTreeSet<i64> = jobs.iter().filter(|job| !job.is_part()).map(|job| job.number).collect();
-        let told = without(&mut jobs, |job| job.is_part() && whole.contains(&job.number));
-        tell(told, "are left out: they are parts of jobs that are told in whole elsewhere (status 2 to 4)");
+        let covered = without(&mut jobs, |job| job.is_part() && whole.contains(&job.number));
+        note(covered, "left out: partial executions (status 2 to 4) of jobs that have a summary line");
         let parts = jobs.len();
         jobs = joined(jobs);
-        tell(parts - jobs.len(), "are later parts of jobs that are told in parts alone: each job is their sum");
+        note(parts - jobs.len(), "added to an earlier partial execution, as the job has no summary line");
     }
     let unstarted = without(&mut jobs, Job::never_started);
-    tell(unstarted, "are left out: they were cancelled or failed before they started");
+    note(unstarted, "left out: cancelled or failed before starting");
     let unknown = without(&mut jobs, |job| job.submit.is_none() || job.run.is_none());
-    tell(unknown, "are left out: their submit time or run time is unknown");
+    note(unknown, "left out: unknown submit time or run time");
     let sizeless = jobs.iter().filter(|job| job.processors.is_none()).count();
-    tell(sizeless, "do not say how many processors they held: they hold one each");
+    note(sizeless, "had no processor count: 1 is assumed");
     let follow = jobs.iter().filter(|job| job.follows).count();
-    tell(follow, "name a job that they follow: their own submit times are used");
+    note(follow, "named a preceding job, which is ignored: the submit time is used");
     jobs
 }
 
@@ -127,15 +127,16 @@ fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut V
     if !with_memory {
         ignored.push("memory is left out: the jobs used more than can be counted".to_owned());
     }
-    let title = [said(&header, "Computer"), said(&header, "Installation")];
+    let title = [header_value(&header, "Computer"), header_value(&header, "Installation")];
     let title = title.into_iter().flatten().collect::<Vec<_>>().join(", ");
     let title = if title.is_empty() { name.to_owned() } else { title };
     let predict = if jobs.iter().any(|job| job.requested.is_some()) { "estimate" } else { "exact" };
     Scenario {
         version: VERSION,
         summary: format!(
-            "{} jobs of a parallel machine with {processors} processors, as they were recorded.",
-            jobs.len()
+            "{} of a parallel machine with {}, as they were recorded.",
+            counted(jobs.len(), "job", "jobs"),
+            counted(processors as usize, "processor", "processors")
         ),
         title,
         seed: 1,
@@ -158,7 +159,7 @@ fn scenario(name: &str, header: Vec<String>, mut jobs: Vec<Job>, ignored: &mut V
 }
 
 /// What the header says under a key, however that is spelt: `; MaxProcs: 128`, `;Max Procs : 128`.
-fn said<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
+fn header_value<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
     let is = |word: &str| {
         let letters = word.chars().filter(|letter| !letter.is_whitespace());
         letters.map(|letter| letter.to_ascii_lowercase()).eq(key.chars().map(|letter| letter.to_ascii_lowercase()))
@@ -169,7 +170,7 @@ fn said<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
 
 /// A number that the header says. Its parts may follow it, and other words: `128 (112, 16)`, `1,024 nodes`.
 fn number(header: &[String], key: &str) -> Option<u32> {
-    let mut groups = said(header, key)?.split(',');
+    let mut groups = header_value(header, key)?.split(',');
     let digits = |group: &str| group.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(group.len());
     let first = groups.next()?;
     let mut number = first[..digits(first)].to_owned();

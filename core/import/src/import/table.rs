@@ -1,4 +1,4 @@
-//! Tables of tasks, as files and as pasted text: what each row says of a task, and what is passed over.
+//! Tables of tasks, as files and as pasted text: a task per row, and notes on what is skipped.
 //!
 //! A row needs a length; without a column for it, every task arrives at 0 s. The columns go by the names that courses and
 //! simulators give them (`names.rs`), such as `Process`, `Arrival Time`, `Burst Time (ms)` and `prio`. Bare numbers are

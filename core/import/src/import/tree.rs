@@ -1,5 +1,4 @@
-//! Reading other programs' YAML and JSON by hand: each value is asked for what it should be, errors know their place,
-//! and what nobody asked for is told at the end.
+//! Typed readers for other programs' YAML and JSON. Errors have their position, and unread fields are reported at the end.
 
 use crate::hint::{hint, short};
 use crate::order::Gather as _;

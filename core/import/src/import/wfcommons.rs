@@ -6,8 +6,8 @@
 //! with their processors. Data takes no time to move unless the scenario's network is given a `bandwidth`. Left out are
 //! memory, which is recorded in several units, commands, and energy.
 
-use super::Imported;
 use super::tree::{Ignored, each, field, misfit, need, note_others, read, text};
+use super::{Imported, counted};
 use crate::clock::Duration;
 use crate::hint::short;
 use crate::policy::Policy;
@@ -51,7 +51,11 @@ pub(super) fn read_file(name: &str, text_: &str) -> Result<Imported, ScenarioErr
     let scenario = Scenario {
         version: VERSION,
         title,
-        summary: format!("{tasks} tasks of a workflow, {edges} dependencies between them, as they were recorded."),
+        summary: format!(
+            "{} of a workflow, {} between them, as they were recorded.",
+            counted(tasks, "task", "tasks"),
+            counted(edges, "dependency", "dependencies")
+        ),
         seed: 1,
         nodes: workflow.nodes,
         workload: vec![Source::written("tasks".to_owned(), workflow.tasks)],
@@ -154,7 +158,7 @@ impl Workflow {
         }
         let mut before: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
         let find = |task: &Described, other: &str| {
-            let message = || format!("{:?} names {:?}, which is no task", short(&task.id), short(other));
+            let message = || format!("{:?} names {:?}, which is not a task", short(&task.id), short(other));
             let place = places.get(other).copied().or_else(|| names.get(other).copied().flatten());
             place.ok_or_else(|| ReadError::at(node.mark, message()))
         };
@@ -169,14 +173,14 @@ impl Workflow {
         let task = |(task, before): (&Described, &BTreeSet<usize>)| {
             let Run { seconds, cores } = runs.get(&task.id).copied().unwrap_or(task.run);
             if seconds.is_none() {
-                ignored.add("a task without a run time takes none");
+                ignored.add("a task without a run time takes 0 s");
             }
             let work = Duration::from_secs_f64(seconds.unwrap_or(0.0));
             let written: f64 = task.written.iter().filter_map(|file| sizes.get(file)).sum();
             Ok(TaskSpec {
                 name: Some(task.id.clone()),
                 work: work
-                    .ok_or_else(|| ReadError::at(node.mark, format!("{} takes no length of time", short(&task.id))))?,
+                    .ok_or_else(|| ReadError::at(node.mark, format!("{} has no valid run time", short(&task.id))))?,
                 cpu: cores.filter(|cores| *cores > 0.0),
                 after: before.iter().map(|other| described[*other].id.clone()).collect(),
                 output: ((task.output + written) / MEGABYTE).min(1e12),
@@ -257,9 +261,7 @@ fn machines(recorded: Vec<NodeSpec>, most: f64, ignored: &mut Ignored) -> Vec<No
     match named && holds {
         true => recorded,
         false => {
-            ignored.add(
-                "the machines are not told in a way that the tasks fit on them: there is one of 8 processors or more",
-            );
+            ignored.add("the file lists no machines that hold the tasks: 1 with at least 8 processors is assumed");
             vec![NodeSpec { cpu: most.max(8.0), ..NodeSpec::default() }]
         }
     }

@@ -42,8 +42,8 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
     assert_eq!(
         imported.ignored,
         [
-            "1 of 4 jobs are left out: they were cancelled or failed before they started",
-            "1 of 4 jobs name a job that they follow: their own submit times are used",
+            "1 of 4 jobs left out: cancelled or failed before starting",
+            "1 of 4 jobs named a preceding job, which is ignored: the submit time is used",
         ]
     );
     assert_eq!(scenario.notes[..3], ["Version: 2.2", "Computer: Toy", "MaxProcs: 16"]);
@@ -98,7 +98,7 @@ fn a_bad_log_is_refused_at_its_place() {
     wrong(
         "x.swf",
         with("5 40 -1 7 4 -1 -1 -1 -1 -1 1 4 1 -1 1 -1 -1 -1 -1").as_bytes(),
-        "line 11, column 48: more than 18 columns: \"-1\" is too much",
+        "line 11, column 48: more than 18 columns: \"-1\" is extra",
     );
     wrong("x.swf", b"; Version: 2.2\n", "there are no jobs in this file: expected lines of 18 numbers");
     // Cut anywhere, the file is either refused or read without the job that was cut.
@@ -176,7 +176,7 @@ fn files_are_known_by_content_too() {
 
 #[test]
 fn what_is_no_text_is_refused_fast() {
-    wrong("x.swf", b"\x1f\x8b\x08\x00", "the file is packed by gzip and ends too early: it was cut");
+    wrong("x.swf", b"\x1f\x8b\x08\x00", "the gzip file is truncated");
     wrong("x.swf", b"PK\x03\x04", "the file is a zip archive: unpack it first");
     wrong(
         "x.yaml",
@@ -186,7 +186,7 @@ fn what_is_no_text_is_refused_fast() {
     wrong(
         "x.yaml",
         &vec![0x80; 9_000_000],
-        "a text in UTF-8 was expected: save it as that. This is another encoding, or binary data",
+        "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
     );
     wrong("x.yaml", &vec![b'x'; 10_000_001], "the file has 11 MB: expected at most 10 MB");
     // Printable garbage: bounded work, and an error whatever the name says.

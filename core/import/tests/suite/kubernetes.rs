@@ -1,4 +1,4 @@
-//! Kubernetes files as people have them: each is run, and what comes of it is told in a line for each service.
+//! Kubernetes files as people have them: each is run, and the result is a line for each service.
 
 use crate::manifests::{end, service};
 use std::fmt::Write;
@@ -131,7 +131,7 @@ fn pods_that_keep_apart_find_as_many_machines() {
     let ports = deployment("proxy", 4, "").replace("image: x", "image: x, ports: [{containerPort: 80, hostPort: 80}]");
     runs(&ports, "proxy: w1 w2 w3 w4\n");
     let near = "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: cache}}}]}}, ";
-    notes(&deployment("web", 1, near), "web: w1\n", "web is to be near pods that are not in the file");
+    notes(&deployment("web", 1, near), "web: w1\n", "web has an affinity to pods that are not in the file");
     runs(&(deployment("cache", 1, "") + &deployment("web", 2, near)), "cache: w1\nweb: w1 w1\n");
 }
 
@@ -295,10 +295,27 @@ fn an_autoscaler_says_how_few_pods_there_are() {
             "apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{kind: Deployment, name: {target}}}, minReplicas: 3, maxReplicas: 5}}\n---\n"
         )
     };
-    notes(&(scaler("web") + &deployment("web", 1, "")), "web: w1 w2 w3\n", "web has 3 pods whatever its load");
+    notes(&(scaler("web") + &deployment("web", 1, "")), "web: w1 w2 w3\n", "the replicas of web stay at 3");
     runs(&(scaler("web") + &deployment("web", 0, "")), "web: \n");
     notes(&(scaler("web") + &deployment("web", 3, "")), "web: w1 w2 w3\n", "a `workload` and `autoscale`");
     notes(&(scaler("other") + &deployment("web", 1, "")), "web: w1\n", "h is not simulated: other, which it scales");
+}
+
+#[test]
+fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
+    let (hpa, keda) = ("autoscaling/v2\nkind: HorizontalPodAutoscaler", "keda.sh/v1alpha1\nkind: ScaledObject");
+    for (kind, more, is_noted) in [
+        (hpa, "", true),
+        (hpa, ", behavior: null", true),
+        (hpa, ", behavior: {}", false),
+        (keda, ", advanced: {}", true),
+        (keda, ", advanced: {horizontalPodAutoscalerConfig: {behavior: {}}}", false),
+    ] {
+        let scaler =
+            format!("apiVersion: {kind}\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{name: web}}{more}}}\n---\n");
+        let notes = read(&(scaler + &deployment("web", 1, ""))).ignored;
+        assert_eq!(notes.iter().any(|note| note.contains("at most max(2n, 4)")), is_noted, "{kind}{more}");
+    }
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Logs of parallel machines as archives have them: what becomes of odd headers, and of jobs that are told in odd ways.
+//! Logs in the Standard Workload Format as archives have them, with odd headers and odd jobs.
 
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::TaskId;
@@ -66,7 +66,7 @@ fn a_job_that_never_started_holds_nothing_up() {
 ";
     let imported = read(log);
     assert_eq!(jobs(&imported), [("J1", 0, 1_000, 100.0), ("J5", 20, 50, 8.0), ("J6", 30, 0, 8.0)]);
-    assert_eq!(imported.ignored, ["3 of 6 jobs are left out: they were cancelled or failed before they started"]);
+    assert_eq!(imported.ignored, ["3 of 6 jobs left out: cancelled or failed before starting"]);
     let mut world = World::new(&imported.scenario).unwrap();
     world.run(Time::NEVER, &mut ());
     assert_eq!((world.view().metrics.all.wait.max, world.tally().completed), (0.0, 3));
@@ -83,15 +83,12 @@ fn a_job_that_was_swapped_out_is_one_job() {
     assert_eq!(jobs(&imported), [("J1", 0, 300, 8.0)]);
     assert_eq!(
         imported.ignored,
-        ["2 of 3 jobs are left out: they are parts of jobs that are told in whole elsewhere (status 2 to 4)"]
+        ["2 of 3 jobs left out: partial executions (status 2 to 4) of jobs that have a summary line"]
     );
     let in_parts_alone = told_in_whole.split_once('\n').unwrap().1;
     let imported = read(&format!("{in_parts_alone}2 7 0 9 1 -1 -1 1 9 -1 4 1 1 -1 1 -1 -1 -1\n"));
     assert_eq!(jobs(&imported), [("J1", 0, 300, 8.0), ("J2", 7, 9, 1.0)]);
-    assert_eq!(
-        imported.ignored,
-        ["1 of 3 jobs are later parts of jobs that are told in parts alone: each job is their sum"]
-    );
+    assert_eq!(imported.ignored, ["1 of 3 jobs added to an earlier partial execution, as the job has no summary line"]);
 }
 
 #[test]
@@ -108,10 +105,7 @@ fn a_job_that_tells_little_runs_all_the_same() {
     assert_eq!(jobs(&imported), [("J1", 2, 1, 1.0), ("J3", 50, 10, 1.0), ("J4", 4, 10, 512.0)]);
     assert_eq!(
         imported.ignored,
-        [
-            "1 of 4 jobs are left out: their submit time or run time is unknown",
-            "2 of 4 jobs do not say how many processors they held: they hold one each",
-        ]
+        ["1 of 4 jobs left out: unknown submit time or run time", "2 of 4 jobs had no processor count: 1 is assumed",]
     );
     let first =
         imported.scenario.workload.iter().flat_map(|source| &source.tasks).find(|task| task.arrival.0 < 3_000_000);
@@ -167,11 +161,11 @@ fn a_log_is_read_as_the_archive_packs_it() {
     };
     // The data, the method, the type of the first block, the checksum.
     assert!(!damaged(2_000, |byte| byte ^ 1).is_empty());
-    assert!(damaged(2, |byte| byte | 1).ends_with("does not know"));
-    assert!(damaged(18, |byte| byte | 6).ends_with("and damaged"));
+    assert!(damaged(2, |byte| byte | 1).ends_with("unknown compression method"));
+    assert!(damaged(18, |byte| byte | 6).ends_with("is damaged"));
     assert!(damaged(file.len() - 5, |byte| !byte).ends_with("does not match"));
     assert!(open("log.swf.gz", &file[..1]).is_err());
     for cut in [5, 12, 100, file.len() - 1] {
-        assert!(refused(&file[..cut]).ends_with("it was cut"), "{cut}");
+        assert!(refused(&file[..cut]).ends_with("is truncated"), "{cut}");
     }
 }

@@ -109,7 +109,7 @@ fn a_compose_file_becomes_services() {
         (service(&scenario, "debug").replicas, service(&scenario, "migrate").restart.policy),
         (0, Some(RestartPolicy::Never))
     );
-    for said in ["ports of a service", "networks of a service", "debug belongs to a profile", "extra is not there"] {
+    for said in ["ports of a service", "networks of a service", "debug belongs to a profile", "extra is not defined"] {
         assert!(ignored.iter().any(|line| line.contains(said)), "{said}: {ignored:?}");
     }
     assert!(!ignored.iter().any(|line| line.contains("x-defaults")), "{ignored:?}");
@@ -465,7 +465,7 @@ fn a_missing_selector_selects_nothing() {
     let has: Vec<_> = scenario.services.iter().map(|service| service.budget.is_some()).collect();
     assert_eq!(has, [true, false, true]);
     assert_eq!(end(&scenario).services[2].ready, 2, "both on the one node");
-    assert!(ignored.iter().any(|line| line.contains("the budget none is about no pods")), "{ignored:?}");
+    assert!(ignored.iter().any(|line| line.contains("the budget none selects no pods")), "{ignored:?}");
 }
 
 /// A budget that asks for more than there are never lets a drain go on.
@@ -547,7 +547,7 @@ fn a_bad_workflow_is_refused() {
     wrong(
         "w.json",
         &with("[\"b\", \"c\"]", "[\"z\"]"),
-        "line 1, column 51, workflow: \"a\" names \"z\", which is no task",
+        "line 1, column 51, workflow: \"a\" names \"z\", which is not a task",
     );
     wrong(
         "w.json",
@@ -608,7 +608,7 @@ fn a_graph_becomes_tasks() {
 
 #[test]
 fn a_bad_graph_is_refused_at_its_place() {
-    wrong("g.dot", "graph { a -- b }", "the edges of this graph have no direction: expected digraph, with arrows ->");
+    wrong("g.dot", "graph { a -- b }", "this graph is undirected: expected digraph, with arrows ->");
     wrong("g.dot", "digraph { a -- b }", "line 1, column 13: -- where an arrow -> was expected");
     wrong("g.dot", "digraph {\n a -> }", "line 2, column 7: } where a vertex was expected");
     wrong("g.dot", "digraph { a -> b", "the file ends where a vertex, an arrow or } was expected");
@@ -622,7 +622,7 @@ fn a_bad_graph_is_refused_at_its_place() {
         "digraph { a [work=500ms] }",
         "line 1, column 19: \"500ms\" is neither a name nor a number: put it in quotes",
     );
-    wrong("g.dot", "digraph { a \"b }", "line 1, column 13: this text in quotes does not end");
+    wrong("g.dot", "digraph { a \"b }", "line 1, column 13: unterminated string");
     wrong("g.dot", "digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
     wrong("g.dot", "digraph {}", "there are no vertices in this graph");
     wrong("g.dot", "digraph { a } digraph { b }", "line 1, column 15: something follows the graph: expected one only");

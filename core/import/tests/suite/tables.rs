@@ -61,17 +61,17 @@ All times in ms,,,,\n";
     assert_eq!(
         notes,
         [
-            "line 1 is no task: \"Table 5.3: five processes\"",
-            "line 2 is no task: \"# from the exercise\"",
+            "line 1 is not a task: \"Table 5.3: five processes\"",
+            "line 2 is not a task: \"# from the exercise\"",
             "the column \"Waiting Time\" is not used: the run computes it",
             "the column \"Turnaround\" is not used: the run computes it",
-            "line 7 is no task: \"Average 2 6\"",
-            "line 8 is no task: \"All times in ms\"",
+            "line 7 is not a task: \"Average 2 6\"",
+            "line 8 is not a task: \"All times in ms\"",
         ]
     );
     let (tasks, notes) = read("Process,Burst Time\nP1,24\nP2,3\nTotal,27\n");
     assert_eq!(tasks, ["P1 0s 24s", "P2 0s 3s"]);
-    assert_eq!(notes, ["no column says when tasks arrive: all do at 0 s", "line 4 is no task: \"Total 27\""]);
+    assert_eq!(notes, ["no column says when tasks arrive: all do at 0 s", "line 4 is not a task: \"Total 27\""]);
 }
 
 #[track_caller]

@@ -52,11 +52,15 @@ fn steps_are_no_jobs() {
     let ids = "5 5.batch 5.extern 5.0 6_1 6_1.batch 6_1.12 7+0 7+0.0 7+1 7+1.interactive 8.3";
     let rows: String = ids.split(' ').map(|id| format!("{id}|00:01:00|2|\n")).collect();
     let jobs = "5 0s 60s x2, 6_1 0s 60s x2, 7+0 0s 60s x2, 7+1 0s 60s x2, 8.3 0s 60s x2";
-    let notes = ["7 rows are steps", "2 of 5 jobs are components", "1 of 5 jobs are steps whose job has no row"];
+    let notes = [
+        "includes its steps: 7",
+        "2 of 5 jobs belonged to a heterogeneous",
+        "1 of 5 jobs came from a step whose job has no row",
+    ];
     reads(&format!("JobID|Elapsed|NCPUS|\n{rows}"), jobs, &notes);
     // A step has no user, and its row begins with a bar.
-    reads("User|JobID|Elapsed\nann|5|00:01:00\n|5.batch|00:01:00\n", "5 0s 60s", &["1 rows are steps"]);
-    reads("JobName|Elapsed|NCPUS\nfit|00:01:00|1\nbatch|00:01:00|1\n", "fit 0s 60s x1", &["1 rows are steps"]);
+    reads("User|JobID|Elapsed\nann|5|00:01:00\n|5.batch|00:01:00\n", "5 0s 60s", &["includes its steps: 1"]);
+    reads("JobName|Elapsed|NCPUS\nfit|00:01:00|1\nbatch|00:01:00|1\n", "fit 0s 60s x1", &["includes its steps: 1"]);
     reads("id,arrival,length\n1,0,5\n1.1,0,3\n", "1 0s 5s, 1.1 0s 3s", &[]);
 }
 
@@ -70,7 +74,7 @@ JobID             User              Submit    Elapsed      State  Timelimit  All
 12345679           bob 2026-03-01T10:00:30 1-00:00:00    TIMEOUT 1-00:00:00         1K 
 12345679.ba+           2026-03-01T10:01:00 1-00:00:00  CANCELLED                    64 
 ";
-    let tasks = reads(text, "12345678_10 0s 120s x4, 12345679 30s 86400s x1024", &["2 rows are steps"]);
+    let tasks = reads(text, "12345678_10 0s 120s x4, 12345679 30s 86400s x1024", &["includes its steps: 2"]);
     assert_eq!((tasks[0].estimate, tasks[1].estimate), (None, Some(Duration::from_secs(86_400))));
     let by_default = "JobID  AllocCPUS      State\n----- ---------- ----------\n7              4  COMPLETED\n";
     refused(by_default, "sacct prints it with --format=");
@@ -85,7 +89,7 @@ fn jobs_that_never_started_are_left_out() {
 4|2026-03-01T10:00:10|2026-03-01T10:00:10|2026-03-01T10:00:30|INVALID|1|00:00:00|CANCELLED by 0
 5|2026-03-01T10:00:20|2026-03-01T10:00:20|2026-03-01T10:00:20|00:00:00|1|10:00|FAILED
 ";
-    let notes = ["2 of 5 jobs are left out: they never started", "1 of 5 jobs were still running", "nodes.0.cpu = 2"];
+    let notes = ["2 of 5 jobs left out: never started", "1 of 5 jobs had not ended", "nodes.0.cpu = 2"];
     reads(text, "2 0s 300s x2, 4 10s 20s x1, 5 20s 0s x1", &notes);
     refused("JobID|Elapsed|State\n1|00:00:00|PENDING\n", "no job of this file can be run");
 }
@@ -113,7 +117,7 @@ fn resources_are_read_as_slurm_means_them() {
 
 #[test]
 fn a_length_is_the_time_from_start_to_end() {
-    let notes = ["from \"started_at\" to \"finished_at\"", "1 of 3 jobs are left out: their submit time or run time"];
+    let notes = ["from \"started_at\" to \"finished_at\"", "1 of 3 jobs left out: unknown submit time or run time"];
     reads("job,queued_at,started_at,finished_at\na,0,2,7\nb,1,7,8\nc,2,8,\n", "a 0s 5s, b 1s 1s", &notes);
     reads("task,start,end\na,23:50,0:10\nb,0:20,0:21\n", "a 0s 1200s, b 1800s 60s", &["pass midnight"]);
     reads("task,arrival,burst,start,finish\na,0,3,1,9\n", "a 0s 3s", &["\"finish\" is not used: the run computes it"]);
@@ -213,6 +217,6 @@ fn rows_without_a_header_are_told_so_in_any_file() {
 #[test]
 fn an_arrow_to_itself_is_left_out_and_a_cycle_names_its_task() {
     let text = "digraph { a -> b; b -> b }";
-    assert_eq!(reads(text, "a 0s 1s, b 0s 1s", &["to itself are left out: 1, the first at \"b\""])[1].after, ["a"]);
+    assert_eq!(reads(text, "a 0s 1s, b 0s 1s", &["self-loops are left out: 1, the first at \"b\""])[1].after, ["a"]);
     refused("digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
 }

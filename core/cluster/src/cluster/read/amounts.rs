@@ -1,4 +1,4 @@
-//! What the containers of a pod request, alone and together.
+//! Resource requests and limits, per container and summed for the pod.
 
 use super::value::{at, condition, list, quantities, word};
 use crate::import::kubernetes::objects;

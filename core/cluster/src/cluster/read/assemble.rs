@@ -1,4 +1,4 @@
-//! Objects put together: pods on their nodes, under their workloads, budgets and quotas.
+//! Assembly of a snapshot: pods on their nodes, under their workloads, budgets and quotas.
 
 use super::draft::Stage;
 use super::family::Family;

@@ -63,7 +63,7 @@ impl Limit {
     }
 
     fn breach(&self, who: &str, Container { requests, limits, .. }: &Container) -> Option<Sentence> {
-        let told = |detail, what: &str| not_created().and(detail, &[&self.name, &who, &what]);
+        let refusal = |detail, what: &str| not_created().and(detail, &[&self.name, &who, &what]);
         let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|own| own < min);
         let is_above = |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
         let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
@@ -72,12 +72,12 @@ impl Limit {
             _ => true,
         };
         if let Some((name, min)) = self.min.iter().find(is_below) {
-            return Some(told(Detail::BelowMinimum, &named(name, *min)));
+            return Some(refusal(Detail::BelowMinimum, &named(name, *min)));
         }
         if let Some((name, max)) = self.max.iter().find(|it| is_above(it) || is_unlimited(it)) {
-            return Some(told(Detail::AboveMaximum, &named(name, *max)));
+            return Some(refusal(Detail::AboveMaximum, &named(name, *max)));
         }
-        self.ratios.iter().find(is_apart).map(|(name, _)| told(Detail::AboveRatio, name))
+        self.ratios.iter().find(is_apart).map(|(name, _)| refusal(Detail::AboveRatio, name))
     }
 }
 

@@ -1,4 +1,4 @@
-//! Where a pod may go, in the scheduler's own types: selectors, affinities, tolerations, spread constraints.
+//! Scheduling constraints in the scheduler's own types: selectors, affinities, tolerations, topology spread.
 //!
 //! Expressions and taints are the importer's. The rest is read here because a scenario cannot hold it: namespaces, absent
 //! selectors, fields of nodes, tolerations that compare numbers, and the API server's wider bounds.

@@ -1,4 +1,4 @@
-//! Pods as they are written, before admission, and what the status of a pod adds.
+//! Pod specs before admission, and the fields of a pod's status.
 
 use super::amounts::Amounts;
 use super::placement::constraints;

@@ -1,4 +1,4 @@
-//! Large texts without the fields that are not read: those are most of a dump, and most of the time that parsing takes.
+//! Pruning of large texts: the fields that are not read are most of a dump, and most of the time that parsing takes.
 
 use super::shape::{OBJECT, Shape};
 use crate::yaml::{Mark, Node, Pair, Value};

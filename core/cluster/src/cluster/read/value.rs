@@ -1,4 +1,4 @@
-//! Small values of objects: words, amounts, moments, conditions.
+//! Readers of scalar fields: strings, quantities, timestamps, conditions.
 
 use crate::cluster::resource::is_cpu;
 use crate::import::quantity::quantity;

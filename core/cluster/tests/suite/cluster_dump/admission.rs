@@ -50,8 +50,8 @@ fn a_refused_pod_does_not_fit() {
             web().spec("initContainers", json!([{"name": "prepare"}])),
             "The container prepare does not.",
         ),
-        (range(json!({"min": {"cpu": 1}})), web(), "ask for at least 1 cpu"),
-        (range(json!({"type": "Pod", "max": {"cpu": 1}})), web(), "makes Pod state a limit of at most 1 cpu"),
+        (range(json!({"min": {"cpu": 1}})), web(), "to request at least 1 cpu"),
+        (range(json!({"type": "Pod", "max": {"cpu": 1}})), web(), "requires Pod to have a limit of at most 1 cpu"),
         (range(json!({"default": {"cpu": "100m"}})), web(), "asks for 250m cpu, and its limit is 100m"),
         (range(json!({"default": {"cpu": 1}, "maxLimitRequestRatio": {"cpu": 2}})), web(), "too far above"),
         (

@@ -1,4 +1,4 @@
-//! The forms that a dump comes in, and what is said of a bad one.
+//! Formats of a dump, and the errors for a bad one.
 
 use super::{Edit, cluster, file, list, node, object, pod, said};
 use serde_json::json;

@@ -1,4 +1,4 @@
-//! What leaves the machine when a cluster is shared.
+//! Shared clusters: the fields and names that a link holds.
 
 use super::{Edit, REQUIRED, ZONE, budget, file, list, node, object, pod};
 use serde_json::{Value, json};

@@ -1,4 +1,4 @@
-//! What the statuses in a dump add: the cluster's own objections, nominations, resizes.
+//! Statuses in a dump: the cluster's own objections, nominations, resizes.
 
 use super::sharing::{anonymous, answers};
 use super::{Edit, budget, cause, cluster, list, node, pod, workload};
@@ -70,7 +70,7 @@ fn a_nominated_pod_holds_its_room_and_waits_for_its_victim() {
         pod("web-1", "", 1_000, 64),
         pod("pay-1", "", 4_000, 64).spec("priority", json!(9)).at(&["status", "nominatedNodeName"], json!("n1")),
     ];
-    assert!(cause(&items, "web-1").ends_with("at most 0 free (n1). Room is kept for the nominated pay-1."));
+    assert!(cause(&items, "web-1").ends_with("at most 0 free (n1). Room is reserved for nominated pods: pay-1."));
     assert_eq!(cause(&items, "pay-1"), "It is nominated for n1, and waits there for old-1 to stop.");
     assert_eq!(cluster(&items).fits_like("web").unwrap().count, 0);
 }

@@ -43,7 +43,7 @@ fn a_pod_larger_than_every_node_needs_a_larger_one() {
     explains(
         &[node("n1", 4, 8), node("n2", 2, 8), pod("big-1", "", 6_000, 1_024)],
         "big-1",
-        "It asks for 6 cpu, but the largest node that it may use has 4 in all.",
+        "It asks for 6 cpu, but the largest node that it may use has 4 allocatable.",
         &["Ask for 4 cpu instead of 6 cpu → n1", "Add a node like n2, but larger → new"],
     );
 }
@@ -129,7 +129,7 @@ fn a_pod_without_a_single_remedy_gets_its_nearest_node() {
         |name| node(name, 2, 8).spec("taints", json!([{"key": "db", "value": "main", "effect": "NoExecute"}]));
     assert_eq!(
         cause(&[tainted("n1").spec("unschedulable", json!(true)), tainted("n2"), web], "web-1"),
-        "Every open node has a taint that it does not tolerate: db. No single change was found that helps; n2 comes nearest. \
+        "Every uncordoned node has a taint that it does not tolerate: db. No single change was found that helps; n2 comes nearest. \
          n2 has the taint db=main:NoExecute. n2 does not match disk in (nvme,ssd). n2 lacks 1 cpu."
     );
 }
@@ -178,7 +178,7 @@ fn a_sidecar_counts_beside_later_init_containers() {
         {"resources": {"limits": {"cpu": 2}}},
     ]);
     let why = cluster(&[node("n1", 2, 8), pod("web-1", "", 1_000, 64).spec("initContainers", inits)]).why("web-1");
-    assert_eq!(why.unwrap().cause.text, "It asks for 2.5 cpu, but the largest node that it may use has 2 in all.");
+    assert_eq!(why.unwrap().cause.text, "It asks for 2.5 cpu, but the largest node that it may use has 2 allocatable.");
 }
 
 #[test]
@@ -203,6 +203,6 @@ fn a_name_means_one_pod_or_is_refused() {
     let of = |namespace| pod("web-1", "", 100, 64).at(&["metadata", "namespace"], json!(namespace));
     let snapshot = cluster(&[node("n1", 4, 8), of("red"), of("blue")]);
     assert_eq!(snapshot.why("blue/web-1").unwrap().pod, "blue/web-1");
-    assert_eq!(snapshot.why("web-1").unwrap_err().to_string(), "\"web-1\" means several: red/web-1, blue/web-1");
+    assert_eq!(snapshot.why("web-1").unwrap_err().to_string(), "\"web-1\" is ambiguous: red/web-1, blue/web-1");
     assert!(snapshot.why("mail").unwrap_err().to_string().starts_with("there is no pod or workload \"mail\""));
 }

@@ -1,4 +1,4 @@
-//! The labels that nodes have without being given them.
+//! Default labels of nodes.
 
 use crate::scenario::REGION;
 use std::collections::BTreeMap;

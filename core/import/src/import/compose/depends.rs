@@ -1,4 +1,4 @@
-//! What a Compose service waits for: what it says in `depends_on`, and services whose network or volumes it shares.
+//! Dependencies of a Compose service: `depends_on`, and services whose network or volumes it shares.
 
 use super::files::{Files, together};
 use super::text::flag;
@@ -51,7 +51,7 @@ impl Reader<'_, '_> {
             return Ok(());
         }
         if self.files.incomplete || !together(mark, self.service.key_mark) {
-            self.files.ignored.add(format!("{} waits for {}, which is not there", self.service.key, short(name)));
+            self.files.ignored.add(format!("{} depends on {}, which is not defined", self.service.key, short(name)));
             return Ok(());
         }
         let known: Vec<_> = self.names.iter().copied().collect();
@@ -78,7 +78,7 @@ impl Reader<'_, '_> {
             }
             if !required {
                 if !self.names.contains(pair.key.as_ref()) {
-                    self.files.ignored.add(format!("{} is not there and not required", pair.key));
+                    self.files.ignored.add(format!("{} is not defined and not required", pair.key));
                     continue;
                 }
                 self.needs.optional.insert(pair.key.to_string());

@@ -1,4 +1,4 @@
-//! The `deploy` part of a Compose service: how many, how large, how restarted and replaced, and where.
+//! The `deploy` section of a Compose service: replicas, resources, restart policy, update order, placement.
 
 use super::restart;
 use super::text::whole;
@@ -42,7 +42,7 @@ pub(super) fn deploy(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored)
         }
         Mode::GlobalJob => {
             (spec.kind, spec.replicas) = (ServiceKind::Job, NODES);
-            ignored.add("a job on each node has as many containers as there are nodes at the start");
+            ignored.add("a global job has 1 container per node at the start");
         }
     }
     if let Some(resources) = field(node, "resources") {

@@ -1,4 +1,4 @@
-//! `extends`: a service that is another one, of this file or another, and what it says itself.
+//! `extends`: a service that inherits from another one, of this file or another.
 
 use super::files::{Files, join, together};
 use super::merge::{merge, values};
@@ -33,9 +33,9 @@ pub(super) fn resolve(root: &mut Node, path: &str, project: &mut Project, files:
         let mut node = whole(services, pair, path, &mut chain, project, files)
             .map_err(|error| error.within("extends").within(&pair.key).within("services"))?;
         node.mark = pair.node.mark;
-        room = room.checked_sub(values(&node)).ok_or_else(|| {
-            ReadError::at(pair.node.mark, format!("what services extend comes to more than {VALUES} values"))
-        })?;
+        room = room
+            .checked_sub(values(&node))
+            .ok_or_else(|| ReadError::at(pair.node.mark, format!("extends expands to more than {VALUES} values")))?;
         resolved.push((place, node));
     }
     let Value::Map(pairs) = &mut root.value else { return Ok(()) };

@@ -1,4 +1,4 @@
-//! The files that a Compose file leads to, and where in them something stands.
+//! The files that a Compose file refers to, and the positions of errors in them.
 
 use crate::hint::short;
 use crate::import::tree::Ignored;

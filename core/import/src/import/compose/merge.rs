@@ -1,4 +1,4 @@
-//! How one part of a Compose file is put above another: what extends a service, a file that follows another one.
+//! Merge rules of Compose, for `extends` and for override files.
 //!
 //! Maps are merged, lists follow one another, and anything else takes the place of what was there. A value with the tag
 //! `!override` does so whatever it is, and one with `!reset` takes away what was there.

@@ -1,4 +1,4 @@
-//! The files of a project as one: what they include, the variables that hold for them, and documents above each other.
+//! A Compose project: its files merged into one, with their includes and variables.
 
 use super::extends;
 use super::files::{Files, folder, join, owned};
@@ -49,7 +49,7 @@ impl Project {
         for over in OVERRIDES.iter().filter(|_| is_usual) {
             if let Some(text) = files.yaml(over, root.mark)? {
                 merge(&mut root, &owned(self.read(over, &text, files)?));
-                files.ignored.add(format!("{over} is there, too: what it says goes before what {name} says"));
+                files.ignored.add(format!("{over} was found too: it overrides {name}"));
                 break;
             }
         }
@@ -156,7 +156,7 @@ impl Project {
                 for path in entry.variables.iter().rev().filter(|path| *path != "/dev/null") {
                     let path = join(&self.folder, path);
                     if !project.set_from(&path, entry.mark, files)? {
-                        files.ignored.add(format!("{} has variables and is not there", short(&path)));
+                        files.ignored.add(format!("the env file {} is missing", short(&path)));
                     }
                 }
             }
@@ -165,7 +165,7 @@ impl Project {
         for path in &paths {
             let Some(text) = files.yaml(path, entry.mark)? else {
                 files.incomplete = true;
-                files.ignored.add(format!("{} is included and not there: its services are left out", short(path)));
+                files.ignored.add(format!("{} is included but missing: its services are left out", short(path)));
                 continue;
             };
             let there = owned(project.read(path, &text, files)?);

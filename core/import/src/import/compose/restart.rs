@@ -1,4 +1,4 @@
-//! When the containers of a Compose service are started again, and how soon.
+//! The restart policy of a Compose service, and its delay.
 
 use super::text::{duration, whole};
 use crate::clock::Duration;

@@ -1,4 +1,4 @@
-//! Lengths of time, numbers and truth values. Each may be a text: it may have come out of a variable.
+//! Durations, numbers and booleans. Each may be a string, as it may come from a variable.
 
 use crate::clock::{Duration, LONGEST};
 use crate::import::tree::{self, misfit};

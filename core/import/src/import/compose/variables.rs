@@ -1,8 +1,8 @@
-//! Variables in Compose files: `$NAME`, `${NAME}`, and what stands in for one that is not set or empty.
+//! Interpolation of variables in Compose files: `$NAME`, `${NAME}`, and defaults for those that are unset or empty.
 //!
 //! `${NAME:-default}`, `${NAME:+other}` and `${NAME:?message}` take an empty value for none, the same without a colon do
 //! not; all may have variables inside, and `$$` is a dollar. A variable without a value is empty. One that must have a
-//! value is empty too, and told: a file is often brought without the `.env` that goes with it.
+//! value is empty too, with a note: a file is often brought without the `.env` that goes with it.
 
 use super::dotenv;
 use crate::hint::short;
@@ -64,7 +64,7 @@ impl Variables {
     }
 
     /// Tells which variables had no value.
-    pub fn tell(&self, ignored: &mut Ignored) {
+    pub fn note_unset(&self, ignored: &mut Ignored) {
         for (name, message) in self.needed.iter().take(NAMED) {
             let message = if message.is_empty() { String::new() } else { format!(" ({:?})", short(message)) };
             ignored.add(format!("{} must have a value{message}, and none is known here: it is empty", short(name)));
@@ -84,7 +84,7 @@ impl Variables {
                 let value = self.substituted(text, DEPTH);
                 if self.written > TEXT_LIMIT {
                     let most = TEXT_LIMIT / 1_000_000;
-                    return Err(ReadError::at(node.mark, format!("variables come to more than {most} MB here")));
+                    return Err(ReadError::at(node.mark, format!("variables expand to more than {most} MB here")));
                 }
                 node.value = if value.is_empty() { Value::Null } else { Value::Text(Cow::Owned(value)) };
                 Ok(())
@@ -233,7 +233,7 @@ mod tests {
         let mut variables = variables();
         variables.substituted("$X ${Y} ${Z:-z} ${W:+w} ${V:?say V} ${EMPTY} ${EMPTY:?}", DEPTH);
         let mut ignored = Ignored::default();
-        variables.tell(&mut ignored);
+        variables.note_unset(&mut ignored);
         assert_eq!(
             ignored.sentences(),
             [

@@ -1,4 +1,4 @@
-//! Which way the arrows of a graph point: from what runs first, or from what depends on something else.
+//! The direction of a graph's edges: from the task that runs first, or from the task that depends on another.
 //!
 //! Workflow engines (Snakemake, Nextflow, Airflow, Ninja), makefile2graph and pydeps draw an arrow from what comes first to
 //! what needs it. Terraform, Bazel, Buck, CMake, Gradle, cargo-depgraph, Maven, systemd and the module graphs of Go and
@@ -75,7 +75,7 @@ fn depends_on(graph: &Graph) -> Option<&'static str> {
             Some("a graph of dependencies")
         }
         () if is_petgraph() => Some("cargo depgraph"),
-        // Whoever has a graph drawn from right to left wants to read what its arrows lead to first.
+        // A graph is drawn from right to left so that the targets of its arrows are read first.
         () if says("rankdir", "RL") => Some("Terraform"),
         () => None,
     }

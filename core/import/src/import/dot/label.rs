@@ -1,4 +1,4 @@
-//! What a vertex is called: its label as Graphviz shows it, on one line.
+//! The label of a vertex as Graphviz shows it, on one line.
 
 use super::parser::{Graph, Vertex};
 use std::collections::BTreeSet;

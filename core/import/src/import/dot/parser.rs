@@ -1,4 +1,4 @@
-//! From tokens to a graph. Subgraphs are followed on a stack of our own, so that their depth is bounded by a number.
+//! The parser of DOT. Subgraphs are kept on an explicit stack, so that their depth has a bound.
 
 use super::Attributes;
 use super::token::{Token, Tokens};
@@ -144,9 +144,7 @@ impl<'a> Parser<'a> {
     fn read(&mut self) -> Result<(), ReadError> {
         self.takes_word("strict")?;
         if self.takes_word("graph")? {
-            return Err(ReadError::nowhere(
-                "the edges of this graph have no direction: expected digraph, with arrows ->",
-            ));
+            return Err(ReadError::nowhere("this graph is undirected: expected digraph, with arrows ->"));
         }
         if !self.takes_word("digraph")? {
             return self.expected("digraph");

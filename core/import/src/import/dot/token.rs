@@ -1,4 +1,4 @@
-//! The words and signs of DOT, with their places.
+//! The lexer of DOT: tokens with their positions.
 
 use super::label::of_html;
 use crate::hint::short;
@@ -88,7 +88,7 @@ impl<'a> Tokens<'a> {
                 self.forward(rest.find('\n').unwrap_or(rest.len()));
             } else if rest.starts_with("/*") {
                 let Some(end) = rest.find("*/") else {
-                    return Err(ReadError::at(self.mark(), "this comment does not end"));
+                    return Err(ReadError::at(self.mark(), "unterminated comment"));
                 };
                 self.forward(end + 2);
             } else {
@@ -113,7 +113,7 @@ impl<'a> Tokens<'a> {
                 other => text.push(other),
             }
         }
-        Err(ReadError::at(mark, "this text in quotes does not end"))
+        Err(ReadError::at(mark, "unterminated string"))
     }
 
     fn html(&mut self, mark: Mark) -> Result<Token, ReadError> {
@@ -130,7 +130,7 @@ impl<'a> Tokens<'a> {
                 return Ok(self.take(place + 1, Token::Name { text, plain: false }));
             }
         }
-        Err(ReadError::at(mark, "this HTML does not end"))
+        Err(ReadError::at(mark, "unterminated HTML"))
     }
 
     fn number(&mut self, mark: Mark) -> Result<Token, ReadError> {

@@ -1,5 +1,5 @@
-//! What `kubectl` prints of a large cluster, without what says nothing about where pods run: that is more than half of
-//! it, and most of the time that reading takes.
+//! Pruning of a large dump: the fields that do not affect placement are more than half of what `kubectl` prints, and most of
+//! the time that reading takes.
 
 /// Keys whose values are not read.
 const UNREAD: [&str; 14] = [

@@ -1,4 +1,4 @@
-//! Containers of a pod: what they hold, and how it is found out whether they run and serve.
+//! Containers of a pod: their resources and probes.
 
 use super::rules::Range;
 use crate::clock::Duration;

@@ -1,4 +1,4 @@
-//! Objects whose pods do their work and end: Jobs, what makes them, and jobs of several kinds of pods.
+//! Workloads that run to completion: Jobs, CronJobs, and jobs with several kinds of pods.
 
 use super::Context;
 use super::object::Object;
@@ -111,7 +111,7 @@ fn cron(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
 /// A job of Volcano: several tasks, each with pods of its own.
 fn tasks(object: &Object, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
     let name = object.name()?;
-    cx.ignored.add(format!("the pods of the Volcano job {name} start one by one, and not all or none"));
+    cx.ignored.add(format!("the pods of the Volcano job {name} start one by one, not as a gang"));
     need(object.node, "spec", |spec| {
         let class = read(spec, "priorityClassName", text)?.filter(|class| !class.is_empty());
         let mut made = Vec::new();

@@ -1,7 +1,7 @@
-//! A cluster as it is, which `kubectl get ... -o yaml` prints: objects that made other objects, and pods on their nodes.
+//! A live cluster, as `kubectl get ... -o yaml` prints it: owner references, and pods on their nodes.
 //!
-//! What owns and what is owned is one thing: a Deployment, its ReplicaSets and their pods are one service, whose
-//! containers stand where the pods are. Pods whose maker is not in the file are put together by its name.
+//! An owner and its dependents are merged: a Deployment, its ReplicaSets and their pods are one service, whose
+//! containers are placed where the pods are. Pods whose owner is not in the file are grouped by its name.
 
 use super::Context;
 use super::object::{Key, Object};
@@ -204,7 +204,7 @@ fn place(made: &mut Made, pods: &[Pod], nodes: &BTreeSet<String>, cx: &mut Conte
         placed.retain(|name| known.insert(name.clone()));
     } else if placed.len() > service.replicas.into() {
         cx.ignored.add(format!(
-            "{} has {} pods and is to have {}: the others are left out",
+            "{} has {} pods, but replicas is {}: the others are left out",
             service.name,
             placed.len(),
             service.replicas

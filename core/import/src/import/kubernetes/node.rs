@@ -1,4 +1,4 @@
-//! Nodes: what they have, what they are known by, and what keeps pods away.
+//! Nodes: their capacity, labels and taints.
 
 use super::container::{extended, resources};
 use super::object::Object;
@@ -48,7 +48,7 @@ pub fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
         })
     })?;
     if sized.flatten().is_none() {
-        cx.ignored.add(format!("the node {name} does not say what it has: 4 processors and 16 GiB are assumed"));
+        cx.ignored.add(format!("the node {name} states no capacity: 4 processors and 16 GiB are assumed"));
     }
     Ok(spec)
 }

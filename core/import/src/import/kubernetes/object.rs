@@ -90,7 +90,7 @@ fn add<'n, 'a>(
     found: &mut Vec<Object<'n, 'a>>,
 ) -> Result<(), ReadError> {
     if depth > DEPTH {
-        return Err(ReadError::at(node.mark, "lists of lists of lists"));
+        return Err(ReadError::at(node.mark, "Lists are nested too deeply"));
     }
     let mut inner = |list: &'n Node<'a>, kind: Option<&str>, path: &mut Vec<String>| {
         for (place, item) in items(list)?.iter().enumerate().filter(|(_, item)| !matches!(item.value, Value::Null)) {

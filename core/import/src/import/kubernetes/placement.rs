@@ -1,4 +1,4 @@
-//! Where pods may go: selectors, affinities, tolerations, spreads.
+//! Scheduling constraints: selectors, affinities, tolerations, topology spread.
 
 use super::{Context, NAMESPACE, objects};
 use crate::clock::Duration;
@@ -96,8 +96,8 @@ fn pod_affinity(node: &Node, cx: &mut Context) -> Result<PodAffinity, ReadError>
 fn pod_term(node: &Node, cx: &mut Context) -> Result<PodTerm, ReadError> {
     let used =
         ["labelSelector", "matchLabelKeys", "mismatchLabelKeys", "namespaceSelector", "namespaces", "topologyKey"];
-    note_others(node, &used, "an affinity to pods", &mut cx.ignored)?;
-    let mut labels = read(node, "labelSelector", selector)?.unwrap_or_else(nobody);
+    note_others(node, &used, "a pod affinity", &mut cx.ignored)?;
+    let mut labels = read(node, "labelSelector", selector)?.unwrap_or_else(match_nothing);
     labels.extend(namespaces(node, cx)?);
     Ok(PodTerm {
         labels,
@@ -116,16 +116,16 @@ fn namespaces(node: &Node, cx: &mut Context) -> Result<Match, ReadError> {
         (None, false) => vec![Expression { key: NAMESPACE.to_owned(), values: named, ..Expression::default() }],
         (Some(all), true) if all.iter().all(|expression| expression.key == NAMESPACE) => all,
         (Some(_), _) => {
-            cx.ignored.add("an affinity that selects namespaces by their labels is to pods of all of them");
+            cx.ignored.add("the namespaceSelector of a pod affinity is taken to match every namespace");
             Match::new()
         }
     };
     let own = [(NAMESPACE.to_owned(), cx.namespace.clone())].into();
-    Ok(match cx.tells_namespaces {
+    Ok(match cx.has_several_namespaces {
         true => all,
         // There is no other namespace than this one.
         false if all.iter().all(|expression| expression.holds(&own)) => Match::new(),
-        false => nobody(),
+        false => match_nothing(),
     })
 }
 
@@ -135,7 +135,7 @@ fn own_namespace(cx: &Context) -> Match {
 }
 
 /// What no pod matches: a selector that is not there.
-fn nobody() -> Match {
+fn match_nothing() -> Match {
     let has = |operator| Expression { key: "service".to_owned(), operator, values: Vec::new() };
     vec![has(Operator::Exists), has(Operator::DoesNotExist)]
 }
@@ -213,9 +213,9 @@ pub fn taint(node: &Node) -> Result<Taint, ReadError> {
 }
 
 pub(super) fn spread(node: &Node, cx: &Context) -> Result<Spread, ReadError> {
-    let mut labels = read(node, "labelSelector", selector)?.unwrap_or_else(nobody);
+    let mut labels = read(node, "labelSelector", selector)?.unwrap_or_else(match_nothing);
     // A selector that asks for nothing counts no pods, which is upstream's rule.
-    if cx.tells_namespaces && !labels.is_empty() {
+    if cx.has_several_namespaces && !labels.is_empty() {
         labels.extend(own_namespace(cx));
     }
     let unsatisfied = [("DoNotSchedule", Unsatisfied::DoNotSchedule), ("ScheduleAnyway", Unsatisfied::ScheduleAnyway)];

@@ -1,4 +1,4 @@
-//! Pods: what they hold, how they are watched and restarted, where they may go and how important they are.
+//! Pod specs: resources, probes, restart policy, constraints and priority.
 
 use super::container::{self, Container, amounts, container, held};
 use super::placement::{self, Unreachable};
@@ -94,7 +94,7 @@ pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<Made, ReadErro
     if made.takes_ports {
         keep_apart(&mut made.service);
     }
-    if cx.tells_namespaces {
+    if cx.has_several_namespaces {
         made.service.labels.insert(NAMESPACE.to_owned(), cx.namespace.clone());
     }
     Ok(made)
@@ -135,13 +135,13 @@ fn read_spec(name: String, spec: &Node, cx: &mut Context) -> Result<Made, ReadEr
     let policy = read(spec, "restartPolicy", |it| one_of(it, &policies))?.unwrap_or(RestartPolicy::Always);
     // A kubelet starts a container again at once, and then after 10 s, 20 s, ... 300 s.
     service.restart = Restart { policy: Some(policy), first: Some(Duration::ZERO), ..Restart::default() };
-    tell(&service, spec, [&containers, &init], cx)?;
+    note_simplifications(&service, spec, [&containers, &init], cx)?;
     let class = read(spec, "priorityClassName", text)?.filter(|class| !class.is_empty());
     Ok(Made { service, class, takes_ports: containers.iter().any(|container| container.takes_ports) })
 }
 
 /// What of a pod is taken for something else, or not used.
-fn tell(
+fn note_simplifications(
     service: &ServiceSpec,
     spec: &Node,
     [containers, init]: [&[Container]; 2],
@@ -159,7 +159,7 @@ fn tell(
     }
     let volumes = field(spec, "volumes").map_or(Ok(&[][..]), items)?;
     if volumes.iter().any(|volume| field(volume, "persistentVolumeClaim").is_some()) {
-        ignored.add("volumes are taken to be there on every node");
+        ignored.add("volumes are assumed to be available on every node");
     }
     note_others(spec, KEYS, "a pod", ignored)?;
     for (key, whose, used) in LISTED {

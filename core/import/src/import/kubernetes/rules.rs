@@ -1,4 +1,4 @@
-//! What a cluster adds to its workloads: priority classes, budgets, default amounts, fewest and most replicas.
+//! Objects that apply to workloads: PriorityClasses, PodDisruptionBudgets, LimitRanges and autoscalers.
 
 use super::container::{Resources, resources};
 use super::object::{Key, Object};
@@ -6,10 +6,17 @@ use super::placement::selector;
 use super::pod::Made;
 use super::{Context, Placed, priority};
 use crate::hint::short;
-use crate::import::tree::{Ignored, each, flag, misfit, need, note_others, read, text, whole};
+use crate::import::tree::{Ignored, each, field, flag, misfit, need, note_others, read, text, whole};
 use crate::scenario::{Budget, CONTAINERS, Match, Portion};
 use crate::yaml::{Node, ReadError, Value};
 use std::collections::BTreeMap;
+
+/// The places of a `behavior`: in `autoscaling/v2`, in `autoscaling/v1` and in a ScaledObject.
+const BEHAVIORS: [&[&str]; 3] = [
+    &["spec", "behavior"],
+    &["metadata", "annotations", "autoscaling.alpha.kubernetes.io/behavior"],
+    &["spec", "advanced", "horizontalPodAutoscalerConfig", "behavior"],
+];
 
 /// What is known of a priority class.
 #[derive(Clone, Copy)]
@@ -18,21 +25,21 @@ struct Class {
     pub preempts: bool,
 }
 
-/// What stands beside workloads and is about them.
+/// The objects of a file that apply to its workloads.
 #[derive(Default)]
 pub struct Rules {
     /// By name.
     classes: BTreeMap<String, Class>,
     /// The class of pods that name none.
     default_class: Option<Class>,
-    budgets: Vec<Protects>,
+    budgets: Vec<DisruptionBudget>,
     /// By namespace: what containers are given that do not say it.
     pub ranges: BTreeMap<String, Range>,
     scalers: Vec<Scaler>,
 }
 
-/// A budget, and whose it is: of the pods with these labels in its namespace. Without a selector, of none.
-struct Protects {
+/// A budget for the pods with these labels in its namespace. Without a selector, for none.
+struct DisruptionBudget {
     pub name: String,
     pub namespace: String,
     pub labels: Option<Match>,
@@ -46,13 +53,15 @@ pub struct Range {
     pub limits: Resources,
 }
 
-/// How few and how many pods an autoscaler lets a workload have.
+/// A HorizontalPodAutoscaler, or KEDA's ScaledObject, which creates one.
 struct Scaler {
     pub name: String,
     pub namespace: String,
     /// The kind and name of the workload.
     pub target: (String, String),
     pub replicas: (u16, u16),
+    /// Without a `behavior`, upstream scales by an older rule than the one that a scenario's `autoscale` follows.
+    pub has_behavior: bool,
 }
 
 impl Rules {
@@ -70,7 +79,12 @@ impl Rules {
             }
             ("PodDisruptionBudget", _) => {
                 let (labels, budget) = need(node, "spec", |spec| budget(spec, cx))?;
-                self.budgets.push(Protects { name: object.name()?, namespace: object.namespace()?, labels, budget });
+                self.budgets.push(DisruptionBudget {
+                    name: object.name()?,
+                    namespace: object.namespace()?,
+                    labels,
+                    budget,
+                });
             }
             ("LimitRange", _) => {
                 let limits = need(node, "spec", |spec| read(spec, "limits", |limits| each(limits, range)))?;
@@ -146,20 +160,34 @@ fn scale(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
                 service.placed_on.truncate(service.replicas.into());
             }
             let word = format!(
-                "the autoscaler {} is not simulated, as a manifest brings no requests: {} has {} pods whatever its load. To \
+                "the autoscaler {} is not simulated, as a manifest has no load: the replicas of {} stay at {}. To \
                  simulate it, import the file and give the scenario a `workload` and `autoscale`",
                 short(&scaler.name),
                 service.name,
                 service.replicas
             );
             cx.ignored.add(word);
+            if !scaler.has_behavior {
+                cx.ignored.add(without_behavior(&short(&scaler.name)));
+            }
         }
     }
 }
 
-/// Gives the budgets to those whose they are.
-fn protect(services: &mut [Placed], budgets: &[Protects], cx: &mut Context) {
-    for Protects { name, namespace, labels, budget } in budgets {
+/// A scenario cannot express upstream's rule: no policies give max(2n, 4) for every n, and its window on the way up takes
+/// the lowest recommendation, not the highest.
+fn without_behavior(name: &str) -> String {
+    format!(
+        "the autoscaler {name} has no `behavior`, so Kubernetes scales up to at most max(2n, 4) replicas per sync, towards the \
+         highest recommendation of the last 5 minutes. `autoscale` defaults to max(2n, n + 4); with \
+         `up: {{policies: [{{by: 100%, per: 15s}}]}}` it differs only in going from 1 replica to 2, and up only to the latest \
+         recommendation"
+    )
+}
+
+/// Gives each budget to the services that it selects.
+fn protect(services: &mut [Placed], budgets: &[DisruptionBudget], cx: &mut Context) {
+    for DisruptionBudget { name, namespace, labels, budget } in budgets {
         let mut any = false;
         for Placed { made: Made { service, .. }, key } in services.iter_mut() {
             let matches = labels.as_ref().is_some_and(|all| all.iter().all(|label| label.holds(&service.labels)));
@@ -173,7 +201,7 @@ fn protect(services: &mut [Placed], budgets: &[Protects], cx: &mut Context) {
             }
         }
         if !any {
-            cx.ignored.add(format!("the budget {name} is about no pods in the file"));
+            cx.ignored.add(format!("the budget {name} selects no pods in the file"));
         }
     }
 }
@@ -225,6 +253,9 @@ fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler,
             namespace: object.namespace()?,
             target,
             replicas: (fewest, most.max(fewest)),
+            has_behavior: BEHAVIORS
+                .iter()
+                .any(|path| path.iter().try_fold(object.node, |node, key| field(node, key)).is_some()),
         })
     })
 }

@@ -1,5 +1,5 @@
-//! What manifests are made of and is none itself: Helm templates and charts, kustomizations, templates of other
-//! programs. Each is told by its name, with what makes manifests of it.
+//! Unrendered sources of manifests: Helm templates and charts, kustomizations, other templates. Each is refused with the
+//! command that renders it.
 
 use super::object::Object;
 use crate::scenario::{ScenarioError, ServiceSpec};
@@ -78,7 +78,7 @@ pub fn of_object(object: &Object) -> Option<&'static str> {
 /// What is wrong with a text that is no YAML: that it is a template, when it is one.
 pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
     match action(text) {
-        Some((mark, true)) => told(mark, TEMPLATE),
+        Some((mark, true)) => error_at(mark, TEMPLATE),
         _ => explain_value(text, error),
     }
 }
@@ -88,12 +88,12 @@ pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
 pub fn explain_value(text: &str, error: ScenarioError) -> ScenarioError {
     let line = (error.line as usize).checked_sub(1).and_then(|line| text.lines().nth(line)).unwrap_or_default();
     match action(line) {
-        Some((mark, helm)) => told(Mark { line: error.line, ..mark }, if helm { TEMPLATE } else { UNFILLED }),
+        Some((mark, helm)) => error_at(Mark { line: error.line, ..mark }, if helm { TEMPLATE } else { UNFILLED }),
         None => error,
     }
 }
 
-fn told(Mark { line, column }: Mark, message: &str) -> ScenarioError {
+fn error_at(Mark { line, column }: Mark, message: &str) -> ScenarioError {
     ScenarioError { line, column, ..ScenarioError::whole(message) }
 }
 

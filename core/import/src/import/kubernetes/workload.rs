@@ -1,5 +1,4 @@
-//! Objects that make pods which go on for ever: how many, how they are replaced, and what they are. Those whose pods end
-//! are in `job`.
+//! Long-running workloads: their replicas, update strategy and pod template. Those that run to completion are in `job`.
 
 use super::object::Object;
 use super::pod::{Made, pin, pod};
@@ -145,7 +144,7 @@ fn stateful(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
         service.eviction_delay = EvictionDelay::Never;
         spread_by_default(&mut made);
         if field(spec, "volumeClaimTemplates").is_some() {
-            cx.ignored.add("volumes are taken to be there on every node");
+            cx.ignored.add("volumes are assumed to be available on every node");
         }
         let used = [
             "ordinals",
@@ -190,7 +189,7 @@ fn knative(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
             };
             replicas = text(said)?.parse().unwrap_or(replicas).max(replicas);
         }
-        cx.ignored.add(format!("{name} keeps the number of pods that it begins with, however many requests there are"));
+        cx.ignored.add(format!("{name} keeps its initial number of pods, whatever its load"));
         let mut made = template(name, spec, cx)?;
         made.service.replicas = replicas.min(CONTAINERS as u16);
         spread_by_default(&mut made);

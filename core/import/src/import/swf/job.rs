@@ -58,7 +58,7 @@ impl Job {
                 ScenarioError { line, column, path: name.to_owned(), message }
             };
             let Some(name) = COLUMNS.get(count) else {
-                return Err(fault("", format!("more than 18 columns: {word:?} is too much")));
+                return Err(fault("", format!("more than 18 columns: {word:?} is extra")));
             };
             let number =
                 number(word).ok_or_else(|| fault(name, format!("{:?} where a number was expected", short(word))))?;

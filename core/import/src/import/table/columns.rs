@@ -1,5 +1,5 @@
-//! Which columns a header names (`names.rs`): in any case, with blanks, underscores or hyphens between the words, and with
-//! a unit in brackets or behind the name.
+//! The columns of a header (`names.rs`): in any case, with blanks, underscores or hyphens between the words, and with a unit
+//! in brackets or behind the name.
 
 use super::names::{AFFIXES, KNOWN, RESULTS, SYMBOLS};
 use super::number::{size, unit};

@@ -1,4 +1,4 @@
-//! What courses, simulators, papers and schedulers call the columns of a table.
+//! Column names as courses, simulators, papers and schedulers write them.
 
 /// A column that is read, and its names without anything between their words: the surest first.
 pub(super) const KNOWN: [(&str, &[&str]); 27] = [

@@ -1,4 +1,4 @@
-//! What is said of a table: the rows that are passed over, and what is assumed of the others.
+//! Notes on a table: the rows that are skipped, and the assumptions about the others.
 
 use super::calendar;
 use super::columns::{Head, unused};
@@ -22,12 +22,12 @@ pub(super) enum Remark {
 
 /// What is said of the jobs with each [`Remark`].
 const REMARKS: [&str; 6] = [
-    "are left out: they never started",
-    "are left out: their submit time or run time is unknown",
-    "were still running: their length is the time so far",
-    "are components of heterogeneous jobs: each starts by itself",
-    "are steps whose job has no row: each counts as a job",
-    "have an id that is cut off, and may be steps: call sacct with -X or -P",
+    "left out: never started",
+    "left out: unknown submit time or run time",
+    "had not ended: the length is the time so far",
+    "belonged to a heterogeneous job: each component starts by itself",
+    "came from a step whose job has no row",
+    "had a truncated id, and may be a step: call sacct with -X or -P",
 ];
 
 /// The notes of a table, with each row that is passed over up to a number.
@@ -66,7 +66,7 @@ impl Notes {
         if !cells.is_empty() && !is_rule(row) {
             self.skipped += 1;
             if self.skipped <= Self::SHOWN {
-                self.add(format!("line {line} is no task: {:?}", short(&cells.join(" "))));
+                self.add(format!("line {line} is not a task: {:?}", short(&cells.join(" "))));
             }
         }
     }
@@ -121,7 +121,7 @@ impl Notes {
     /// Tells what is assumed of all tasks, and gives every note.
     pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
         if self.steps > 0 {
-            self.add(format!("{} rows are steps of jobs and are left out: a job includes its steps", self.steps));
+            self.add(format!("job steps left out, as a job includes its steps: {}", self.steps));
         }
         let all = tasks.len() + self.left_out();
         for (count, what) in self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0) {
@@ -142,7 +142,7 @@ impl Notes {
             self.add("a column without a name is not used");
         }
         if self.skipped > Self::SHOWN {
-            self.add(format!("{} more lines are no tasks", self.skipped - Self::SHOWN));
+            self.add(format!("further lines that are not tasks: {}", self.skipped - Self::SHOWN));
         }
         self.all
     }
@@ -156,9 +156,7 @@ impl Notes {
         match epoch {
             Epoch::Run => {}
             Epoch::Calendar | Epoch::Serial => self.add("arrivals are dates: they count from the first one"),
-            Epoch::Unix(unit) => {
-                self.add(format!("arrivals are times since 1970 in {unit}: they count from the first one"))
-            }
+            Epoch::Unix(unit) => self.add(format!("arrivals are Unix times in {unit}: they count from the first one")),
             Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
             Epoch::Overnight => self.add("arrivals are times of day and pass midnight: they count from the first one"),
         }

@@ -1,4 +1,4 @@
-//! One row of a table: what its cells say of a task, and what is wrong with them, at their place.
+//! One row of a table: its cells as a task, or an error with its position.
 
 use super::calendar::{self, DAY, HOUR};
 use super::columns::Columns;

@@ -1,4 +1,4 @@
-//! Where in a text the table is: what separates its columns, and which row names them.
+//! Detection of a table's separator and header row.
 //!
 //! The header is the first row that names an arrival and a length with some separator; titles and comments may stand above
 //! it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page (gaps) or `sacct`.

@@ -1,4 +1,5 @@
-//! What `sacct` prints, in columns of fixed width or with `-p` and `-P`: a row for each job, and below it one for each step.
+//! The output of Slurm's `sacct`, in columns of fixed width or with `-p` and `-P`: a row for each job, and below it one for
+//! each step.
 //!
 //! Source: sacct(1). A job is `7001`, `7001_4` of an array, or `7001+1` of a heterogeneous job; its steps have `.batch`,
 //! `.extern`, `.interactive` or `.0` behind that, and run within it. A cell that is too long for its column ends in `+`.

@@ -1,4 +1,4 @@
-//! What only a whole table tells of its cells: how it writes numbers and dates, where its time begins, and who printed it.
+//! A first pass over a table: its formats of numbers and dates, its epoch, and the program that printed it.
 
 use super::calendar::{self, Date, DateOrder, HOUR};
 use super::columns::{Columns, Head};

@@ -1,4 +1,4 @@
-//! What `deploy` says: how many containers, what they hold of a node, on which nodes, and how they are replaced.
+//! The `deploy` section: replicas, resources, placement and updates.
 
 use super::{Opened, read};
 use switchyard::scenario::{Amounts, Portion, ServiceKind};

@@ -1,4 +1,4 @@
-//! Several files that are one project, and parts of files above others.
+//! Projects of several files: includes, `extends` and overrides.
 
 use super::{open, read, read_all, refused};
 use switchyard::scenario::{Condition, RestartPolicy};
@@ -74,8 +74,8 @@ services:
 ";
     let opened = read(text);
     assert_eq!(opened.needs("web"), ["cache"]);
-    opened.tells("database.yaml is included and not there: its services are left out");
-    opened.tells("web waits for db, which is not there");
+    opened.tells("database.yaml is included but missing: its services are left out");
+    opened.tells("web depends on db, which is not defined");
     opened.ends(&[("web", 1), ("cache", 1)]);
     read("include: [base.yaml]\nservices: {web: {restart: always}}").ends(&[("web", 1)]);
     refused(
@@ -139,7 +139,7 @@ fn a_service_may_extend_one_of_another_file() {
     assert_eq!(web.labels.len(), 2);
     assert_eq!(web.depends_on, [("db".to_owned(), Condition::Healthy)].into());
     assert_eq!(opened.service("worker").image.name, "base:1");
-    opened.tells("web waits for queue, which is not there");
+    opened.tells("web depends on queue, which is not defined");
     refused(
         &[
             ("compose.yaml", "services: {web: {extends: {file: a.yml, service: wbe}}}"),
@@ -193,7 +193,7 @@ fn an_override_beside_goes_above() {
     let over = ("docker-compose.override.yml", "services: {web: {scale: 2}, tool: {image: tool}}");
     let text = "services: {web: {image: web}}";
     let opened = read_all(&[("docker-compose.yml", text), over]);
-    opened.tells("docker-compose.override.yml is there, too");
+    opened.tells("docker-compose.override.yml was found too");
     opened.ends(&[("web", 2), ("tool", 1)]);
     read_all(&[("production.yml", text), over]).ends(&[("web", 1)]);
 }

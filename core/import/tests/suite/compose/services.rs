@@ -1,4 +1,4 @@
-//! What a service says of itself: its image, its checks, when it starts again, and what it waits for.
+//! Settings of a service: image, health check, restart policy and dependencies.
 
 use super::{read, read_all, refused};
 use switchyard::clock::Duration;

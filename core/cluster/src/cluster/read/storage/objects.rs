@@ -1,4 +1,4 @@
-//! What is read of claims, volumes and storage classes.
+//! The fields of PersistentVolumeClaims, PersistentVolumes and StorageClasses.
 
 use crate::cluster::node::{REGIONS, ZONES};
 use crate::cluster::read::placement::{node_terms, selector};

@@ -1,4 +1,4 @@
-//! What sets a run going: drains, upgrades, outages, changes of replicas.
+//! The changes that start a run: drains, upgrades, outages, changes of replicas.
 
 use super::{Event, Run};
 use crate::cluster::node::{self, UNREACHABLE};

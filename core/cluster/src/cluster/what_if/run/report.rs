@@ -1,4 +1,4 @@
-//! What a run came to: ready pods over time, outages of workloads, and the causes of what is left.
+//! The report of a run: ready pods over time, outages of workloads, and why pods stay blocked or pending.
 
 use super::Run;
 use crate::cluster::detail::Detail;
