@@ -62,7 +62,7 @@ pub fn replace_blocks(text: &str, kind: &str, mut write: impl FnMut(&str) -> Res
     Ok(out)
 }
 
-/// Attributes up to `>`, and what follows. Values have no escapes: nobody from outside writes chapters.
+/// Attributes up to `>`, and what follows. Values have no escapes: chapters are trusted input.
 fn element(text: &str) -> Result<Element<'_>> {
     let mut attributes = Vec::new();
     let mut rest = text.trim_start();

@@ -85,7 +85,7 @@ struct ParamEntry {
     help: &'static str,
     /// What it takes, in words.
     takes: String,
-    /// The value that it has when nobody says otherwise; of a choice its place among the options.
+    /// Default value; for a choice, the index of the option.
     default: Value,
 }
 

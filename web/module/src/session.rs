@@ -30,7 +30,7 @@ pub struct Session {
 struct Branch {
     /// Its number.
     id: u32,
-    /// What somebody called it.
+    /// The name that the user gave it.
     name: Option<String>,
     /// The branch that it left; `None` for the first.
     parent: Option<u32>,
@@ -75,7 +75,7 @@ impl Session {
         seconds(self.inner.now())
     }
 
-    /// When the run ends; `Infinity` when nobody said.
+    /// When the run ends; `Infinity` when the scenario sets no end.
     #[wasm_bindgen(getter)]
     #[must_use]
     pub fn until(&self) -> f64 {
