@@ -41,7 +41,7 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
             }
         }
         for key in fields::chinese().unwrap().keys().filter(|key| key.contains('.') && !key.contains('=')) {
-            assert!(anchors.contains(&key.as_str()), "fields.yaml describes {key}, which is no field");
+            assert!(anchors.contains(&key.as_str()), "fields.json describes {key}, which is no field");
         }
     }
 }

@@ -8,11 +8,10 @@ use crate::learn::element::escaped;
 use crate::learn::runs::Runs;
 use crate::reference::policy::Policy;
 use crate::{in_lang, reference};
-use anyhow::{Context as _, Result, anyhow, ensure};
+use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::book::Chapter;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard::scenario::from_text;
 use switchyard_picture::text::Lang;
 
 /// The Chinese descriptions, by key.
@@ -20,7 +19,7 @@ use switchyard_picture::text::Lang;
 /// # Errors
 /// Their file cannot be read.
 pub fn chinese() -> Result<BTreeMap<String, String>> {
-    from_text(&source("manual/zh/fields.yaml")?).map_err(|error| anyhow!("manual/zh/fields.yaml: {error}"))
+    serde_json::from_str(&source("manual/zh/fields.json")?).context("manual/zh/fields.json")
 }
 
 /// The entries of the top-level fields, and the pages below them.
@@ -92,7 +91,7 @@ impl Writer {
             <p>{}</p>{}<p class=\"example\"><code>{name}: {}</code> \
             <small>{} <a href=\"../../play/#{fragment}\">{scenario}</a></small></p></div>",
             describe_type(schema, self.lang),
-            self.prose(key, field.description)?,
+            self.prose(key, without_default(field))?,
             self.values(key, schema)?,
             // Two braces in a row would be taken for a marker.
             escaped(value).replace('{', "&#123;"),
@@ -155,9 +154,15 @@ impl Writer {
 
     fn prose(&self, key: &str, english: &str) -> Result<String> {
         let text = if self.lang == Lang::Zh { self.chinese.get(key).map_or("", String::as_str) } else { english };
-        ensure!(!text.is_empty(), "{key} has no description; the Chinese ones are in manual/zh/fields.yaml");
+        ensure!(!text.is_empty(), "{key} has no description; the Chinese ones are in manual/zh/fields.json");
         Ok(inline(text))
     }
+}
+
+/// The English description, without its closing sentence on the default where the entry's first line has the value.
+fn without_default(field: &Field) -> &str {
+    let has_value = !field.schema["default"].is_null();
+    field.description.rsplit_once("Default ").filter(|_| has_value).map_or(field.description, |(before, _)| before)
 }
 
 /// A description as HTML on one line; backticks mark code.

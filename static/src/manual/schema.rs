@@ -1,7 +1,7 @@
 //! The scenario's JSON Schema as sections of fields, each assigned to a page.
 //!
 //! A key names a type (`Source`), a field (`Arrivals.poisson.rate`) or a value (`Binding=late`). Keys are the anchors of the
-//! pages and the keys of `manual/zh/fields.yaml`.
+//! pages and the keys of `manual/zh/fields.json`.
 
 use serde_json::Value;
 use std::sync::LazyLock;
