@@ -30,7 +30,7 @@ pub const BOOK: Book = Book {
             "Tutorials, how-to guides, and the reference of commands and scenario fields.",
             "入门教程、操作指南，以及命令和场景字段的参考。",
         ),
-        ("contents", "Manual", "用户手册"),
+        ("contents", "Contents", "目录"),
         ("previous", "Previous", "上一章"),
         ("next", "Next", "下一章"),
         ("pages", "Neighbouring chapters", "前后章节"),

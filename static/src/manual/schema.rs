@@ -171,10 +171,15 @@ fn children(parent: &Section) -> impl Iterator<Item = Section> {
         let name = &field.key[parent.key.len() + 1..];
         targets(field.schema).into_iter().map(move |(key, rest)| {
             let fields = fields(key);
-            let is_scalar = fields.is_empty() && family(key).is_none();
-            let own = if parent.key == ROOT { name } else { &parent.page };
+            let page = match family(key) {
+                None if fields.is_empty() => SHARED,
+                _ if parent.key == ROOT => name,
+                // A script can switch policies too, but users look for them here.
+                Some(_) => "policies",
+                None => &parent.page,
+            };
             let path = format!("{}.{name}{rest}", parent.path).trim_start_matches('.').to_owned();
-            Section { key, path, page: if is_scalar { SHARED } else { own }.to_owned(), fields }
+            Section { key, path, page: page.to_owned(), fields }
         })
     })
 }

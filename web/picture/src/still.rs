@@ -15,7 +15,7 @@ mod gantt;
 mod log;
 mod charts;
 mod story;
-mod told;
+mod transcript;
 mod order;
 
 pub use order::{Data, Order};
@@ -147,7 +147,7 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
     };
     let title = format!("{} · {} · {}", title(&frame, lang), lang.say(request.kind.label()), stamp(frame.view.now));
     let sentence = picture.map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).said);
-    let told = told::told(player, &frame, request, &events, sentence.clone());
+    let told = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
     let mut bottom = match request.kind {
         Kind::Stage if !frame.protocols.is_empty() => protocols::protocols(&mut pen, &frame, lang, width),

@@ -97,7 +97,7 @@ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
     })
 }
 
-/// Why a container is to end.
+/// The reason for stopping a container.
 #[must_use]
 pub fn stop_text(reason: StopReason) -> Text {
     match reason {
@@ -110,7 +110,7 @@ pub fn stop_text(reason: StopReason) -> Text {
     }
 }
 
-/// How far a container is.
+/// A container's status.
 #[must_use]
 pub fn status_text(status: ContainerStatus) -> Text {
     match status {
@@ -128,7 +128,7 @@ pub fn status_text(status: ContainerStatus) -> Text {
     }
 }
 
-/// Why a node was ruled out, or that it was not.
+/// The filters' verdict on a node.
 #[must_use]
 pub fn verdict_text(verdict: Verdict) -> Text {
     match verdict {

@@ -14,11 +14,11 @@ use switchyard::ids::Seq;
 use switchyard::trace::EventKind;
 use switchyard::view::Health;
 
-/// The most things of one sort that are told of.
+/// The most items of one kind that are listed.
 const MOST: usize = 24;
 
 /// The transcript, which begins with the caption's sentence.
-pub fn told(player: &mut Player, frame: &Frame, request: &Request, events: &[Seq], caption: String) -> String {
+pub fn transcript(player: &mut Player, frame: &Frame, request: &Request, events: &[Seq], caption: String) -> String {
     let lang = request.lang;
     let mut said = vec![caption];
     said.extend(super::mistakes(frame, lang));
@@ -52,7 +52,7 @@ pub fn told(player: &mut Player, frame: &Frame, request: &Request, events: &[Seq
     said.iter().map(sentence).collect::<Vec<_>>().join(if lang == Lang::Zh { "" } else { " " })
 }
 
-/// Each control node: its role, its term, and what ails it.
+/// Each control node: its role, its term, and its faults.
 fn control(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes = frame.view.control.iter();
     nodes
@@ -85,7 +85,7 @@ fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
     sent.take(MOST).map(|event| wording::sentence(frame, lang, event)).collect()
 }
 
-/// What happened last, messages left out: their lines say no more than that.
+/// The latest events, without messages, which have lines of their own.
 fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let quiet = |kind: &EventKind| matches!(kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. });
@@ -108,7 +108,7 @@ fn bars(frame: &Frame, lang: Lang) -> Vec<String> {
     begun[begun.len().saturating_sub(MOST)..].iter().map(told).collect()
 }
 
-/// How far each log reaches, and how much of it is committed.
+/// The last index and the commit index of each log.
 fn logs(frame: &Frame, lang: Lang) -> Vec<String> {
     let told = |node: &switchyard::view::ControlView| {
         let [last, committed] = [node.replica.last_index.0, node.replica.commit_index.0].map(|index| index.to_string());
