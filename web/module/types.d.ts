@@ -100,29 +100,32 @@ export type Adjustment =
   /** A read came to a node that does not have its shard, and goes back to the dispatcher. */
   | { event: "read_misdirected"; shard: number; task: TaskId };
 
-/** One policy, a list of them, or none. */
+/** One policy, a list of policies that apply together, or `none`. */
 export type AdmitPolicies = AdmitPolicy | AdmitPolicy[] | "none";
 
-/** A admit policy: its key, or a map from its key to its parameters. */
+/** Policy of the `admit` family: its key, or a map from its key to its parameters. */
 export type AdmitPolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "queue_length" | "token_bucket" | "leaky_bucket" | "gcra" | "red" | "codel" | "priority_shedding"
-  /** Refuses what finds the queue full: all that is admitted is answered soon, and bursts are cut off. */
+  /**
+   * Rejects arrivals when the queue is full: admitted requests are answered soon, and bursts are cut
+   * off.
+   */
   | {
     queue_length: {
-      /** The most tasks that wait. */
+      /** Maximum queue length. */
       limit?: number;
     } | null;
   }
   /**
-   * Admits a steady rate and a burst on top of it, and refuses the rest: quiet times are saved up, to
-   * the size of the bucket.
+   * Admits a steady rate plus a burst, and rejects the rest: unused tokens accumulate up to the bucket
+   * size.
    */
   | {
     token_bucket: {
       /** Tokens that the bucket holds. */
       burst?: number;
-      /** Attempts a second in the long run. */
+      /** Long-term rate, in attempts per second. */
       rate?: number;
     } | null;
   }
@@ -132,15 +135,15 @@ export type AdmitPolicy =
    */
   | {
     leaky_bucket: {
-      /** The most attempts that are held back. */
+      /** Maximum number of delayed attempts. */
       queue?: number;
-      /** Attempts a second in the long run. */
+      /** Long-term rate, in attempts per second. */
       rate?: number;
     } | null;
   }
   /**
-   * Refuses what comes too far ahead of an even schedule: decides as a token bucket does, and keeps
-   * only one time.
+   * Rejects attempts too far ahead of an even schedule: equivalent to a token bucket, but stores only
+   * one timestamp.
    */
   | {
     gcra: {
@@ -151,93 +154,99 @@ export type AdmitPolicy =
     } | null;
   }
   /**
-   * Refuses a growing share of arrivals as the average queue grows: short bursts pass, lasting
+   * Rejects a growing share of arrivals as the average queue grows: short bursts pass, lasting
    * overload does not.
    */
   | {
     red: {
-      /** From this average on everything is refused. */
+      /** Average queue length from which all are rejected. */
       max?: number;
-      /** The chance of a refusal just below `max`. */
+      /** Rejection probability just below `max`. */
       max_p?: number;
-      /** Below this average nothing is refused. */
+      /** Average queue length below which none are rejected. */
       min?: number;
-      /** How much the present length counts in the average. */
+      /** Weight of the current length in the average. */
       weight?: number;
     } | null;
   }
   /**
-   * Drops from the head of a queue, faster and faster, while the wait stays above a target: tells a
-   * standing queue from a burst.
+   * Drops from the head of the queue at a rising rate while the wait exceeds a target: removes
+   * standing queues, tolerates bursts.
    */
   | {
     codel: {
       /** How long the wait may stay above the target. */
       interval?: Duration;
-      /** The wait that is acceptable. */
+      /** Acceptable waiting time. */
       target?: Duration;
     } | null;
   }
-  /** Refuses the least important work first as the queue grows, and keeps a small reserve for it. */
+  /** Rejects the least important work first as the queue grows, and keeps a small reserve for it. */
   | {
     priority_shedding: {
-      /** The queue at which priority 0 is refused; each further level halves it. */
+      /** Queue length at which priority 0 is rejected; each further level halves it. */
       limit?: number;
       /** The share of attempts that count as priority 0. */
       reserve?: number;
     } | null;
   };
 
-/** Which nodes and neighbours containers want or avoid. */
+/** Affinity rules: the nodes and neighbours that containers need, prefer or avoid. */
 export interface Affinity {
-  /** Containers that they want to be away from. */
+  /** Pod anti-affinity: the containers to stay away from. Default: none. */
   anti?: PodAffinity;
-  /** Nodes that they want. */
+  /** Node affinity: the nodes to run on, by their labels. Default: none. */
   node?: NodeAffinity;
-  /** Containers that they want to be near. */
+  /** Pod affinity: the containers to run near. Default: none. */
   pod?: PodAffinity;
 }
 
-/** What an alarm looks at. */
+/** Metric of an alert rule. */
 export type AlarmMetric =
-  /** Tasks that wait. */
+  /** Number of waiting tasks. */
   | "waiting"
-  /** Workers that the detector has given up. */
+  /** Number of workers that the failure detector has declared dead. */
   | "workers_down"
-  /** Requests answered in a second. */
+  /** Goodput, in successful requests per second. */
   | "goodput"
-  /** The share of requests that failed. */
+  /** Share of requests that failed, from 0 to 1. */
   | "error_ratio"
-  /** Attempts for each request. */
+  /** Retry amplification, in attempts per request. */
   | "amplification"
-  /** The mean seconds to an answer. */
+  /** Mean response time, in seconds. */
   | "latency"
   /**
-   * The error ratio over what the objective allows: the smaller of its values in the window and in the
-   * last twelfth of it.
+   * Burn rate: the error ratio divided by the error budget, 1 - `objective`. It is the smaller of the
+   * values over the window and over its last twelfth.
    */
   | "burn_rate";
 
-/** A rule over a metric, as Prometheus has them. */
+/** Alert rule over a metric, as in Prometheus. It needs exactly one of `above` and `below`. */
 export interface AlarmRule {
-  /** It holds while the metric is above this. */
-  above?: number | null;
-  /** It holds while the metric is below this. */
-  below?: number | null;
-  /** How long it has to hold before it fires. */
-  for?: Duration;
-  /** What it looks at. */
-  metric: AlarmMetric;
-  /** What events and exported rules call it. */
-  name: string;
-  /** For `burn_rate`: the share of requests that are to be answered, such as 0.999. */
-  objective?: number | null;
-  /** The window of rates and ratios. Default 1 minute. The rule is evaluated 60 times in a window. */
-  over?: Duration;
   /**
-   * What is done each time it fires. `at` counts from the firing: 0 for automation, minutes for an
-   * operator.
+   * Upper threshold, in the metric's unit: the condition holds while the metric is above it. Default:
+   * none.
    */
+  above?: number | null;
+  /**
+   * Lower threshold, in the metric's unit: the condition holds while the metric is below it. Default:
+   * none.
+   */
+  below?: number | null;
+  /** Time for which the condition must hold before the alert fires. */
+  for?: Duration;
+  /** Metric to watch. */
+  metric: AlarmMetric;
+  /** Alert name, used in events and exported rules. */
+  name: string;
+  /**
+   * Service level objective: the share of requests that should succeed, such as 0.999. Required for
+   * `burn_rate`, and allowed for no other metric. Default: none.
+   */
+  objective?: number | null;
+  /** Window of rates and ratios; the rule is evaluated 60 times per window. Default 1 minute. */
+  over?: Duration;
+  /** Script steps to run each time the alert fires; their `at` counts from the firing. Default: none. */
   then?: Step[];
 }
 
@@ -255,20 +264,23 @@ export interface AlarmView {
   value: number | null;
 }
 
-/** The word `all`. */
+/** The keyword `all`, for steps that take no other argument. */
 export type All =
-  /** Everything. */
+  /** The only value. */
   | "all";
 
-/** Amounts of the resources of a node. */
+/**
+ * Resource amounts per container. An omitted request equals the limit, or 0 without one; an omitted
+ * limit means no limit.
+ */
 export interface Amounts {
-  /** Processors. */
+  /** CPU, in cores. Default: not set. */
   cpu?: number | null;
-  /** Disk, in the unit of the nodes. */
+  /** Disk space, in the unit of the nodes' `disk`. Default: not set. */
   disk?: number | null;
-  /** Whatever else nodes have a number of, such as `nvidia.com/gpu: 1`. */
+  /** Extended resources: the amount of each by name, such as `nvidia.com/gpu: 1`. Default: none. */
   extended?: Record<string, number>;
-  /** Memory, in the unit of the nodes. */
+  /** Memory, in the unit of the nodes' `memory`. Default: not set. */
   memory?: number | null;
 }
 
@@ -281,64 +293,67 @@ export type AppendRule =
   /** That entry is of another term. */
   | "term_differs";
 
-/** When the tasks of a source arrive. Rates are tasks per second. */
+/** Arrival process of a task source. */
 export type Arrivals =
-  /** Exponential gaps: independent customers. */
+  /** Poisson process: exponentially distributed interarrival times. */
   | {
     poisson: {
-      /** Tasks per second. */
+      /** Arrival rate, in tasks per second. */
       rate: number;
     };
   }
-  /** Equal gaps. */
+  /** Constant interarrival time. */
   | {
     deterministic: {
-      /** The gap. */
+      /** Interarrival time. */
       every: Duration;
     };
   }
-  /** Gaps spread evenly between two bounds. */
+  /** Uniformly distributed interarrival times. */
   | {
     uniform: {
-      /** Longest gap. */
+      /** Maximum interarrival time. */
       high: Duration;
-      /** Shortest gap. */
+      /** Minimum interarrival time. */
       low: Duration;
     };
   }
-  /** Poisson while on, nothing while off; the lengths of both phases are exponential. */
+  /**
+   * On-off process: Poisson arrivals during bursts and none between them. The lengths of both phases
+   * are exponentially distributed.
+   */
   | {
     bursty: {
-      /** Mean length of a silence. */
+      /** Mean time between bursts. */
       off: Duration;
       /** Mean length of a burst. */
       on: Duration;
-      /** Tasks per second while on. */
+      /** Arrival rate during a burst, in tasks per second. */
       rate: number;
     };
   }
-  /**
-   * Poisson with a rate that swings like a sine: rate × (1 + swing × sin(2π t / period)), drawn by
-   * thinning.
-   */
+  /** Poisson process with a sinusoidal rate: rate × (1 + swing × sin(2π t / period)). */
   | {
     diurnal: {
-      /** The length of a day. */
+      /** Period of the cycle, such as a day. */
       period: Duration;
-      /** Mean tasks per second. */
+      /** Mean arrival rate, in tasks per second. */
       rate: number;
-      /** How far the rate swings, 0 to 1. */
+      /** Amplitude, as a share of the mean rate from 0 to 1. */
       swing: number;
     };
   };
 
-/** How services and nodes grow and shrink by themselves. */
+/** Autoscaling of services (replicas) and of the cluster (nodes). */
 export interface Autoscale {
-  /** When nodes of the pools are added and removed. */
+  /** Settings of the node autoscaler. */
   nodes?: NodeScaling;
-  /** Where more nodes come from. The scenario's own nodes always stay. */
+  /**
+   * Node pools from which the node autoscaler adds nodes. Nodes listed in the scenario's `nodes` are
+   * never removed.
+   */
   pools?: Pool[];
-  /** A horizontal autoscaler for each of these services. */
+  /** Horizontal autoscalers, at most 1 per service. */
   services?: Horizontal[];
 }
 
@@ -387,9 +402,9 @@ export interface AvailabilityFigures {
   up: boolean;
 }
 
-/** A balance policy: its key, or a map from its key to its parameters. */
+/** Policy of the `balance` family: its key, or a map from its key to its parameters. */
 export type BalancePolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "round_robin" | "random" | "weighted_random" | "smooth_weighted_round_robin" | "least_connections" | "greedy" | "geo" | "lvs_weighted_round_robin" | "power_of_d_choices" | "peak_ewma" | "weighted_least_request" | "modulo_hash" | "ketama" | "ring_hash" | "bounded_load" | "maglev" | "rendezvous" | "jump_hash" | "geoproximity" | "locality_weighted" | "priority_failover" | "bandit"
   /**
    * Gives each node a task in turn: needs no knowledge of the nodes, so it ignores how loaded or how
@@ -397,23 +412,23 @@ export type BalancePolicy =
    */
   | { round_robin: Record<string, never> | null }
   /**
-   * Gives each task to any node with the same chance: needs no state at all, but leaves some nodes
-   * with long queues by bad luck.
+   * Sends each task to a uniformly random node: needs no state, but some nodes get long queues by bad
+   * luck.
    */
   | { random: Record<string, never> | null }
   /**
-   * Gives each task to a node with a chance in proportion to its weight: no state, right in the long
-   * run, uneven in the short.
+   * Picks a node with probability proportional to its weight: stateless, even in the long run, uneven
+   * in the short.
    */
   | { weighted_random: Record<string, never> | null }
   /**
-   * Gives nodes turns in proportion to their weights, spread out evenly: heeds how big nodes are, not
-   * how loaded.
+   * Gives nodes turns in proportion to their weights, evenly interleaved: considers their size, not
+   * their load.
    */
   | { smooth_weighted_round_robin: Record<string, never> | null }
   /**
-   * Gives each task to the node with the fewest unfinished tasks for its weight: evens out tasks of
-   * different length as they finish.
+   * Gives each task to the node with the fewest unfinished tasks per unit of weight: evens out tasks
+   * of different lengths.
    */
   | { least_connections: Record<string, never> | null }
   /**
@@ -432,42 +447,42 @@ export type BalancePolicy =
    */
   | { lvs_weighted_round_robin: Record<string, never> | null }
   /**
-   * Draws two nodes and gives the task to the less loaded: nearly as good as asking all, at the price
-   * of asking two.
+   * Samples 2 random nodes and gives the task to the less loaded: nearly as good as comparing all of
+   * them.
    */
   | {
     power_of_d_choices: {
-      /** How many nodes are drawn: 1 is plain random, 2 is far better, more add little. */
+      /** Number of nodes sampled: 1 is plain random, 2 is far better, more add little. */
       choices?: number;
       /**
-       * Whether the same node may be drawn twice, as in the paper and in Envoy: with few nodes that
-       * wastes a choice.
+       * Whether sampling is with replacement, as in the paper and in Envoy: with few nodes that wastes
+       * a choice.
        */
       replacement?: boolean;
     } | null;
   }
   /**
-   * Gives each task to the node that has answered fastest lately, for what it has in hand: notices a
-   * slow node by its answers alone.
+   * Gives each task to the node with the lowest recent response time, weighted by its load: detects
+   * slow nodes from responses alone.
    */
   | {
     peak_ewma: {
-      /** How many nodes are drawn and compared: more find the fastest more often, 0 compares all. */
+      /** Number of nodes sampled: more find the fastest more often, 0 compares all. */
       choices?: number;
-      /** How long a response time counts: a shorter time forgives a slow answer sooner. */
+      /** Decay time of the average: shorter forgets a slow response sooner. */
       decay?: Duration;
-      /** Whether one slow answer counts in full at once; without it, as part of the average. */
+      /** Whether a slow response replaces the average at once instead of being averaged in. */
       peak?: boolean;
     } | null;
   }
   /**
-   * Gives nodes turns in proportion to their weights, fewer to those with work in hand: heeds how big
-   * nodes are and how loaded.
+   * Gives nodes turns in proportion to their weights, fewer to those with active requests: considers
+   * both size and load.
    */
   | {
     weighted_least_request: {
       /**
-       * How much the work in hand counts: 0 ignores it, 1 divides the weight by it, more avoids busy
+       * Influence of active requests: 0 ignores them, 1 divides the weight by them, more avoids busy
        * nodes harder.
        */
       active_request_bias?: number;
@@ -489,49 +504,34 @@ export type BalancePolicy =
    */
   | {
     ring_hash: {
-      /**
-       * The function that places nodes and keys on the ring: any good one balances as well, each to
-       * other nodes.
-       */
+      /** Hash function for nodes and keys: all balance equally well, but map keys differently. */
       hash?: "xxhash64" | "murmur2";
-      /**
-       * The least number of points on the ring, all nodes together: more points share the keys out
-       * more evenly.
-       */
+      /** Minimum number of points on the ring, over all nodes: more spread the keys more evenly. */
       minimum_ring_size?: number;
     } | null;
   }
-  /**
-   * Hashes on a ring, but passes over nodes that have more than their bound: a popular key spills to
-   * its neighbours.
-   */
+  /** Hashes on a ring, but skips nodes above their load bound: a popular key spills to its neighbours. */
   | {
     bounded_load: {
-      /**
-       * The function that places nodes and keys on the ring: any good one balances as well, each to
-       * other nodes.
-       */
+      /** Hash function for nodes and keys: all balance equally well, but map keys differently. */
       hash?: "xxhash64" | "murmur2";
       /**
-       * How many times the mean load a node may have: near 1 is even and moves many keys, large is
-       * plain ring hash.
+       * Maximum load as a multiple of the mean: near 1 is even and moves many keys, large is plain
+       * ring hash.
        */
       load_factor?: number;
-      /**
-       * The least number of points on the ring, all nodes together: more points share the keys out
-       * more evenly.
-       */
+      /** Minimum number of points on the ring, over all nodes: more spread the keys more evenly. */
       minimum_ring_size?: number;
     } | null;
   }
   /**
-   * Looks each key up in a table that all nodes fill in turns: the evenest of the hashing balancers, a
+   * Looks each key up in a table that the nodes fill in turns: the most even hashing balancer, but a
    * few more keys move.
    */
   | {
     maglev: {
       /**
-       * How many slots the table has, rounded up to a prime: well above the number of nodes, more move
+       * Number of table slots, rounded up to a prime: keep it well above the node count; more move
        * fewer keys.
        */
       table_size?: number;
@@ -548,24 +548,21 @@ export type BalancePolicy =
    */
   | { jump_hash: Record<string, never> | null }
   /**
-   * Gives each task to the nearest node on the globe, among equals to the least loaded: knows the map,
-   * not the cables.
+   * Gives each task to the geographically nearest node, among equals to the least loaded: ignores
+   * network latency.
    */
   | { geoproximity: Record<string, never> | null }
   /**
-   * Gives each region its share by weight, less when many of its nodes are down: a region hands on
-   * what it can no longer take.
+   * Gives each region a share by weight, reduced when many of its nodes are down: the excess goes to
+   * other regions.
    */
   | {
     locality_weighted: {
-      /**
-       * With fewer percent of the nodes up, what is left is shared out regardless of which region it
-       * is in; 0 never.
-       */
+      /** Panic threshold: below this percentage of healthy nodes, regions are ignored; 0 turns it off. */
       healthy_panic_threshold?: number;
       /**
-       * How much more than its share a region can take: at 1.4 it counts as whole until fewer than 5
-       * in 7 nodes are up.
+       * Multiplier of a region's healthy share: at 1.4 it gets its full load until fewer than 5 in 7
+       * nodes are up.
        */
       overprovisioning_factor?: number;
     } | null;
@@ -576,32 +573,26 @@ export type BalancePolicy =
    */
   | {
     priority_failover: {
-      /**
-       * With fewer percent of the nodes up, what is left is shared out regardless of which region it
-       * is in; 0 never.
-       */
+      /** Panic threshold: below this percentage of healthy nodes, regions are ignored; 0 turns it off. */
       healthy_panic_threshold?: number;
       /**
-       * How much more than its share a region can take: at 1.4 it counts as whole until fewer than 5
-       * in 7 nodes are up.
+       * Multiplier of a region's healthy share: at 1.4 it gets its full load until fewer than 5 in 7
+       * nodes are up.
        */
       overprovisioning_factor?: number;
     } | null;
   }
   /**
-   * Tries several balancers while the system runs and asks those more often whose tasks were done
-   * soon: finds the best of them, at the price of trying the others.
+   * Tries several balancers during the run and favours those whose tasks finish fastest: finds the
+   * best, at the cost of exploring the others.
    */
   | {
     bandit: {
-      /** How the next balancer is chosen: by an upper bound of its mean, by a draw, or the best so far. */
+      /** Selection rule: upper confidence bound, Thompson sampling or epsilon-greedy. */
       algorithm?: "ucb1" | "thompson" | "epsilon_greedy";
-      /**
-       * How much old rewards keep of their weight with each new one: 1 forgets nothing, less follows
-       * changes.
-       */
+      /** Discount factor of old rewards: 1 forgets nothing, less follows changes. */
       discount?: number;
-      /** How often epsilon_greedy tries any balancer: more finds changes sooner and costs more. */
+      /** Exploration probability of epsilon_greedy: more finds changes sooner and costs more. */
       epsilon?: number;
       /** A balancer to try. */
       first?: "none" | "round_robin" | "random" | "weighted_random" | "smooth_weighted_round_robin" | "least_connections" | "greedy" | "geo" | "lvs_weighted_round_robin" | "power_of_d_choices" | "peak_ewma" | "weighted_least_request";
@@ -620,40 +611,37 @@ export type BalancePolicy =
  */
 export type Ballot = string;
 
-/**
- * Jobs of many tasks, and how they are scheduled. They get the room that the tasks of `workload`
- * leave.
- */
+/** Batch jobs and their scheduler. Jobs use the capacity that the tasks of `workload` leave free. */
 export interface Batch {
-  /** What happens to the jobs behind one that does not fit. */
+  /** Gang admission policy, which also decides whether jobs may overtake one that does not fit. */
   gangs?: GangAdmission;
-  /** Within a queue they are served by priority, then by arrival. */
+  /** Batch jobs, at least 1. Within a queue they are served by priority, then by arrival. */
   jobs?: BatchJob[];
-  /** Which tasks count as slow. */
+  /** Settings of LATE, the algorithm that picks tasks for speculative execution. */
   late?: Speculation;
-  /** How long a job passes up nodes that do not hold its input (delay scheduling). */
+  /** Delay scheduling: the time for which a job declines nodes that do not hold its input. */
   locality_wait?: Duration;
-  /** The shares of teams. Without any, all jobs stand in one queue. */
+  /** Hierarchical queues, each with a guaranteed share of the cluster. Default: 1 queue for all jobs. */
   queues?: BatchQueue[];
-  /** Whether a queue below its guaranteed share preempts tasks of those above theirs. */
+  /** Reclaiming: whether a queue below its guaranteed share preempts tasks of queues above theirs. */
   reclaim?: boolean;
-  /** Whether slow tasks get a second copy; the first to finish counts. */
+  /** Speculative execution: whether a straggler gets a backup copy. The first copy to finish counts. */
   speculate?: boolean;
-  /** Tasks that take longer for no reason of their own. */
+  /** Straggler injection: tasks that are slowed down at random. Default: no stragglers. */
   stragglers?: Stragglers | null;
 }
 
-/** A job: stages that run one after the other. */
+/** Batch job: a sequence of stages. */
 export interface BatchJob {
-  /** When it arrives. */
+  /** Arrival time. Default 0 s. */
   arrival?: Time;
-  /** Its name. */
+  /** Job name, unique among the jobs. */
   name: string;
-  /** The smaller number goes first. */
+  /** Priority within the queue: a smaller number runs first. */
   priority?: number;
-  /** Its queue: one without queues below it. */
+  /** Name of the job's leaf queue; required if `batch.queues` is set. Default: the only queue. */
   queue?: string | null;
-  /** Each begins when all tasks of the one before are done. */
+  /** Stages, in order. Each starts when all tasks of the previous one are done. */
   stages: BatchStage[];
 }
 
@@ -673,15 +661,18 @@ export interface BatchJobView {
   wait: number;
 }
 
-/** A team's share of the cluster, measured by the resource of which it holds the most. */
+/** Batch queue with a guaranteed share of the cluster. Its usage is measured by its dominant resource. */
 export interface BatchQueue {
-  /** The most that it may hold with what it borrows, as a share of the cluster. Default 1. */
+  /** Maximum usage including borrowed capacity, as a share of the cluster from 0 to 1. Default 1. */
   max?: number;
-  /** Its name. */
+  /** Queue name, unique among the queues. */
   name: string;
-  /** The queue that it is a part of, which stands before it. */
+  /** Name of the parent queue, which must be listed earlier. Default: a top-level queue. */
   parent?: string | null;
-  /** A parent's guaranteed share, or the whole cluster, is divided in proportion to this. Default 1. */
+  /**
+   * Weight: sibling queues divide their parent's guaranteed share, or the whole cluster, in proportion
+   * to it. Default 1.
+   */
   weight?: number;
 }
 
@@ -699,36 +690,36 @@ export interface BatchQueueView {
   starved: number;
 }
 
-/** Tasks of a job that are alike. */
+/** Stage of a batch job: a set of similar tasks. */
 export interface BatchStage {
-  /** Without it, a task that is preempted or lost begins anew. */
+  /** Checkpointing, which lets a preempted or lost task resume. Default: such a task starts over. */
   checkpoint?: Checkpoints | null;
-  /** Processors that a task holds; default 1. */
+  /** CPU cores that each task holds. Default 1. */
   cpu?: number;
   /**
-   * The fewest tasks that run together: they start at once, and stop when fewer are left. Tasks that
-   * are done count.
+   * Gang size: the minimum number of tasks that run together, counting finished ones. They start at
+   * once, and stop when fewer are left.
    */
   gang?: number;
-  /** The block that each task reads. */
+  /** Input block that each task reads. Default: no input. */
   input?: Blocks | null;
-  /** Memory that a task holds. */
+  /** Memory that each task holds, in the unit of the nodes' `memory`. Default 0. */
   memory?: number;
-  /** The class of its tasks; default: the job's name. */
+  /** Stage name, which is the class of its tasks. Default: the job's name. */
   name?: string | null;
   /**
-   * How much data each task leaves on its node. The tasks of the next stage fetch their parts of it
-   * first (the shuffle), at the network's `bandwidth`.
+   * Output size per task, in the data unit of `network.bandwidth`. The tasks of the next stage fetch
+   * their parts of it before they start (the shuffle). Default 0.
    */
   output?: number;
-  /** How much work a task is. */
+  /** Service time distribution: the work of a task, as time on a worker of speed 1. */
   service: Distribution;
   /**
-   * How unevenly data and work are divided, by Zipf's law: the k-th task has a part in proportion to 1
-   * / k^skew.
+   * Data skew, as a Zipf exponent from 0 (even) to 10: the k-th task's share of data and work is
+   * proportional to 1 / k^skew. Default 0.
    */
   skew?: number;
-  /** How many. */
+  /** Number of tasks. */
   tasks: number;
 }
 
@@ -803,11 +794,11 @@ export interface BillLine {
   price: number;
 }
 
-/** When a task is bound to a node. */
+/** Binding: the moment at which a task is assigned to a node. */
 export type Binding =
-  /** On arrival: a balancer chooses, and the task waits in that node's own queue. */
+  /** Early binding: the balancer picks a node on arrival, and the task waits in that node's queue. */
   | "early"
-  /** When a node has room: the task waits in one central queue. */
+  /** Late binding: the task waits in one central queue until a node has capacity for it. */
   | "late";
 
 /** A task that does I/O. */
@@ -818,25 +809,22 @@ export interface BlockedView {
   until: Seconds;
 }
 
-/**
- * Input that lies on nodes drawn at random. A task on another node fetches it first, at the network's
- * `bandwidth`.
- */
+/** Input blocks, stored on random nodes. A task on a node without its block fetches it first. */
 export interface Blocks {
-  /** How many nodes hold it. Default 3. */
+  /** Replication factor: the number of nodes that hold each block. Default 3. */
   replicas?: number;
-  /** The size of one block. */
+  /** Block size, in the data unit of `network.bandwidth`. */
   size: number;
 }
 
 /**
- * What a figure must lie between, both ends included; a number alone means exactly that, and true and
- * false say whether a sentence is to hold.
+ * Inclusive bounds on a metric. A single number means exactly that value; `true` or `false` is the
+ * expected value of a condition.
  */
 export type Bounds = {
-  /** At most this. */
+  /** Upper bound, inclusive, in the metric's unit. Default: no upper bound. */
   max?: number | null;
-  /** At least this. */
+  /** Lower bound, inclusive, in the metric's unit. Default: no lower bound. */
   min?: number | null;
 } | number | boolean;
 
@@ -848,20 +836,20 @@ export interface Branch {
   id: number;
   /** How far it has been simulated. */
   known_until: Seconds;
-  /** What somebody called it. */
+  /** The name that the user gave it. */
   name: string | null;
   /** The branch that it left; `null` for the first. */
   parent: number | null;
 }
 
 /**
- * How many containers of a service stay ready when nodes are drained: one of the two. Parts are
- * rounded up.
+ * Disruption budget, which limits evictions by drains. It needs exactly one of its 2 fields;
+ * percentages are rounded up.
  */
 export interface Budget {
-  /** At most so many are not ready. */
+  /** Maximum number or percentage of replicas that are not ready. Default: none. */
   max_unavailable?: Portion | null;
-  /** At least so many stay ready. */
+  /** Minimum number or percentage of replicas that stay ready. Default: none. */
   min_available?: Portion | null;
 }
 
@@ -915,31 +903,31 @@ export interface ChainLink {
   seq: Seq;
 }
 
-/** How members of the control plane are changed. */
+/** Method of a membership change in the control plane. */
 export type ChangeWay =
-  /** All at once, by a joint configuration. */
+  /** Joint consensus: all members change at once. */
   | "joint"
-  /** One at a time. */
+  /** Single-server changes: one member at a time. */
   | "single";
 
-/** How often a task saves its state. */
+/** Checkpointing: a task saves its state periodically. */
 export interface Checkpoints {
-  /** The work that writing one takes. */
+  /** Checkpoint overhead: the work of writing one checkpoint. */
   cost?: Duration;
-  /** The work between two checkpoints. */
+  /** Checkpoint interval, as work done between two checkpoints. */
   every: Duration;
 }
 
 /**
- * The reaction of a control node to a corrupted entry. With any checksums a worker discards a
- * corrupted result.
+ * Checksum policy: a control node's reaction to a corrupted log entry. With any value but `none`, a
+ * worker discards a corrupted result.
  */
 export type Checksums =
-  /** There are no checksums: a node believes what it reads. */
+  /** No checksums: the node uses the corrupted entry without noticing. */
   | "none"
   /** The node stays down. */
   | "crash"
-  /** The node cuts its log before the entry, which may lose committed entries. */
+  /** The node truncates its log before the entry, which may lose committed entries. */
   | "truncate"
   /** The node fetches the entry from a peer, and stays out of the protocol until then. */
   | "repair";
@@ -963,7 +951,7 @@ export interface Claim {
   value: number | null;
 }
 
-/** What a figure must lie between, both ends included. */
+/** Inclusive bounds on a metric. */
 export interface ClaimBounds {
   max?: number;
   min?: number;
@@ -982,15 +970,18 @@ export interface ClassView {
   name: string;
 }
 
-/** How long clients wait, and what the server learns of that. */
+/** Client settings: timeouts, deadlines and cancellation. */
 export interface Client {
-  /** A message withdraws each attempt that the client stops waiting for. */
+  /** Cancellation: whether the client sends a message to cancel each attempt that it stops waiting for. */
   cancel?: boolean;
-  /** How long it waits for a request, over all attempts. */
+  /** Deadline of a request across all its attempts. Default: no deadline. */
   deadline?: Duration | null;
-  /** The time left travels with each attempt: no layer begins work after it, and each stops at it. */
+  /**
+   * Deadline propagation: whether each attempt carries its remaining time, so that every layer stops
+   * or skips the work when it is over.
+   */
   propagate?: boolean;
-  /** How long it waits for one attempt. An answer at that very moment counts. */
+  /** Timeout of one attempt; an answer at exactly that moment still counts. Default: no timeout. */
   timeout?: Duration | null;
 }
 
@@ -1010,7 +1001,7 @@ export interface ClientFigures {
   failed: number;
   /** The failed requests by their reason. */
   failures: FailureCount[];
-  /** Answers in time, a second. */
+  /** Answers in time, per second. */
   goodput: number;
   /** From the start of a request to its answer. */
   latency: Stat;
@@ -1047,34 +1038,37 @@ export interface ClientView {
 }
 
 /**
- * Makes runs comparable between protocols. Delays and losses depend on the link and the millisecond
- * alone, and a node's election timeout on how many of them ran out before, so a protocol that sends
- * more messages meets the same network.
+ * Comparison of consensus protocols under the same network conditions. Delays and losses depend only
+ * on the link and the millisecond, and election timeouts only on how many expired before, however many
+ * messages a protocol sends.
  */
 export interface Compare {
-  /** How often a probe writes to the leader that the gateway knows; 0 for never. Default 10 ms. */
+  /**
+   * Interval at which a probe client writes to the leader known to the gateway; 0 turns the probe off.
+   * Default 10 ms.
+   */
   probe?: Duration;
-  /** A write that takes longer begins an outage. Default 100 ms: ten round trips of 10 ms. */
+  /** Probe timeout: a write that takes longer starts an outage. Default 100 ms. */
   timeout?: Duration;
   /**
-   * The protocols that run beside `control`, five at most. Where they have defaults, they get its
-   * size, timers and disks.
+   * Protocols to run beside `control`, at most 5. They inherit its size, timers and disk settings
+   * where they keep their own defaults. Default: none.
    */
   with?: ConsensusPolicy[];
 }
 
-/** How far a service has to be before another begins. */
+/** Condition that a dependency must reach. */
 export type Condition =
-  /** All its containers were started. */
+  /** All its containers have started. */
   | "started"
   /** All its containers pass their health check. */
   | "healthy"
-  /** All its containers have completed: it is a job. */
+  /** All its containers have completed; for jobs only. */
   | "completed";
 
-/** A consensus policy: its key, or a map from its key to its parameters. */
+/** Policy of the `consensus` family: its key, or a map from its key to its parameters. */
 export type ConsensusPolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "none" | "raft" | "paxos" | "multi_paxos" | "zab" | "vr" | "primary_backup"
   /** One control node that never fails; what it decides is recorded at once. */
   | { none: Record<string, never> | null }
@@ -1093,9 +1087,9 @@ export type ConsensusPolicy =
       election_timeout_max?: Duration;
       /** The shortest wait for a leader; short ones depose healthy leaders. */
       election_timeout_min?: Duration;
-      /** A refused append tells where the logs may part: terms are skipped, not entries. */
+      /** A refused append reports where the logs may diverge, so whole terms are skipped. */
       fast_backtracking?: boolean;
-      /** How often a leader makes itself heard; well below the election timeout. */
+      /** How often a leader sends heartbeats; well below the election timeout. */
       heartbeat?: Duration;
       /** The most entries on the way to one follower. */
       in_flight_entries_max?: number;
@@ -1109,7 +1103,10 @@ export type ConsensusPolicy =
       nodes?: number;
       /** Send entries without waiting for the answer to those before. */
       pipelining?: boolean;
-      /** Ask whether an election could be won before starting one: who returns deposes nobody. */
+      /**
+       * Ask whether an election could be won before starting one, so a returning node deposes no
+       * leader.
+       */
       pre_vote?: boolean;
       /**
        * How reads are answered: by a majority, by a lease that trusts clocks, or at once and perhaps
@@ -1137,10 +1134,10 @@ export type ConsensusPolicy =
       election_timeout_max?: Duration;
       /** The shortest wait for a leader; short ones depose healthy leaders. */
       election_timeout_min?: Duration;
-      /** How often a leader makes itself heard; well below the election timeout. */
+      /** How often a leader sends heartbeats; well below the election timeout. */
       heartbeat?: Duration;
       /** Breaks one rule on purpose, to show what it is needed for. */
-      mistake?: "none" | "promise_forgotten" | "own_value" | "accept_without_promise" | "same_ballot";
+      mistake?: "none" | "promise_forgotten" | "own_value" | "accept_without_promise" | "same_ballot" | "any_value";
       /** How many control nodes; a majority of them has to work. */
       nodes?: number;
       /** How reads are answered: through the log, or at once and perhaps stale. */
@@ -1153,20 +1150,17 @@ export type ConsensusPolicy =
       sync?: Duration;
     } | null;
   }
-  /**
-   * Any replica may lead once a majority has promised its ballot; each place of the log is chosen by
-   * itself.
-   */
+  /** Any replica may lead once a majority has promised its ballot; each log entry is chosen separately. */
   | {
     multi_paxos: {
       /** The longest wait; a wide range makes split votes rare. */
       election_timeout_max?: Duration;
       /** The shortest wait for a leader; short ones depose healthy leaders. */
       election_timeout_min?: Duration;
-      /** How often a leader makes itself heard; well below the election timeout. */
+      /** How often a leader sends heartbeats; well below the election timeout. */
       heartbeat?: Duration;
       /** Breaks one rule on purpose, to show what it is needed for. */
-      mistake?: "none" | "no_adoption" | "commit_any_ballot" | "promise_per_instance";
+      mistake?: "none" | "no_adoption" | "commit_any_ballot" | "promise_per_instance" | "holes_ignored";
       /** How many control nodes; a majority of them has to work. */
       nodes?: number;
       /** How reads are answered: through the log, or at once and perhaps stale. */
@@ -1191,7 +1185,7 @@ export type ConsensusPolicy =
       election_timeout_max?: Duration;
       /** The shortest wait for a leader; short ones depose healthy leaders. */
       election_timeout_min?: Duration;
-      /** How often a leader makes itself heard; well below the election timeout. */
+      /** How often a leader sends heartbeats; well below the election timeout. */
       heartbeat?: Duration;
       /** Breaks one rule on purpose, to show what it is needed for. */
       mistake?: "none" | "epoch_forgotten" | "zxid_only" | "ack_before_disk" | "two_epochs" | "no_truncation" | "commit_acked";
@@ -1221,7 +1215,7 @@ export type ConsensusPolicy =
       election_timeout_max?: Duration;
       /** The shortest wait for a leader; short ones depose healthy leaders. */
       election_timeout_min?: Duration;
-      /** How often a leader makes itself heard; well below the election timeout. */
+      /** How often a leader sends heartbeats; well below the election timeout. */
       heartbeat?: Duration;
       /** Breaks one rule on purpose, to show what it is needed for. */
       mistake?: "none" | "longest_log" | "amnesia" | "diskless_view";
@@ -1242,7 +1236,7 @@ export type ConsensusPolicy =
     primary_backup: {
       /** How many backups a view should have; the other servers are spares. */
       backups?: number;
-      /** How wrong a clock may be, as a share; the primary ends its lease early by twice that. */
+      /** How far a clock may drift, as a fraction; the primary ends its lease early by twice that. */
       drift?: number;
       /** How long the service waits for a silent primary; servers ping four times as often. */
       lease?: Duration;
@@ -1366,7 +1360,7 @@ export type ConsensusWhy =
 /** A container, numbered in the order in which they were recorded. */
 export type ContainerId = number;
 
-/** How far a container is, as the ledger knows. */
+/** The status of a container in the ledger. */
 export type ContainerStatus =
   /** It waits for a node. */
   | "pending"
@@ -1388,7 +1382,7 @@ export type ContainerStatus =
   | "completed"
   /** It failed and is not started again. */
   | "failed"
-  /** Its node was given up, and it stays bound to it for now. */
+  /** Its node was declared dead, and it stays bound to it for now. */
   | "lost";
 
 /** All containers, in numbers. */
@@ -1454,16 +1448,16 @@ export interface ContainerView {
 
 /** What has become of a replicated control plane, in numbers; all 0 with the control plane `none`. */
 export interface ControlTally {
-  /** Times a promise was found broken. */
+  /** Safety violations. */
   broken: number;
   /** The last entry that was applied anywhere. */
   entries: number;
   /**
-   * Microseconds in which no node was in office, or only paused ones. A leader that is cut off counts
-   * until it leaves office.
+   * Microseconds in which no leader served, or only paused ones. A leader that is cut off counts until
+   * it steps down.
    */
   leaderless_us: number;
-  /** Times a leader began to decide. */
+  /** Leaders elected: times a leader began to serve. */
   offices: number;
   /** Orders of deposed leaders that workers refused. */
   refused: number;
@@ -1532,28 +1526,34 @@ export interface ControlView {
 }
 
 /**
- * State on the nodes, in shards of one size. A node that crashes or is removed loses its copies; one
- * that is drained hands them over.
+ * Sharded data on the nodes, in shards of equal size. A node that crashes or is removed loses its
+ * shard replicas; a drained node hands them over.
  */
 export interface Data {
-  /** Which nodes those are. */
+  /** Partitioner: the algorithm that assigns shards to nodes. */
   partitioner?: Partitioner;
-  /** The points of each node on a ring. Default 160. */
+  /** Number of virtual nodes (ring points) per node, for the partitioner `ring`. Default 160. */
   points?: number;
   /**
-   * How much one copy moves in a second. A node sends one and receives one at a time; each takes
-   * `rate` over the network's `bandwidth` of its speed.
+   * Transfer rate of one shard replica, in data units per second. A node sends 1 and receives 1 at a
+   * time, and each transfer takes the share `rate` / `network.bandwidth` of its speed.
    */
   rate: number;
-  /** The classes whose tasks read the shard of their key, and run only on a node that holds it. */
+  /**
+   * Classes whose tasks read the shard of their key, and so run only on nodes that hold it; needs
+   * early binding.
+   */
   read_by?: string[];
-  /** How many nodes hold each. Default 1. */
+  /** Replication factor: the number of nodes that hold each shard. Default 1. */
   replicas?: number;
-  /** How many shards. */
+  /** Number of shards. */
   shards: number;
-  /** The size of each, in the unit of the network's `bandwidth`. */
+  /** Size of each shard, in the data unit of `network.bandwidth`. */
   size: number;
-  /** A label of nodes, such as a zone, over whose values the replicas of a shard are spread. */
+  /**
+   * Node label, such as `zone`, across whose values the replicas of a shard are spread. Default: no
+   * spreading.
+   */
   spread_by?: string | null;
 }
 
@@ -1608,57 +1608,57 @@ export interface Details {
   volatile: [string, Datum][];
 }
 
-/** Failure detection by heartbeats: a node that is silent for `timeout` is believed to be down. */
+/** Heartbeat failure detector: a worker that is silent for `timeout` is declared dead. */
 export interface Detect {
-  /** How often a node says that it is alive. */
+  /** Interval between a worker's heartbeats. */
   heartbeat: Duration;
-  /** How long a silence is taken for a failure. */
+  /** Time without a heartbeat after which a worker is declared dead; longer than `heartbeat`. */
   timeout: Duration;
 }
 
-/** A detect policy: its key, or a map from its key to its parameters. */
+/** Policy of the `detect` family: its key, or a map from its key to its parameters. */
 export type DetectPolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "fixed_timeout" | "phi_accrual" | "chen" | "swim" | "gossip"
   /**
-   * Gives a worker up after a fixed silence: a short one mistakes delays for crashes, a long one
-   * notices crashes late.
+   * Declares a worker dead after a fixed silence: a short one mistakes delays for crashes, a long one
+   * detects crashes late.
    */
   | {
     fixed_timeout: {
-      /** How often a worker says that it is alive. */
+      /** Interval between heartbeats. */
       heartbeat?: Duration;
-      /** The silence that is taken for a failure. */
+      /** Silence after which a worker is declared dead. */
       timeout?: Duration;
     } | null;
   }
   /**
-   * Learns how regular heartbeats are and gives a worker up when its silence is too unlikely: patient
-   * on a shaky network, quick on a calm one.
+   * Learns the distribution of heartbeat intervals and declares a worker dead when its silence is too
+   * unlikely: adapts to network jitter.
    */
   | {
     phi_accrual: {
-      /** Whose formula gives φ. */
+      /** Formula used for φ. */
       formula?: "akka" | "exact_normal" | "cassandra";
-      /** How often a worker says that it is alive. */
+      /** Interval between heartbeats. */
       heartbeat?: Duration;
-      /** The least deviation that gaps are taken to have. */
+      /** Minimum standard deviation of the intervals. */
       min_deviation?: Duration;
-      /** A silence that is accepted on top of the usual gap; Cassandra's formula has none. */
+      /** Acceptable pause beyond the usual interval; not used by Cassandra's formula. */
       pause?: Duration;
-      /** The φ at which a worker is given up: each step of 1 means a tenth of the false alarms. */
+      /** The φ at which a worker is declared dead: each step of 1 cuts false positives to a tenth. */
       threshold?: number;
       /** How many heartbeats are remembered. */
       window?: number;
     } | null;
   }
   /**
-   * Expects each heartbeat by the sender's schedule and the mean delay, and waits a fixed margin more:
-   * the time to detect has a bound.
+   * Expects each heartbeat by the sender's schedule and the mean delay, plus a fixed margin: detection
+   * time is bounded.
    */
   | {
     chen: {
-      /** How often a worker says that it is alive. */
+      /** Interval between heartbeats. */
       heartbeat?: Duration;
       /** How late a heartbeat may be. */
       margin?: Duration;
@@ -1667,8 +1667,8 @@ export type DetectPolicy =
     } | null;
   }
   /**
-   * Lets workers ping each other and ask others before they suspect: the load on a node does not grow
-   * with the cluster, and one bad link convicts no one.
+   * Workers ping each other, directly and then indirectly, before suspecting: the load per node is
+   * constant, and one bad link causes no false positive.
    */
   | {
     swim: {
@@ -1676,39 +1676,39 @@ export type DetectPolicy =
       indirect?: number;
       /** How often each member contacts another. */
       period?: Duration;
-      /** Periods that a suspect has to refute, for each power of ten of members. */
+      /** Periods that a suspect has to refute, times log₁₀ of the member count. */
       suspicion?: number;
     } | null;
   }
   /**
-   * Spreads heartbeat counters from worker to worker: one message a period and no single path to lose,
-   * but each message holds the whole table.
+   * Spreads heartbeat counters from worker to worker: 1 message per period and no critical link, but
+   * each message holds the whole table.
    */
   | {
     gossip: {
-      /** How long a counter may stand still: news needs some log n periods to spread. */
+      /** How long a counter may stay unchanged: updates take about log n periods to spread. */
       fail?: Duration;
       /** How often each member contacts another. */
       period?: Duration;
     } | null;
   };
 
-/** Heartbeat and timeout, or a failure detector. */
+/** Failure detector: a heartbeat interval with a timeout, or a detector policy. */
 export type DetectSpec = Detect | DetectPolicy;
 
 /** The quality of a failure detector. */
 export interface DetectorFigures {
-  /** Crashed or frozen workers that were given up. */
+  /** Crashed or paused workers that were declared dead. */
   detected: number;
   /** Working ones that were. */
   false_alarms: number;
-  /** Messages a second for each node that takes part. */
+  /** Messages per second for each node that takes part. */
   messages: number;
-  /** The mean time from a failure until its worker was given up. */
+  /** The mean time from a failure until its worker was declared dead. */
   time_to_detect: number;
   /** The same until any member suspected it. */
   time_to_suspect: number;
-  /** The highest suspicion of each of the first workers: it is given up at 1. */
+  /** The highest suspicion of each of the first workers: it is declared dead at 1. */
   trend: Trend;
 }
 
@@ -1737,7 +1737,7 @@ export type DiskEvent =
 
 /** What disks corrupted, and what came of it. */
 export interface DiskFigures {
-  /** Times a promise was found broken. */
+  /** Safety violations. */
   broken: number;
   /** Entries and results that were corrupted. */
   corrupted: number;
@@ -1753,13 +1753,13 @@ export interface DiskFigures {
   wrong_results: number;
 }
 
-/** How the nodes of a replicated control plane and their workers use their disks. */
+/** Disk settings of control nodes and workers, for a replicated control plane. */
 export interface Disks {
-  /** What a node does about corrupted data, which it reads when it restarts. */
+  /** Checksum policy: a node's reaction to corrupted data, which it reads when it restarts. */
   checksums?: Checksums;
   /**
-   * Workers keep the result of a task on disk until it is acknowledged, and report it again after a
-   * crash.
+   * Durable results: whether a worker keeps a task's result on disk until it is acknowledged, and
+   * reports it again after a crash.
    */
   results?: boolean;
 }
@@ -1773,52 +1773,55 @@ export type Displaced =
   /** The node came back empty. */
   | "node_restarted";
 
-/** A distribution of lengths of time. */
+/** Probability distribution of a duration. */
 export type Distribution =
-  /** Always the same. */
+  /** Constant duration. */
   | { fixed: Duration }
-  /** Memoryless. */
+  /** Exponential distribution, which is memoryless. */
   | {
     exponential: {
-      /** Mean. */
+      /** Mean duration. */
       mean: Duration;
     };
   }
-  /** Spread evenly between two bounds. */
+  /** Uniform distribution between 2 bounds. */
   | {
     uniform: {
-      /** Upper bound. */
+      /** Maximum duration. */
       high: Duration;
-      /** Lower bound. */
+      /** Minimum duration. */
       low: Duration;
     };
   }
-  /** The exponential of a normal: exp(μ + σ N), given by its mean and σ. */
+  /** Log-normal distribution, exp(μ + σ N), given by its mean and σ. */
   | {
     lognormal: {
-      /** Mean. */
+      /** Mean of the duration itself, not of its logarithm. */
       mean: Duration;
-      /** σ of the underlying normal. */
+      /** Standard deviation σ of the duration's logarithm, without a unit. */
       sigma: number;
     };
   }
-  /** Heavy tail: at least `scale`, P(X > x) = (scale / x)^shape. */
+  /** Pareto distribution, with a heavy tail: P(X > x) = (scale / x)^shape. */
   | {
     pareto: {
-      /** Smallest value. */
+      /** Scale: the minimum duration. */
       scale: Duration;
-      /** Tail index; the mean is finite only above 1. */
+      /** Shape (tail index), without a unit; the mean is finite only above 1. */
       shape: number;
     };
   }
-  /** Exponential with `mean1` with probability `p`, else with `mean2`. */
+  /**
+   * Hyperexponential distribution: exponential with mean `mean1` with probability `p`, otherwise with
+   * mean `mean2`.
+   */
   | {
     hyperexponential: {
-      /** Mean of the first. */
+      /** Mean duration of the first branch. */
       mean1: Duration;
-      /** Mean of the second. */
+      /** Mean duration of the second branch. */
       mean2: Duration;
-      /** Probability of the first. */
+      /** Probability of the first branch, from 0 to 1. */
       p: number;
     };
   };
@@ -1831,7 +1834,7 @@ export type DropReason =
   | "receiver_down"
   /** The way is cut. */
   | "cut"
-  /** Somebody took it out. */
+  /** An input removed it. */
   | "taken"
   /** Too much is on this way already, or waits at the receiver to be read. */
   | "full"
@@ -1840,11 +1843,11 @@ export type DropReason =
 
 /** What a taint does to pods that do not tolerate it. */
 export type Effect =
-  /** They are not placed there. */
+  /** Containers that do not tolerate the taint are not placed on the node. */
   | "NoSchedule"
-  /** They are placed there when nothing else is better. */
+  /** They are placed on the node only when no other is better. */
   | "PreferNoSchedule"
-  /** They are not placed there, and those that are there have to go. */
+  /** They are not placed on the node, and those on it are evicted when the taint is added. */
   | "NoExecute";
 
 /** The size, the bill and the data of a cluster. A part that the run does not use is absent. */
@@ -1887,15 +1890,21 @@ export interface EntryView {
   what: EntryKind;
 }
 
-/** Which attempts the workers answer with an error. */
+/** Error injection: the attempts that workers answer with an error. */
 export interface Errors {
-  /** An attempt fails before its work, not after it. */
+  /** Fail fast: whether an attempt fails before doing its work instead of after it. */
   fast?: boolean;
-  /** Other shares on some workers, by their names. */
+  /** Error rates of individual workers by name, each from 0 to 1. Default: `rate` on every worker. */
   nodes?: Record<string, number>;
-  /** An attempt fails if it begins with so many tasks waiting behind it. */
+  /**
+   * Overload threshold: an attempt fails if at least this many tasks are waiting behind it when it
+   * starts. Default: no threshold.
+   */
   overload?: number | null;
-  /** The share of attempts that fail. In a chain, those of the last layer. */
+  /**
+   * Error rate: the share of attempts that fail, from 0 to 1. In a call chain it applies to the last
+   * layer.
+   */
   rate?: number;
 }
 
@@ -2130,7 +2139,7 @@ export type EventKind =
   }
   /** The task's I/O is done: it waits for a processor again. */
   | { event: "task_unblocked"; task: TaskId }
-  /** The discipline of this queue put everybody on its highest level. */
+  /** The discipline of this queue put every task on its highest level. */
   | { event: "queue_boosted" }
   /**
    * A control node's disk calls writes durable that are not, so many at most; 0 when it tells the
@@ -2159,7 +2168,7 @@ export type EventKind =
   /** An event about corrupted data, named likewise. */
   | DiskEvent;
 
-/** A length of time, or never. */
+/** Eviction delay: a duration, or `never`. */
 export type EvictionDelay = Duration | "never";
 
 /** How a container ended. */
@@ -2173,28 +2182,31 @@ export type Exit =
   /** It was told to. */
   | "told";
 
-/** How a pool is chosen. */
+/** Expander: the rule that picks a node pool for a scale-up. */
 export type Expander =
-  /** The smallest sum of the unused shares of processors and of memory. */
+  /** The pool whose new nodes leave the smallest shares of CPU and memory unused. */
   | "least_waste"
-  /** The most pods helped. */
+  /** The pool that schedules the most pending pods. */
   | "most_pods"
-  /** The fewest nodes. */
+  /** The pool that needs the fewest new nodes. */
   | "least_nodes"
-  /** The highest priority. */
+  /** The pool with the highest `priority`. */
   | "priority"
-  /** The lowest price for each pod helped. */
+  /** The pool with the lowest price per scheduled pod. */
   | "price"
-  /** Any. */
+  /** A random pool among those that can schedule a pod. */
   | "random";
 
-/** Something that one label must be. */
+/** Label selector requirement: a condition on one label. All requirements in a list must hold. */
 export interface Expression {
-  /** The label's name. */
+  /** Label key. */
   key: string;
-  /** How it is compared. */
+  /** Operator that compares the label with `values`. Default `in`. */
   operator?: Operator;
-  /** With what. */
+  /**
+   * Values to compare with: at least 1 for `in` and `not_in`, and exactly 1 quoted integer for `gt`
+   * and `lt`. Default: none.
+   */
   values?: string[];
 }
 
@@ -2208,21 +2220,21 @@ export interface Failover {
   phases: [Seconds | null, Seconds | null, Seconds | null];
 }
 
-/** When containers fail by themselves, and how. */
+/** Failure injection for containers. */
 export interface Fails {
-  /** How long after each start. */
+  /** Distribution of the time from each start of a container to its failure. */
   after: Distribution;
-  /** How. */
+  /** Failure mode. Default `exit`. */
   how?: Failure;
-  /** How often each container fails at most; without it, each time it is started. */
+  /** Maximum number of failures per container. Default: no limit. */
   times?: number | null;
 }
 
-/** How a container fails. */
+/** Failure mode of a container. */
 export type Failure =
-  /** It ends with an error. */
+  /** The container exits with an error. */
   | "exit"
-  /** It goes on and does not serve any more: only a health check finds out. */
+  /** The container keeps running but stops serving, which only a health check detects. */
   | "hang";
 
 /** The requests that failed for one reason. */
@@ -2261,57 +2273,60 @@ export interface Families {
   standby: PolicyEntry[];
 }
 
-/** Faults a second, by kind. What is not named does not happen. */
+/** Fault rates by kind, each from 0 to 100 faults per second. */
 export interface FaultRates {
   /**
-   * A control node's disk corrupts one of the last 16 entries of its log, which shows at its next
-   * restart.
+   * Disk corruptions per second (Raft only): 1 of the last 16 log entries of a control node is
+   * corrupted, which shows at its next restart. Default 0.
    */
   corrupt_disk?: number;
-  /** A control node crashes, and restarts. */
+  /** Crashes of a control node per second, each followed by a restart. Default 0. */
   crash?: number;
-  /** One way between two control nodes is cut. */
+  /** One-way link cuts between 2 control nodes, per second. Default 0. */
   cut?: number;
-  /** A control node's clock runs up to a quarter too fast or too slow. */
+  /** Clock drifts per second: a control node's clock runs at 0.8 to 1.25 times its rate. Default 0. */
   drift?: number;
-  /** A control node's disk is full, and has room again. */
+  /** Full disks per second: a control node's disk temporarily accepts no writes. Default 0. */
   fill_disk?: number;
-  /** One way between two control nodes loses, doubles and delays messages. */
+  /**
+   * Link impairments per second: a one-way link between 2 control nodes loses, duplicates and delays
+   * messages. Default 0.
+   */
   impair?: number;
-  /** A control node or worker and everybody that it talks to do not hear each other. */
+  /** Isolations per second: a control node or worker is cut off from all its peers. Default 0. */
   isolate?: number;
   /**
-   * A control node's disk lies: its next crash takes up to 16 writes that it had called durable.
-   * Protocols rely on their disks, so promises may be broken.
+   * Lying disks per second: a control node's next crash loses up to 16 writes that were reported as
+   * durable, which may violate safety. Default 0.
    */
   lying_disk?: number;
-  /** Others vote, and later those of the start again. */
+  /** Membership changes per second: the set of voters changes, and is later restored. Default 0. */
   membership?: number;
-  /** The control nodes fall into two groups that do not hear each other. */
+  /** Network partitions per second, each splitting the control nodes into 2 groups. Default 0. */
   partition?: number;
-  /** A control node freezes, and goes on. */
+  /** Pauses of a control node per second, each followed by a resume. Default 0. */
   pause?: number;
-  /** A control node takes up to 50 ms over each message and timer. */
+  /** Slow control nodes per second: a node takes up to 50 ms per message and timer. Default 0. */
   slow?: number;
-  /** A control node's disk takes up to 100 ms for a write. */
+  /** Slow disks per second: a control node's disk takes up to 100 ms per write. Default 0. */
   slow_disk?: number;
-  /** A control node takes a snapshot and cuts its log. */
+  /** Forced snapshots per second: a control node takes a snapshot and compacts its log. Default 0. */
   snapshot?: number;
-  /** A control node campaigns, as if it had heard of no leader. */
+  /** Forced election timeouts per second: a control node starts an election. Default 0. */
   timeout?: number;
-  /** The leader hands over to some control node. */
+  /** Leadership transfers to a random control node, per second. Default 0. */
   transfer?: number;
-  /** A worker crashes, and restarts. */
+  /** Crashes of a worker per second, each followed by a restart. Default 0. */
   worker_crash?: number;
 }
 
-/** Faults at random, and until when. */
+/** Random fault injection. */
 export interface Faults {
-  /** How long one lasts on average. Default 1 s. */
+  /** Mean duration of a fault. Default 1 s. */
   length?: Duration;
-  /** How often each kind happens, in faults a second. */
+  /** Fault rates by kind, in faults per second. */
   random: FaultRates;
-  /** When the last one ends; everything is mended then. */
+  /** End time of fault injection, at which all remaining faults are repaired. */
   until: Time;
 }
 
@@ -2352,9 +2367,9 @@ export type Flow =
 export type FollowReason =
   /** It has just started. */
   | "started"
-  /** Somebody is in a later term. */
+  /** Another replica is in a later term. */
   | "higher_term"
-  /** Somebody was elected in this term. */
+  /** Another replica was elected in this term. */
   | "leader_found"
   /** A quorum would not vote for it (pre-vote). */
   | "pre_vote_lost"
@@ -2421,23 +2436,29 @@ export interface FunnelView {
   ties: number;
 }
 
-/** How room is given to gangs, and to the jobs behind one that does not fit. */
+/** Gang admission policy: how gangs get capacity, and whether jobs may overtake one that does not fit. */
 export type GangAdmission =
-  /** All or none. Later jobs pass the first that does not fit, if that does not delay it. */
+  /**
+   * All or nothing, with backfilling: later jobs overtake the first blocked job only if they do not
+   * delay it.
+   */
   | "backfill"
-  /** All or none. No job passes one that does not fit: room stays idle. */
+  /** All or nothing, in strict order: no job overtakes a blocked one, so capacity may stay idle. */
   | "strict"
-  /** All or none. Whatever fits starts: a large gang may starve. */
+  /** All or nothing, skipping blocked jobs: any job that fits starts, so a large gang may starve. */
   | "skip"
-  /** Gangs take turns to hold room for one member each: two can block each other for ever. */
+  /**
+   * Incremental allocation: gangs take turns to reserve capacity for one task each, so two gangs can
+   * deadlock.
+   */
   | "one_by_one";
 
-/** One policy, a list of them, or none. */
+/** One policy, a list of policies that apply together, or `none`. */
 export type GuardPolicies = GuardPolicy | GuardPolicy[] | "none";
 
-/** A guard policy: its key, or a map from its key to its parameters. */
+/** Policy of the `guard` family: its key, or a map from its key to its parameters. */
 export type GuardPolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "finagle_budget" | "grpc_budget" | "envoy_budget" | "circuit_breaker" | "consecutive_breaker" | "bulkhead" | "aimd" | "gradient" | "backpressure"
   /**
    * Allows retries for a share of the recent requests: a few failures are all retried, and an outage
@@ -2445,9 +2466,9 @@ export type GuardPolicy =
    */
   | {
     finagle_budget: {
-      /** Retries a second that need no request to pay for them. */
+      /** Retries per second that are always allowed. */
       reserve?: number;
-      /** Retries that one request pays for. */
+      /** Retries allowed per request. */
       share?: number;
       /** How long requests and retries count. */
       ttl?: Duration;
@@ -2473,7 +2494,7 @@ export type GuardPolicy =
     envoy_budget: {
       /** Retries in flight that are always allowed. */
       minimum?: number;
-      /** How much of what is in flight may be retries. */
+      /** Maximum retries, in percent of the calls in flight. */
       percent?: number;
     } | null;
   }
@@ -2483,15 +2504,15 @@ export type GuardPolicy =
    */
   | {
     circuit_breaker: {
-      /** The share of failures that opens it. */
+      /** Percentage of failures that opens it. */
       failure_percent?: number;
-      /** With fewer calls in the window it never opens. */
+      /** Minimum calls in the window before it can open. */
       minimum?: number;
-      /** The calls or seconds in the window. */
+      /** Window size, in calls or seconds. */
       size?: number;
       /** A call that takes longer is slow. */
       slow?: Duration;
-      /** The share of slow calls that opens it. */
+      /** Percentage of slow calls that opens it. */
       slow_percent?: number;
       /** Calls that pass while it is half open. */
       trials?: number;
@@ -2525,43 +2546,43 @@ export type GuardPolicy =
    */
   | {
     bulkhead: {
-      /** The most attempts in flight. */
+      /** Maximum attempts in flight. */
       calls?: number;
-      /** How long an attempt waits for a place: a long wait makes it a queue. */
+      /** Maximum wait for a free slot: a long wait makes it a queue. */
       wait?: Duration;
     } | null;
   }
   /**
-   * Raises the limit on calls in flight by one for a good answer and cuts it for a bad one: finds the
+   * Raises the concurrency limit by 1 on success and cuts it on a failed or slow call: finds the
    * capacity by overshooting it.
    */
   | {
     aimd: {
-      /** What a bad answer multiplies the limit by. */
+      /** Factor on the limit after a bad call. */
       backoff?: number;
-      /** The limit at the start. */
+      /** Initial limit. */
       initial?: number;
-      /** The highest limit. */
+      /** Maximum limit. */
       max?: number;
-      /** The lowest limit. */
+      /** Minimum limit. */
       min?: number;
       /** A call that takes longer is slow. */
       slow?: Duration;
     } | null;
   }
   /**
-   * Lowers the limit on calls in flight as answers get slower than those of an idle server: acts
-   * before anything fails.
+   * Lowers the concurrency limit as responses get slower than those of an idle server: acts before
+   * anything fails.
    */
   | {
     gradient: {
-      /** How much slower answers may be before the limit falls. */
+      /** Percent by which responses may slow before the limit falls. */
       buffer_percent?: number;
-      /** The limit at the start. */
+      /** Initial limit. */
       initial?: number;
-      /** The highest limit. */
+      /** Maximum limit. */
       max?: number;
-      /** The lowest limit. */
+      /** Minimum limit. */
       min?: number;
       /** The response time of an idle server. */
       min_rtt?: Duration;
@@ -2575,31 +2596,31 @@ export type GuardPolicy =
    */
   | {
     backpressure: {
-      /** The most requests that wait for a credit. */
+      /** Maximum requests waiting for a credit. */
       buffer?: number;
-      /** The most attempts that the server has not answered. */
+      /** Maximum number of unanswered attempts. */
       credits?: number;
     } | null;
   };
 
-/** One policy, a list of them, or none. */
+/** One policy, a list of policies that apply together, or `none`. */
 export type HealPolicies = HealPolicy | HealPolicy[] | "none";
 
-/** A heal policy: its key, or a map from its key to its parameters. */
+/** Policy of the `heal` family: its key, or a map from its key to its parameters. */
 export type HealPolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "restart" | "replace" | "migrate" | "consecutive_errors" | "quarantine" | "success_rate" | "drain" | "canary"
   /**
-   * Restarts a worker that was given up, and waits twice as long each time: mends a passing fault, and
-   * slows a crash loop down.
+   * Restarts a worker that was declared dead, doubling the wait each time: fixes transient faults and
+   * slows crash loops.
    */
   | {
     restart: {
       /** The wait before a worker's first restart. */
       base?: Duration;
-      /** The longest wait. */
+      /** Maximum wait. */
       cap?: Duration;
-      /** The most restarts of all workers within the window. */
+      /** Maximum restarts of all workers within the window. */
       restarts?: number;
       /** How long a restart is remembered. */
       window?: Duration;
@@ -2611,98 +2632,98 @@ export type HealPolicy =
    */
   | {
     replace: {
-      /** How long a worker is down until its replacement is there. */
+      /** Downtime before the replacement joins. */
       after?: Duration;
-      /** The most replacements in a run. */
+      /** Maximum replacements per run. */
       machines?: number;
     } | null;
   }
   /**
-   * Moves a few tasks at a time off the worker with the longest queue: undoes choices that a slow
-   * worker has made wrong.
+   * Moves a few tasks at a time off the worker with the longest queue: corrects imbalance caused by a
+   * slow worker.
    */
   | {
     migrate: {
-      /** The difference in tasks from which on some are moved. */
+      /** Difference in task counts that triggers migration. */
       gap?: number;
       /** How often the workers are compared. */
       interval?: Duration;
-      /** The most tasks that move at once. */
+      /** Maximum tasks moved at once. */
       tasks?: number;
     } | null;
   }
   /**
-   * Gives no work to a worker after several errors or slow answers in a row: finds the worker that is
-   * sick but not dead.
+   * Ejects a worker after several consecutive errors or slow responses: finds workers that are
+   * unhealthy but not dead.
    */
   | {
     consecutive_errors: {
-      /** How long a first ejection lasts; each further one lasts so much longer. */
+      /** Length of the first ejection; each further one adds as much. */
       base?: Duration;
-      /** The longest ejection. */
+      /** Maximum ejection time. */
       cap?: Duration;
       /** Errors in a row that eject a worker. */
       errors?: number;
       /** The time between two sweeps. */
       interval?: Duration;
-      /** The largest share of the workers that is ejected at once. */
+      /** Maximum percentage of workers ejected at once. */
       max_percent?: number;
       /** An answer that takes longer counts as an error. */
       slow?: Duration;
     } | null;
   }
   /**
-   * Stops requeueing a task under which workers keep dying: one request fails instead of the whole
+   * Stops requeueing a task that keeps crashing workers: one request fails instead of the whole
    * cluster.
    */
   | {
     quarantine: {
-      /** Lost workers after which a task is given up. */
+      /** Workers lost before a task is quarantined. */
       strikes?: number;
     } | null;
   }
   /**
-   * Gives no work to a worker that fails far more often than its peers: finds scattered errors, and
-   * needs many answers to judge.
+   * Ejects a worker that fails far more often than its peers: finds scattered errors, but needs many
+   * responses.
    */
   | {
     success_rate: {
-      /** How long a first ejection lasts; each further one lasts so much longer. */
+      /** Length of the first ejection; each further one adds as much. */
       base?: Duration;
-      /** The longest ejection. */
+      /** Maximum ejection time. */
       cap?: Duration;
-      /** How far below the mean a worker may be. */
+      /** Standard deviations allowed below the mean. */
       deviations?: number;
-      /** Such workers that are needed for a comparison. */
+      /** Minimum workers with enough responses. */
       hosts?: number;
       /** The time between two sweeps. */
       interval?: Duration;
-      /** The largest share of the workers that is ejected at once. */
+      /** Maximum percentage of workers ejected at once. */
       max_percent?: number;
       /** An answer that takes longer counts as an error. */
       slow?: Duration;
-      /** Answers between two sweeps that a worker needs to be judged. */
+      /** Minimum responses per interval to judge a worker. */
       volume?: number;
     } | null;
   }
   /** Empties a worker when its failure is predicted: the crash then takes no work with it. */
   | {
     drain: {
-      /** The most workers that are drained at once. */
+      /** Maximum workers drained at once. */
       nodes?: number;
     } | null;
   }
   /**
-   * Tries a new balancer on a share of the tasks and returns to the old one if they fare worse: a bad
-   * change harms few, briefly.
+   * Tries a new balancer on a share of the tasks and rolls back if they do worse: a bad change harms
+   * few tasks, briefly.
    */
   | {
     canary: {
       /** How long the trial lasts. */
       length?: Duration;
-      /** The share of tasks that the new balancer places. */
+      /** Percentage of tasks that the new balancer places. */
       percent?: number;
-      /** How many times worse the trial may fare. */
+      /** Factor by which the canary may do worse. */
       tolerance?: number;
     } | null;
   };
@@ -2722,69 +2743,83 @@ export interface HealingFigures {
   withheld: number;
 }
 
-/**
- * A check of whether a container serves, made by its node again and again. Each but the first is made
- * one `interval` after the one before was answered or given up.
- */
+/** Health check (probe), which a node runs periodically on a container. */
 export interface Health {
   /**
-   * When the first check is made: so long after the start, or after `startup` passed. Default: as long
-   * as from one check to the next.
+   * Initial delay: the time from the start, or from passing `startup`, to the first check. Default:
+   * one check interval.
    */
   delay?: Duration | null;
-  /** From one check to the next. Default 30 s. */
+  /** Interval from the answer or timeout of one check to the next check. Default 30 s. */
   interval?: Duration;
-  /** After so many failures in a row the container is taken for broken. Default 3. */
+  /**
+   * Failure threshold: the number of consecutive failed checks that make the container unhealthy.
+   * Default 3.
+   */
   retries?: number;
-  /** From one check to the next during `start_period`, while none has passed. Default `interval`. */
+  /** Interval between checks during `start_period`, until one has passed. Default: `interval`. */
   start_interval?: Duration | null;
-  /** Failures so soon after the start do not count, until a check has passed. Default 0 s. */
+  /**
+   * Grace period after the start, in which failed checks do not count until one has passed. Default 0
+   * s.
+   */
   start_period?: Duration;
-  /** So many checks in a row have to pass. Default 1. */
+  /** Success threshold: the number of consecutive checks that must pass. Default 1. */
   successes?: number;
-  /** How long a check waits for an answer. Default 30 s. */
+  /** Timeout of one check. Default 30 s. */
   timeout?: Duration;
-  /** What happens to a container that is taken for broken. Default: it is started again. */
+  /**
+   * Action on an unhealthy container; `startup` and `liveness` allow only `restart`. Default
+   * `restart`.
+   */
   unhealthy?: Unhealthy;
 }
 
 /**
- * A service whose containers serve the tasks of a class, and whose number follows the load. A ready
- * container serves as many tasks at once as its processors hold (its limit, else its request), and at
- * least one.
+ * Horizontal autoscaler: scales a service whose containers serve the tasks of one class. A ready
+ * container serves as many tasks at once as fit in its CPU limit (or else its CPU request), and at
+ * least 1.
  */
 export interface Horizontal {
-  /** The class that it serves. */
+  /** Class of the tasks that the service serves; needs early binding. */
   class: string;
-  /** How fast it goes down. Default: after a window of 5 minutes, by any number. */
+  /** Scale-down behaviour. Default: a stabilisation window of 5 minutes, then any number of replicas. */
   down?: Pace;
-  /** The time between two looks. Default 15 s. */
+  /** Interval between scaling decisions. Default 15 s. */
   every?: Duration;
-  /** For so long after it is ready, a container's use of processors is not believed. */
+  /**
+   * CPU initialisation period: for this long after a container becomes ready, the autoscaler ignores
+   * its CPU usage.
+   */
   initialization?: Duration;
-  /** The most containers. */
+  /** Maximum number of replicas. */
   max: number;
-  /** What is measured, as a mean over the time since the last look. */
+  /** Metric to scale on, averaged over the last interval. */
   metric?: ScaleMetric;
-  /** The fewest containers. Default 1. */
+  /** Minimum number of replicas. Default 1. */
   min?: number;
-  /** Containers are also asked for by a forecast of the load. */
+  /** Predictive scaling: also scales up for a forecast of the load. Default: no forecast. */
   predict?: Predictive | null;
-  /** Times in which more containers are asked for, whatever the metric says. */
+  /** Scheduled scaling: periods with a minimum number of replicas, whatever the metric. */
   schedule?: Scheduled[];
-  /** The service's name. */
+  /** Name of the service to scale. */
   service: string;
-  /** What the metric is to be. */
+  /**
+   * Target value of the metric: a percentage of the CPU request for `cpu`, otherwise a number of
+   * tasks.
+   */
   target: number;
-  /** By what share the metric may miss its target without a change. Default 0.1. */
+  /**
+   * Tolerance: the relative deviation from the target, from 0 to 1, that causes no scaling. Default
+   * 0.1.
+   */
   tolerance?: number;
   /**
-   * How fast it goes up. Default: at once, by 4 containers or 100 % in 15 s, whichever is more, as in
-   * Kubernetes with an empty `behavior`. Without that field Kubernetes goes to at most twice as many,
-   * or to 4.
+   * Scale-up behaviour, as in a Kubernetes autoscaler with `behavior` set. Default: no stabilisation
+   * window, and at most 4 replicas or 100% per 15 s, whichever is more.
    */
   up?: Pace;
-  /** For so long after it is ready, a container's processors read as fully used. */
+  /** Warm-up time: for this long after it becomes ready, a container reports full CPU usage. */
   warm_up?: Duration;
 }
 
@@ -2806,31 +2841,36 @@ export type How =
   | "silence"
   /** That was heard last. */
   | "last_heard"
-  /** A timer ran out, as nobody had won. */
+  /** A timer ran out, as no candidate had won. */
   | "undecided"
   /** It stood in the way. */
   | "obstacle";
 
-/**
- * What containers run: the name of an image, or its name and how much a node fetches that does not
- * have it.
- */
+/** Container image: a name, or a map with `name` and `size`. */
 export type Image = string | {
+  /** Image name with its tag, such as `web:2`. */
   name: string;
+  /** Download size for a node that lacks the image, in the data unit of `network.bandwidth`. Default 0. */
   size?: number;
 };
 
-/** What one way between two sites does to messages. */
+/** Impairment of a one-way network link: message loss, duplication and delay. */
 export interface Impair {
-  /** The most that one is late: each by another time up to this, so that they overtake each other. */
+  /**
+   * Maximum extra delay: each message gets a random delay up to this, so messages may be reordered.
+   * Default 0 s.
+   */
   delay?: Duration;
-  /** Probability that one arrives twice. A connection drops the second. */
+  /**
+   * Probability that a message is duplicated, from 0 to 1; a connection drops the duplicate. Default
+   * 0.
+   */
   duplicate?: number;
-  /** Where messages come from; `all` for everybody that `to` talks to. */
+  /** Name of the sender, or `all` for every peer of `to`. */
   from: string;
-  /** Probability that one is lost. */
+  /** Probability that a message is lost, from 0 to 1. Default 0. */
   loss?: number;
-  /** Where they go; `all` for everybody that `from` talks to. */
+  /** Name of the receiver, or `all` for every peer of `from`. */
   to: string;
 }
 
@@ -2891,8 +2931,8 @@ export type Incident =
 export type Index = number;
 
 /**
- * What a person or a script can do to a run, and the only way to change one. Nodes and tasks go by
- * name.
+ * Input to a run, from a script or a user, and the only way to change a run. Nodes and tasks are given
+ * by name.
  * Where a worker's name is expected, a label such as `zone=a` means every worker in service that has
  * it: in `crash`, `restart`, `pause`, `resume`, `slow`, `stall`, `warn`, `remove_node`, `drain`,
  * `uncordon`, `isolate`, `corrupt_results`, the groups of `partition`, and one end of `cut` and
@@ -2900,190 +2940,198 @@ export type Index = number;
  */
 export type Input =
   /**
-   * A worker or control node stops at once and loses what it was doing; a control node keeps what is
-   * on its disk. A label such as `zone=a` means every worker that has it, here and in the other steps
-   * that take a worker.
+   * Crashes the named worker or control node, which loses everything but its disk. Here and in other
+   * steps, a label such as `zone=a` selects every worker that has it, and `leader` or `follower`
+   * selects a control node by its role.
    */
   | { crash: string }
-  /**
-   * A crashed node comes back: a worker empty, a control node with what is on its disk. It takes a
-   * label too.
-   */
+  /** Restarts the named node after a crash: a worker without tasks, a control node from its disk. */
   | { restart: string }
-  /** A node freezes, keeping what it has. */
+  /** Pauses the named node, which keeps its state until `resume`. */
   | { pause: string }
-  /** A frozen node goes on. */
+  /** Resumes the named node after a pause. */
   | { resume: string }
-  /** A node becomes slower or faster. */
+  /** Changes the speed of a worker, or the processing delay of a control node. */
   | { slow: Slow }
-  /** A node joins. */
+  /** Adds worker nodes. */
   | { add_node: NodeSpec }
-  /** A node is taken out of service; its tasks go elsewhere. */
+  /** Removes the named worker; its tasks are rescheduled. */
   | { remove_node: string }
-  /** Tasks arrive now. */
+  /** Submits tasks. */
   | { submit: Submit }
-  /** Another order of waiting tasks. */
+  /** Changes the queue discipline, `policies.queue`. */
   | { set_queue: QueuePolicy }
-  /** Another choice of nodes. */
+  /** Changes the load balancer, `policies.balance`. */
   | { set_balance: BalancePolicy }
-  /** Another rule for placing tasks. */
+  /** Changes the placement policy, `policies.place`. */
   | { set_place: PlacePolicy }
-  /** Another prediction of work, for tasks that arrive from now on. */
+  /** Changes the predictor, `policies.predict`, for tasks that arrive from now on. */
   | { set_predict: PredictPolicy }
   /**
-   * Cuts the network: sites of different groups do not hear each other, and those in no group hear
-   * everybody.
+   * Partitions the network into 2 or more groups of names, until `heal`; nodes in no group still reach
+   * all groups. `others` stands for the control nodes that are not named.
    */
   | { partition: string[][] }
-  /** Cuts one way between two sites. */
+  /** Cuts a link in one direction, until `heal`. */
   | { cut: Way }
-  /** Mends every cut. */
+  /** Heals all partitions, cuts, isolations and impaired links; written `heal: all`. */
   | { heal: All }
-  /** A control node campaigns, as if it had heard of no leader. */
+  /** Forces an election timeout on the named control node, which starts an election. */
   | { timeout: string }
-  /** The leader hands over to this control node. */
+  /** Transfers leadership to the named control node. */
   | { transfer: string }
-  /** A site and all others that it talks to do not hear each other. */
+  /** Isolates the named node from all its peers, until `heal`. */
   | { isolate: string }
-  /** One way between two sites loses, doubles or delays messages, until it is healed. */
+  /** Impairs a link in one direction, until `heal`: it loses, duplicates or delays messages. */
   | { impair: Impair }
-  /** A control node's clock runs at another rate: 1.1 is a tenth too fast. */
+  /** Sets the clock drift of a control node. */
   | {
     drift: {
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
-      /** How fast. */
+      /** Clock rate, as a factor from 0.1 to 10: 1.1 is 10% fast. */
       rate: number;
     };
   }
-  /** A control node's disk takes no more writes. */
+  /** Fills the disk of the named control node, which accepts no writes until `free_disk`. */
   | { fill_disk: string }
-  /** It does again. */
+  /** Frees the disk of the named control node, which accepts writes again. */
   | { free_disk: string }
-  /** A control node's disk takes another time to make a write durable. A crash loses what is not. */
+  /** Sets the disk latency of a control node. A crash loses the writes that are not yet durable. */
   | {
     slow_disk: {
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
-      /** How long it takes. */
+      /** Time to make a write durable (fsync). */
       sync: Duration;
     };
   }
   /**
-   * A control node's disk lies: the last so many writes that it calls durable are not, and a crash
-   * takes them. With 0 it tells the truth again. Protocols rely on their disks: afterwards a promise
-   * may be broken.
+   * Makes a control node's disk lie: a crash loses the latest writes although they were reported as
+   * durable. Protocols rely on their disks, so this may violate safety.
    */
   | {
     lying_disk: {
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
-      /** How many writes, at most. */
+      /** Maximum number of writes that a crash loses; 0 makes the disk reliable again. */
       writes: number;
     };
   }
-  /** A control node takes a snapshot and cuts its log. */
+  /** Makes the named control node take a snapshot and compact its log. */
   | { snapshot: string }
-  /** Other control nodes vote from now on; those that are not there are made. */
+  /**
+   * Changes the membership of the control plane to a new set of voters, creating the nodes that do not
+   * exist yet.
+   */
   | {
     set_replicas: {
-      /** Who votes in the end: n1, n2, ... */
+      /** Names of the voters after the change, such as `[n1, n2, n4]`. */
       voters: string[];
-      /** How to get there. */
+      /** Method of the membership change. */
       way?: ChangeWay;
     };
   }
   /**
-   * The leader is asked to let this control node learn: it gets the log without a vote. One that is
-   * not there is made.
+   * Asks the leader to add the named control node as a learner, which gets the log but has no vote.
+   * The node is created if it does not exist.
    */
   | { add_learner: string }
-  /** The leader is asked to give this control node a vote, as a change of a single server. */
+  /** Asks the leader to promote the named control node to a voter, as a single-server change. */
   | { promote: string }
-  /** The leader is asked to leave this control node out, as a change of a single server. */
+  /** Asks the leader to remove the named control node, as a single-server change. */
   | { remove_member: string }
-  /** Every election timer is over now: all campaign at once. */
+  /** Expires all election timers now, to provoke a split vote; written `split_vote: all`. */
   | { split_vote: All }
-  /** All election timers are due at one moment, that of the latest. */
+  /** Sets all election timers to expire together with the latest one; written `align_timers: all`. */
   | { align_timers: All }
-  /** Election timers are due one after the other, far apart. */
+  /** Staggers the election timers so that they expire far apart; written `spread_timers: all`. */
   | { spread_timers: All }
-  /** A client asks a control node for what is recorded. */
+  /** Sends a client's read to the named control node. */
   | { read: string }
-  /** A service gets another image: its containers are replaced a few at a time. */
+  /** Starts a rolling update of a service to a new image. */
   | { update: Rollout }
-  /** A service gets another number of containers. */
+  /** Scales a service to a number of replicas. */
   | {
     scale: {
-      /** How many. */
+      /** New number of replicas. */
       replicas: number;
-      /** Which service. */
+      /** Name of the service. */
       service: string;
     };
   }
   /**
-   * A node is emptied of containers, as far as their services' budgets allow, and gets no new ones and
-   * no tasks.
+   * Drains the named worker: its containers are evicted as far as disruption budgets allow, and it
+   * gets no new containers or tasks.
    */
   | { drain: string }
-  /** A node that was drained is given work again. */
+  /** Uncordons the named worker after a drain, so that it gets work again. */
   | { uncordon: string }
-  /** Every container is stopped, those that others depend on last. */
+  /** Stops all services in reverse dependency order; written `down: all`. */
   | { down: All }
-  /** Services are started again after that, those that others depend on first. */
+  /** Starts all services again after `down`, in dependency order; written `up: all`. */
   | { up: All }
-  /** A read that is answered in this way whatever the control plane is set to. */
+  /** Sends a client's read with a given read mode, instead of the control plane's own. */
   | {
     read_as: {
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
-      /** How. */
+      /** Read mode; `lease` needs a control plane with `reads: lease`. */
       way: ReadWay;
     };
   }
-  /** A message is lost on its way: the one sent as this event. On a connection it is sent again later. */
+  /**
+   * Drops a message in flight, given by the number of the event that sent it. On a connection it is
+   * retransmitted later.
+   */
   | { drop: number }
-  /** A message stops on its way. */
+  /** Holds a message in flight, given by the number of the event that sent it. */
   | { hold: number }
-  /** A message arrives now. */
+  /** Delivers a message in flight now, given by the number of the event that sent it. */
   | { deliver: number }
-  /** A client sends this letter to the leader, once, to be put in the log. */
+  /** Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried. */
   | { write: string }
-  /** Clients wait in another way from now on. */
+  /** Changes the client settings, `policies.client`. */
   | { set_client: Client }
-  /** Another retry policy. */
+  /** Changes the retry policy, `policies.retry`. */
   | { set_retry: RetryPolicy }
-  /** Other guards for every client; they start afresh. */
+  /** Replaces the guards of every client, `policies.guard`, and resets their state. */
   | { set_guard: GuardPolicies }
-  /** Other admission rules. */
+  /** Changes the admission control, `policies.admit`. */
   | { set_admit: AdmitPolicies }
-  /** Other attempts fail from now on. */
+  /** Changes the error injection, `errors`. */
   | { set_errors: Errors }
-  /** Another failure detector. */
+  /** Changes the failure detector, `policies.detect`. */
   | { set_detect: DetectPolicy }
-  /** Other healing rules. */
+  /** Changes the self-healing rules, `policies.heal`. */
   | { set_heal: HealPolicies }
-  /** Another kind of spares. */
+  /** Changes the standby mode of spares, `policies.standby`. */
   | { set_standby: StandbyPolicy }
-  /** A worker freezes, and goes on after so long. */
+  /** Pauses a worker for a given time, then resumes it. */
   | { stall: Spell }
-  /** A worker shows signs of failure for so long, and then crashes. */
+  /** Makes a worker show signs of failure for a given time, then crash. */
   | { warn: Spell }
-  /** The clients of this class withdraw their open requests. */
+  /** Cancels all open requests of the named class. */
   | { cancel: string }
-  /** A control node's disk corrupts an entry of its log. The node reads it when it restarts. */
+  /** Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts. */
   | {
     corrupt_disk: {
-      /** How many entries before the last; the first of the log when it has fewer. */
+      /**
+       * Position of the entry, counted back from the last one, which is 0. In a shorter log the first
+       * entry is corrupted.
+       */
       back?: number;
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
     };
   }
-  /** A worker's disk corrupts the results that it holds. The worker reads them when it restarts. */
+  /**
+   * Corrupts the results on the named worker's disk; needs `disks.results`. The worker reads them when
+   * it restarts.
+   */
   | { corrupt_results: string };
 
-/** A promise. */
+/** A safety property. */
 export type Invariant =
   /** At most one leader is elected in a term (Raft, figure 3). */
   | "election_safety"
@@ -3099,19 +3147,19 @@ export type Invariant =
   | "exactly_once"
   /** Only the latest attempt of a task is recorded as done. */
   | "fencing"
-  /** A replica holds nothing of a period above the one that it has promised. */
+  /** A replica holds nothing of a ballot, epoch or view above the one that it has promised. */
   | "period_order"
   /** At most one replica serves under a lease at any moment. */
   | "one_lease";
 
 /**
- * I/O in between: a task that has done `every` of its work leaves its processor for `length`, and so
- * on until it is done. There is none at its end.
+ * I/O pattern: after each CPU burst of `every`, the task releases its CPU for `length`. No I/O follows
+ * the last burst.
  */
 export interface Io {
-  /** The work between one I/O and the next. */
+  /** CPU burst: the work between two I/O operations. */
   every: Duration;
-  /** How long it takes. */
+  /** Duration of one I/O operation. */
   length: Duration;
 }
 
@@ -3141,16 +3189,13 @@ export type JobEvent =
   /** The job's last task is done, or one was rejected. */
   | { event: "job_ended"; failed: boolean; job: number; turnaround: Seconds };
 
-/**
- * Keys that tasks draw from: `key-0`, `key-1`, ... They are the same ones for every source that draws
- * from as many.
- */
+/** Key distribution over `key-0`, `key-1` and so on. Sources with the same `count` share their keys. */
 export interface Keys {
-  /** How many there are. */
+  /** Number of distinct keys. */
   count: number;
   /**
-   * How uneven their popularity is, by Zipf's law: that of the k-th is in proportion to 1 / k^skew. 0:
-   * all alike.
+   * Zipf exponent, from 0 (uniform) to 10: the popularity of the k-th key is proportional to 1 /
+   * k^skew. Default 0.
    */
   skew?: number;
 }
@@ -3378,40 +3423,52 @@ export type MultiPaxosWhy =
   /** {node} replaces the instances up to {instance} by a snapshot */
   | { instance: Index; why: "compacted" };
 
-/** What lies between the sites. */
+/** Network model: latency, bandwidth, message loss and regions. */
 export interface Network {
-  /** How much data crosses from one node to another in a second. Default: no data takes any time. */
+  /**
+   * Bandwidth between two nodes, in data units per second; sizes of outputs, blocks, images and shards
+   * use the same unit, such as MB. Default: no limit.
+   */
   bandwidth?: number | null;
-  /** The regions of the control nodes n1, n2, ...; those beyond the list are in `region`. */
+  /**
+   * Regions of the control nodes `n1`, `n2` and so on, in that order. Default: `network.region` for
+   * each node not listed.
+   */
   control?: string[];
   /**
-   * Latency of a message between two sites of one region. Default: none, and 1 ms with several control
-   * nodes.
+   * One-way latency of a message within a region. Default: 0 s, or 1 ms with a replicated control
+   * plane.
    */
   latency?: Distribution | null;
-  /** Probability that a message is lost. Lost messages are sent again by those who need an answer. */
+  /** Probability that a message is lost, from 0 to 0.9. A sender that needs an answer retransmits. */
   loss?: number;
-  /** Where regions are on the globe, by their names, for balancers that go by distance. */
+  /** Coordinates of regions by name, for the balancer `geoproximity`. Default: none. */
   places?: Record<string, Place>;
-  /** The region of the control plane and its gateway. */
+  /** Region of the control plane and its gateway. Default: the unnamed region. */
   region?: string | null;
-  /** Latency added between two regions, by the names of both; the same both ways. */
+  /**
+   * Extra one-way latency between regions, the same in both directions, such as `{eu: {us: 40ms}}`.
+   * Default: none.
+   */
   regions?: Record<string, Record<string, Duration>>;
 }
 
-/** Nodes that containers want. */
+/** Node affinity: required and preferred node labels. */
 export interface NodeAffinity {
-  /** Nodes that are as these say are better. */
+  /** Preferred terms: nodes that match them score higher. Default: none. */
   preferred?: NodePreference[];
-  /** The node must be as one of these says; an empty list asks for nothing. */
+  /**
+   * Required terms: the node must match at least 1 term, and each term is a list of requirements that
+   * must all hold. Default: any node.
+   */
   required?: Expression[][];
 }
 
-/** Whether nodes that a container may not go to by its selector and affinity count. */
+/** Node affinity policy of a spread constraint. */
 export type NodeAffinityPolicy =
-  /** They do not count. */
+  /** Only nodes that match the container's node selector and affinity count. */
   | "honor"
-  /** They count. */
+  /** Nodes count regardless of the container's node selector and affinity. */
   | "ignore";
 
 /** How a node is. */
@@ -3430,99 +3487,105 @@ export type NodeHealth =
 /** A worker node, numbered in the order in which nodes joined. */
 export type NodeId = number;
 
-/** Nodes that are better. */
+/** Preferred term of a node affinity. */
 export interface NodePreference {
-  /** Which. */
+  /** Label selector for nodes: requirements that must all hold. */
   labels: Expression[];
-  /** By how much: 1 to 100. */
+  /** Weight of the term in a node's score, from 1 to 100. */
   weight: number;
 }
 
-/** The settings of the node autoscaler. */
+/** Settings of the node autoscaler (cluster autoscaler). */
 export interface NodeScaling {
-  /** The share of the pools' nodes that may be drained at once, rounded up. Default 0.1. */
+  /**
+   * Maximum share of the pools' nodes that is drained at once, from 0 to 1; the number is rounded up.
+   * Default 0.1.
+   */
   at_once?: number;
   /**
-   * Nodes that hold only containers also go above the threshold, or are replaced by one that costs
-   * less.
+   * Consolidation: whether nodes that run only containers are also removed above the threshold, or
+   * replaced by a cheaper node.
    */
   consolidate?: boolean;
-  /** How long after an addition no node is drained. Default 10 minutes. */
+  /** Time after a scale-up during which no node is drained. Default 10 minutes. */
   delay_after_add?: Duration;
-  /** The time between two looks. Default 10 s. */
+  /** Interval between scaling decisions. Default 10 s. */
   every?: Duration;
-  /** Which pool is taken for what fits nowhere. */
+  /** Expander: the rule that picks a pool for containers and tasks that fit on no node. */
   expander?: Expander;
   /**
-   * A node is unneeded while less than this share of it is requested and its containers fit elsewhere.
-   * Default 0.5.
+   * Scale-down threshold, from 0 to 1: a node is unneeded while less than this share of it is
+   * requested and its containers fit elsewhere. Default 0.5.
    */
   threshold?: number;
-  /** How long it has to be unneeded before it is drained. Default 10 minutes. */
+  /** Time for which a node must be unneeded before it is drained. Default 10 minutes. */
   unneeded?: Duration;
 }
 
-/** One worker node, or `count` alike. */
+/** Worker node, or `count` identical ones. */
 export interface NodeSpec {
-  /** The most containers on it at a time; default without limit. */
+  /** Maximum number of containers on the node. Default: no limit. */
   containers?: number | null;
-  /** How many alike. */
+  /** Number of identical nodes. Default 1. */
   count?: number;
-  /** Processors. */
+  /** CPU capacity, in cores. */
   cpu?: number;
-  /** Disk, in any unit the tasks use too. */
+  /** Disk capacity, in any unit that tasks and services also use. Default 0. */
   disk?: number;
-  /** Whatever else it has a number of, such as `nvidia.com/gpu: 4`. */
+  /** Extended resources: the capacity of each by name, such as `nvidia.com/gpu: 4`. Default: none. */
   extended?: Record<string, number>;
-  /** The images that it has at the start. */
+  /** Names of the container images that the node already has at the start. Default: none. */
   images?: string[];
-  /** What it is known by. It also has a label with its own name, and one with its region. */
+  /**
+   * Node labels, for selectors, affinities and script steps; `kubernetes.io/hostname` and, in a named
+   * region, `topology.kubernetes.io/region` are added. Default: none.
+   */
   labels?: Record<string, string>;
-  /** Memory, in any unit the tasks use too. */
+  /** Memory capacity, in any unit that tasks and services also use. Default 0. */
   memory?: number;
-  /** Its name; with `count`, a number is appended. Default: w1, w2, ... */
+  /** Node name; with a `count` above 1, a number is appended. Default: `w1`, `w2` and so on. */
   name?: string | null;
-  /** What an hour of it costs, in any unit of money; default 1 for each processor. */
+  /** Price per hour, in any currency. Default: 1 per CPU core. */
   price?: number | null;
-  /** Where it is. */
+  /** Region of the node. Default: the unnamed region. */
   region?: string | null;
-  /** Seconds of work done in one second. */
+  /** Speed, in seconds of work per second. Default 1. */
   speed?: number;
-  /** What keeps containers away from it. */
+  /** Taints, which repel containers that do not tolerate them. Default: none. */
   taints?: Taint[];
-  /** Relative share of the tasks it should get. */
+  /** Load-balancing weight: the node's relative share of tasks under weighted balancers. Default 1. */
   weight?: number;
 }
 
-/** Whether nodes whose taints keep a container away count. */
+/** Node taints policy of a spread constraint. */
 export type NodeTaintsPolicy =
-  /** They do not count. */
+  /** Nodes with taints that the container does not tolerate are left out. */
   | "honor"
-  /** They count. */
+  /** Nodes count regardless of their taints. */
   | "ignore";
 
-/** How the periods of a protocol fit into a `Term`. */
+/** How the terms, ballots, epochs or views of a protocol fit into a `Term`. */
 export type Numbering =
   /** As they are. */
   | "from_one"
-  /** Period 0 is term 1. */
+  /** View 0 is term 1. */
   | "from_zero"
   /** Sixteen times the round, plus the replica. */
   | "ballots";
 
-/** How a label is compared. */
+/** Operator of a label selector requirement. */
 export type Operator =
-  /** It is there and has one of the values. */
+  /** The label has one of the values. */
   | "in"
-  /** It has none of the values, or is not there. */
+  /** The label has none of the values, or is absent. */
   | "not_in"
-  /** It is there. */
+  /** The label is present. */
   | "exists"
-  /** It is not there. */
+  /** The label is absent. */
   | "does_not_exist"
-  /** It is a whole number above the one value. Of nodes only. */
+  /** The label is an integer greater than the value; for node labels only. */
   | "gt"
-  /** It is a whole number below the one value. Of nodes only. */
+  /** The label is an integer less than the value; for node labels only. */
   | "lt";
 
 /** What of a scenario is replaced before it runs. */
@@ -3552,7 +3615,7 @@ export type Origin =
 
 /** What came of a run. */
 export interface Outcome {
-  /** The first promise that was broken. */
+  /** The first safety violation. */
   broken?: Violation | null;
   /** The scenario's claims, and what became of them. */
   claims: Claim[];
@@ -3588,39 +3651,45 @@ export interface Outcome {
   workers: WorkerView[];
 }
 
-/**
- * How fast the number of containers changes in one direction. What is not said has the direction's
- * default.
- */
+/** Scaling behaviour in one direction, up or down. */
 export interface Pace {
-  /** The largest changes. */
+  /**
+   * Scaling policies, each a limit on the rate of change. An empty list means 4 replicas and 100% per
+   * 15 s up, and 100% per 15 s down.
+   */
   policies?: PacePolicy[];
-  /** Which of the policies decides. */
+  /** Rule that selects among the scaling policies. */
   select?: PaceSelect;
-  /** It goes only as far as every recommendation of so long asked for. */
+  /**
+   * Stabilisation window: the autoscaler scales only as far as every recommendation within it agrees.
+   * Default: 0 s up, 5 minutes down.
+   */
   window?: Duration | null;
 }
 
-/** The largest change within a period. */
+/** Scaling policy: the maximum change within a period. */
 export interface PacePolicy {
-  /** A number of containers, or up to 100 % of those at the period's start. */
+  /**
+   * Maximum change: a number of replicas, or a percentage (up to 100%) of the replicas at the start of
+   * the period.
+   */
   by: Portion;
-  /** The period. */
+  /** Length of the period. */
   per: Duration;
 }
 
-/** Which policy of a direction decides. */
+/** Rule that selects among the scaling policies of one direction. */
 export type PaceSelect =
-  /** The one that allows the largest change. */
+  /** The policy that allows the largest change. */
   | "max"
-  /** The one that allows the smallest. */
+  /** The policy that allows the smallest change. */
   | "min"
-  /** None: there is no change in this direction. */
+  /** No scaling in this direction. */
   | "disabled";
 
 /** A parameter of a policy. */
 export interface ParamEntry {
-  /** The value that it has when nobody says otherwise; of a choice its place among the options. */
+  /** Default value; for a choice, the index of the option. */
   default: PolicyValue;
   /** What it does. */
   help: string;
@@ -3630,17 +3699,20 @@ export interface ParamEntry {
   takes: string;
 }
 
-/** How shards are spread over nodes. */
+/** Partitioner: the algorithm that assigns shards to nodes. */
 export type Partitioner =
-  /** A hash ring with several points for each node. */
+  /** Consistent hashing on a ring, with `points` virtual nodes per node. */
   | "ring"
-  /** Highest random weight. */
+  /** Rendezvous hashing (highest random weight). */
   | "rendezvous"
-  /** Jump consistent hash. */
+  /** Jump consistent hashing. */
   | "jump"
-  /** The hash modulo the number of nodes. */
+  /** The shard's hash modulo the number of nodes. */
   | "modulo"
-  /** A run of shards for each node; a new node takes half of the widest. */
+  /**
+   * Range partitioning: each node holds consecutive shards, and a new node takes half of the largest
+   * range.
+   */
   | "ranges";
 
 /** The reason of a decision. */
@@ -3682,19 +3754,19 @@ export interface PeerView {
   next_index: Index;
 }
 
-/** A place on the globe, in degrees. */
+/** Geographic coordinates. */
 export interface Place {
-  /** North of the equator, -90 to 90. */
+  /** Latitude, in degrees north from -90 to 90. */
   latitude: number;
-  /** East of Greenwich, -180 to 180. */
+  /** Longitude, in degrees east from -180 to 180. */
   longitude: number;
 }
 
-/** A place policy: its key, or a map from its key to its parameters. */
+/** Policy of the `place` family: its key, or a map from its key to its parameters. */
 export type PlacePolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "balancer" | "first_fit" | "next_fit" | "best_fit" | "worst_fit" | "kube" | "min_min" | "max_min" | "sufferage" | "heft" | "cpop" | "assignment" | "knapsack" | "vector_packing" | "generalized_assignment" | "linear_relaxation" | "min_cost"
-  /** Leaves it to the balancer, which looks at one task and knows nothing of its neighbours. */
+  /** Leaves placement to the load balancer, which considers one task at a time. */
   | { balancer: Record<string, never> | null }
   /** The first node that has room: fills nodes one after the other and keeps the last ones free. */
   | {
@@ -3729,7 +3801,7 @@ export type PlacePolicy =
       window?: number;
     } | null;
   }
-  /** The node that has least left afterwards: keeps large gaps for large tasks. */
+  /** The node with the least capacity left afterwards: keeps large gaps for large tasks. */
   | {
     best_fit: {
       /**
@@ -3744,7 +3816,7 @@ export type PlacePolicy =
       window?: number;
     } | null;
   }
-  /** The node that has most left afterwards: spreads tasks, and leaves no large gap for a large one. */
+  /** The node with the most capacity left afterwards: spreads tasks, and leaves no gap for a large one. */
   | {
     worst_fit: {
       /**
@@ -3765,17 +3837,17 @@ export type PlacePolicy =
    */
   | {
     kube: {
-      /** What it counts how evenly processors and memory would be taken. */
+      /** Weight of the score for balanced CPU and memory use. */
       balanced?: number;
-      /** What it counts how full the node would be. */
+      /** Weight of the score for how full the node would be. */
       fit?: number;
       /** Whether the emptiest node scores most, which spreads, or the fullest, which packs. */
       strategy?: "least" | "most";
     } | null;
   }
   /**
-   * Again and again the task that can finish first, to the node where it does: short tasks flow, the
-   * longest come last.
+   * Repeatedly assigns the task with the earliest completion time to its best node: short tasks go
+   * first, the longest last.
    */
   | {
     min_min: {
@@ -3784,7 +3856,7 @@ export type PlacePolicy =
     } | null;
   }
   /**
-   * Again and again the task that would finish last, to the node where it finishes first: long tasks
+   * Repeatedly assigns the task whose earliest completion time is latest to its best node: long tasks
    * overlap with short ones.
    */
   | {
@@ -3793,7 +3865,7 @@ export type PlacePolicy =
       window?: number;
     } | null;
   }
-  /** A node goes to the task that would lose most if it did not get it: looks at the second choice too. */
+  /** Gives a node to the task that would lose most on its second-best node. */
   | {
     sufferage: {
       /** How many waiting tasks it maps together: more see further and take longer to decide. */
@@ -3801,15 +3873,15 @@ export type PlacePolicy =
     } | null;
   }
   /**
-   * Plans the whole graph: tasks with the longest tail first, each on the node that finishes it first,
-   * gaps filled.
+   * Plans the whole graph: tasks by decreasing upward rank, each on the node that finishes it first,
+   * filling gaps.
    */
   | { heft: Record<string, never> | null }
   /** Plans the whole graph and keeps its critical path on the one node that runs that fastest. */
   | { cpop: Record<string, never> | null }
   /**
-   * One task for each node with room, so that the sum of their running times is least: exact, by the
-   * Hungarian method.
+   * Assigns one task per node with room, minimising total running time: exact, by the Hungarian
+   * method.
    */
   | {
     assignment: {
@@ -3818,22 +3890,19 @@ export type PlacePolicy =
     } | null;
   }
   /**
-   * Fills each node with the waiting tasks whose weights add up to most: exact in processors, by
-   * dynamic programming.
+   * Fills each node with the waiting tasks of maximum total weight: exact for CPU, by dynamic
+   * programming.
    */
   | {
     knapsack: {
       /**
-       * How many waiting tasks it chooses from: more are worth more together, and the head of the
-       * queue may wait longer.
+       * Number of waiting tasks considered: more give a higher total weight, but the first may wait
+       * longer.
        */
       window?: number;
     } | null;
   }
-  /**
-   * Packs all that waits so that the fewest idle nodes are opened: exact in every resource, by branch
-   * and bound.
-   */
+  /** Packs all waiting tasks onto the fewest idle nodes: exact in every resource, by branch and bound. */
   | {
     vector_packing: {
       /** How many waiting tasks it packs together: more pack tighter and take longer to decide. */
@@ -3841,8 +3910,8 @@ export type PlacePolicy =
     } | null;
   }
   /**
-   * Several tasks for each node within its processors, so that the sum of running times is least:
-   * exact, by branching on prices.
+   * Assigns several tasks per node within its CPU capacity, minimising total running time: exact, by
+   * branch and bound.
    */
   | {
     generalized_assignment: {
@@ -3851,8 +3920,8 @@ export type PlacePolicy =
     } | null;
   }
   /**
-   * Solves the linear program in which tasks may be split, for the least sum of running times, and
-   * rounds: quick, with a bound.
+   * Minimises total running time by a linear program with divisible tasks, then rounds: fast, and
+   * gives a bound.
    */
   | {
     linear_relaxation: {
@@ -3861,7 +3930,7 @@ export type PlacePolicy =
     } | null;
   }
   /**
-   * Packs all that waits onto the idle nodes whose prices add up to least: exact in every resource, by
+   * Packs all waiting tasks onto the idle nodes of minimum total price: exact in every resource, by
    * branch and bound.
    */
   | {
@@ -3902,76 +3971,94 @@ export interface PluginScore {
   weighted: number;
 }
 
-/** Containers that others want to be near to, or away from. */
+/** Pod affinity or anti-affinity: required and preferred terms about other containers. */
 export interface PodAffinity {
-  /** Nodes where these hold are better. */
+  /** Preferred terms: nodes on which they hold score higher. Default: none. */
   preferred?: PodPreference[];
-  /** All of these must hold. */
+  /** Required terms, which must all hold. Default: none. */
   required?: PodTerm[];
 }
 
-/** Containers whose neighbourhood is better. */
+/** Preferred term of a pod affinity or anti-affinity. */
 export interface PodPreference {
-  /** Which containers. */
+  /** Label selector for the other containers: requirements that must all hold. */
   labels: Expression[];
   /**
-   * Labels that have to be the same as those of the container itself. A label that it does not have
-   * asks for nothing.
+   * Label keys whose values must equal those of the container being placed; keys that it lacks are
+   * ignored. Default: none.
    */
   match_label_keys?: string[];
-  /** Labels that must not be the same as those of the container itself. */
+  /** Label keys whose values must differ from those of the container being placed. Default: none. */
   mismatch_label_keys?: string[];
-  /** What makes two nodes the same place: a label of nodes. Default: each node is a place of its own. */
+  /**
+   * Topology key: nodes with the same value of this label form one domain. Default
+   * `kubernetes.io/hostname`.
+   */
   topology?: string;
-  /** By how much: 1 to 100. */
+  /** Weight of the term in a node's score, from 1 to 100. */
   weight: number;
 }
 
-/** Containers with these labels, in the same place. */
+/**
+ * Required term of a pod affinity or anti-affinity: the containers with certain labels in the same
+ * topology domain.
+ */
 export interface PodTerm {
-  /** Which containers. */
+  /** Label selector for the other containers: requirements that must all hold. */
   labels: Expression[];
   /**
-   * Labels that have to be the same as those of the container itself. A label that it does not have
-   * asks for nothing.
+   * Label keys whose values must equal those of the container being placed; keys that it lacks are
+   * ignored. Default: none.
    */
   match_label_keys?: string[];
-  /** Labels that must not be the same as those of the container itself. */
+  /** Label keys whose values must differ from those of the container being placed. Default: none. */
   mismatch_label_keys?: string[];
-  /** What makes two nodes the same place: a label of nodes. Default: each node is a place of its own. */
+  /**
+   * Topology key: nodes with the same value of this label form one domain. Default
+   * `kubernetes.io/hostname`.
+   */
   topology?: string;
 }
 
-/** Who decides what. */
+/** Scheduling and resilience policies. */
 export interface Policies {
-  /** What the server refuses: rate limits and load shedding. */
+  /** Server-side admission control: rate limits and load shedding. Default: none. */
   admit?: AdmitPolicies;
-  /** The choice of a node. */
+  /** Load balancer, which picks the node for a task. */
   balance?: BalancePolicy;
-  /** Whether a node is chosen on arrival or when it has room. */
+  /**
+   * Binding: whether a task is assigned to a node on arrival (`early`) or when a node has capacity
+   * (`late`).
+   */
   binding?: Binding;
-  /** How long clients wait. */
+  /** Client timeouts, deadlines and cancellation. Default: clients wait without limit. */
   client?: Client | null;
-  /** How failures are noticed; without it they are not. */
+  /**
+   * Failure detector: `heartbeat` and `timeout`, or a detector policy. Default: failures are not
+   * detected.
+   */
   detect?: DetectSpec | null;
-  /** What each client asks before it sends: budgets, breakers, limits on calls in flight. */
+  /** Client-side guards: retry budgets, circuit breakers and concurrency limits. Default: none. */
   guard?: GuardPolicies;
-  /** What the system mends by itself. */
+  /** Self-healing rules, such as restarts and outlier ejection. Default: none. */
   heal?: HealPolicies;
-  /** The choice of tasks and nodes by the room that nodes have; needs late binding. */
+  /**
+   * Placement policy, which matches waiting tasks to nodes with free capacity; all but `balancer` need
+   * late binding. Default `balancer`.
+   */
   place?: PlacePolicy;
-  /** What the order and the choice take a task's work for. */
+  /** Predictor of a task's work, for the policies that depend on it. Default `exact`. */
   predict?: PredictPolicy;
-  /** The order of waiting tasks. */
+  /** Queue discipline: the order in which waiting tasks run. */
   queue?: QueuePolicy;
   /**
-   * The most tasks a queue holds; a task that finds it full is rejected. With 0 a task runs at once or
-   * is rejected.
+   * Maximum number of waiting tasks per queue; further tasks are rejected. With 0, a task runs at once
+   * or is rejected. Default: no limit.
    */
   queue_limit?: number | null;
-  /** When clients try again. */
+  /** Retry policy of clients. Default: no retries. */
   retry?: RetryPolicy | null;
-  /** What the spares of `redundancy` do while they wait. Default: hot, and they take over at once. */
+  /** Standby mode of the spares in `redundancy`. Default: hot spares that take over at once. */
   standby?: StandbyPolicy | null;
 }
 
@@ -3992,7 +4079,7 @@ export interface PolicyEntry {
 /** Which table a policy stands in. */
 export type PolicyFamily = "queue" | "balance" | "place" | "predict";
 
-/** A parameter's value; of a choice its place among the options. */
+/** Value of a policy parameter; for a choice, the index of the option. */
 export type PolicyValue =
   | Seconds
   | number | boolean
@@ -4007,21 +4094,27 @@ export interface PolicyView {
   params: [string, PolicyValue][];
 }
 
-/** Nodes alike that can be ordered. Each is paid for from when it joins until it is removed. */
+/**
+ * Node pool: identical nodes that the autoscaler can add. Each is billed from when it joins until it
+ * is removed.
+ */
 export interface Pool {
-  /** The most nodes. */
+  /** Maximum number of nodes. */
   max: number;
-  /** The fewest nodes; they are ordered at the start. */
+  /** Minimum number of nodes, which are requested at the start. */
   min?: number;
-  /** Its name; its nodes are called after it, `small-1`, `small-2`, ... */
+  /** Pool name. The nodes of a pool `small` are named `small-1`, `small-2` and so on. */
   name: string;
-  /** What one of its nodes is and costs, without a name and a count. */
+  /** Node template: the resources, labels and price of each node, without `name` and `count`. */
   node: NodeSpec;
-  /** For the expander `priority`: the larger number goes first. */
+  /** Pool priority, for the expander `priority`: a larger number is preferred. */
   priority?: number;
-  /** Its nodes are taken back by their provider. */
+  /**
+   * Spot instances: the provider reclaims the pool's nodes at random. Default: nodes are never
+   * reclaimed.
+   */
   spot?: Spot | null;
-  /** The time from an order until the node joins. */
+  /** Provisioning time: from the request for a node until it joins. */
   startup?: Duration;
 }
 
@@ -4041,83 +4134,74 @@ export interface PoolFigures {
   replaced: number;
 }
 
-/** A number of containers, or a part of them such as 25%. */
+/** Number of containers, or a percentage of the replicas such as `25%`. */
 export type Portion = number | string;
 
-/** A predict policy: its key, or a map from its key to its parameters. */
+/** Policy of the `predict` family: its key, or a map from its key to its parameters. */
 export type PredictPolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "exact" | "estimate" | "exponential_average" | "percentile" | "least_squares"
   /** Knows how much work each task is, as textbooks assume: the best that any prediction can do. */
   | { exact: Record<string, never> | null }
-  /**
-   * Takes a task for as long as its owner says: often too long, and every gap in the plan comes from
-   * that.
-   */
+  /** Predicts the owner's estimate, which is often too long and so leaves gaps in the schedule. */
   | {
     estimate: {
-      /**
-       * What the owner's estimate is multiplied by: above 1 leaves more room for tasks that jump
-       * ahead.
-       */
+      /** Multiplier of the owner's estimate: above 1 leaves more room for backfilling. */
       factor?: number;
     } | null;
   }
   /**
-   * Takes a task for as long as the last ones of its class, the newest counting most: follows slow
-   * changes, and knows nothing of the one task.
+   * Predicts an average of recent tasks of the class, the newest weighted most: follows slow changes,
+   * but ignores the task itself.
    */
   | {
     exponential_average: {
-      /** How much the newest length counts: more follows changes sooner, less is steadier. */
+      /** Weight of the newest task: more follows changes sooner, less is steadier. */
       alpha?: number;
-      /** What the first task is taken for. */
+      /** Prediction for the first task. */
       initial?: Duration;
-      /** Whose past tells of a task: that of its class, of its tenant, or of all tasks. */
+      /** Scope of the history: per class, per tenant, or all tasks. */
       per?: "class" | "tenant" | "all";
     } | null;
   }
   /**
-   * Takes a task for as long as nine in ten of the last ones of its class at most: rarely too short,
-   * and too long for most.
+   * Predicts the 90th percentile of recent tasks of the class: rarely too short, and too long for
+   * most.
    */
   | {
     percentile: {
-      /** What the first task is taken for. */
+      /** Prediction for the first task. */
       initial?: Duration;
-      /** Whose past tells of a task: that of its class, of its tenant, or of all tasks. */
+      /** Scope of the history: per class, per tenant, or all tasks. */
       per?: "class" | "tenant" | "all";
-      /** How many in a hundred should be no longer: 50 is the median, more is rarely exceeded. */
+      /** Percentile to predict: 50 is the median, higher is rarely exceeded. */
       percent?: number;
       /** How many of the last tasks count: fewer follow changes sooner. */
       window?: number;
     } | null;
   }
   /**
-   * Learns how the work of tasks depends on what they need and on what their owners say: corrects
-   * owners who always exaggerate.
+   * Fits the work of tasks to their resource needs and estimates: corrects owners who always
+   * overestimate.
    */
   | {
     least_squares: {
-      /**
-       * How much the past keeps of its weight with each task: 1 forgets nothing, less follows changes
-       * sooner.
-       */
+      /** Forgetting factor per task: 1 forgets nothing, less follows changes sooner. */
       forgetting?: number;
-      /** What the first task is taken for. */
+      /** Prediction for the first task. */
       initial?: Duration;
-      /** Whose past tells of a task: that of its class, of its tenant, or of all tasks. */
+      /** Scope of the history: per class, per tenant, or all tasks. */
       per?: "class" | "tenant" | "all";
     } | null;
   };
 
-/** A forecast of the load. */
+/** Predictive scaling, from a forecast of the load. */
 export interface Predictive {
-  /** How far it looks ahead: about the time that a container takes to start. */
+  /** Forecast horizon; set it to about the start-up time of a container. */
   lead: Duration;
   /**
-   * After how long the load repeats. Without it, and until then, the trend of the last eight looks is
-   * carried forward.
+   * Period after which the load repeats; until one period has passed, the trend of the last 8 samples
+   * is extrapolated. Default: the trend only.
    */
   season?: Duration | null;
 }
@@ -4153,7 +4237,7 @@ export type PrimaryBackupWhy =
 export interface ProbeFigures {
   /** Writes that were answered. */
   answered: number;
-  /** True once a promise is broken. */
+  /** True once safety is violated. */
   broken: boolean;
   /** Disk writes of all control nodes for each committed command. */
   disk_writes: number;
@@ -4188,7 +4272,7 @@ export interface Progress {
   /** Times a primary served again in the same view, after its lease had lapsed or it had restarted. */
   renewals: number;
   /**
-   * Microseconds in which nothing could be committed: no leader was in office, or it could not reach a
+   * Microseconds in which nothing could be committed: there was no leader, or it could not reach a
    * quorum that writes.
    */
   unavailable_us: number;
@@ -4227,9 +4311,9 @@ export type ProtocolWhy =
   | VrWhy
   | PrimaryBackupWhy;
 
-/** A queue policy: its key, or a map from its key to its parameters. */
+/** Policy of the `queue` family: its key, or a map from its key to its parameters. */
 export type QueuePolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "fcfs" | "sjf" | "srtf" | "priority" | "round_robin" | "edf" | "rate_monotonic" | "least_laxity" | "wspt" | "lpt" | "easy" | "conservative" | "max_min" | "drf" | "hrrn" | "mlfq" | "feedback" | "lottery" | "stride" | "cfs" | "processor_sharing" | "lifo"
   /**
    * Runs tasks in the order of arrival, each to its end: simple and fair in order, but a long task
@@ -4242,8 +4326,8 @@ export type QueuePolicy =
    */
   | { sjf: Record<string, never> | null }
   /**
-   * Runs the task with the least work left and lets a shorter arrival take over: the smallest mean
-   * turnaround there is, but long tasks may starve.
+   * Runs the task with the least work left, preempting for a shorter arrival: the smallest possible
+   * mean turnaround time, but long tasks may starve.
    */
   | { srtf: Record<string, never> | null }
   /**
@@ -4252,19 +4336,19 @@ export type QueuePolicy =
    */
   | {
     priority: {
-      /** How long a task waits until its number falls by one step: shorter ages faster, 0 never. */
+      /** Waiting time per aging step: shorter ages faster, 0 turns aging off. */
       aging_interval?: Duration;
-      /** How far a waiting task's number falls each interval: larger ages faster. */
+      /** Decrease of a waiting task's priority number per interval: larger ages faster. */
       aging_step?: number;
-      /** Whether a smaller number takes the worker from a running task at once. */
+      /** Whether a task with a smaller number preempts a running task. */
       preemptive?: boolean;
-      /** How long a task runs before the next of equal number has its turn; 0 lets each run to its end. */
+      /** Quantum among tasks of equal priority; 0 runs each to completion. */
       quantum?: Duration;
     } | null;
   }
   /**
-   * Lets every task run for one quantum in turn: short tasks never wait long, and every switch has its
-   * price.
+   * Runs every task for one quantum in turn: short tasks never wait long, but context switches cost
+   * time.
    */
   | {
     round_robin: {
@@ -4273,12 +4357,9 @@ export type QueuePolicy =
        * ended.
        */
       arrival_first?: boolean;
-      /** Time lost whenever a worker turns from one task to another. */
+      /** Time lost on each context switch. */
       context_switch?: Duration;
-      /**
-       * How long a task runs before the next has its turn: shorter answers sooner and switches more
-       * often.
-       */
+      /** Time a task runs per turn: shorter responds sooner and switches more often. */
       quantum?: Duration;
     } | null;
   }
@@ -4288,7 +4369,7 @@ export type QueuePolicy =
    */
   | {
     edf: {
-      /** Whether an earlier deadline takes the worker from a running task at once. */
+      /** Whether a task with an earlier deadline preempts a running task. */
       preemptive?: boolean;
     } | null;
   }
@@ -4308,45 +4389,39 @@ export type QueuePolicy =
    */
   | {
     least_laxity: {
-      /** By how much less laxity a waiting task must have to take over: more switches less often. */
+      /** Laxity advantage that a waiting task needs to preempt: more switches less often. */
       hysteresis?: Duration;
-      /**
-       * How long a task runs before laxities are compared anew: shorter follows them closer and
-       * switches more often.
-       */
+      /** Interval between comparisons of laxities: shorter is more exact and switches more often. */
       tick?: Duration;
     } | null;
   }
   /**
-   * Runs the task with the least work for its weight: the smallest weighted mean of completion times
-   * when all tasks are at hand.
+   * Runs the task with the least work per unit of weight: the smallest weighted mean completion time
+   * when all tasks arrive together.
    */
   | {
     wspt: {
-      /** Whether less remaining work for its weight takes the worker from a running task at once. */
+      /** Whether a task with less remaining work per weight preempts a running task. */
       preemptive?: boolean;
     } | null;
   }
   /**
-   * Runs the task with the most work first, so that short ones even out the end: several workers are
-   * done almost as soon as they can be, and short tasks wait.
+   * Runs the task with the most work first, so that short ones even out the end: a near-optimal
+   * makespan, but short tasks wait.
    */
   | { lpt: Record<string, never> | null }
   /**
-   * First come, first served for tasks that need several processors, but a later task may fill a gap
-   * if the first in line still starts when it was promised.
+   * First come, first served for parallel tasks, but a later task may fill a gap if it does not delay
+   * the first task's reservation.
    */
   | { easy: Record<string, never> | null }
   /**
-   * Promises every task a start when it arrives, and lets later tasks fill gaps only where no promise
-   * is broken.
+   * Reserves a start time for every task on arrival; later tasks fill gaps only if they delay no
+   * reservation.
    */
   | {
     conservative: {
-      /**
-       * How many of the first waiting tasks have room set aside: 1 is EASY backfilling, more promise
-       * more and fill fewer gaps.
-       */
+      /** Number of waiting tasks with a reservation: 1 is EASY backfilling, more fill fewer gaps. */
       reservations?: number;
     } | null;
   }
@@ -4356,7 +4431,7 @@ export type QueuePolicy =
    */
   | {
     max_min: {
-      /** Whether a tenant below its share gets it at once, from running tasks of those above. */
+      /** Whether a tenant below its share preempts tasks of tenants above theirs. */
       reclaim?: boolean;
       /** Whether a tenant of twice the weight gets twice as much; otherwise all count alike. */
       weighted?: boolean;
@@ -4368,96 +4443,96 @@ export type QueuePolicy =
    */
   | {
     drf: {
-      /** Whether a tenant below its share gets it at once, from running tasks of those above. */
+      /** Whether a tenant below its share preempts tasks of tenants above theirs. */
       reclaim?: boolean;
       /** Whether a tenant of twice the weight gets twice the share; otherwise all count alike. */
       weighted?: boolean;
     } | null;
   }
   /**
-   * Runs the task that has waited longest for its length: short tasks go first, and long ones rise
-   * until it is their turn.
+   * Runs the task with the highest (wait + work) / work: short tasks go first, and long ones rise as
+   * they wait.
    */
   | { hrrn: Record<string, never> | null }
   /**
-   * Lets tasks that use up their slices sink to lower levels: short and interactive tasks stay on top
-   * without anybody knowing lengths, and a boost keeps the rest alive.
+   * Demotes tasks that use up their quanta: short and interactive tasks stay on top without known
+   * lengths, and a periodic boost prevents starvation.
    */
   | {
     mlfq: {
-      /** How many slices a task has on each level before it sinks, the highest first. */
+      /** Quanta that a task gets on each level before demotion, highest level first. */
       allotment?: number | number[];
-      /** How often everybody returns to the highest level; 0 never. */
+      /** Interval at which all tasks return to the top level; 0 never. */
       boost?: Duration;
       /** Whether a task whose I/O is done returns to the head of its level instead of the end. */
       iobump?: boolean;
       /** How many levels there are. */
       num_queues?: number;
-      /** How long a slice is on each level, the highest first. */
+      /** Quantum of each level, highest level first. */
       quantum?: Duration | Duration[];
-      /**
-       * Whether an I/O starts slice and allotment anew, so that a task that does I/O in time never
-       * sinks.
-       */
+      /** Whether I/O resets quantum and allotment, so that a task with frequent I/O is never demoted. */
       stay?: boolean;
     } | null;
   }
   /**
-   * Sends a task one level down with every quantum that it uses up: what has run least goes first, and
-   * long tasks pay for it.
+   * Demotes a task one level for every quantum that it uses up: tasks that have run least go first,
+   * and long tasks wait.
    */
   | {
     feedback: {
       /**
-       * How many times as long it is on each next level: 1 is alike on all, 2 lets sunken tasks run
+       * Factor by which the quantum grows per level: 1 keeps it equal, 2 lets demoted tasks run
        * longer.
        */
       growth?: number;
       /** How many levels there are; on the lowest, tasks take turns. */
       num_queues?: number;
-      /** How long a quantum is on the highest level. */
+      /** Quantum of the highest level. */
       quantum?: Duration;
     } | null;
   }
   /**
-   * Draws a ticket for every quantum, weight by weight: shares come out right on average, and nobody
-   * has to keep accounts.
+   * Draws a ticket for every quantum, with tickets by weight: shares are right on average, without any
+   * accounting.
    */
   | {
     lottery: {
-      /** Draws that were recorded, used before any are made. */
+      /** Recorded draws, used before random ones. */
       draws?: number | number[];
       /** How long the holder of a ticket runs: shorter comes closer to the shares sooner. */
       quantum?: Duration;
     } | null;
   }
   /**
-   * Gives every task its share to the quantum: each run moves it on by its stride, and who has come
-   * least far is next.
+   * Runs the task with the lowest pass, which grows by its stride each quantum: deterministic
+   * proportional shares.
    */
   | {
     stride: {
-      /** What is divided by a task's weight to give its stride: larger rounds less. */
+      /** Constant divided by a task's weight to give its stride: larger rounds less. */
       big?: number;
       /** How long a task runs before the next is chosen: shorter keeps shares closer. */
       quantum?: Duration;
     } | null;
   }
   /**
-   * Runs the task with the least virtual runtime for its weight's share of the latency: fair at every
-   * scale, and slices shrink as tasks come.
+   * Runs the task with the least virtual runtime for its weighted share of the target latency: slices
+   * shrink as tasks arrive.
    */
   | {
     cfs: {
-      /** The least time that a task runs, however many want to. */
+      /** Minimum time slice, however many tasks wait. */
       min_granularity?: Duration;
-      /** The time in which every task has its turn: shorter answers sooner and switches more often. */
+      /**
+       * Target latency, in which every task runs once: shorter responds sooner and switches more
+       * often.
+       */
       sched_latency?: Duration;
     } | null;
   }
   /**
-   * Runs all tasks at once, each at its part of the speed: nobody waits, everybody is slowed down
-   * alike, and lengths hardly matter.
+   * Runs all tasks at once, each at an equal share of the speed: no task waits, and all have the same
+   * expected slowdown.
    */
   | { processor_sharing: Record<string, never> | null }
   /**
@@ -4466,7 +4541,7 @@ export type QueuePolicy =
    */
   | {
     lifo: {
-      /** Up to so many waiting tasks, the oldest runs first. */
+      /** Queue length up to which the oldest task runs first. */
       above?: number;
     } | null;
   };
@@ -4495,13 +4570,13 @@ export type ReadRule =
   /** Nothing was asked: it may be stale. */
   | "local";
 
-/** How a read is answered. */
+/** Read mode of the control plane. */
 export type ReadWay =
-  /** At once, from what the node has: it may be stale. */
+  /** Stale read: answered at once from the node's local state. */
   | "stale"
-  /** When a majority has confirmed that the leader leads. */
+  /** Read index: answered after a majority has confirmed the leader. */
   | "read_index"
-  /** At once while the leader holds a lease. */
+  /** Lease read: answered at once while the leader holds a lease. */
   | "lease";
 
 /** What was compared when a node was ruled out. */
@@ -4617,27 +4692,30 @@ export type Reason =
 export type ReconfiguredPart = "client" | "retry" | "guard" | "admit" | "errors" | "detect" | "heal" | "standby";
 
 /**
- * The workers as units of one service that fail and are repaired, after exponential times. Those
- * beyond `needed` are spares.
+ * Redundancy model: the workers are units of one service, with exponentially distributed times to
+ * failure and repair. Units beyond `needed` are spares.
  */
 export interface Redundancy {
-  /** The share of a unit's failures that hit all units, until one repair mends the cause. */
+  /**
+   * Share of a unit's failures that have a common cause, from 0 to 1: they take down all units until
+   * one repair is done. Default 0.
+   */
   common_cause?: number;
-  /** How many units are repaired at once. Default 1. */
+  /** Number of repair crews, each of which repairs 1 unit at a time. Default 1. */
   crews?: number;
-  /** Whether units go on failing while too few are up. Default true. */
+  /** Whether units keep failing while the service is down. Default true. */
   fails_while_down?: boolean;
-  /** The mean time to failure of a working unit. */
+  /** Mean time to failure (MTTF) of a working unit. */
   mttf: Duration;
-  /** How many have to serve for the service to be up. */
+  /** Number of units that must be serving for the service to be up. */
   needed: number;
-  /** The same for each region. */
+  /** Mean time to failure of each region; one repair restores it. Default: regions never fail. */
   region_mttf?: Duration | null;
-  /** The mean time of one repair. */
+  /** Mean time to repair (MTTR). */
   repair: Duration;
   /**
-   * The mean time to failure of each zone: the workers with one value of the label `zone`. One repair
-   * mends it.
+   * Mean time to failure of each zone, the workers with the same label `zone`; one repair restores it.
+   * Default: zones never fail.
    */
   zone_mttf?: Duration | null;
 }
@@ -4865,34 +4943,34 @@ export interface ResilienceView {
 }
 
 /**
- * What happens to a container that ended or fails its checks: its node waits for a while and starts it
- * again. The wait doubles with each failure.
+ * Restart policy and backoff for a container that exits or fails its checks. The delay doubles with
+ * each consecutive failure.
  */
 export interface Restart {
-  /** The wait before the first restart. Default 10 s. */
+  /** Initial backoff: the delay before the first restart. Default 10 s. */
   backoff?: Duration;
   /**
-   * The wait before the first restart where it is not `backoff`; `backoff` is then the wait before the
-   * second.
+   * Delay before the first restart; if it is set, `backoff` is the delay before the second. Default:
+   * `backoff`.
    */
   first?: Duration | null;
-  /** The longest wait. Default 300 s. */
+  /** Maximum backoff. Default 300 s. */
   max?: Duration;
-  /** Whether it is started again. Default: always; for a job, on failure. */
+  /** Restart policy. Default: `always`, or `on_failure` for a job. */
   policy?: RestartPolicy | null;
-  /** A container that ran for so long begins with the first wait again. Default 600 s. */
+  /** Running time after which the backoff is reset. Default 600 s. */
   reset?: Duration;
-  /** After so many restarts it is given up; without it, never. */
+  /** Maximum number of restarts of a container. Default: no limit. */
   retries?: number | null;
 }
 
-/** Whether a container that ended is started again. */
+/** Restart policy of a container. */
 export type RestartPolicy =
-  /** However it ended. */
+  /** Restarts it however it ended. */
   | "always"
-  /** When it ended with an error or failed its checks. */
+  /** Restarts it after an error exit or failed checks. */
   | "on_failure"
-  /** Never. */
+  /** Never restarts it. */
   | "never";
 
 /** Why a node of a pool goes. */
@@ -4904,21 +4982,21 @@ export type Retirement =
   /** Its provider takes it back. */
   | "spot_notice";
 
-/** A retry policy: its key, or a map from its key to its parameters. */
+/** Policy of the `retry` family: its key, or a map from its key to its parameters. */
 export type RetryPolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "none" | "fixed" | "exponential" | "full_jitter" | "equal_jitter" | "decorrelated_jitter" | "hedge"
   /** Makes one attempt: every failure reaches the caller, and none adds load. */
   | { none: Record<string, never> | null }
   /**
-   * Retries after the same delay each time: hides a passing failure, and multiplies the load during a
-   * lasting one.
+   * Retries after the same delay each time: hides a transient failure, and multiplies the load during
+   * a lasting one.
    */
   | {
     fixed: {
-      /** The most attempts at one request, the first included. */
+      /** Maximum attempts per request, including the first. */
       attempts?: number;
-      /** The delay that the first retry starts from. */
+      /** Base delay of the first retry. */
       base?: Duration;
     } | null;
   }
@@ -4928,56 +5006,56 @@ export type RetryPolicy =
    */
   | {
     exponential: {
-      /** The most attempts at one request, the first included. */
+      /** Maximum attempts per request, including the first. */
       attempts?: number;
-      /** The delay that the first retry starts from. */
+      /** Base delay of the first retry. */
       base?: Duration;
-      /** The longest delay. */
+      /** Maximum delay. */
       cap?: Duration;
-      /** What each retry multiplies the delay by. */
+      /** Factor on the delay per retry. */
       factor?: number;
     } | null;
   }
-  /** Waits a random time up to the exponential delay: breaks up a stampede, and takes no load away. */
+  /** Waits a random time up to the exponential delay: breaks up a thundering herd, but removes no load. */
   | {
     full_jitter: {
-      /** The most attempts at one request, the first included. */
+      /** Maximum attempts per request, including the first. */
       attempts?: number;
-      /** The delay that the first retry starts from. */
+      /** Base delay of the first retry. */
       base?: Duration;
-      /** The longest delay. */
+      /** Maximum delay. */
       cap?: Duration;
-      /** What each retry multiplies the delay by. */
+      /** Factor on the delay per retry. */
       factor?: number;
     } | null;
   }
   /**
-   * Waits at least half of the exponential delay and draws the rest: never retries at once, and
-   * spreads less than full jitter.
+   * Waits half of the exponential delay plus a random part: never retries at once, but spreads less
+   * than full jitter.
    */
   | {
     equal_jitter: {
-      /** The most attempts at one request, the first included. */
+      /** Maximum attempts per request, including the first. */
       attempts?: number;
-      /** The delay that the first retry starts from. */
+      /** Base delay of the first retry. */
       base?: Duration;
-      /** The longest delay. */
+      /** Maximum delay. */
       cap?: Duration;
-      /** What each retry multiplies the delay by. */
+      /** Factor on the delay per retry. */
       factor?: number;
     } | null;
   }
   /**
-   * Draws each delay from up to three times the last one: clients drift further apart with every
+   * Draws each delay at random, up to 3 times the previous one: clients drift further apart with every
    * retry.
    */
   | {
     decorrelated_jitter: {
-      /** The most attempts at one request, the first included. */
+      /** Maximum attempts per request, including the first. */
       attempts?: number;
-      /** The delay that the first retry starts from. */
+      /** Base delay of the first retry. */
       base?: Duration;
-      /** The longest delay. */
+      /** Maximum delay. */
       cap?: Duration;
     } | null;
   }
@@ -4987,9 +5065,9 @@ export type RetryPolicy =
    */
   | {
     hedge: {
-      /** The most attempts at one request, the first included. */
+      /** Maximum attempts per request, including the first. */
       attempts?: number;
-      /** How long after a copy the next one is sent. */
+      /** Delay before each further copy is sent. */
       delay?: Duration;
     } | null;
   };
@@ -5005,13 +5083,13 @@ export type Role =
   /** It decides what the log says. */
   | "leader";
 
-/** Another version of a service. */
+/** Rolling update of a service. */
 export interface Rollout {
-  /** When the new containers fail by themselves; without it they never do. */
+  /** Failure injection for the new containers. Default: they never fail. */
   fails?: Fails | null;
-  /** What its containers run from now on. */
+  /** New container image. */
   image: Image;
-  /** Which service. */
+  /** Name of the service. */
   service: string;
 }
 
@@ -5052,86 +5130,110 @@ export type ScaleLimit =
   /** `min` or `max`. */
   | "bounds";
 
-/** What a horizontal autoscaler measures. */
+/** Metric of a horizontal autoscaler. */
 export type ScaleMetric =
-  /** Processors in use, in whole percent of those requested. */
+  /** CPU utilisation, in whole percent of the CPU request. */
   | "cpu"
-  /** Tasks that one container serves. */
+  /** Tasks being served, per container. */
   | "concurrency"
-  /** Tasks that wait or are served, for each container. */
+  /** Tasks waiting or being served, per container. */
   | "backlog"
-  /** Tasks that wait or are served, in all. */
+  /** Tasks waiting or being served, in total. */
   | "total_backlog";
 
-/** A whole experiment. The default is the empty one, of version 0, which no world takes. */
+/**
+ * Scenario: the nodes, workload, policies and faults of one simulation. The same scenario and seed
+ * always give the same run.
+ */
 export interface Scenario {
-  /** Rules over metrics. */
+  /** Alert rules over metrics. Default: none. */
   alarms?: AlarmRule[];
-  /** How services and nodes grow and shrink by themselves. */
+  /** Autoscaling of services and nodes. Default: no autoscaling. */
   autoscale?: Autoscale | null;
-  /** Jobs of many tasks: stages, gangs, queues with guaranteed shares. */
+  /** Batch jobs with stages, gangs and queues; needs `policies.binding: late`. Default: none. */
   batch?: Batch | null;
-  /** Other protocols under the same faults, and a probe that measures each. */
+  /** Comparison with other consensus protocols under the same faults. Default: no comparison. */
   compare?: Compare | null;
-  /** The control plane; without it one control node that never fails. */
+  /**
+   * Consensus protocol of the control plane, with its parameters. Default: 1 control node that never
+   * fails.
+   */
   control?: ConsensusPolicy | null;
-  /** State on the nodes, which moves when they come and go. */
+  /** Sharded data, which is rebalanced when nodes join or leave. Default: no data. */
   data?: Data | null;
-  /** Checksums, and results on the disks of workers. */
+  /**
+   * Disk settings: checksums, and results stored by workers; needs a replicated control plane.
+   * Default: no checksums and no stored results.
+   */
   disks?: Disks | null;
-  /** Which attempts of clients are answered with an error. */
+  /** Error injection: the attempts that workers answer with an error. Default: no errors. */
   errors?: Errors | null;
   /**
-   * Claims that a run of this scenario must meet when it ends: the name of a figure, or a sentence
-   * about the run such as `two leaders`, and the bounds of its value.
+   * Expectations, checked when the run ends: a map from a metric name, or a condition such as `two
+   * leaders`, to its bounds. Default: none.
    */
   expect?: Record<string, Bounds>;
-  /** Faults at random. */
+  /** Random fault injection. Default: no random faults. */
   faults?: Faults | null;
-  /** The lanes of its race, each as `switchyard race --lane` takes it: `as-is`, `queue=lifo`. */
+  /**
+   * Lanes of the scenario's race, at most 6, each written as for `switchyard race --lane`: `as-is`,
+   * `queue=lifo`. Default: none.
+   */
   lanes?: string[];
   /**
-   * What stands in the logs of control nodes at the start: the terms of their entries, which say
-   * nothing. Every node has heard of the latest of these terms.
+   * Initial logs of control nodes: for each node name, the terms of its no-op entries in order. Every
+   * node starts in the highest of these terms. Default: empty logs.
    */
   logs?: Record<string, number[]>;
-  /** What lies between the sites. */
+  /**
+   * Network model: latency, bandwidth, message loss and regions. Default: no loss, and no latency
+   * except 1 ms with a replicated control plane.
+   */
   network?: Network;
-  /** The worker nodes; a control plane of several nodes may do without. */
+  /** Worker nodes. The list may be empty only with a replicated control plane and no workload. */
   nodes: NodeSpec[];
-  /** Anything else the author wants to keep with it, such as the header of an imported file. */
+  /**
+   * Free-form notes, such as the header of an imported file; they do not affect the run. Default:
+   * none.
+   */
   notes?: string[];
-  /** Who decides what. */
+  /** Scheduling and resilience policies. */
   policies?: Policies;
-  /** The workers as units of one service, with spares and repair crews. */
+  /**
+   * Redundancy model: the workers as units of one service, with random failures, spares and repair
+   * crews. Default: none.
+   */
   redundancy?: Redundancy | null;
-  /** What happens from outside, and when. */
+  /** Script: faults and other inputs, each at a given time. Default: none. */
   script?: Step[];
-  /** Where all chance comes from. */
+  /** Random seed, from which all randomness of the run is derived. */
   seed?: number;
-  /** The containers that are to run on the nodes. */
+  /** Services: groups of identical containers to keep running on the nodes. Default: none. */
   services?: ServiceSpec[];
-  /** One or two sentences for the reader. */
+  /** Description of the scenario in one or two sentences. Default: none. */
   summary?: string;
-  /** What the chooser calls it. */
+  /** Title, shown in lists of scenarios and in reports. */
   title?: string;
-  /** When the run ends; without it, when nothing is left to happen. */
+  /**
+   * End time of the run; required with control nodes, services, autoscalers and anything else that
+   * never stops. Default: the run ends when no event is left.
+   */
   until?: Time | null;
-  /** Format version: 1. */
+  /** Format version, always 1. */
   version: number;
-  /** The tasks. */
+  /** Workload: the sources of tasks. */
   workload?: Source[];
 }
 
-/** A time with a least number of containers. */
+/** Scheduled scaling: a period with a minimum number of replicas. */
 export interface Scheduled {
-  /** When it begins. */
+  /** Start time of the period. */
   at: Time;
-  /** After how long it begins again. Default: never. */
+  /** Interval at which the period repeats, from start to start. Default: no repetition. */
   every?: Duration | null;
-  /** How long it lasts. */
+  /** Length of the period. */
   for: Duration;
-  /** The containers that are asked for at least. */
+  /** Minimum number of replicas during the period. */
   min: number;
 }
 
@@ -5163,104 +5265,132 @@ export interface Series {
 /** A service: containers alike. */
 export type ServiceId = number;
 
-/** Whether containers go on for ever or come to an end. */
+/** Kind of workload. */
 export type ServiceKind =
-  /** They go on for ever. */
+  /** Long-running service, like a Deployment. */
   | "service"
-  /** They do their work and complete. */
+  /** Job: each container does its `work` and completes. */
   | "job"
-  /** They go on for ever, one on each node that takes them, also on those that join later. */
+  /**
+   * Daemon, like a DaemonSet: 1 long-running container on each eligible node, including nodes that
+   * join later.
+   */
   | "daemon";
 
-/** Containers alike, and how they are kept running. */
+/** Service: a set of identical containers, with the rules that place them and keep them running. */
 export interface ServiceSpec {
-  /** Which nodes and neighbours its containers want or avoid. */
+  /** Node affinity, pod affinity and pod anti-affinity. Default: none. */
   affinity?: Affinity;
   /**
-   * After so many failures of its containers, all together, a job has failed: what runs of it is
-   * stopped. 0 is the same as 1. Without it a job goes on as long as its containers do.
+   * Total number of container failures at which a job fails and its running containers are stopped; 0
+   * acts as 1. Default: no limit.
    */
   backoff_limit?: number | null;
-  /** How many containers a drain has to leave ready. */
+  /** Disruption budget: the containers that a drain must leave ready. Default: no budget. */
   budget?: Budget | null;
-  /** The services that have to be that far before the first container is made. */
+  /**
+   * Dependencies: a map from service names to the condition that each must reach before this service's
+   * first container is created. Default: none.
+   */
   depends_on?: Record<string, Condition>;
   /**
-   * How long its containers stay bound to a node that was given up before others take their place, or
-   * `never`.
+   * Eviction delay: the time for which containers stay bound to a node that was declared dead before
+   * they are replaced, or `never`. Default 0 s.
    */
   eviction_delay?: EvictionDelay;
-  /** When containers fail by themselves; without it they never do. */
+  /** Failure injection for the containers. Default: they never fail. */
   fails?: Fails | null;
   /**
-   * How it is found out whether a container serves: one that does not is not ready, and is started
-   * again. Without it and `readiness`, one that was started (and has passed `startup`) counts as
-   * ready.
+   * Health check, both for readiness and liveness: a container that fails it is not ready and is
+   * restarted. Default: none, so a started container is ready once it passes `startup` and
+   * `readiness`, if set.
    */
   health?: Health | null;
-  /** What its containers run: a name, or a name and how much there is to fetch. */
+  /** Container image: a name, or a name and a size. Default: an unnamed image of size 0. */
   image?: Image;
-  /** Whether its containers go on for ever or come to an end. */
+  /** Kind of workload: a long-running service, a job or a daemon. Default `service`. */
   kind?: ServiceKind;
   /**
-   * What its containers are known by. Each also has `service` with the name of its service, unless
-   * said otherwise.
+   * Container labels, for affinities and spread constraints. The label `service` with the service's
+   * name is added unless it is set here. Default: none.
    */
   labels?: Record<string, string>;
-  /** The most that each container may use. */
+  /**
+   * Resource limits: they bound the requests, and `cpu` the tasks that a container serves at once.
+   * Default: no limits.
+   */
   limits?: Amounts;
-  /** A check that starts a container again when it fails, and says nothing of whether it is ready. */
+  /**
+   * Liveness probe: a container that fails it is restarted. It does not affect readiness. Default:
+   * none.
+   */
   liveness?: Health | null;
-  /** Its name; its containers are called after it, `web-1`, `web-2`, ... */
+  /** Service name. The containers of a service `web` are named `web-1`, `web-2` and so on. */
   name: string;
-  /** The labels that a node must have. */
+  /** Node selector: the labels that a node must have. Default: any node. */
   node_selector?: Record<string, string>;
   /**
-   * One container after the other: each is made when the one before is ready, and they are replaced
-   * from the last to the first.
+   * Ordered start, as in a StatefulSet: each container is created when the previous one is ready, and
+   * updates go from the last to the first. Default false.
    */
   ordered?: boolean;
-  /** The most containers of a job at a time; default all. */
+  /** Maximum number of a job's containers that run at once. Default: all of them. */
   parallelism?: number | null;
   /**
-   * The names of the nodes on which its containers 1, 2, ... run and are ready when the run begins; an
-   * empty name for one that waits for a node.
+   * Initial placement: the names of the nodes on which containers 1, 2 and so on are already running
+   * and ready; an empty name leaves that container pending. Taints are not checked. Default: all start
+   * pending.
    */
   placed_on?: string[];
   /**
-   * Whether its containers take the place of those of a smaller priority; else they wait until there
-   * is room.
+   * Preemption: whether the containers evict those of lower priority instead of waiting for capacity.
+   * Default true.
    */
   preempts?: boolean;
   /**
-   * The larger number goes first, and takes the place of smaller ones. (Of tasks, the smaller number
-   * goes first.)
+   * Priority: a larger number is scheduled first and may preempt smaller ones (the opposite of task
+   * priorities). Default 0.
    */
   priority?: number;
-  /** A check that decides whether a container is ready, and never starts it again. */
+  /** Readiness probe, which decides whether a container is ready and never restarts it. Default: none. */
   readiness?: Health | null;
-  /** How many containers; of a job, how many have to complete. Not said of a daemon. */
+  /** Number of replicas; for a job, the number of completions. A daemon does not take it. Default 1. */
   replicas?: number;
-  /** What each container holds of its node. What is not said is what `limits` says, or nothing. */
+  /**
+   * Resource requests: the amounts that each container reserves on its node. Default: for each
+   * resource its limit, or else 0.
+   */
   requests?: Amounts;
-  /** What happens to a container that ended or fails its checks. */
+  /**
+   * Restart policy and backoff for containers that exit or fail their checks. Default: always restart
+   * (a job: on failure), with a backoff from 10 s to 300 s.
+   */
   restart?: Restart;
-  /** How evenly its containers lie over the nodes or regions. */
+  /**
+   * Topology spread constraints, which spread the containers evenly over nodes, zones or regions.
+   * Default: none.
+   */
   spread?: Spread[];
   /**
-   * How long a container that was started takes until it serves. Without a health check nobody sees
-   * the difference.
+   * Start-up time: from the start of a container until it serves. Only a health check notices it.
+   * Default 0 s.
    */
   start?: Duration;
-  /** A check that has to pass before the others begin; a container that fails it is started again. */
+  /**
+   * Startup probe, which must pass before the other checks begin; a container that fails it is
+   * restarted. Default: none.
+   */
   startup?: Health | null;
-  /** How long a container takes to end when it is told to. */
+  /** Shutdown time: from the stop signal until a container has ended. Default 0 s. */
   stop?: Duration;
-  /** The taints that do not keep its containers away. */
+  /** Tolerations, which allow the containers on nodes with matching taints. Default: none. */
   tolerations?: Toleration[];
-  /** How its containers are replaced by those of another image. */
+  /** Rolling update strategy. Default: 25% surge and 25% unavailable. */
   update?: UpdateStrategy;
-  /** The work of each container of a job, as time on a node of speed 1. */
+  /**
+   * Work of each container of a job, as time on a node of speed 1. Required for a job, and allowed for
+   * no other kind. Default: none.
+   */
   work?: Duration | null;
 }
 
@@ -5318,83 +5448,119 @@ export type Site =
   /** A worker node. */
   | { worker: NodeId };
 
-/** A node's speed. */
+/** Change of a node's speed: `factor` for a worker, `delay` for a control node. */
 export interface Slow {
   /**
-   * How long a control node takes over each message and timer that it handles; 0 for no time, as at
-   * the start.
+   * Processing time of a control node per message and timer, initially 0; required for a control node.
+   * Default: none.
    */
   delay?: Duration | null;
-  /** A worker's new speed, as a factor of the one it was made with. */
+  /**
+   * New speed of a worker, as a factor of its original speed from 0.001 to 100; required for a worker.
+   * Default: none.
+   */
   factor?: number | null;
-  /** Which node. */
+  /** Name of the worker or control node. */
   node: string;
 }
 
-/** Where tasks come from. */
+/** Task source: a list of `tasks`, or tasks generated from `arrivals` (or `think`) and `service`. */
 export interface Source {
-  /** When tasks arrive, for a source that draws them. */
+  /** Arrival process of generated tasks; needs `service`. Default: none. */
   arrivals?: Arrivals | null;
   /**
-   * The class that each of its tasks calls when its work is done. A class that is only called needs no
-   * arrivals.
+   * Downstream class that each task calls when its own work is done. A class that is only called needs
+   * no `arrivals`. Default: none.
    */
   calls?: string | null;
-  /** The class of its tasks: a name, and a colour on the page. */
+  /** Class name of the source's tasks, by which metrics and colours are grouped. */
   class?: string;
-  /** How many clients share its requests, each with guards of its own; default 1. */
+  /** Number of clients that share the source's requests, each with its own guards. Default 1. */
   clients?: number | null;
-  /** Processors it holds while it runs; default 1. */
+  /**
+   * CPU cores that a task holds while it runs. Default: 1.
+   */
   cpu?: number | null;
-  /** How long after its arrival it should be done. */
+  /**
+   * Relative deadline: the time from a task's arrival by which it should be done. Default: no
+   * deadline.
+   */
   deadline?: Duration | null;
-  /** Disk it holds while it runs. */
+  /**
+   * Disk space that a task holds while it runs, in the unit of the nodes' `disk`. Default: 0.
+   */
   disk?: number | null;
-  /** When it ends. */
+  /** Time at which the source stops generating tasks. Default: the end of the run. */
   end?: Time | null;
-  /** What its owner says that its work is, for those who do not know it. */
+  /**
+   * The user's estimate of a task's work, read by the predictors `estimate` and `least_squares`.
+   * Default: no estimate.
+   */
   estimate?: Duration | null;
-  /** The I/O that it leaves its processor for. */
+  /**
+   * I/O bursts, during which a task releases its CPU. Default: no I/O.
+   */
   io?: Io | null;
   /**
-   * What it is about, such as a session or a user: balancers that hash give the same key to the same
-   * node.
+   * Routing key, such as a session or user ID: hashing balancers send equal keys to the same node.
+   * Default: a unique key per task.
    */
   key?: string | null;
-  /** The keys of its tasks, for a source that draws them; default: every task has its own. */
+  /**
+   * Key distribution from which generated tasks draw their routing keys, instead of one `key`.
+   * Default: a unique key per task.
+   */
   keys?: Keys | null;
-  /** The source stops after so many tasks. */
+  /** Maximum number of generated tasks. Default: no limit. */
   limit?: number | null;
-  /** Memory it holds while it runs. */
+  /**
+   * Memory that a task holds while it runs, in the unit of the nodes' `memory`. Default: 0.
+   */
   memory?: number | null;
-  /** The workers that run its tasks; default all. */
+  /** Names of the workers that may run the source's tasks; needs early binding. Default: all workers. */
   nodes?: string[];
-  /** The time between it and the next of its kind; tasks that arrive in equal gaps have that gap. */
+  /**
+   * Period of a task, by which rate-monotonic scheduling ranks it; it does not make the task repeat.
+   * Default: the interval of `deterministic` arrivals, or no period.
+   */
   period?: Duration | null;
-  /** The share of its requests that crash every worker that runs them. */
+  /** Share of poison requests, from 0 to 1: each crashes every worker that runs it. Default 0. */
   poison?: number;
-  /** The smaller number goes first. */
+  /**
+   * Priority of a task: a smaller number runs first. Default: 0.
+   */
   priority?: number | null;
-  /** Where its client is. */
+  /**
+   * Region of the client that sends a task. Default: the unnamed region.
+   */
   region?: string | null;
-  /** In place of `policies.retry`. */
+  /** Retry policy for this source. Default: `policies.retry`. */
   retry?: RetryPolicy | null;
-  /** How much work a task is, for a source that draws them. */
+  /**
+   * Service time distribution: the work of a generated task, as time on a worker of speed 1. Required
+   * unless the source lists its `tasks`. Default: none.
+   */
   service?: Distribution | null;
-  /** When the source begins. */
+  /** Time at which the source starts generating tasks. Default 0 s. */
   start?: Time;
-  /** Tasks written out one by one, or read from a file. */
+  /** Explicit list of tasks, instead of `arrivals`. Default: none. */
   tasks?: TaskSpec[];
-  /** Whose it is. */
+  /**
+   * Tenant that owns a task, for the fair-share policies. Only tenants that `workload` names exist.
+   * Default: one unnamed tenant.
+   */
   tenant?: string | null;
   /**
-   * In place of arrivals, a closed loop: each client thinks for so long, asks, and waits for the
-   * outcome.
+   * Think time of a closed loop, instead of `arrivals`: each client waits this long, sends a request
+   * and waits for its outcome. Default: an open loop.
    */
   think?: Distribution | null;
-  /** In place of `policies.client.timeout`. */
+  /** Timeout of one attempt, for this source. Default: `policies.client.timeout`. */
   timeout?: Duration | null;
-  /** Its share beside other tasks where a discipline gives shares (tickets, weight); default 1. */
+  /**
+   * Weight of a task under proportional-share and weighted policies, such as its number of lottery
+   * tickets. Default: 1.
+   */
   weight?: number | null;
 }
 
@@ -5450,93 +5616,108 @@ export interface SpareOption {
   spares: number;
 }
 
-/** The settings of LATE, longest approximate time to end. */
+/** Settings of LATE (longest approximate time to end), which picks tasks for speculative execution. */
 export interface Speculation {
-  /** The most copies at a time, as a share of the cluster's processors; at least one. Default 0.1. */
+  /**
+   * Maximum number of backup copies at a time, as a share of the cluster's CPU cores from 0 to 1; 1
+   * copy is always allowed. Default 0.1.
+   */
   copies?: number;
-  /** The time between two looks. Default 3 s. */
+  /** Interval between checks for stragglers. Default 3 s. */
   every?: Duration;
-  /** How long a task runs before it is judged. Default 60 s. */
+  /** Minimum running time before a task can count as slow. Default 60 s. */
   min_age?: Duration;
-  /** Tasks of a stage, and nodes, are slow below this quantile of their progress. Default 0.25. */
+  /**
+   * Slowness threshold, as a quantile of progress from 0 to 1: tasks of a stage, and nodes, below it
+   * count as slow. Default 0.25.
+   */
   slow?: number;
 }
 
-/** A worker and a length of time. */
+/** Temporary condition of a worker, for the steps `stall` and `warn`. */
 export interface Spell {
-  /** How long it lasts. */
+  /** Duration of the condition. */
   for: Duration;
-  /** The worker's name. */
+  /** Name of the worker, or a label such as `zone=a`. */
   node: string;
 }
 
-/** How spot nodes are taken back. */
+/** Interruptions of spot nodes. */
 export interface Spot {
-  /** The mean of the exponential time until a node gets its notice. */
+  /** Mean time until a node gets its interruption notice; exponentially distributed. */
   lifetime: Duration;
-  /** How long it is drained after that, before it goes with whatever is left on it. */
+  /** Notice period: the node is drained for this long, then removed with whatever still runs on it. */
   notice: Duration;
 }
 
-/** How evenly containers lie over places. */
+/** Topology spread constraint: spreads containers evenly over domains such as nodes or zones. */
 export interface Spread {
-  /** Which containers count. Default: those of the same service. */
+  /** Label selector for the containers that are counted. Default: those of the same service. */
   labels?: Expression[] | null;
   /**
-   * Labels that have to be the same as those of the container itself. A label that it does not have
-   * asks for nothing.
+   * Label keys whose values must equal those of the container being placed; keys that it lacks are
+   * ignored. Default: none.
    */
   match_label_keys?: string[];
-  /** The most that one place may have more than the one that has the fewest. Default 1. */
+  /** Maximum skew: the number of containers by which a domain may exceed the emptiest one. Default 1. */
   max_skew?: number;
-  /** So many places at least there should be; with fewer, the fewest of one place counts as 0. */
+  /**
+   * Minimum number of domains; with fewer, the emptiest domain counts as having 0 containers. Default
+   * 1.
+   */
   min_domains?: number | null;
   /**
-   * Whether nodes that the container may not go to by its selector and affinity make places. Default:
-   * they do not.
+   * Node affinity policy: whether nodes that fail the container's node selector or affinity count for
+   * the skew. Default `honor`.
    */
   node_affinity_policy?: NodeAffinityPolicy;
-  /** Whether nodes whose taints keep the container away make places. Default: they do. */
+  /**
+   * Node taints policy: whether nodes with taints that the container does not tolerate count for the
+   * skew. Default `ignore`.
+   */
   node_taints_policy?: NodeTaintsPolicy;
   /**
-   * Nodes without the label are compared by the other entries, instead of being the last choice. For
-   * `schedule_anyway` alone.
+   * Whether nodes without the topology label are scored by the other constraints instead of ranking
+   * last; for `schedule_anyway` only. Default false.
    */
   optional?: boolean;
-  /** What makes two nodes the same place: a label of nodes. Default: each node is a place of its own. */
+  /**
+   * Topology key: nodes with the same value of this label form one domain. Default
+   * `kubernetes.io/hostname`.
+   */
   topology?: string;
-  /** What happens when that cannot be. */
+  /** Action when the constraint cannot be satisfied. Default `do_not_schedule`. */
   unsatisfied?: Unsatisfied;
 }
 
-/** A standby policy: its key, or a map from its key to its parameters. */
+/** Policy of the `standby` family: its key, or a map from its key to its parameters. */
 export type StandbyPolicy =
-  /** With the defaults of all parameters. */
+  /** Policy key alone: all parameters have their defaults. */
   | "cold" | "warm" | "hot" | "active_active"
   /**
-   * Keeps spares switched off: cheap and unworn, slow to take over, and without the writes since the
-   * last backup.
+   * Keeps spares switched off: cheap and free of wear, but failover is slow and loses the writes since
+   * the last backup.
    */
   | {
     cold: {
       /** The time between two backups. */
       backup?: Duration;
-      /** What a waiting spare costs, as a share of its price. */
+      /** Cost of an idle spare, as a share of its price. */
       cost?: number;
-      /** From a failure until the spare serves, detection included. */
+      /** Failover time, including detection. */
       takeover?: Duration;
     } | null;
   }
   /** Keeps spares running a little behind: they take over soon, and lack the last few writes. */
   | {
     warm: {
-      /** What a waiting spare costs, as a share of its price. */
+      /** Cost of an idle spare, as a share of its price. */
       cost?: number;
-      /** How far a spare's data is behind. */
+      /** Replication lag of a spare. */
       lag?: Duration;
-      /** From a failure until the spare serves, detection included. */
+      /** Failover time, including detection. */
       takeover?: Duration;
-      /** How often a waiting spare fails, beside a working unit. */
+      /** Failure rate of an idle spare, relative to a working unit. */
       wear?: number;
     } | null;
   }
@@ -5546,14 +5727,11 @@ export type StandbyPolicy =
    */
   | {
     hot: {
-      /** From a failure until the spare serves, detection included. */
+      /** Failover time, including detection. */
       takeover?: Duration;
     } | null;
   }
-  /**
-   * Lets every unit serve: there is nothing to take over, and the spare capacity shortens the queues
-   * meanwhile.
-   */
+  /** Lets every unit serve: needs no failover, and the spare capacity shortens the queues. */
   | { active_active: Record<string, never> | null };
 
 /** One figure over many tasks. */
@@ -5572,201 +5750,416 @@ export type Status =
   | "Fits"
   /** It does not; it might when others are put out. */
   | "Unschedulable"
-  /** It does not, whoever is put out. */
+  /** It does not, whichever pods are evicted. */
   | "UnschedulableAndUnresolvable";
 
-/** Something that happens from outside: when, and what. */
+/** Script step: a time `at` and exactly one action, such as `{at: 12s, crash: w3}`. */
 export type Step =
   /**
-   * A worker or control node stops at once and loses what it was doing; a control node keeps what is
-   * on its disk. A label such as `zone=a` means every worker that has it, here and in the other steps
-   * that take a worker.
+   * Crashes the named worker or control node, which loses everything but its disk. Here and in other
+   * steps, a label such as `zone=a` selects every worker that has it, and `leader` or `follower`
+   * selects a control node by its role.
    */
-  | { at: Time; crash: string }
-  /**
-   * A crashed node comes back: a worker empty, a control node with what is on its disk. It takes a
-   * label too.
-   */
-  | { at: Time; restart: string }
-  /** A node freezes, keeping what it has. */
-  | { at: Time; pause: string }
-  /** A frozen node goes on. */
-  | { at: Time; resume: string }
-  /** A node becomes slower or faster. */
-  | { at: Time; slow: Slow }
-  /** A node joins. */
-  | { add_node: NodeSpec; at: Time }
-  /** A node is taken out of service; its tasks go elsewhere. */
-  | { at: Time; remove_node: string }
-  /** Tasks arrive now. */
-  | { at: Time; submit: Submit }
-  /** Another order of waiting tasks. */
-  | { at: Time; set_queue: QueuePolicy }
-  /** Another choice of nodes. */
-  | { at: Time; set_balance: BalancePolicy }
-  /** Another rule for placing tasks. */
-  | { at: Time; set_place: PlacePolicy }
-  /** Another prediction of work, for tasks that arrive from now on. */
-  | { at: Time; set_predict: PredictPolicy }
-  /**
-   * Cuts the network: sites of different groups do not hear each other, and those in no group hear
-   * everybody.
-   */
-  | { at: Time; partition: string[][] }
-  /** Cuts one way between two sites. */
-  | { at: Time; cut: Way }
-  /** Mends every cut. */
-  | { at: Time; heal: All }
-  /** A control node campaigns, as if it had heard of no leader. */
-  | { at: Time; timeout: string }
-  /** The leader hands over to this control node. */
-  | { at: Time; transfer: string }
-  /** A site and all others that it talks to do not hear each other. */
-  | { at: Time; isolate: string }
-  /** One way between two sites loses, doubles or delays messages, until it is healed. */
-  | { at: Time; impair: Impair }
-  /** A control node's clock runs at another rate: 1.1 is a tenth too fast. */
   | {
+    /** Time of the step. */
+    at: Time;
+    crash: string;
+  }
+  /** Restarts the named node after a crash: a worker without tasks, a control node from its disk. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    restart: string;
+  }
+  /** Pauses the named node, which keeps its state until `resume`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    pause: string;
+  }
+  /** Resumes the named node after a pause. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    resume: string;
+  }
+  /** Changes the speed of a worker, or the processing delay of a control node. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    slow: Slow;
+  }
+  /** Adds worker nodes. */
+  | {
+    add_node: NodeSpec;
+    /** Time of the step. */
+    at: Time;
+  }
+  /** Removes the named worker; its tasks are rescheduled. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    remove_node: string;
+  }
+  /** Submits tasks. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    submit: Submit;
+  }
+  /** Changes the queue discipline, `policies.queue`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_queue: QueuePolicy;
+  }
+  /** Changes the load balancer, `policies.balance`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_balance: BalancePolicy;
+  }
+  /** Changes the placement policy, `policies.place`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_place: PlacePolicy;
+  }
+  /** Changes the predictor, `policies.predict`, for tasks that arrive from now on. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_predict: PredictPolicy;
+  }
+  /**
+   * Partitions the network into 2 or more groups of names, until `heal`; nodes in no group still reach
+   * all groups. `others` stands for the control nodes that are not named.
+   */
+  | {
+    /** Time of the step. */
+    at: Time;
+    partition: string[][];
+  }
+  /** Cuts a link in one direction, until `heal`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    cut: Way;
+  }
+  /** Heals all partitions, cuts, isolations and impaired links; written `heal: all`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    heal: All;
+  }
+  /** Forces an election timeout on the named control node, which starts an election. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    timeout: string;
+  }
+  /** Transfers leadership to the named control node. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    transfer: string;
+  }
+  /** Isolates the named node from all its peers, until `heal`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    isolate: string;
+  }
+  /** Impairs a link in one direction, until `heal`: it loses, duplicates or delays messages. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    impair: Impair;
+  }
+  /** Sets the clock drift of a control node. */
+  | {
+    /** Time of the step. */
     at: Time;
     drift: {
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
-      /** How fast. */
+      /** Clock rate, as a factor from 0.1 to 10: 1.1 is 10% fast. */
       rate: number;
     };
   }
-  /** A control node's disk takes no more writes. */
-  | { at: Time; fill_disk: string }
-  /** It does again. */
-  | { at: Time; free_disk: string }
-  /** A control node's disk takes another time to make a write durable. A crash loses what is not. */
+  /** Fills the disk of the named control node, which accepts no writes until `free_disk`. */
   | {
+    /** Time of the step. */
+    at: Time;
+    fill_disk: string;
+  }
+  /** Frees the disk of the named control node, which accepts writes again. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    free_disk: string;
+  }
+  /** Sets the disk latency of a control node. A crash loses the writes that are not yet durable. */
+  | {
+    /** Time of the step. */
     at: Time;
     slow_disk: {
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
-      /** How long it takes. */
+      /** Time to make a write durable (fsync). */
       sync: Duration;
     };
   }
   /**
-   * A control node's disk lies: the last so many writes that it calls durable are not, and a crash
-   * takes them. With 0 it tells the truth again. Protocols rely on their disks: afterwards a promise
-   * may be broken.
+   * Makes a control node's disk lie: a crash loses the latest writes although they were reported as
+   * durable. Protocols rely on their disks, so this may violate safety.
    */
   | {
+    /** Time of the step. */
     at: Time;
     lying_disk: {
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
-      /** How many writes, at most. */
+      /** Maximum number of writes that a crash loses; 0 makes the disk reliable again. */
       writes: number;
     };
   }
-  /** A control node takes a snapshot and cuts its log. */
-  | { at: Time; snapshot: string }
-  /** Other control nodes vote from now on; those that are not there are made. */
+  /** Makes the named control node take a snapshot and compact its log. */
   | {
+    /** Time of the step. */
+    at: Time;
+    snapshot: string;
+  }
+  /**
+   * Changes the membership of the control plane to a new set of voters, creating the nodes that do not
+   * exist yet.
+   */
+  | {
+    /** Time of the step. */
     at: Time;
     set_replicas: {
-      /** Who votes in the end: n1, n2, ... */
+      /** Names of the voters after the change, such as `[n1, n2, n4]`. */
       voters: string[];
-      /** How to get there. */
+      /** Method of the membership change. */
       way?: ChangeWay;
     };
   }
   /**
-   * The leader is asked to let this control node learn: it gets the log without a vote. One that is
-   * not there is made.
+   * Asks the leader to add the named control node as a learner, which gets the log but has no vote.
+   * The node is created if it does not exist.
    */
-  | { add_learner: string; at: Time }
-  /** The leader is asked to give this control node a vote, as a change of a single server. */
-  | { at: Time; promote: string }
-  /** The leader is asked to leave this control node out, as a change of a single server. */
-  | { at: Time; remove_member: string }
-  /** Every election timer is over now: all campaign at once. */
-  | { at: Time; split_vote: All }
-  /** All election timers are due at one moment, that of the latest. */
-  | { align_timers: All; at: Time }
-  /** Election timers are due one after the other, far apart. */
-  | { at: Time; spread_timers: All }
-  /** A client asks a control node for what is recorded. */
-  | { at: Time; read: string }
-  /** A service gets another image: its containers are replaced a few at a time. */
-  | { at: Time; update: Rollout }
-  /** A service gets another number of containers. */
   | {
+    add_learner: string;
+    /** Time of the step. */
+    at: Time;
+  }
+  /** Asks the leader to promote the named control node to a voter, as a single-server change. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    promote: string;
+  }
+  /** Asks the leader to remove the named control node, as a single-server change. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    remove_member: string;
+  }
+  /** Expires all election timers now, to provoke a split vote; written `split_vote: all`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    split_vote: All;
+  }
+  /** Sets all election timers to expire together with the latest one; written `align_timers: all`. */
+  | {
+    align_timers: All;
+    /** Time of the step. */
+    at: Time;
+  }
+  /** Staggers the election timers so that they expire far apart; written `spread_timers: all`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    spread_timers: All;
+  }
+  /** Sends a client's read to the named control node. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    read: string;
+  }
+  /** Starts a rolling update of a service to a new image. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    update: Rollout;
+  }
+  /** Scales a service to a number of replicas. */
+  | {
+    /** Time of the step. */
     at: Time;
     scale: {
-      /** How many. */
+      /** New number of replicas. */
       replicas: number;
-      /** Which service. */
+      /** Name of the service. */
       service: string;
     };
   }
   /**
-   * A node is emptied of containers, as far as their services' budgets allow, and gets no new ones and
-   * no tasks.
+   * Drains the named worker: its containers are evicted as far as disruption budgets allow, and it
+   * gets no new containers or tasks.
    */
-  | { at: Time; drain: string }
-  /** A node that was drained is given work again. */
-  | { at: Time; uncordon: string }
-  /** Every container is stopped, those that others depend on last. */
-  | { at: Time; down: All }
-  /** Services are started again after that, those that others depend on first. */
-  | { at: Time; up: All }
-  /** A read that is answered in this way whatever the control plane is set to. */
   | {
+    /** Time of the step. */
+    at: Time;
+    drain: string;
+  }
+  /** Uncordons the named worker after a drain, so that it gets work again. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    uncordon: string;
+  }
+  /** Stops all services in reverse dependency order; written `down: all`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    down: All;
+  }
+  /** Starts all services again after `down`, in dependency order; written `up: all`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    up: All;
+  }
+  /** Sends a client's read with a given read mode, instead of the control plane's own. */
+  | {
+    /** Time of the step. */
     at: Time;
     read_as: {
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
-      /** How. */
+      /** Read mode; `lease` needs a control plane with `reads: lease`. */
       way: ReadWay;
     };
   }
-  /** A message is lost on its way: the one sent as this event. On a connection it is sent again later. */
-  | { at: Time; drop: number }
-  /** A message stops on its way. */
-  | { at: Time; hold: number }
-  /** A message arrives now. */
-  | { at: Time; deliver: number }
-  /** A client sends this letter to the leader, once, to be put in the log. */
-  | { at: Time; write: string }
-  /** Clients wait in another way from now on. */
-  | { at: Time; set_client: Client }
-  /** Another retry policy. */
-  | { at: Time; set_retry: RetryPolicy }
-  /** Other guards for every client; they start afresh. */
-  | { at: Time; set_guard: GuardPolicies }
-  /** Other admission rules. */
-  | { at: Time; set_admit: AdmitPolicies }
-  /** Other attempts fail from now on. */
-  | { at: Time; set_errors: Errors }
-  /** Another failure detector. */
-  | { at: Time; set_detect: DetectPolicy }
-  /** Other healing rules. */
-  | { at: Time; set_heal: HealPolicies }
-  /** Another kind of spares. */
-  | { at: Time; set_standby: StandbyPolicy }
-  /** A worker freezes, and goes on after so long. */
-  | { at: Time; stall: Spell }
-  /** A worker shows signs of failure for so long, and then crashes. */
-  | { at: Time; warn: Spell }
-  /** The clients of this class withdraw their open requests. */
-  | { at: Time; cancel: string }
-  /** A control node's disk corrupts an entry of its log. The node reads it when it restarts. */
+  /**
+   * Drops a message in flight, given by the number of the event that sent it. On a connection it is
+   * retransmitted later.
+   */
   | {
+    /** Time of the step. */
+    at: Time;
+    drop: number;
+  }
+  /** Holds a message in flight, given by the number of the event that sent it. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    hold: number;
+  }
+  /** Delivers a message in flight now, given by the number of the event that sent it. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    deliver: number;
+  }
+  /** Sends a client's write of 1 character to the leader, to be appended to the log. It is not retried. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    write: string;
+  }
+  /** Changes the client settings, `policies.client`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_client: Client;
+  }
+  /** Changes the retry policy, `policies.retry`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_retry: RetryPolicy;
+  }
+  /** Replaces the guards of every client, `policies.guard`, and resets their state. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_guard: GuardPolicies;
+  }
+  /** Changes the admission control, `policies.admit`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_admit: AdmitPolicies;
+  }
+  /** Changes the error injection, `errors`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_errors: Errors;
+  }
+  /** Changes the failure detector, `policies.detect`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_detect: DetectPolicy;
+  }
+  /** Changes the self-healing rules, `policies.heal`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_heal: HealPolicies;
+  }
+  /** Changes the standby mode of spares, `policies.standby`. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    set_standby: StandbyPolicy;
+  }
+  /** Pauses a worker for a given time, then resumes it. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    stall: Spell;
+  }
+  /** Makes a worker show signs of failure for a given time, then crash. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    warn: Spell;
+  }
+  /** Cancels all open requests of the named class. */
+  | {
+    /** Time of the step. */
+    at: Time;
+    cancel: string;
+  }
+  /** Corrupts a log entry on a control node's disk (Raft only). The node reads it when it restarts. */
+  | {
+    /** Time of the step. */
     at: Time;
     corrupt_disk: {
-      /** How many entries before the last; the first of the log when it has fewer. */
+      /**
+       * Position of the entry, counted back from the last one, which is 0. In a shorter log the first
+       * entry is corrupted.
+       */
       back?: number;
-      /** Which node. */
+      /** Name of the control node. */
       node: string;
     };
   }
-  /** A worker's disk corrupts the results that it holds. The worker reads them when it restarts. */
-  | { at: Time; corrupt_results: string };
+  /**
+   * Corrupts the results on the named worker's disk; needs `disks.results`. The worker reads them when
+   * it restarts.
+   */
+  | {
+    /** Time of the step. */
+    at: Time;
+    corrupt_results: string;
+  };
 
 /** Why a container is to end. */
 export type StopReason =
@@ -5783,11 +6176,11 @@ export type StopReason =
   /** Its job has failed. */
   | "job_failed";
 
-/** Each task, and each copy, straggles by chance. */
+/** Straggler injection: each task and each backup copy is slowed down at random. */
 export interface Stragglers {
-  /** The probability. */
+  /** Probability that a task is a straggler, from 0 to 1. */
   share: number;
-  /** How many times as long a straggler takes. */
+  /** Factor by which a straggler takes longer, from 1 to 1000. */
   slowdown: number;
 }
 
@@ -5798,40 +6191,72 @@ export type Stretch =
   /** It does I/O. */
   | "io";
 
-/** Tasks that arrive by hand. */
+/** Tasks that a script step submits. */
 export interface Submit {
-  /** The class of the tasks: one that the scenario knows. */
+  /** Class of the tasks, which the scenario must already have. */
   class: string;
-  /** How many. */
+  /** Number of tasks. */
   count?: number;
-  /** Processors it holds while it runs; default 1. */
+  /**
+   * CPU cores that a task holds while it runs. Default: that of the class's source, or else 1.
+   */
   cpu?: number | null;
-  /** How long after its arrival it should be done. */
+  /**
+   * Relative deadline: the time from a task's arrival by which it should be done. Default: that of the
+   * class's source, or else no deadline.
+   */
   deadline?: Duration | null;
-  /** Disk it holds while it runs. */
+  /**
+   * Disk space that a task holds while it runs, in the unit of the nodes' `disk`. Default: that of the
+   * class's source, or else 0.
+   */
   disk?: number | null;
-  /** What its owner says that its work is, for those who do not know it. */
+  /**
+   * The user's estimate of a task's work, read by the predictors `estimate` and `least_squares`.
+   * Default: that of the class's source, or else no estimate.
+   */
   estimate?: Duration | null;
-  /** The I/O that it leaves its processor for. */
+  /**
+   * I/O bursts, during which a task releases its CPU. Default: that of the class's source, or else no
+   * I/O.
+   */
   io?: Io | null;
   /**
-   * What it is about, such as a session or a user: balancers that hash give the same key to the same
-   * node.
+   * Routing key, such as a session or user ID: hashing balancers send equal keys to the same node.
+   * Default: that of the class's source, or else a unique key per task.
    */
   key?: string | null;
-  /** Memory it holds while it runs. */
+  /**
+   * Memory that a task holds while it runs, in the unit of the nodes' `memory`. Default: that of the
+   * class's source, or else 0.
+   */
   memory?: number | null;
-  /** The time between it and the next of its kind; tasks that arrive in equal gaps have that gap. */
+  /**
+   * Period of a task, by which rate-monotonic scheduling ranks it; it does not make the task repeat.
+   * Default: that of the class's source, or else the interval of `deterministic` arrivals, or no
+   * period.
+   */
   period?: Duration | null;
-  /** The smaller number goes first. */
+  /**
+   * Priority of a task: a smaller number runs first. Default: that of the class's source, or else 0.
+   */
   priority?: number | null;
-  /** Where its client is. */
+  /**
+   * Region of the client that sends a task. Default: that of the class's source, or else the unnamed
+   * region.
+   */
   region?: string | null;
-  /** Whose it is. */
+  /**
+   * Tenant that owns a task, for the fair-share policies. Only tenants that `workload` names exist.
+   * Default: that of the class's source, or else one unnamed tenant.
+   */
   tenant?: string | null;
-  /** Its share beside other tasks where a discipline gives shares (tickets, weight); default 1. */
+  /**
+   * Weight of a task under proportional-share and weighted policies, such as its number of lottery
+   * tickets. Default: that of the class's source, or else 1.
+   */
   weight?: number | null;
-  /** The work of each. */
+  /** Service time of each task on a worker of speed 1. */
   work: Duration;
 }
 
@@ -5871,23 +6296,26 @@ export interface Summary {
   weighted_turnaround: number;
 }
 
-/** Keeps containers away from a node, except those that tolerate it. */
+/** Taint: a mark on a node that repels containers without a matching toleration. */
 export interface Taint {
-  /** How it keeps them away. */
+  /** Effect on containers that do not tolerate the taint. Default `no_schedule`. */
   effect?: TaintEffect;
-  /** Its name. */
+  /** Taint key. */
   key: string;
-  /** Its value. */
+  /** Taint value. Default: empty. */
   value?: string;
 }
 
-/** How a taint keeps containers away. */
+/** Effect of a taint on containers that do not tolerate it. */
 export type TaintEffect =
-  /** No container is placed there. */
+  /** They are not scheduled on the node. */
   | "no_schedule"
-  /** Other nodes are preferred. */
+  /** They prefer other nodes. */
   | "prefer_no_schedule"
-  /** No container is placed there or stays there. */
+  /**
+   * They are not scheduled on the node. Taints do not change during a run, so no container is evicted
+   * by one.
+   */
   | "no_execute";
 
 /** Where tasks stand, in numbers. `arrived` is the sum of the others. */
@@ -5922,7 +6350,7 @@ export interface TaskDetail {
   completed: Seconds | null;
   /** When it was first put to run. */
   first_run: Seconds | null;
-  /** What it is about, when somebody said. */
+  /** Its key, if it has one. */
   key: string | null;
   /** The node it was last given to. */
   node: NodeId | null;
@@ -5935,52 +6363,81 @@ export interface TaskDetail {
 /** A task, numbered in the order of arrival. */
 export type TaskId = number;
 
-/** One task written out. */
+/** Task that is listed explicitly. */
 export interface TaskSpec {
-  /** The names of the tasks that must be done before it may run. */
+  /** Dependencies: the names of the tasks that must finish before this one starts. Default: none. */
   after?: string[];
-  /** When it arrives. */
+  /** Arrival time. */
   arrival?: Time;
   /**
-   * Its class; default: that of its source. Tasks of several classes in one source keep their order
-   * when they arrive together.
+   * Class name; tasks of one source that arrive together keep their order across classes. Default:
+   * that of its source.
    */
   class?: string | null;
-  /** Processors it holds while it runs; default 1. */
+  /**
+   * CPU cores that a task holds while it runs. Default: that of its source, or else 1.
+   */
   cpu?: number | null;
-  /** How long after its arrival it should be done. */
+  /**
+   * Relative deadline: the time from a task's arrival by which it should be done. Default: that of its
+   * source, or else no deadline.
+   */
   deadline?: Duration | null;
-  /** Disk it holds while it runs. */
+  /**
+   * Disk space that a task holds while it runs, in the unit of the nodes' `disk`. Default: that of its
+   * source, or else 0.
+   */
   disk?: number | null;
-  /** What its owner says that its work is, for those who do not know it. */
+  /**
+   * The user's estimate of a task's work, read by the predictors `estimate` and `least_squares`.
+   * Default: that of its source, or else no estimate.
+   */
   estimate?: Duration | null;
-  /** The I/O that it leaves its processor for. */
+  /**
+   * I/O bursts, during which a task releases its CPU. Default: that of its source, or else no I/O.
+   */
   io?: Io | null;
   /**
-   * What it is about, such as a session or a user: balancers that hash give the same key to the same
-   * node.
+   * Routing key, such as a session or user ID: hashing balancers send equal keys to the same node.
+   * Default: that of its source, or else a unique key per task.
    */
   key?: string | null;
-  /** Memory it holds while it runs. */
+  /**
+   * Memory that a task holds while it runs, in the unit of the nodes' `memory`. Default: that of its
+   * source, or else 0.
+   */
   memory?: number | null;
-  /** Its name; default T1, T2, ... in the order of arrival. */
+  /** Task name. Default: `T1`, `T2` and so on, in order of arrival. */
   name?: string | null;
   /**
-   * How much data each task after it needs of it: another node than its own fetches that first, at the
-   * network's `bandwidth`.
+   * Output size, in the data unit of `network.bandwidth`: a dependent task on another node fetches it
+   * before it starts. Default 0.
    */
   output?: number;
-  /** The time between it and the next of its kind; tasks that arrive in equal gaps have that gap. */
+  /**
+   * Period of a task, by which rate-monotonic scheduling ranks it; it does not make the task repeat.
+   * Default: that of its source, or else the interval of `deterministic` arrivals, or no period.
+   */
   period?: Duration | null;
-  /** The smaller number goes first. */
+  /**
+   * Priority of a task: a smaller number runs first. Default: that of its source, or else 0.
+   */
   priority?: number | null;
-  /** Where its client is. */
+  /**
+   * Region of the client that sends a task. Default: that of its source, or else the unnamed region.
+   */
   region?: string | null;
-  /** Whose it is. */
+  /**
+   * Tenant that owns a task, for the fair-share policies. Only tenants that `workload` names exist.
+   * Default: that of its source, or else one unnamed tenant.
+   */
   tenant?: string | null;
-  /** Its share beside other tasks where a discipline gives shares (tickets, weight); default 1. */
+  /**
+   * Weight of a task under proportional-share and weighted policies, such as its number of lottery
+   * tickets. Default: that of its source, or else 1.
+   */
   weight?: number | null;
-  /** Its work, as time on a worker of speed 1. */
+  /** Service time (burst time) on a worker of speed 1. */
   work: Duration;
 }
 
@@ -6003,7 +6460,7 @@ export interface TaskView {
   attempt: number;
   /** Its class. */
   class: ClassId;
-  /** When it should be done; `Infinity` when nobody said, and null where people read. */
+  /** Its deadline; `Infinity` when it has none, which is null in JSON. */
   deadline: Seconds | null;
   /** What it needs while it runs: processors, memory, disk. */
   demand: [number, number, number];
@@ -6028,7 +6485,10 @@ export interface TaskView {
 /** A tenant, who owns tasks. */
 export type TenantId = number;
 
-/** A period with at most one leader, counted from 1; 0 is before the first election. */
+/**
+ * A term (or ballot, epoch, view): it has at most one leader. It is counted from 1; 0 is before the
+ * first election.
+ */
 export type Term = number;
 
 /** Which of several nodes with the highest score is chosen. */
@@ -6069,23 +6529,23 @@ export interface TimerView {
   set: Seconds;
 }
 
-/** Lets containers be placed on nodes in spite of taints. */
+/** Toleration: allows containers on nodes with a matching taint. */
 export interface Toleration {
-  /** The taint's effect; without it, every effect. */
+  /** Taint effect to match. Default: every effect. */
   effect?: TaintEffect | null;
-  /** The taint's name; empty, with the operator `exists`, for every taint. */
+  /** Taint key to match; an empty key with the operator `exists` matches every taint. Default: empty. */
   key?: string;
-  /** Whether the value matters. */
+  /** Operator that compares the taint's value. Default `equal`. */
   operator?: TolerationOperator;
-  /** The taint's value. */
+  /** Taint value to match, for the operator `equal`. Default: empty. */
   value?: string;
 }
 
-/** Whether a toleration is about one value of a taint. */
+/** Operator of a toleration. */
 export type TolerationOperator =
-  /** The value must be the same. */
+  /** Matches a taint with the same value. */
   | "equal"
-  /** Any value. */
+  /** Matches a taint with any value. */
   | "exists";
 
 /** An event, with what was compared for its decision. */
@@ -6129,7 +6589,7 @@ export interface Trend {
 export interface Unfinished {
   /** The longest that the scenario's timeouts and delays can keep a task waiting for no reason. */
   bound: Seconds;
-  /** True when the promise of progress is broken. */
+  /** True when liveness is violated. */
   broken: boolean;
   /** The main reason. */
   cause: Cause;
@@ -6145,28 +6605,31 @@ export interface Unfinished {
   tasks: number;
 }
 
-/** What happens to a container that is taken for broken. */
+/** Action on an unhealthy container. */
 export type Unhealthy =
-  /** It is ended, and then as `restart` says. */
+  /** Stops the container; the service's `restart` policy then applies. */
   | "restart"
-  /** It goes on and is not ready, until a check passes. */
+  /** Marks the container as not ready until a check passes, and leaves it running. */
   | "mark";
 
-/** What happens to a container that cannot be placed as evenly as asked for. */
+/** Action when a spread constraint cannot be satisfied. */
 export type Unsatisfied =
-  /** It waits. */
+  /** The container stays pending. */
   | "do_not_schedule"
-  /** It is placed where that is least uneven. */
+  /** The container is scheduled, preferring the nodes that minimise the skew. */
   | "schedule_anyway";
 
-/**
- * How the containers of a service are replaced by new ones. Recreating all at once is surge 0,
- * unavailable 100%.
- */
+/** Rolling update strategy. To recreate all containers at once, set `surge: 0` and `unavailable: 100%`. */
 export interface UpdateStrategy {
-  /** How many more than `replicas` there may be meanwhile; a part is rounded up. Default 25%. */
+  /**
+   * Maximum surge: the containers allowed above `replicas` during an update; a percentage is rounded
+   * up. Default 25%.
+   */
   surge?: Portion;
-  /** How many of `replicas` need not be ready meanwhile; a part is rounded down. Default 25%. */
+  /**
+   * Maximum number of `replicas` that may be unavailable during an update; a percentage is rounded
+   * down. Default 25%.
+   */
   unavailable?: Portion;
 }
 
@@ -6207,7 +6670,7 @@ export interface View {
   balance_policy: PolicyView;
   /** When a task is bound to a node. */
   binding: Binding;
-  /** The first promise that was broken, if one was. */
+  /** The first safety violation, if there was one. */
   broken: Violation | null;
   /** The event that tells of it. */
   broken_at: Seq | null;
@@ -6251,17 +6714,17 @@ export interface View {
   services: ServiceView[];
   /** Where tasks stand. */
   tally: Tally;
-  /** When the run ends; `Infinity` when nobody said. */
+  /** When the run ends; `Infinity` when the scenario sets no end. */
   until: Seconds;
   /** The workers, by their ids; removed ones stay. */
   workers: WorkerView[];
 }
 
-/** A broken promise, and where it showed. */
+/** A safety violation, and where it was detected. */
 export interface Violation {
   /** The entry that it is about; 0 when it is about none. */
   index: Index;
-  /** Which promise. */
+  /** The violated invariant. */
   invariant: Invariant;
   /** The replica whose step broke it. */
   replica: ReplicaId;
@@ -6271,7 +6734,7 @@ export interface Violation {
 
 /** The rule by which a vote was granted or refused. */
 export type VoteRule =
-  /** Granted: nobody else has the vote, and the candidate's log is as up to date. */
+  /** Granted: no other candidate has the vote, and the candidate's log is as up to date. */
   | "first_come"
   /** Granted: this candidate has the vote already. */
   | "same_candidate"
@@ -6321,11 +6784,11 @@ export type VrWhy =
   /** {node} replaces its log up to operation {op} by a checkpoint */
   | { op: Index; why: "compacted" };
 
-/** One way between two sites: from one to the other, not back. */
+/** One-way network link. Each end is a node name, `gateway`, or `client/` followed by a class. */
 export interface Way {
-  /** Where messages come from. */
+  /** Name of the sender. */
   from: string;
-  /** Where they would go. */
+  /** Name of the receiver. */
   to: string;
 }
 

@@ -59,7 +59,7 @@ fn the_manual_has_every_command_and_flag() {
     let mut command = Cli::command();
     command.build();
     let generated = format!("{}\n", section(&mut command, "switchyard", "##").trim_end());
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/manual/commands.md");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name("static").join("manual/commands.md");
     if std::env::var_os("BLESS").is_some() {
         std::fs::write(&file, &generated).expect("the manual's folder can be written");
     }

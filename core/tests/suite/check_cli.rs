@@ -33,7 +33,7 @@ fn the_exit_code_is_the_verdict() {
         ("check - --consistency strict-serializable", lists, 3, "Not strictly serializable"),
         ("check - --consistency strict-serializable --json", lists, 3, r#""anomalies":["G-single-realtime"]"#),
         ("check - --consistency read-uncommitted", lists, 0, "Read uncommitted."),
-        ("check -", "0 :invoke :read nil\nnoise\n0 :ok :read nil", 0, "Line 2 has"),
+        ("check -", "0 :invoke :read nil\nnoise\n0 :ok :read nil", 0, "Line 2 is not a client operation"),
         ("check -", STALE, 3, "Not linearizable: B's read x → 1 (line 3) fits nowhere."),
         ("check - --consistency sequential", STALE, 0, "Sequentially consistent."),
         ("check - --max-versions 1", STALE, 0, "Within the bound"),

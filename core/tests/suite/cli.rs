@@ -422,12 +422,12 @@ slowdown p99             10.000          2.000*
 fairness                  0.733          0.917*
 utilisation              75.0 %         75.0 %
 cost                     0.0111         0.0111
-cost, used part          0.0083         0.0083
+cost of busy CPUs        0.0083         0.0083
 
 * best
 
-turnaround of each task less that of the same task with fcfs
-  sjf: -14.000 s; 2 sooner, 1 later, 0 alike
+paired difference in turnaround time from fcfs
+  sjf: -14.000 s; 2 sooner, 1 later, 0 equal
 
 first difference from fcfs
   sjf: at 0s it starts P2 on cpu, and fcfs starts P1 on cpu
