@@ -107,7 +107,8 @@ export async function find(query) {
     const pages = best.map((entry) => entry.href.replace(/\.html#.*/, ".html"));
     return best.filter((_, place) => pages.indexOf(pages[place]) === place).slice(0, HITS_MAX);
   };
-  const own = languageOf(document.documentElement.lang);
+  // The English glossary has Chinese terms, and would be the only result for them.
+  const own = /\p{Script=Han}/u.test(query) ? "zh" : languageOf(document.documentElement.lang);
   let found = await within(own);
   if (!found.length && patterns.length) found = await within(own === "zh" ? "en" : "zh").catch(() => []);
   return found.map(({ href, kind, page, title, text }) => ({ href, kind, title: title ? `${page} › ${title}` : page, text }));

@@ -136,7 +136,7 @@ async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
             page.click("places").await?;
             let links = "return [...document.querySelectorAll('.places details a')]
                 .filter(one => one.getBoundingClientRect().right <= innerWidth).map(one => one.innerText).join(', ')";
-            gives(page, links, "Playground, Scenarios, Laboratory, Lessons, Reference, For teachers").await?;
+            gives(page, links, "Playground, Scenarios, Laboratory, Lessons, Reference, Manual, For teachers").await?;
             search(page, "raft", "consensus-raft").await?;
             if let Some(axe) = &axe {
                 look(page, axe, &format!("the search on {path:?}")).await?;

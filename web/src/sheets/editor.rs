@@ -48,7 +48,8 @@ impl Component for Editor {
         let bad_line = error.as_ref().and_then(|error| error.place).map(|place| place.0 as usize);
         let lines = self.text.split('\n').count();
         let update = cx.link().callback(|()| ());
-        let wrong_field = error.as_ref().map(|error| field_link(scene, &error.path, "error-field"));
+        let wrong_field = error.as_ref().filter(|error| !error.path.is_empty());
+        let wrong_field = wrong_field.map(|error| field_link(scene, &error.path, "error-field"));
         let said = error
             .as_ref()
             .map_or_else(|| scene.say(Text::Valid).to_owned(), |error| describe_refusal(scene.ui.lang, error));
@@ -71,8 +72,8 @@ impl Component for Editor {
                     </div>
                     <footer>
                         <p class={if bad_line.is_some() || said != scene.say(Text::Valid) { "bad" } else { "good" }} role="status"
-                            data-testid="editor-error">{ &said }{ " " }{ for wrong_field }</p>
-                        <p>{ field_link(scene, &self.field, "caret-field") }</p>
+                            data-testid="editor-error">{ &said }</p>
+                        <p>{ for wrong_field }{ field_link(scene, &self.field, "caret-field") }</p>
                         <span class="soft">{ scene.say(Text::EditorHint) }</span>
                         <button class="plain" onclick={scene.on(Command::Lay(Sheet::None))}>{ scene.say(Text::Cancel) }</button>
                         <button class="plain main" data-testid="apply" disabled={said != scene.say(Text::Valid)} onclick={apply}>
