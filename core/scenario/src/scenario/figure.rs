@@ -6,6 +6,7 @@
 use super::{NodeSpec, Scenario};
 use crate::failure::Failure;
 use crate::hint::hint;
+use crate::predicate::plain_name;
 
 /// Figures of the whole run.
 pub const FIGURES: &[&str] = &[
@@ -163,7 +164,7 @@ impl Scenario {
                     .chain(&DISK_FIGURES)
                     .find(|it| it.0 == prefix) =>
             {
-                one_of("metric", figure, known.to_vec())
+                metric(&format!("{prefix}."), figure, known)
             }
             ["autoscalers", service, ref rest @ ..] => {
                 let scalers = self.autoscale.iter().flat_map(|autoscale| &autoscale.services);
@@ -172,11 +173,11 @@ impl Scenario {
             }
             ["jobs", job, figure] if let Some(batch) = &self.batch => {
                 one_of("job", job, batch.jobs.iter().map(|job| job.name.as_str()).collect())?;
-                one_of("metric", figure, JOB.to_vec())
+                metric("jobs.", figure, JOB)
             }
             ["queues", queue, figure] if let Some(batch) = &self.batch => {
                 one_of("queue", queue, batch.queues.iter().map(|queue| queue.name.as_str()).collect())?;
-                one_of("metric", figure, QUEUE.to_vec())
+                metric("queues.", figure, QUEUE)
             }
             ["workers", worker, figure] => {
                 let names = self.node_names();
@@ -190,7 +191,7 @@ impl Scenario {
             _ => {
                 let others =
                     ["all.turnaround.mean", "classes.NAME.wait.p90", "workers.NAME.utilisation", "services.NAME.ready"];
-                one_of("metric", name, FIGURES.iter().copied().chain(others).collect())
+                metric("", name, &[FIGURES, &others].concat())
             }
         }
     }
@@ -236,8 +237,21 @@ fn one_of(what: &str, word: &str, known: Vec<&str>) -> Result<(), String> {
     if known.contains(&word) {
         return Ok(());
     }
-    let mut listed = known.clone();
+    Err(describe_unknown(what, word, known.clone(), &known))
+}
+
+/// Like [`one_of`] for the metrics after `group`, which the error lists by their plain names.
+fn metric(group: &str, word: &str, known: &[&str]) -> Result<(), String> {
+    if known.contains(&word) {
+        return Ok(());
+    }
+    let plain: Vec<_> = known.iter().map(|key| plain_name(&[group, key].concat())).collect();
+    let plain: Vec<_> = plain.iter().map(|name| name.strip_prefix(group).unwrap_or(name)).collect();
+    Err(describe_unknown("metric", word, plain.clone(), &[&plain, known].concat()))
+}
+
+fn describe_unknown(what: &str, word: &str, mut listed: Vec<&str>, known: &[&str]) -> String {
     listed.dedup();
     listed.truncate(24);
-    Err(format!("there is no {what} {word:?}: expected one of {}{}", listed.join(", "), hint(word, &known)))
+    format!("there is no {what} {word:?}: expected one of {}{}", listed.join(", "), hint(word, known))
 }

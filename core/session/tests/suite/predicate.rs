@@ -242,6 +242,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
         ("{queue of w3: 1}", "expect.queue of w3: character 10: there is no worker \"w3\""),
         ("{queue of w1 >: true}", "character 14: the text ends"),
         ("{makespam: 1}", "there is no metric \"makespam\""),
+        ("{control.leader_elected: 1}", "did you mean \"control.leaders_elected\""),
         ("{makespan: soon}", "makespan"),
         ("{makespan: {}}", "expected min, max or both"),
     ] {
