@@ -114,7 +114,7 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
         page.press(&[Key::Enter]).await?;
         closed(page).await?;
         page.focused("tab-events").await?;
-        open(page, "nothing is called so").await?;
+        open(page, "qzxqzx").await?;
         page.press(&[Key::Enter]).await?;
         page.press(&[Key::Escape]).await?;
         closed(page).await?;
