@@ -1,5 +1,5 @@
 //! The first view on a phone of the middle class: a quarter of the processor, 1.6 Mbit/s, 150 ms for a round trip, an empty
-//! cache, and files in brotli. Prints when each file came, when the program's page was painted, and when a click at that moment was answered.
+//! cache, and files in brotli. Prints when each file came, when the program's page was painted, and when the earliest possible click was answered.
 
 use crate::harness::{Page, copy_under, root, visit_at};
 use crate::{aim, share_of};
@@ -11,13 +11,14 @@ use xtask::{server::Server, site, sizes};
 const ROUNDS: usize = 5;
 const ANSWERED_MS_MAX: f64 = 3_000.0;
 
-/// Notes the end of the first frame that has the page's main button, clicks it, and notes the end of the frame with the answer.
+/// Notes the end of the first frame that has the page's main button, clicks it once it is enabled, and notes the end of the frame with the answer.
 const WATCH: &str = "const painted = (selector) => new Promise((done) => new MutationObserver((_, observer) => {
   if (!document.querySelector(selector)) return;
   observer.disconnect();
   requestAnimationFrame(() => setTimeout(() => done(performance.now())));
-}).observe(document, { childList: true, subtree: true, characterData: true }));
+}).observe(document, { childList: true, subtree: true, characterData: true, attributes: true }));
 painted('[data-testid=lead-do]').then(async (running) => {
+  await painted('[data-testid=lead-do][aria-disabled=false]');
   const answer = painted('[data-testid=lead]');
   document.querySelector('[data-testid=lead-do]').click();
   window.moments = [running, await answer];

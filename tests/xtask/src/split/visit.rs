@@ -86,6 +86,8 @@ impl<'a> Window<'a> {
         self.ask("refresh", &json!({}))?;
         let visit = self.ran_until(FIRST_VIEW)?;
         ensure!(visit.len() > 100, "the page ran {} functions", visit.len());
+        // The main button is disabled until there is a leader, and a click on it must not wait for the last part.
+        self.run("document.querySelector('button[aria-disabled=true]').click()")?;
         self.click("lead-do")?;
         let clicked = self.ran_until(0.0)?;
         self.ran_until(FIRST_CLICK)?;
