@@ -151,7 +151,7 @@ export class Session {
      */
     readonly now: number;
     /**
-     * When the run ends; `Infinity` when nobody said.
+     * When the run ends; `Infinity` when the scenario sets no end.
      */
     readonly until: number;
 }
