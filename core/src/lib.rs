@@ -43,8 +43,9 @@
 //! | `cluster` | [`cluster`] | a cluster as `kubectl` printed it: why a pod is pending, what if, how much more fits | the world |
 //! | `session` | [`session`], [`builtin`], [`link`], [`causality`], [`race`], [`cost`], [`exercise`], [`export`] | runs that are rewound, branched, shared, explained, raced, graded and exported; the built-in scenarios | importers |
 //! | `solve` | [`solve`] | textbook exercises: cases in, answers out | sessions, importers |
-//! | `laboratory` | [`lab`] | simulated key-value stores, protocols step by step, searches for counterexamples | importers |
+//! | `laboratory` | [`lab`] | simulated key-value stores, protocols step by step, searches for counterexamples; the host of `switchyard test` | importers, processes |
 //! | `playground` | [`jobs`], [`subject`], [`homework`], [`class`], [`markup`] | a table of jobs on one processor; homework sheets made from it, and the completion codes of a class; the subject of a scenario, which selects its picture; the page is built on this crate | `solve` and `lab`, so the page does not wait for them |
+//! | `script` | `script::install` | the interpreter of the policies in [`script`]: Rhai, bounded and deterministic; it stands on `base` alone | what a script is for |
 //! | `history`, `diagram`, `explore` | their own | consistency checkers, space-time diagrams, a model checker | the simulator |
 //!
 //! A policy sees its family's trait and plain values, nothing of the world. To add a policy, write one file with an
@@ -59,3 +60,12 @@ pub use switchyard_playground::{
     scenario, session, standby, stats, subject, swarm, trace, view, world,
 };
 pub use switchyard_solve::solve;
+
+/// Scripted policies. With the feature `script`, a program calls `install` once to run them.
+pub mod script {
+    pub use switchyard_playground::script::{
+        Example, Fault, Halt, INDEX, KEY, Name, Role, Script, Slider, number, sliders,
+    };
+    #[cfg(feature = "script")]
+    pub use switchyard_script::install;
+}

@@ -7,6 +7,8 @@
 mod limits;
 #[path = "hosts/parsing.rs"]
 mod parsing;
+#[path = "hosts/scripts.rs"]
+mod scripts;
 
 use std::fmt::Write as _;
 use switchyard::builtin::SCENARIOS;

@@ -4,16 +4,20 @@
 /// most; else nothing.
 #[must_use]
 pub fn hint(word: &str, known: &[&str]) -> String {
+    nearest(word, known).map(|other| format!(" (did you mean {other:?}?)")).unwrap_or_default()
+}
+
+/// The word that [`hint`] suggests.
+#[doc(hidden)]
+#[must_use]
+pub fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     // Longer than any known word by more than two slips: not worth comparing.
     if word.len() > 64 {
-        return String::new();
+        return None;
     }
     let slips = |other: &str| strsim::osa_distance(&word.to_ascii_lowercase(), other);
-    let nearest = known.iter().map(|other| (slips(other), other)).min();
-    match nearest {
-        Some((slips, other)) if slips <= (other.len() / 3).min(2) => format!(" (did you mean {other:?}?)"),
-        _ => String::new(),
-    }
+    let (slips, other) = known.iter().map(|other| (slips(other), *other)).min()?;
+    (slips <= (other.len() / 3).min(2)).then_some(other)
 }
 
 /// What a message shows of a text that may be long.

@@ -25,6 +25,8 @@ pub mod yaml;
 pub mod limit;
 #[doc(hidden)]
 pub mod candidate;
+#[doc(hidden)]
+pub mod interpreter;
 pub mod policy;
 pub mod failure;
 pub mod pending;

@@ -7,6 +7,8 @@
 mod param;
 mod protocols;
 mod read;
+#[doc(hidden)]
+pub mod script;
 mod stack;
 
 pub use param::{LIST_MAX, Param, ParamKind, Value, Values};
@@ -15,6 +17,7 @@ pub use protocols::Protocols;
 pub use stack::{STACK_MAX, Stack};
 
 use crate::hint::hint;
+use script::{Script, Scripted};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use std::fmt;
@@ -28,6 +31,21 @@ pub trait Family: 'static {
     const NAME: &'static str;
     /// Every policy of the family, in the order in which choosers show them.
     const TABLE: &'static [Entry<Self::Object>];
+    /// How it takes scripts, if it does.
+    #[doc(hidden)]
+    const SCRIPTED: Option<&'static Scripted<Self::Object>> = None;
+
+    /// The entry of the policy with this [`Policy::index`], that of a script included.
+    #[must_use]
+    fn entry_at(index: usize) -> Option<&'static Entry<Self::Object>> {
+        Self::TABLE.get(index).or_else(|| Some(&Self::SCRIPTED.filter(|_| index == script::INDEX)?.entry))
+    }
+
+    /// The entry of the policy with this key, that of a script included.
+    #[must_use]
+    fn entry_of(key: &str) -> Option<&'static Entry<Self::Object>> {
+        Self::TABLE.iter().chain(Self::entry_at(script::INDEX)).find(|entry| entry.key == key)
+    }
 }
 
 /// One policy of a family.
@@ -89,10 +107,12 @@ pub enum Measure {
 
 /// A policy of family `F` with its parameters, as a scenario or a person chose it.
 ///
-/// Invariant: `index` is in the table and `values` are allowed by the entry's parameters, one for one.
+/// Invariant: the family has an entry at `index`, and `values` are allowed by its parameters, one for one.
 pub struct Policy<F: Family> {
     index: usize,
     values: Values,
+    /// Its source at [`script::INDEX`]; at any other index a rider, which it only carries.
+    script: Option<Script>,
     family: PhantomData<F>,
 }
 
@@ -102,7 +122,33 @@ impl<F: Family> Policy<F> {
     pub fn new(key: &str) -> Option<Self> {
         let index = F::TABLE.iter().position(|entry| entry.key == key)?;
         let values = Values(F::TABLE[index].params.iter().map(|param| param.kind.default()).collect());
-        Some(Self { index, values, family: PhantomData })
+        Some(Self { index, values, script: None, family: PhantomData })
+    }
+
+    /// The policy that a script describes; `None` when the family takes no scripts. A script with an error stops the run
+    /// when it is first called.
+    #[must_use]
+    pub fn scripted(script: Script) -> Option<Self> {
+        let (index, values) = (script::INDEX, Values(Vec::new()));
+        F::SCRIPTED.map(|_| Self { index, values, script: Some(script), family: PhantomData })
+    }
+
+    /// Its script, if it is one.
+    #[must_use]
+    pub fn script(&self) -> Option<&Script> {
+        self.script.as_ref().filter(|_| self.index == script::INDEX)
+    }
+
+    /// The script that it is or carries. The released types of a scenario can gain no field, so a script for which they have
+    /// none rides in a policy of a family that takes no scripts.
+    #[doc(hidden)]
+    pub fn slot(&self) -> Option<&Script> {
+        self.script.as_ref()
+    }
+
+    #[doc(hidden)]
+    pub fn slot_mut(&mut self) -> &mut Option<Script> {
+        &mut self.script
     }
 
     /// Sets one parameter.
@@ -144,10 +190,10 @@ impl<F: Family> Policy<F> {
     /// Its table entry.
     #[must_use]
     pub fn entry(&self) -> &'static Entry<F::Object> {
-        &F::TABLE[self.index]
+        F::entry_at(self.index).expect("a policy is made of an entry")
     }
 
-    /// Its place in the table.
+    /// Its place in the table; 255 for a script.
     #[must_use]
     pub fn index(&self) -> usize {
         self.index
@@ -168,19 +214,22 @@ impl<F: Family> Policy<F> {
     /// Makes it.
     #[must_use]
     pub fn build(&self) -> Box<F::Object> {
-        (self.entry().build)(&self.values)
+        match F::SCRIPTED.zip(self.script()) {
+            Some((scripted, script)) => (scripted.build)(script),
+            None => (self.entry().build)(&self.values),
+        }
     }
 }
 
 impl<F: Family> Clone for Policy<F> {
     fn clone(&self) -> Self {
-        Self { index: self.index, values: self.values.clone(), family: PhantomData }
+        Self { index: self.index, values: self.values.clone(), script: self.script.clone(), family: PhantomData }
     }
 }
 
 impl<F: Family> PartialEq for Policy<F> {
     fn eq(&self, other: &Self) -> bool {
-        self.index == other.index && self.values == other.values
+        self.index == other.index && self.values == other.values && self.script == other.script
     }
 }
 
@@ -190,6 +239,9 @@ impl<F: Family> fmt::Debug for Policy<F> {
         for (param, value) in self.entry().params.iter().zip(&self.values.0) {
             shown.field(param.key, value);
         }
+        if let Some(script) = &self.script {
+            shown.field(script::KEY, script);
+        }
         shown.finish()
     }
 }
@@ -197,6 +249,9 @@ impl<F: Family> fmt::Debug for Policy<F> {
 impl<F: Family> Serialize for Policy<F> {
     /// The bare key when it has no parameters, else `{key: {param: value, ...}}`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        if let Some(script) = self.script() {
+            return serializer.collect_map([(script::KEY, script)]);
+        }
         if self.values.0.is_empty() {
             return serializer.serialize_str(self.key());
         }

@@ -62,7 +62,18 @@ impl<F: Family> JsonSchema for Policy<F> {
         let keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
         let bare = json!({"description": "Policy key alone: all parameters have their defaults.", "enum": keys});
         let full = F::TABLE.iter().map(|entry| with_params(entry, generator));
-        let ways: Vec<_> = std::iter::once(bare).chain(full).collect();
+        let mut ways: Vec<_> = std::iter::once(bare).chain(full).collect();
+        if let Some(Entry { key, name, summary, .. }) = F::entry_at(policy::script::INDEX) {
+            ways.push(json!({
+                "title": name,
+                "description": summary,
+                "type": "object",
+                "properties": {*key: generator.subschema_for::<policy::script::Written>()},
+                "required": [key],
+                "additionalProperties": false,
+            }));
+        }
+        ways.retain(|way| way["enum"] != json!([]));
         json_schema!({"description": format!("Policy of the `{}` family: its key, or a map from its key to its parameters.", F::NAME), "oneOf": ways})
     }
 }

@@ -1,4 +1,4 @@
-//! The part of the library that the page is built on, its table of jobs, the subjects of scenarios, and a teacher's
+//! The part of the library that the page is built on, its table of jobs, subjects and optimal schedules, and a teacher's
 //! tools: homework sheets and the class table.
 //!
 //! It must not know `solve` and `lab`, so that the page does not wait for them to compile.
@@ -9,6 +9,7 @@ pub use switchyard_session::*;
 
 pub mod jobs;
 pub mod subject;
+pub mod optimum;
 pub mod homework;
 pub mod class;
 pub mod markup;

@@ -52,7 +52,9 @@ mod growth;
 use crate::candidate::{Candidate, Verdict, Who};
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, RegionId, Resources, TaskId};
+use crate::policy::script::Scripted;
 use crate::policy::{Entry, Family, Policy};
+use crate::queue::Item;
 use crate::rng::Rng;
 use std::fmt;
 use std::sync::Arc;
@@ -204,6 +206,10 @@ pub trait Balancer: Send {
     /// `task` left `node`: it was finished there, `response` after it was given to the node, or it was taken away.
     fn finished(&mut self, _now: Time, _node: NodeId, _task: TaskId, _response: Option<Duration>) {}
 
+    /// Shows a script all that a queue knows of the task that is asked about next.
+    #[doc(hidden)]
+    fn show(&mut self, _item: &Item) {}
+
     /// A copy with everything it remembers.
     fn boxed_clone(&self) -> Box<dyn Balancer>;
 }
@@ -217,6 +223,7 @@ pub type BalancePolicy = Policy<Balance>;
 impl Family for Balance {
     type Object = dyn Balancer;
     const NAME: &'static str = "balance";
+    const SCRIPTED: Option<&'static Scripted<dyn Balancer>> = Some(&crate::script::balance::SCRIPTED);
     const TABLE: &'static [Entry<dyn Balancer>] = &[
         round_robin::ENTRY,
         random::ENTRY,

@@ -18,6 +18,7 @@ pub mod predict;
 pub mod scale;
 pub mod partition;
 pub mod batch;
+pub mod script;
 #[cfg(test)]
 mod testing;
 

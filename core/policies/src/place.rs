@@ -37,7 +37,9 @@ use crate::clock::Duration;
 use crate::graph::Graph;
 use crate::ids::{NodeId, Resources};
 use crate::kube::Profile;
+use crate::policy::script::Scripted;
 use crate::policy::{Entry, Family, Policy};
+use crate::queue::Item;
 
 /// What a placement rule decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,6 +87,10 @@ pub trait Placer: Send {
         None
     }
 
+    /// Shows a script all that a queue knows of the task that is asked about next.
+    #[doc(hidden)]
+    fn show(&mut self, _item: &Item) {}
+
     /// A copy with everything it remembers.
     fn boxed_clone(&self) -> Box<dyn Placer>;
 }
@@ -98,6 +104,7 @@ pub type PlacePolicy = Policy<Place>;
 impl Family for Place {
     type Object = dyn Placer;
     const NAME: &'static str = "place";
+    const SCRIPTED: Option<&'static Scripted<dyn Placer>> = Some(&crate::script::place::SCRIPTED);
     const TABLE: &'static [Entry<dyn Placer>] = &[
         balancer::ENTRY,
         first_fit::ENTRY,

@@ -15,7 +15,7 @@ mod levels;
 mod lottery;
 mod tickets;
 mod mlfq;
-mod ordered;
+pub(crate) mod ordered;
 mod window;
 mod kinetic;
 mod by_key;
@@ -48,7 +48,8 @@ mod one_worker;
 pub use levels::level_of;
 
 use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, Resources, TaskId, TenantId};
+use crate::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
+use crate::policy::script::Scripted;
 use crate::policy::{Entry, Family, Policy};
 use crate::rng::Rng;
 
@@ -92,17 +93,32 @@ pub struct Item {
 
 /// What is really left of a task's work: the world's to know, not a policy's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Left(Duration);
+#[repr(Rust, packed(2))] // an item stays as small as without the class
+pub struct Left {
+    work: Duration,
+    /// For scripts. It stands here because the released [`Item`] can gain no field.
+    class: ClassId,
+}
 
 impl Left {
     #[doc(hidden)]
     pub fn new(left: Duration) -> Self {
-        Self(left)
+        Self::of_class(left, ClassId(0))
+    }
+
+    #[doc(hidden)]
+    pub fn of_class(work: Duration, class: ClassId) -> Self {
+        Self { work, class }
+    }
+
+    #[doc(hidden)]
+    pub fn class(self) -> ClassId {
+        self.class
     }
 
     #[doc(hidden)]
     pub fn get(self) -> Duration {
-        self.0
+        self.work
     }
 }
 
@@ -290,6 +306,7 @@ pub type QueuePolicy = Policy<Queue>;
 impl Family for Queue {
     type Object = dyn QueueDiscipline;
     const NAME: &'static str = "queue";
+    const SCRIPTED: Option<&'static Scripted<dyn QueueDiscipline>> = Some(&crate::script::queue::SCRIPTED);
     const TABLE: &'static [Entry<dyn QueueDiscipline>] = &[
         fcfs::ENTRY,
         sjf::ENTRY,

@@ -12,6 +12,7 @@ mod decorrelated_jitter;
 mod hedge;
 
 use crate::clock::Duration;
+use crate::policy::script::Scripted;
 use crate::policy::{Entry, Family, Param, Policy, Values};
 
 /// When a client tries again. Times are microseconds, not rounded.
@@ -40,6 +41,8 @@ pub struct Turn {
 
 impl Schedule {
     const ONCE: Self = Self { attempts: 1, hedge: None, base: 0.0, cap: 0.0, factor: 1.0, rule: |_, _| 0.0 };
+    /// At once, and as often as any policy may.
+    pub(crate) const ENDLESS: Self = Self { attempts: ATTEMPTS_MAX, ..Self::ONCE };
 
     /// The delay before a retry; `None` when the attempts are used up, or when it would not start within the time `left`.
     #[must_use]
@@ -60,7 +63,9 @@ impl Schedule {
     }
 }
 
-const ATTEMPTS: Param = Param::integer("attempts", 1, 1_000, 3, "Maximum attempts per request, including the first.");
+const ATTEMPTS_MAX: u32 = 1_000;
+const ATTEMPTS: Param =
+    Param::integer("attempts", 1, ATTEMPTS_MAX as i64, 3, "Maximum attempts per request, including the first.");
 const BASE: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
 const CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
 const BACKOFF: &[Param] =
@@ -76,6 +81,7 @@ pub type RetryPolicy = Policy<Retry>;
 impl Family for Retry {
     type Object = Schedule;
     const NAME: &'static str = "retry";
+    const SCRIPTED: Option<&'static Scripted<Schedule>> = Some(&crate::script::retry::SCRIPTED);
     const TABLE: &'static [Entry<Schedule>] = &[
         none::ENTRY,
         fixed::ENTRY,

@@ -26,6 +26,7 @@ mod read;
 mod resilience;
 #[cfg(feature = "schema")]
 mod schema;
+mod scripts;
 mod service;
 mod shared;
 mod step;

@@ -4,6 +4,8 @@
 //! must become true one after the other, those that never may, and those that must hold at its end. Grading replays the
 //! scenario with the inputs, so the answer is the same wherever it is asked.
 //!
+//! A code exercise ([`Coding`]) asks for a script in place of inputs. It gives no code: the script is what is handed in.
+//!
 //! # What a code proves
 //!
 //! A code carries the inputs themselves. The verifier replays them, offline, and sees the exercise solved or not; there
@@ -31,12 +33,16 @@
 mod file;
 mod assignment;
 mod code;
+mod coding;
+mod judge;
 mod released;
 pub mod puzzle;
 
 pub use assignment::Assignment;
 pub use code::{Refused, Replayed, Solved, code, is_code, is_intact, name_in, verify};
-pub use file::{ExerciseFile, Goal, INPUTS, Words};
+pub use coding::{CODE_EXERCISES, Coding};
+pub use file::{ExerciseFile, Goal, INPUTS, Test, Words};
+pub use judge::{Judge, Judged, Judging};
 
 use crate::builtin;
 use crate::clock::Time;
@@ -211,6 +217,7 @@ impl Exercise {
                 break;
             }
         }
+        world.check_scripts().map_err(Foul::Wrong)?;
         grade.end = self.end.iter().map(|sentence| sentence.holds(&world, Happened::default())).collect();
         grade.fingerprint = watch.fingerprint.value();
         Ok(grade)
@@ -220,6 +227,10 @@ impl Exercise {
     fn allows(&self, inputs: &[Step]) -> Result<(), Foul> {
         if inputs.len() > self.inputs_max {
             return Err(Foul::TooMany(self.inputs_max));
+        }
+        // A code is untrusted input, and its replay has no bound but the exercise's own length.
+        if inputs.iter().any(|step| step.input.has_script()) {
+            return Err(Foul::MayNot(crate::script::KEY.to_owned()));
         }
         match inputs.iter().map(|step| name_of(&step.input)).find(|name| !self.may.contains(name)) {
             Some(name) => Err(Foul::MayNot(name)),

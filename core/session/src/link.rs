@@ -102,6 +102,15 @@ impl Link {
         Ok((session, departure))
     }
 
+    /// Whether a script decides in any of its branches or lanes.
+    #[must_use]
+    pub fn has_script(&self) -> bool {
+        let mut inputs = self.tree.branches.iter().flat_map(|branch| &branch.inputs);
+        self.scenario.has_script()
+            || inputs.any(|step| step.input.has_script())
+            || self.lanes.iter().any(Policies::has_script)
+    }
+
     /// The link's text, without `#`.
     #[must_use]
     pub fn encode(&self) -> String {

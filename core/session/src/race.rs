@@ -90,7 +90,7 @@ impl Race {
     /// Goes on for about so many steps of each lane; true when the race is over.
     ///
     /// # Errors
-    /// When two lanes turn out not to have the same tasks.
+    /// When two lanes turn out not to have the same tasks, or a script stops one.
     pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
         let Some(heat) = &mut self.heat else { return Ok(true) };
         if !heat.advance(&self.lanes, steps)? {

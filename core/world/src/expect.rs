@@ -65,9 +65,15 @@ impl fmt::Display for Claim {
 /// Checks every expectation of `scenario` at the moment of `view` and `facts`, usually the end of the run.
 #[must_use]
 pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
-    let value = |name: &str| figure(view, name).or_else(|| Subject::parse(name).ok()?.value(facts));
+    let value = |name: &str| value(view, facts, name);
     let claim = |(name, bounds): (&String, &Bounds)| Claim { name: name.clone(), bounds: *bounds, value: value(name) };
     scenario.expect.iter().map(claim).collect()
+}
+
+/// The value of what an expectation names: a metric or a condition.
+#[must_use]
+pub fn value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
+    figure(view, name).or_else(|| Subject::parse(name).ok()?.value(facts))
 }
 
 /// The value of a metric such as `all.turnaround.mean`, `tasks.completed`, `classes.web.wait.p90`,

@@ -19,6 +19,7 @@
 //! | `workers` | queues, running tasks, containers, reports |
 //! | `faults` | fault injection and other inputs: scripted, interactive or random |
 //! | `chance` | reseeding, to sample other futures of one past |
+//! | `scripts` | metering of scripted policies, and the end of a run at their first error |
 //! | `resilience` | clients that wait and retry, admission control, failure detectors, self-healing, alerts, spares |
 //! | `elastic` | autoscalers, node pools, the bill, shards and their migration |
 //! | `batch` | jobs in stages, gangs, queues with guaranteed shares, checkpoints, speculative copies |
@@ -39,6 +40,7 @@ mod containers;
 mod workers;
 mod faults;
 mod chance;
+mod scripts;
 mod resilience;
 mod elastic;
 mod batch;
@@ -136,6 +138,8 @@ pub struct World {
     resilience: Option<Box<resilience::Resilience>>,
     /// `None` in a run without jobs. Clones share it until one changes it.
     batch: Option<Arc<batch::Batch>>,
+    /// `None` in a run without scripts.
+    scripts: Option<Box<scripts::Scripts>>,
     network: Network,
     services: Services,
     workers: Vec<Worker>,
@@ -217,10 +221,10 @@ impl World {
             tasks: Tasks::default(),
             depend: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
             keys: KeyBook::new(&setup.keys),
-            regime: Regime::new(&scenario.policies),
+            regime: Regime::new(&setup.policies),
             choices: Vec::new(),
             controls: vec![ControlNode::alone(Dispatcher::new(
-                &scenario.policies,
+                &setup.policies,
                 setup.outline(),
                 Rng::stream(scenario.seed, "balance"),
                 Rng::stream(scenario.seed, "queue"),
@@ -228,6 +232,7 @@ impl World {
             plane: None,
             resilience: None,
             batch: None,
+            scripts: scenario.has_script().then(Box::default),
             network: Network::new(&scenario.network, scenario.is_replicated(), scenario.seed)?,
             services: Services::new(scenario)?,
             workers: Vec::new(),
@@ -307,7 +312,7 @@ impl World {
         self.next
     }
 
-    /// How many steps were taken.
+    /// How many steps were taken. The operations of scripts count as steps.
     #[must_use]
     pub fn steps(&self) -> u64 {
         self.steps
@@ -322,6 +327,9 @@ impl World {
     /// Lets an input happen at its moment, which must not be in the past.
     pub fn schedule(&mut self, step: Step) {
         self.strayed = false;
+        if self.scripts.is_none() && step.input.has_script() {
+            self.scripts = Some(Box::default());
+        }
         self.pending.push(step.at.max(self.now), Rank::Input, Timer::Script(self.script.len() as u32));
         self.script.push(step);
     }
@@ -365,6 +373,9 @@ impl World {
 
     /// The moment of the next step; `None` when nothing is left to happen, or nothing before the end of the run.
     pub fn next_time(&mut self) -> Option<Time> {
+        if self.script_fault().is_some() {
+            return None;
+        }
         if self.must_decide() {
             return Some(self.now);
         }
@@ -388,7 +399,7 @@ impl World {
         if self.take_steps(until, steps, sink) == steps {
             return false;
         }
-        if until != Time::NEVER {
+        if until != Time::NEVER && self.script_fault().is_none() {
             self.now = self.now.max(until);
         }
         true
@@ -400,6 +411,9 @@ impl World {
     }
 
     fn go(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
+        if self.scripts.is_some() {
+            return self.go_metered(until, most, sink);
+        }
         let start = self.steps;
         while self.steps - start < most && self.step_until(until, sink) {}
         self.steps - start

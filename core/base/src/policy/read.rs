@@ -1,6 +1,7 @@
 //! Reading a policy: `fcfs`, or `{round_robin: {quantum: 2s}}`. Unknown names, unknown parameters and values out of
 //! bounds are errors at their own place, and each says what was expected.
 
+use super::script::{self, Script};
 use super::{Entry, Family, LIST_MAX, Param, ParamKind, Policy, Value};
 use crate::clock::Duration;
 use crate::hint::{hint, short};
@@ -24,6 +25,9 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
     }
 
     fn visit_str<E: de::Error>(self, key: &str) -> Result<Policy<F>, E> {
+        if key == script::KEY && F::SCRIPTED.is_some() {
+            return Err(E::custom("a script needs its source: {script: {source: ...}}"));
+        }
         let spelt = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
         Policy::new(key).or_else(spelt).ok_or_else(|| {
             let known: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
@@ -70,7 +74,20 @@ struct PolicyKey<F>(PhantomData<F>);
 impl<'de, F: Family> DeserializeSeed<'de> for PolicyKey<F> {
     type Value = Policy<F>;
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Policy<F>, D::Error> {
-        deserializer.deserialize_str(PolicyVisitor(PhantomData))
+        deserializer.deserialize_str(self)
+    }
+}
+
+impl<F: Family> Visitor<'_> for PolicyKey<F> {
+    type Value = Policy<F>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        PolicyVisitor(self.0).expecting(f)
+    }
+
+    fn visit_str<E: de::Error>(self, key: &str) -> Result<Policy<F>, E> {
+        let scripted = (key == script::KEY).then(|| Policy::scripted(Script::default())).flatten();
+        scripted.map_or_else(|| PolicyVisitor(self.0).visit_str(key), Ok)
     }
 }
 
@@ -78,8 +95,14 @@ struct Params<F: Family>(Policy<F>);
 
 impl<'de, F: Family> DeserializeSeed<'de> for Params<F> {
     type Value = Policy<F>;
+    /// A script is compiled where it is read, so its errors have a place wherever a policy can stand.
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Policy<F>, D::Error> {
-        deserializer.deserialize_any(self)
+        let Some(scripted) = F::SCRIPTED.filter(|_| self.0.script.is_some()) else {
+            return deserializer.deserialize_any(self);
+        };
+        let script = Script::deserialize(deserializer)?;
+        (scripted.check)(&script).map_err(de::Error::custom)?;
+        Ok(Policy { script: Some(script), ..self.0 })
     }
 }
 

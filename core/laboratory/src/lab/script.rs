@@ -165,7 +165,8 @@ impl Sink for Seen {
 
 fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, String> {
     let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
-    Ok(run_to_hit(&mut world, condition, Time::NEVER))
+    let hit = run_to_hit(&mut world, condition, Time::NEVER);
+    world.check_scripts().map(|()| hit).map_err(|problem| problem.to_string())
 }
 
 fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<Hit> {

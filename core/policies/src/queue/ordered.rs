@@ -10,37 +10,37 @@ use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
 #[derive(Clone, Default)]
-pub(super) struct Ordered {
+pub(crate) struct Ordered {
     heap: BinaryHeap<Waiting>,
 }
 
 /// A waiting task and its place in the order.
 #[derive(Clone)]
-pub(super) struct Waiting {
-    pub(super) key: i64,
-    pub(super) tie: i64,
-    pub(super) item: Item,
+pub(crate) struct Waiting {
+    pub(crate) key: i64,
+    pub(crate) tie: i64,
+    pub(crate) item: Item,
 }
 
 impl Ordered {
-    pub(super) fn push(&mut self, key: i64, tie: i64, item: Item) {
+    pub(crate) fn push(&mut self, key: i64, tie: i64, item: Item) {
         self.heap.push(Waiting { key, tie, item });
     }
 
     /// Enters at its key; ties go to the earlier arrival.
-    pub(super) fn push_by_arrival(&mut self, key: i64, item: Item) {
+    pub(crate) fn push_by_arrival(&mut self, key: i64, item: Item) {
         self.push(key, item.arrival.0 as i64, item);
     }
 
-    pub(super) fn first(&self) -> Option<&Item> {
+    pub(crate) fn first(&self) -> Option<&Item> {
         self.heap.peek().map(|waiting| &waiting.item)
     }
 
-    pub(super) fn pop(&mut self) -> Option<Item> {
+    pub(crate) fn pop(&mut self) -> Option<Item> {
         self.heap.pop().map(|waiting| waiting.item)
     }
 
-    pub(super) fn remove(&mut self, task: TaskId) -> Option<Item> {
+    pub(crate) fn remove(&mut self, task: TaskId) -> Option<Item> {
         let place = self.heap.iter().position(|waiting| waiting.item.task == task)?;
         let mut all = std::mem::take(&mut self.heap).into_vec();
         let removed = all.swap_remove(place);
@@ -48,12 +48,12 @@ impl Ordered {
         Some(removed.item)
     }
 
-    pub(super) fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.heap.len()
     }
 
     /// In any order.
-    pub(super) fn iter(&self) -> impl Iterator<Item = &Waiting> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Waiting> {
         self.heap.iter()
     }
 }

@@ -7,10 +7,11 @@ use crate::detect::{DetectPolicy, Detection};
 use crate::guard::Guard;
 use crate::heal::Heal;
 use crate::place::PlacePolicy;
-use crate::policy::{Family as _, Stack};
+use crate::policy::{Family as _, Policy, Stack};
 use crate::predict::PredictPolicy;
 use crate::queue::QueuePolicy;
 use crate::retry::RetryPolicy;
+use crate::script::autoscaler::Rules;
 use crate::standby::StandbyPolicy;
 use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, DeserializeSeed, MapAccess, Visitor};
@@ -43,22 +44,31 @@ macro_rules! policies {
             #[serde(skip_serializing_if = "Option::is_none")]
             detect: Option<DetectSpec>,
             $($(#[doc = $later_doc])+ #[serde(skip_serializing_if = $later_skip)] $later: $later_kind,)+
+            /// Script that recommends the replicas of each service in `autoscale.services`. Default: the rule of its metric.
+            #[serde(skip_serializing_if = "Option::is_none")]
+            autoscaler: Option<Policy<Rules>>,
         }
 
         impl From<Written> for Policies {
-            fn from(Written { $($field,)+ detect, $($later,)+ }: Written) -> Self {
+            fn from(Written { $($field,)+ detect, $($later,)+ autoscaler }: Written) -> Self {
                 let (detect, detector) = match detect {
                     Some(DetectSpec::Timeout(detect)) => (Some(detect), None),
                     Some(DetectSpec::Policy(policy)) => (None, Some(policy)),
                     None => (None, None),
                 };
-                Self { $($field,)+ detect, detector, $($later,)+ }
+                let mut policies = Self { $($field,)+ detect, detector, $($later,)+ };
+                // The released struct can gain no field: the autoscaler's script rides with the predictor.
+                *policies.predict.slot_mut() = autoscaler.and_then(|policy| policy.script().cloned());
+                policies
             }
         }
 
         impl From<Policies> for Written {
-            fn from(Policies { $($field,)+ detect, detector, $($later,)+ }: Policies) -> Self {
-                Self { $($field,)+ detect: detector.map(DetectSpec::Policy).or(detect.map(DetectSpec::Timeout)), $($later,)+ }
+            fn from(mut policies: Policies) -> Self {
+                let autoscaler = policies.predict.slot_mut().take().and_then(Policy::scripted);
+                let Policies { $($field,)+ detect, detector, $($later,)+ } = policies;
+                let detect = detector.map(DetectSpec::Policy).or(detect.map(DetectSpec::Timeout));
+                Self { $($field,)+ detect, $($later,)+ autoscaler }
             }
         }
     };
@@ -101,7 +111,10 @@ impl Policies {
             Input::SetQueue(policy) => self.queue = policy,
             Input::SetBalance(policy) => self.balance = policy,
             Input::SetPlace(policy) => self.place = policy,
-            Input::SetPredict(policy) => self.predict = policy,
+            Input::SetPredict(mut policy) => {
+                *policy.slot_mut() = self.predict.slot_mut().take();
+                self.predict = policy;
+            }
             Input::SetDetect(policy) => (self.detect, self.detector) = (None, Some(policy)),
             Input::SetClient(client) => self.client = Some(client),
             Input::SetRetry(policy) => self.retry = Some(policy),
@@ -123,8 +136,9 @@ impl Policies {
 
     /// The inputs that set each of these policies.
     pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
-        let Self { queue, balance, place, predict, detector, client, retry, guard, admit, heal, standby, .. } =
+        let Self { queue, balance, place, mut predict, detector, client, retry, guard, admit, heal, standby, .. } =
             self.clone();
+        *predict.slot_mut() = None;
         let always =
             [Input::SetQueue(queue), Input::SetBalance(balance), Input::SetPlace(place), Input::SetPredict(predict)];
         let chosen = [

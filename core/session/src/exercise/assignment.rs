@@ -4,7 +4,7 @@
 //! hash of its rules, so its codes name it, and hold when its words are improved.
 
 use super::file::{ExerciseFile, INPUTS, sentences};
-use super::{EXERCISES, Exercise, Refused, Solved, code};
+use super::{CODE_EXERCISES, Coding, EXERCISES, Exercise, Refused, Solved, code};
 use crate::clock::Time;
 use crate::predicate::Predicate;
 use crate::scenario::Step;
@@ -19,7 +19,7 @@ const LINK: &str = "e1.";
 const OWN: &str = "own";
 /// The longest file or link, in bytes.
 const TEXT_MAX: usize = 1_000_000;
-/// The most goals, choices, hints, replaced values or inputs.
+/// The most goals, choices, hints, replaced values, inputs or tests.
 const PARTS_MAX: usize = 32;
 /// The most steps of a teacher's run. Every input of a student replays the whole run.
 const STEPS_MAX: u64 = 1_000_000;
@@ -31,12 +31,19 @@ pub struct Assignment {
     file: ExerciseFile,
     exercise: Exercise,
     choices: Vec<Predicate>,
+    coding: Option<Coding>,
 }
 
 impl Assignment {
     /// The built-in exercise with this key.
     #[must_use]
     pub fn builtin(key: &str) -> Option<Self> {
+        if let Some((key, text)) = CODE_EXERCISES.iter().find(|(known, _)| *known == key) {
+            let file = ExerciseFile::parse(text).ok()?;
+            let exercise = file.rules(key, builtin::SCENARIOS).ok()?;
+            let coding = Some(Coding::new(file.write?, &file, &exercise.scenario).ok()?);
+            return Some(Self { coding, ..Self::of(exercise, file) });
+        }
         let (_, text) = EXERCISES.iter().find(|(known, _)| *known == key)?;
         Some(Self::of(super::exercise(key)?, ExerciseFile::parse(text).ok()?))
     }
@@ -48,7 +55,7 @@ impl Assignment {
     }
 
     fn of(exercise: Exercise, file: ExerciseFile) -> Self {
-        Self { name: code::name(&exercise), file, exercise, choices: Vec::new() }
+        Self { name: code::name(&exercise), file, exercise, choices: Vec::new(), coding: None }
     }
 
     /// Reads the key of a built-in exercise, a link or an address that holds one, or a file.
@@ -78,10 +85,10 @@ impl Assignment {
     #[must_use]
     pub fn is_file(text: &str) -> bool {
         let has = |key: &str| text.lines().any(|line| line.trim_start_matches('\u{feff}').starts_with(key));
-        has("scenario:") && ["task:", "may:", "choices:"].into_iter().any(has)
+        has("scenario:") && ["task:", "may:", "choices:", "write:"].into_iter().any(has)
     }
 
-    /// A teacher's own exercise or prediction.
+    /// A teacher's own exercise, code exercise or prediction.
     ///
     /// # Errors
     /// What is wrong with it.
@@ -93,27 +100,40 @@ impl Assignment {
                 "an exercise has at most {PARTS_MAX} goals, choices, hints, replaced values and inputs"
             ));
         }
+        if file.tests.len() > PARTS_MAX {
+            return Err(format!("an exercise has at most {PARTS_MAX} tests"));
+        }
+        if file.write.is_none() && (!file.tests.is_empty() || !file.start.is_empty() || file.seeds > 0) {
+            return Err("start, seeds and tests need write: queue, balance, place, retry or autoscaler".to_owned());
+        }
         if let Some(name) = file.may.iter().find(|name| !INPUTS.contains(&name.as_str())) {
             let (name, known) = (hint::short(name), INPUTS.join(", "));
             return Err(format!("may names {name:?}: expected {known}"));
         }
         let is_exercise = counts[0] > 0 && counts[1] == 0 && !file.may.is_empty() && file.inputs_max > 0;
-        if !is_exercise && (counts[0] > 0 || counts[1] < 2) {
+        if !is_exercise && file.write.is_none() && (counts[0] > 0 || counts[1] < 2) {
             return Err("expected a goal with may and inputs_max, or 2 or more choices and no goal".to_owned());
         }
         let exercise = file.rules(OWN, builtin::SCENARIOS)?;
+        let coding = file.write.map(|role| Coding::new(role, &file, &exercise.scenario)).transpose()?;
         let mut world = crate::start::world(&exercise.scenario).map_err(|problem| problem.to_string())?;
         if !world.run_some(Time::NEVER, STEPS_MAX, &mut ()) {
             return Err(format!("the run of an exercise has at most {STEPS_MAX} steps: let it end earlier"));
         }
+        world.check_scripts().map_err(|problem| problem.to_string())?;
         let choices = sentences(&file.choices, &exercise.scenario)?;
         let whens =
             [&file.reach, &file.never, &file.end].map(|goals| goals.iter().map(|goal| &goal.when).collect::<Vec<_>>());
         let mut rules = serde_json::json!([file.scenario, file.set, file.may, file.inputs_max, whens]);
+        if let Some(coding) = &coding {
+            let tests = file.tests.iter().map(|it| serde_json::json!([it.metric, it.min, it.max, it.reference]));
+            rules = serde_json::json!([rules, file.write, coding.seeds().len(), tests.collect::<Value>()]);
+            without_fractions(&mut rules);
+        }
         rules.sort_all_objects();
         let name = format!("{OWN}-{:012x}", xxh64(rules.to_string().as_bytes(), 0) >> 16);
-        let assignment = Self { name, file, exercise, choices };
-        match is_exercise || assignment.answer().is_some() {
+        let assignment = Self { name, file, exercise, choices, coding };
+        match is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
             true => Ok(assignment),
             false => Err("no choice becomes true after the moment of the question".to_owned()),
         }
@@ -135,6 +155,12 @@ impl Assignment {
     #[must_use]
     pub fn exercise(&self) -> &Exercise {
         &self.exercise
+    }
+
+    /// Its role and its tests, if it asks for a script.
+    #[must_use]
+    pub fn coding(&self) -> Option<&Coding> {
+        self.coding.as_ref()
     }
 
     /// As it is written.
@@ -166,17 +192,23 @@ impl Assignment {
     /// The completion code for inputs that solve it.
     ///
     /// # Errors
-    /// How far the inputs come, when they do not solve it, or why they do not count.
+    /// How far the inputs come, when they do not solve it, or why they do not count. A code exercise has no code, and is
+    /// [`Refused::Unknown`].
     pub fn code(&self, inputs: &[Step]) -> Result<String, Refused> {
+        if self.coding.is_some() {
+            return Err(Refused::Unknown(self.name.clone()));
+        }
         code::code_named(&self.name, &self.exercise, inputs)
     }
 
     /// Replays a code of this exercise.
     ///
     /// # Errors
-    /// Why it is no proof; the code of another exercise is [`Refused::Unknown`], and so is any for a prediction.
+    /// Why it is no proof; the code of another exercise is [`Refused::Unknown`], and so is any for a prediction or a code
+    /// exercise.
     pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
-        code::verify_among(text, |name| (name == self.name && self.choices.is_empty()).then(|| self.exercise.clone()))
+        let has_codes = self.choices.is_empty() && self.coding.is_none();
+        code::verify_among(text, |name| (name == self.name && has_codes).then(|| self.exercise.clone()))
     }
 }
 

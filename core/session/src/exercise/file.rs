@@ -5,6 +5,7 @@ use crate::clock::Time;
 use crate::hint;
 use crate::predicate::Predicate;
 use crate::scenario::{Scenario, from_text};
+use crate::script::Role;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -66,6 +67,47 @@ pub struct ExerciseFile {
     /// The answers of a prediction, in place of goals. The right one is the first that becomes true after `at`.
     #[serde(skip_serializing_if = "is_default")]
     pub choices: Vec<Goal>,
+    /// What the script of a code exercise decides. Such an exercise has tests in place of inputs and goals.
+    #[serde(skip_serializing_if = "is_default")]
+    pub write: Option<Role>,
+    /// The source that a student begins with.
+    #[serde(skip_serializing_if = "is_default")]
+    pub start: String,
+    /// With how many seeds a script is run; 0 means 5.
+    #[serde(skip_serializing_if = "is_default")]
+    pub seeds: u32,
+    /// What must hold with every seed.
+    #[serde(skip_serializing_if = "is_default")]
+    pub tests: Vec<Test>,
+}
+
+/// A test of a code exercise: bounds on a metric at the end of the run.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct Test {
+    /// A metric, as `expect` names it.
+    pub metric: String,
+    /// Its lower bound.
+    #[serde(skip_serializing_if = "is_default")]
+    pub min: Option<f64>,
+    /// Its upper bound.
+    #[serde(skip_serializing_if = "is_default")]
+    pub max: Option<f64>,
+    /// A policy, or `as-is` for the scenario's own. The bounds are then factors on its value with the same seed.
+    #[serde(skip_serializing_if = "is_default")]
+    pub reference: Option<Value>,
+    /// The words that the student reads.
+    #[serde(skip_serializing_if = "is_default")]
+    pub say: Words,
+}
+
+impl Test {
+    /// Its words in the language with this tag; the metric where it has none.
+    #[must_use]
+    pub fn said(&self, tag: &str) -> &str {
+        self.say.say_or(tag, &self.metric)
+    }
 }
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
@@ -81,6 +123,10 @@ pub struct Words {
 }
 
 impl Words {
+    fn say_or<'a>(&'a self, tag: &str, fallback: &'a str) -> &'a str {
+        Some(self.say(tag)).filter(|words| !words.is_empty()).unwrap_or(fallback)
+    }
+
     /// In the language with this tag, or else in the other.
     #[must_use]
     pub fn say(&self, tag: &str) -> &str {
@@ -140,7 +186,7 @@ impl Goal {
     /// Its words in the language with this tag; the sentence where it has none.
     #[must_use]
     pub fn said(&self, tag: &str) -> &str {
-        Some(self.say.say(tag)).filter(|words| !words.is_empty()).unwrap_or(&self.when)
+        self.say.say_or(tag, &self.when)
     }
 }
 

@@ -70,6 +70,9 @@ impl Heat {
         for lane in leader + 1..self.runners.len() {
             self.follow(lane, now);
         }
+        for (runner, lane) in self.runners.iter().zip(lanes) {
+            runner.world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
+        }
         let over = self.runners.iter().all(|runner| runner.over);
         self.compare(if over { Time::NEVER } else { now });
         let unlike = if over { self.pairs.unlike_in_the_end() } else { self.pairs.unlike() };

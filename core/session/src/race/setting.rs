@@ -17,7 +17,7 @@ pub const LANES: RangeInclusive<usize> = 2..=6;
 pub const SEEDS: RangeInclusive<u32> = 1..=1_000;
 
 /// What stands under `policies` in a scenario.
-const POLICIES: [&str; 13] = [
+const POLICIES: [&str; 14] = [
     "binding",
     "queue",
     "balance",
@@ -31,6 +31,7 @@ const POLICIES: [&str; 13] = [
     "admit",
     "heal",
     "standby",
+    "autoscaler",
 ];
 /// Policies whose value says enough without their name.
 const PLAIN: [&str; 6] = ["binding", "queue", "balance", "place", "predict", "standby"];

@@ -178,7 +178,7 @@ impl Sweep {
     pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
         let Some(current) = &mut self.world else { return Ok(true) };
         if current.run_some(Time::NEVER, steps.max(1), &mut ()) {
-            let outcome = outcome(current, &self.lanes[self.run % self.lanes.len()]);
+            let outcome = outcome(current, &self.lanes[self.run % self.lanes.len()])?;
             self.note(outcome);
             let Self { lanes, own, rhos, curves, run, .. } = self;
             let more = *run < rhos.len() * curves.seeds as usize * lanes.len();
@@ -200,7 +200,7 @@ impl Sweep {
             while !world.run_some(Time::NEVER, super::STEPS, &mut ()) {
                 tell(share(&world, &lanes[run % lanes.len()].scenario));
             }
-            Ok(outcome(&world, &lanes[run % lanes.len()]))
+            outcome(&world, &lanes[run % lanes.len()])
         };
         let outcomes = super::parallel::all(rhos.len() * seeds as usize * lanes.len(), one, tell)?;
         self.run = 0;
@@ -252,12 +252,13 @@ fn world(lanes: &[Lane], own: f64, rhos: &[f64], seeds: u32, run: usize) -> Resu
     World::new(&scenario).map_err(at_rho)
 }
 
-fn outcome(world: &World, lane: &Lane) -> Outcome {
+fn outcome(world: &World, lane: &Lane) -> Result<Outcome, Refused> {
+    world.check_scripts().map_err(|problem| Refused::of(lane, problem))?;
     let (metrics, tally) = (world.metrics(), world.tally());
     let done = |value: f64| (metrics.all.tasks > 0).then_some(value);
     let turnaround = metrics.all.turnaround;
     let work = Work::at_end(&metrics, &tally, lane.scenario.until);
-    (tally.completed, [done(turnaround.mean), done(turnaround.p99)], work)
+    Ok((tally.completed, [done(turnaround.mean), done(turnaround.p99)], work))
 }
 
 impl Point {

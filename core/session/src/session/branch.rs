@@ -252,7 +252,7 @@ impl Branch {
             let mut recorder = Recorder { record: &mut self.record, fingerprint: &mut moment.fingerprint };
             let there = moment.world.run_some(goal, chunk, &mut recorder);
             self.arrived(moment);
-            steps -= moment.world.steps() - taken;
+            steps = steps.saturating_sub(moment.world.steps() - taken);
             match (there, input) {
                 (true, Some(input)) => moment.world.schedule(input),
                 (true, None) => return true,
@@ -275,7 +275,7 @@ impl Branch {
     /// True when nothing is left to happen: a quiet world may still be waiting for an input.
     pub fn is_over(&self, moment: &Moment) -> bool {
         let input = self.next_input(moment).is_some_and(|step| step.at <= moment.world.until());
-        !input && moment.world.is_over()
+        !input && moment.world.is_over() || moment.world.script_fault().is_some()
     }
 
     pub fn view(&self, moment: &Moment) -> View {

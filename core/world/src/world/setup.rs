@@ -1,5 +1,6 @@
 //! The immutable configuration of a run: names, sources, distances. Shared by all clones of a world.
 
+use super::scripts::name_classes;
 use crate::balance::geoproximity::{EARTH_KM, central_angle};
 use crate::clock::{Duration, Time};
 use crate::dist::{ArrivalSampler, KeySampler, Sampler};
@@ -148,6 +149,9 @@ impl Setup {
             let fetch = |vertex| setup.crossing(setup.listed(vertex).1.output);
             setup.fetch = (0..setup.vertices.len()).map(fetch).collect();
         }
+        name_classes(&mut setup.policies.queue, &setup.classes);
+        name_classes(&mut setup.policies.balance, &setup.classes);
+        name_classes(&mut setup.policies.place, &setup.classes);
         Ok(setup)
     }
 

@@ -67,7 +67,7 @@ impl Task {
             work,
             remaining: work.saturating_sub(done),
             done,
-            left: Left::new(left),
+            left: Left::of_class(left, self.class),
             priority: self.traits.priority,
             deadline: self.traits.deadline.map_or(Time::NEVER, |deadline| self.arrival + deadline),
             weight: self.traits.weight,

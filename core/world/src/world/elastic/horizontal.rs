@@ -8,11 +8,15 @@ use super::replicas::{Gauge, Replica};
 use super::state;
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, ContainerId, ServiceId, TaskId};
+use crate::interpreter::Datum;
 use crate::kube::hpa::{self, Autoscaler, Behavior, Measured, Policy, PolicyKind, Select, Step, Tolerance, Usage};
 use crate::ledger::{Command, ContainerCommand};
+use crate::rng::Rng;
 use crate::scale::forecast::Forecast;
 use crate::scale::vertical::History;
 use crate::scenario::{Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled};
+use crate::script::Role;
+use crate::script::autoscaler::{Metrics, Recommender};
 use crate::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
 use crate::view::{AutoscalerView, ScalingTurn};
 use crate::world::setup::milli;
@@ -41,6 +45,8 @@ pub(super) struct Scaler {
     /// Thousandths of a processor: what a task uses, what a container requests, and the most that it uses.
     cpu: [u32; 3],
     rule: Autoscaler,
+    /// Recommends in place of the metric's rule.
+    script: Option<Recommender>,
     forecast: Option<Forecast>,
     /// The number of its last order, and whether that went up.
     last: Option<(u16, bool)>,
@@ -68,10 +74,19 @@ impl World {
             loads: Vec::new(),
             cpu: [task, request, most],
             rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
+            script: self.setup.policies.script(Role::Autoscaler).map(|script| {
+                Recommender::new(script, Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)))
+            }),
             forecast: spec.predict.map(|predict| Forecast::new(looks(predict.lead), predict.season.map(looks))),
             last: None,
             limit: None,
         })
+    }
+
+    /// What the first scripted autoscaler was shown last.
+    pub(in crate::world) fn scripted_metrics(&self) -> Option<Datum> {
+        let scaler = self.resilience.as_ref()?.elastic.as_ref()?.scalers.first()?;
+        scaler.script.as_ref()?.metrics.as_ref().map(Metrics::record)
     }
 
     pub(super) fn scale_service(&mut self, place: u16, sink: &mut AnySink<'_>) {
@@ -161,6 +176,20 @@ impl Scaler {
             ScaleMetric::Backlog => (current, backlog / f64::from(current.max(1))),
             ScaleMetric::TotalBacklog => (ready, backlog),
         };
+        let recommended = self.script.as_mut().map_or(recommended, |script| {
+            let (value, target, slots, service) = (measured.1, spec.target, self.slots, spec.service.clone());
+            script.recommend(Metrics {
+                replicas: current,
+                ready,
+                value,
+                target,
+                busy: sum,
+                slots,
+                backlog,
+                now,
+                service,
+            })
+        });
         self.note_load(now, sum / f64::from(self.slots));
         (recommended.unwrap_or(current), amount / spec.target, measured)
     }

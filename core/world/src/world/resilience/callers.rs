@@ -9,9 +9,10 @@ use crate::clock::{Duration, Time};
 use crate::dist::{KeySampler, Sampler};
 use crate::guard::{Call, Gate, Permit};
 use crate::ids::{ClassId, NodeId, RequestId, Seq, TaskId};
-use crate::retry::Schedule;
+use crate::retry::{RetryPolicy, Schedule};
 use crate::rng::Rng;
 use crate::scenario::Scenario;
+use crate::script::retry::Delays;
 use crate::trace::{AnySink, Incident, Site};
 use crate::view::{ClientView, LayerFigures};
 use crate::world::World;
@@ -45,7 +46,7 @@ pub(super) struct Spec {
     /// Its workers in ascending order; empty for all.
     pub nodes: Vec<NodeId>,
     pub timeout: Option<Duration>,
-    retry: Option<Schedule>,
+    retry: Option<RetryPolicy>,
     pub poison: f64,
 }
 
@@ -53,6 +54,8 @@ pub(super) struct Spec {
 pub(super) struct Group {
     pub spec: Arc<Spec>,
     pub retry: Schedule,
+    /// Decides in place of `retry`, where that is a script.
+    pub delays: Option<Delays>,
     pub clients: Vec<Caller>,
     pub figures: LayerFigures,
 }
@@ -151,7 +154,7 @@ impl World {
                 depth: depths[place],
                 nodes: nodes.into_iter().collect(),
                 timeout: source.timeout,
-                retry: source.retry.as_ref().map(|retry| *retry.build()),
+                retry: source.retry.clone(),
                 poison: source.poison,
             };
             let clients = source.clients.unwrap_or(1);
@@ -183,6 +186,7 @@ impl World {
         groups.push(Group {
             spec: Arc::new(spec),
             retry: Schedule::default(),
+            delays: None,
             clients: (0..clients).map(caller).collect(),
             figures,
         });
@@ -195,8 +199,12 @@ impl World {
     }
 
     pub(super) fn install_retry(&mut self) {
-        let common = self.regime.policies.retry.as_ref().map(|retry| *retry.build());
-        state!(self).groups.iter_mut().for_each(|group| group.retry = group.spec.retry.or(common).unwrap_or_default());
+        let common = self.regime.policies.retry.clone();
+        for group in &mut state!(self).groups {
+            let policy = group.spec.retry.as_ref().or(common.as_ref());
+            group.retry = policy.map(|policy| *policy.build()).unwrap_or_default();
+            group.delays = policy.and_then(RetryPolicy::script).map(Delays::new);
+        }
     }
 
     /// Requests that the old guards held ask the new ones.

@@ -130,7 +130,9 @@ impl World {
 
     /// Offers a new balancer for a trial; false when no rule wants one.
     pub(super) fn tries(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
-        state!(self).healing.trial = Some(Trial { policy: policy.clone(), balancer: policy.build(), percent: 0 });
+        let mut policy = policy.clone();
+        crate::world::scripts::name_classes(&mut policy, &self.setup.classes);
+        state!(self).healing.trial = Some(Trial { balancer: policy.build(), policy, percent: 0 });
         self.signal(Signal::Change, None, sink);
         state!(self).healing.trial.take_if(|trial| trial.percent == 0).is_none()
     }

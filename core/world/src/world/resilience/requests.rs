@@ -317,15 +317,19 @@ impl World {
         );
         self.tell_circuit(order.who, cause, sink);
         let state = state!(self);
-        let schedule = state.group(order.who).retry;
+        let group = &mut state.groups[usize::from(order.who.source)];
         let Some(request) = state.requests.get_mut(&id) else { return };
         let turn = Turn {
             retry: request.attempts,
             previous: request.last_delay,
             draw: Draw::Jitter.of(order.key, request.attempts).unit(),
         };
-        request.last_delay =
-            schedule.delay(turn, request.deadline.since(self.now).0 as f64).filter(|_| reason.is_retried());
+        let left = request.deadline.since(self.now).0 as f64;
+        request.last_delay = match &mut group.delays {
+            _ if !reason.is_retried() => None,
+            Some(delays) => delays.delay(turn, left),
+            None => group.retry.delay(turn, left),
+        };
         request.cause = cause;
         match request.last_delay {
             Some(delay) => {

@@ -397,6 +397,9 @@ impl World {
         let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
         let is_canary = canary.is_some();
         let (balancer, place) = canary.unwrap_or((balancer, self.regime.policies.balance.index()));
+        if place == crate::script::INDEX {
+            balancer.show(item);
+        }
         let picked = nodes.show(|nodes, changed| match changed.filter(|_| !is_canary) {
             Some(changed) => balancer.pick_after(&mut cx, &request, nodes, changed),
             None => balancer.pick(&mut cx, &request, nodes),

@@ -57,6 +57,9 @@ impl World {
                 kilometres: &|a, b| setup.kilometres(a, b),
                 why: if sink.on { Some(&mut self.why) } else { None },
             };
+            if self.regime.policies.place.script().is_some() {
+                dispatcher.placer.show(&waiting[0]);
+            }
             let profile = if sink.on { dispatcher.placer.profile() } else { None };
             let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes) else {
                 self.why.clear();

@@ -37,8 +37,8 @@ impl World {
             protocol: self.plane.as_ref().map(|plane| plane.protocol),
             control_tally: self.control_tally(),
             cuts: self.network.cuts().to_vec(),
-            central: self.central_view(),
-            workers: (0..self.workers.len()).map(|place| self.worker_view(place)).collect(),
+            central: Self::viewing(|| self.central_view()),
+            workers: Self::viewing(|| (0..self.workers.len()).map(|place| self.worker_view(place)).collect()),
             services: self.service_views(),
             containers: self.container_views(),
             container_tally: self.container_tally(),
@@ -52,7 +52,7 @@ impl World {
     /// True when nothing is left to happen before the end of the run.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.now >= self.setup.until || (!self.must_decide() && self.is_quiet())
+        self.now >= self.setup.until || self.script_fault().is_some() || (!self.must_decide() && self.is_quiet())
     }
 
     /// Where tasks stand, in numbers.
@@ -244,8 +244,13 @@ impl World {
 
     fn queue_view(&self, queue: &dyn QueueDiscipline) -> QueueView {
         let mut items = Vec::new();
-        queue.for_each(&mut |item| items.push((queue.key(self.now, item), *item)));
-        sort_by_key(&mut items, |(key, _)| (unsigned(*key), 0));
+        if self.regime.policies.queue.script().is_some() {
+            // A script's keys are dear, and finer than scores.
+            items.extend(queue.first(self.now, usize::MAX).into_iter().map(|item| (0, item)));
+        } else {
+            queue.for_each(&mut |item| items.push((queue.key(self.now, item), *item)));
+            sort_by_key(&mut items, |(key, _)| (unsigned(*key), 0));
+        }
         let tasks = items.iter().take(SHOWN).filter_map(|(_, item)| self.task_view(item)).collect();
         QueueView { length: items.len(), limit: None, tasks, blocked: Vec::new() }
     }

@@ -265,7 +265,8 @@ impl Worker {
         let left = self.left(running, now);
         let did = running.item.left.get().saturating_sub(left);
         let Item { remaining, done, .. } = running.item;
-        Item { remaining: remaining.saturating_sub(did), done: done + did, left: Left::new(left), ..running.item }
+        let left = Left::of_class(left, running.item.left.class());
+        Item { remaining: remaining.saturating_sub(did), done: done + did, left, ..running.item }
     }
 
     /// Shows its queue what it has and what runs.

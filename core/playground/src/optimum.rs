@@ -1,0 +1,99 @@
+//! The schedule with the least mean wait on 1 machine, for jobs with release times and without preemption.
+//!
+//! The problem, 1 | rⱼ | ΣCⱼ, is NP-hard (Lenstra, Rinnooy Kan and Brucker, 1977), so this is dynamic programming over subsets.
+//! The best order of a subset depends on what follows it: one order ends earlier, another has waited less. Each subset
+//! therefore keeps its Pareto front of both. Unlike any queue discipline, the result knows the future and may idle.
+
+use crate::clock::{Duration, Time};
+
+/// The most jobs: 4,096 subsets take a few milliseconds.
+pub const JOBS_MAX: usize = 12;
+
+/// A job.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Job {
+    /// When it arrives.
+    pub release: Time,
+    /// How long it runs.
+    pub length: Duration,
+}
+
+/// An order of a subset of the jobs.
+#[derive(Clone, Copy, Default)]
+struct Partial {
+    end: Time,
+    waited: Duration,
+    /// The places of its jobs, 4 bits each, the last job lowest.
+    order: u64,
+}
+
+/// The start of each job in a schedule with the least sum of waits; `None` for more than [`JOBS_MAX`] jobs.
+#[must_use]
+pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
+    if jobs.len() > JOBS_MAX {
+        return None;
+    }
+    let mut fronts = vec![Vec::new(); 1 << jobs.len()];
+    fronts[0].push(Partial::default());
+    for subset in 0..fronts.len() - 1 {
+        for partial in std::mem::take(&mut fronts[subset]) {
+            for (place, job) in jobs.iter().enumerate().filter(|(place, _)| subset & 1 << place == 0) {
+                let start = partial.end.max(job.release);
+                let (waited, order) = (partial.waited + start.since(job.release), partial.order << 4 | place as u64);
+                admit(&mut fronts[subset | 1 << place], Partial { end: start + job.length, waited, order });
+            }
+        }
+    }
+    let best = fronts.last()?.iter().min_by_key(|partial| partial.waited)?;
+    let (mut starts, mut end) = (vec![Time::ZERO; jobs.len()], Time::ZERO);
+    for place in (0..jobs.len()).rev().map(|later| (best.order >> (4 * later) & 15) as usize) {
+        starts[place] = end.max(jobs[place].release);
+        end = starts[place] + jobs[place].length;
+    }
+    Some(starts)
+}
+
+fn admit(front: &mut Vec<Partial>, new: Partial) {
+    let dominates = |one: &Partial, other: &Partial| one.end <= other.end && one.waited <= other.waited;
+    if !front.iter().any(|old| dominates(old, &new)) {
+        front.retain(|old| !dominates(&new, old));
+        front.push(new);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn jobs(pairs: &[(u64, u64)]) -> Vec<Job> {
+        pairs.iter().map(|&(release, length)| Job { release: Time(release), length: Duration(length) }).collect()
+    }
+
+    /// The least sum of waits over all orders.
+    fn by_trying_all(jobs: &[Job], free: Time) -> u64 {
+        let first = |place: usize| {
+            let (mut rest, start) = (jobs.to_vec(), free.max(jobs[place].release));
+            let job = rest.remove(place);
+            start.since(job.release).0 + by_trying_all(&rest, start + job.length)
+        };
+        (0..jobs.len()).map(first).min().unwrap_or(0)
+    }
+
+    #[test]
+    fn the_machine_idles_for_a_short_job_that_is_about_to_come() {
+        assert_eq!(least_wait(&jobs(&[(0, 10), (1, 1)])), Some(vec![Time(2), Time(1)]));
+        assert_eq!(least_wait(&[]), Some(Vec::new()));
+        assert_eq!(least_wait(&jobs(&[(0, 1); JOBS_MAX + 1])), None);
+    }
+
+    #[test]
+    fn no_order_waits_less() {
+        for seed in 0..200_u64 {
+            let draw = |place: u64| ((seed * 14 + place + 1).pow(2).wrapping_mul(0x9e37_79b9_7f4a_7c15)) >> 40;
+            let jobs = jobs(&(0..6).map(|job| (draw(job) % 20, 1 + draw(job + 7) % 9)).collect::<Vec<_>>());
+            let starts = least_wait(&jobs).unwrap();
+            let waited: u64 = starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release).0).sum();
+            assert_eq!(waited, by_trying_all(&jobs, Time::ZERO), "{jobs:?}");
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! A scripted horizontal autoscaler: `replicas(metrics)` takes the place of the metric's rule. Its recommendation is rounded up,
+//! and then passes the autoscaler's windows, policies and bounds like any other.
+
+use super::runner::Runner;
+use super::{Role, Script, entry, records};
+use crate::clock::Time;
+use crate::interpreter::{Datum, Record};
+use crate::policy::script::Scripted;
+use crate::policy::{Entry, Family};
+use crate::rng::Rng;
+
+/// The family of autoscalers' rules, which has scripts alone.
+pub struct Rules;
+
+impl Family for Rules {
+    type Object = Recommender;
+    const NAME: &'static str = "autoscaler";
+    const TABLE: &'static [Entry<Recommender>] = &[];
+    const SCRIPTED: Option<&'static Scripted<Recommender>> = Some(&Scripted {
+        entry: entry("Recommends as many replicas as `replicas(metrics)` of a script returns."),
+        check: |script| super::sliders(Role::Autoscaler, script).map(drop),
+        build: |script| Box::new(Recommender::new(script, Rng::at(0, [0, 0]))),
+    });
+}
+
+/// What an autoscaler has measured. The names of a script tell what each is.
+#[derive(Clone, Debug, Default)]
+#[allow(missing_docs)]
+pub struct Metrics {
+    pub replicas: u32,
+    pub ready: u32,
+    pub value: f64,
+    pub target: f64,
+    pub busy: f64,
+    pub slots: u32,
+    pub backlog: f64,
+    pub now: Time,
+    pub service: String,
+}
+
+impl Metrics {
+    /// As a script sees it.
+    #[must_use]
+    pub fn record(&self) -> Datum {
+        let Self { replicas, ready, value, target, busy, slots, backlog, .. } = *self;
+        let numbers = [replicas.into(), ready.into(), value, target, busy, slots.into(), backlog].map(Datum::Real);
+        let others = [records::seconds(self.now.0), Datum::Text(self.service.clone())];
+        Datum::Record(Record::Metrics, numbers.into_iter().chain(others).collect())
+    }
+}
+
+/// The script of one service.
+#[derive(Clone)]
+pub struct Recommender {
+    runner: Runner,
+    rng: Rng,
+    /// What it was shown last.
+    pub metrics: Option<Metrics>,
+}
+
+impl Recommender {
+    /// With the script's first state.
+    #[must_use]
+    pub fn new(script: &Script, rng: Rng) -> Self {
+        Self { runner: Runner::new(Role::Autoscaler, script), rng, metrics: None }
+    }
+
+    /// The replicas that it asks for; `None` after an error.
+    pub fn recommend(&mut self, metrics: Metrics) -> Option<u32> {
+        let record = self.metrics.insert(metrics).record();
+        let value = self.runner.call("replicas", vec![record], self.rng.bits())?;
+        let replicas = self.runner.number("replicas", &value, f64::NEG_INFINITY, "a number")?;
+        Some(u32::from(libm::ceil(replicas) as u16))
+    }
+}

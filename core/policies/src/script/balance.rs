@@ -1,0 +1,48 @@
+//! A scripted balancer: `pick(task, nodes)` returns one of the nodes that can take the task, or its name.
+
+use super::runner::Runner;
+use super::{Role, entry, records, score};
+use crate::balance::{Balancer, Context, NodeState, Request};
+use crate::ids::NodeId;
+use crate::interpreter::{Datum, Record};
+use crate::policy::script::Scripted;
+use crate::queue::Item;
+
+pub(crate) const SCRIPTED: Scripted<dyn Balancer> = Scripted {
+    entry: entry("Gives each task to the node that `pick(task, nodes)` of a script returns."),
+    check: |script| super::sliders(Role::Balance, script).map(drop),
+    build: |script| Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), shown: None }),
+};
+
+#[derive(Clone)]
+struct ScriptedBalancer {
+    runner: Runner,
+    shown: Option<Item>,
+}
+
+impl Balancer for ScriptedBalancer {
+    fn show(&mut self, item: &Item) {
+        self.shown = Some(*item);
+    }
+
+    /// A script compares no number that could be noted, so each node is noted with its unfinished tasks.
+    fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
+        let offered = || nodes.iter().filter(|node| node.eligible);
+        offered().next()?;
+        let task = records::requested(&self.runner.script, request, self.shown.as_ref(), cx.now);
+        let arguments = vec![task, Datum::List(offered().map(records::node).collect())];
+        let name = match self.runner.call("pick", arguments, cx.rng.bits())? {
+            Datum::Record(Record::Node, mut fields) => fields.swap_remove(0),
+            other => other,
+        };
+        let Some(chosen) = offered().find(|node| matches!(&name, Datum::Text(name) if **name == *node.name)) else {
+            return self.runner.refuse("pick", &name, "one of the nodes that were offered");
+        };
+        offered().for_each(|node| cx.note(node.id, score(node.active.into())));
+        Some(chosen.id)
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Balancer> {
+        Box::new(self.clone())
+    }
+}

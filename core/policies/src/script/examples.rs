@@ -1,0 +1,49 @@
+//! Scripts to start from. One that has the key of a built-in policy decides as that does, unless it draws random numbers.
+
+use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
+
+/// A script to start from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Example {
+    /// Its name among those of its role.
+    pub key: &'static str,
+    /// The name of the policy.
+    pub title: &'static str,
+    /// Its text.
+    pub source: &'static str,
+}
+
+macro_rules! example {
+    ($folder:literal, $key:literal, $title:literal) => {
+        Example { key: $key, title: $title, source: include_str!(concat!("examples/", $folder, "-", $key, ".rhai")) }
+    };
+}
+
+const EXAMPLES: &[(Role, Example)] = &[
+    (Queue, example!("queue", "fcfs", "First come, first served")),
+    (Queue, example!("queue", "sjf", "Shortest job first")),
+    (Queue, example!("queue", "srtf", "Shortest remaining time first")),
+    (Queue, example!("queue", "patience", "Shortest first, with patience")),
+    (Queue, example!("queue", "hrrn", "Highest response ratio next")),
+    (Queue, example!("queue", "edf", "Earliest deadline first")),
+    (Queue, example!("queue", "round_robin", "Round robin")),
+    (Queue, example!("queue", "shuffle", "Random order")),
+    (Balance, example!("balance", "round_robin", "Round robin")),
+    (Balance, example!("balance", "two_choices", "Power of two choices")),
+    (Balance, example!("balance", "least_connections", "Least connections")),
+    (Place, example!("place", "first_fit", "First fit")),
+    (Place, example!("place", "best_fit", "Best fit")),
+    (Place, example!("place", "spread", "Spread")),
+    (Retry, example!("retry", "fixed", "Fixed delay")),
+    (Retry, example!("retry", "full_jitter", "Exponential backoff with full jitter")),
+    (Autoscaler, example!("autoscaler", "proportional", "Proportional to the metric")),
+    (Autoscaler, example!("autoscaler", "headroom", "Smoothed load with headroom")),
+];
+
+impl Role {
+    /// Its examples, the plainest first.
+    pub fn examples(self) -> impl Iterator<Item = Example> {
+        EXAMPLES.iter().filter(move |(role, _)| *role == self).map(|(_, example)| *example)
+    }
+}

@@ -1,0 +1,7 @@
+// The nodes take turns.
+let turn = -1;
+
+fn pick(task, nodes) {
+    turn += 1;
+    nodes[turn % nodes.len()]
+}

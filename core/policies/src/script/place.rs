@@ -1,0 +1,49 @@
+//! A scripted placement rule: the head of the queue goes to the node with the highest `score(task, node)`, among those with
+//! room; of equal ones to the first. `()` rules a node out, and a task for which all are ruled out waits.
+
+use super::runner::Runner;
+use super::{Role, entry, records, score};
+use crate::interpreter::Datum;
+use crate::place::{Context, NodeState, Placement, Placer, Request};
+use crate::policy::script::Scripted;
+use crate::queue::Item;
+
+pub(crate) const SCRIPTED: Scripted<dyn Placer> = Scripted {
+    entry: entry("Places each task on the node with the highest `score(task, node)` of a script."),
+    check: |script| super::sliders(Role::Place, script).map(drop),
+    build: |script| Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), shown: None }),
+};
+
+#[derive(Clone)]
+struct ScriptedPlacer {
+    runner: Runner,
+    shown: Option<Item>,
+}
+
+impl Placer for ScriptedPlacer {
+    fn show(&mut self, item: &Item) {
+        self.shown = Some(*item);
+    }
+
+    fn place(&mut self, cx: &mut Context, waiting: &[Request], nodes: &[NodeState]) -> Option<Placement> {
+        let request = waiting.first()?;
+        let task = records::requested(&self.runner.script, request, self.shown.as_ref(), cx.now);
+        let mut best = None;
+        for node in nodes.iter().filter(|node| node.can_take(request)) {
+            let value = self.runner.call("score", vec![task.clone(), records::node(node)], cx.rng.bits())?;
+            if value == Datum::Unit {
+                continue;
+            }
+            let number = self.runner.number("score", &value, f64::NEG_INFINITY, "a number, or ()")?;
+            cx.note(node.id, score(number));
+            if best.is_none_or(|(highest, _)| number > highest) {
+                best = Some((number, node.id));
+            }
+        }
+        best.map(|(_, node)| Placement { task: 0, node })
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Placer> {
+        Box::new(self.clone())
+    }
+}

@@ -1,0 +1,94 @@
+//! Tasks and nodes as a script sees them, in the order of [`Record::fields`].
+//!
+//! Times are seconds. Every quantity is a real number, counts too: Rhai rounds the quotient of whole numbers down.
+
+use super::Script;
+use crate::balance::{NodeState, Request};
+use crate::clock::{Duration, Time};
+use crate::ids::TenantId;
+use crate::interpreter::{Datum, NEVER, Record};
+use crate::queue::{Item, Left};
+
+/// Microseconds as seconds.
+#[must_use]
+pub fn seconds(micros: u64) -> Datum {
+    Datum::Real((micros as f64 / 1e6).min(NEVER))
+}
+
+fn units(thousandths: impl Into<u64>) -> Datum {
+    Datum::Real(thousandths.into() as f64 / 1e3)
+}
+
+/// A task that entered its queue as number `turn`.
+#[must_use]
+pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
+    let fields = vec![
+        seconds(item.work.0),
+        seconds(item.remaining.0),
+        seconds(item.done.0),
+        seconds(item.arrival.0),
+        Datum::Integer(turn),
+        Datum::Real(item.priority.into()),
+        seconds(item.deadline.0),
+        Datum::Real(item.weight.into()),
+        Datum::Text(script.class(item.left.class().index()).to_owned()),
+        units(item.demand.cpu),
+        units(item.demand.memory),
+        Datum::Integer(item.task.0.into()),
+    ];
+    Datum::Record(Record::Task, fields)
+}
+
+/// The task of a request: as it was `shown`, or else with what a request tells.
+pub(super) fn requested(script: &Script, request: &Request, shown: Option<&Item>, now: Time) -> Datum {
+    let bare = Item {
+        task: request.task,
+        arrival: now,
+        queued: now,
+        work: request.work,
+        remaining: request.work,
+        done: Duration::ZERO,
+        left: Left::new(request.work),
+        priority: 0,
+        deadline: Time::NEVER,
+        weight: request.weight,
+        period: Duration::LONGEST,
+        tenant: TenantId(0),
+        demand: request.demand,
+        attempt: 0,
+        mark: 0,
+        unspent: Duration::ZERO,
+    };
+    task(script, shown.filter(|item| item.task == request.task).unwrap_or(&bare), request.task.0.into())
+}
+
+/// A node.
+#[must_use]
+pub fn node(node: &NodeState) -> Datum {
+    let fields = vec![
+        Datum::Text(node.name.to_string()),
+        Datum::Real(node.active.into()),
+        seconds(node.backlog.0),
+        units(node.speed),
+        Datum::Real(node.weight.into()),
+        units(node.free.cpu),
+        units(node.free.memory),
+        units(node.capacity.cpu),
+        units(node.capacity.memory),
+        units(node.price),
+        Datum::Integer(node.id.0.into()),
+    ];
+    Datum::Record(Record::Node, fields)
+}
+
+/// A field as a script would write it, to 3 decimals.
+#[must_use]
+pub fn written(field: &Datum) -> String {
+    match field {
+        Datum::Real(number) if *number >= NEVER => "NEVER".to_owned(),
+        Datum::Real(number) => (libm::round(number * 1e3) / 1e3).to_string(),
+        Datum::Integer(number) => number.to_string(),
+        Datum::Text(text) => format!("{:?}", crate::hint::short(text)),
+        _ => String::new(),
+    }
+}

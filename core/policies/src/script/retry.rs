@@ -1,0 +1,36 @@
+//! A scripted retry policy: `delay(attempt)` returns the seconds until the next attempt, or `()` to give up.
+//!
+//! A [`Schedule`] is `Copy` and cannot hold a script. It only bounds the attempts, and [`Delays`] stands beside it.
+
+use super::runner::Runner;
+use super::{Role, Script, entry, score};
+use crate::interpreter::Datum;
+use crate::policy::script::Scripted;
+use crate::retry::{Schedule, Turn};
+
+pub(crate) const SCRIPTED: Scripted<Schedule> = Scripted {
+    entry: entry("Waits for as long as `delay(attempt)` of a script says, or gives up."),
+    check: |script| super::sliders(Role::Retry, script).map(drop),
+    build: |_| Box::new(Schedule::ENDLESS),
+};
+
+/// The script of a source's clients, who share its state.
+#[derive(Clone)]
+pub struct Delays(Runner);
+
+impl Delays {
+    /// With the script's first state.
+    #[must_use]
+    pub fn new(script: &Script) -> Self {
+        Self(Runner::new(Role::Retry, script))
+    }
+
+    /// As [`Schedule::delay`].
+    pub fn delay(&mut self, turn: Turn, left: f64) -> Option<f64> {
+        Schedule::ENDLESS.delay(turn, left)?;
+        let value = self.0.call("delay", vec![Datum::Integer(turn.retry.into())], turn.draw.to_bits());
+        let seconds =
+            self.0.number("delay", &value.filter(|it| *it != Datum::Unit)?, 0.0, "seconds from 0 up, or ()")?;
+        Some(score(seconds) as f64).filter(|delay| *delay < left.min(crate::clock::LONGEST as f64))
+    }
+}

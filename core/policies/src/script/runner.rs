@@ -1,0 +1,138 @@
+//! A runner: one script with its state. It calls the script's functions, and turns every error into the end of the run.
+
+use super::{Fault, Role, Script, meter};
+use crate::hint::{nearest, short};
+use crate::interpreter::{self, Call, Datum, Function, Outline, Reply, Request, Returned};
+use std::borrow::Cow;
+use std::cell::Cell;
+use std::sync::Arc;
+
+/// The most operations of one call, and what each entry of a list among its arguments adds.
+const OPERATIONS: u64 = 100_000;
+const OPERATIONS_PER_ENTRY: u64 = 200;
+
+#[derive(Clone)]
+pub(super) struct Runner {
+    role: Role,
+    pub script: Script,
+    functions: Arc<Result<Vec<Function>, Fault>>,
+    state: Vec<Datum>,
+    /// The line that gave the last value, for the error if that is refused.
+    returned_at: Cell<u32>,
+}
+
+/// Compiles a script, and checks that it has the functions of its role.
+pub(super) fn outline(role: Role, script: &Script) -> Result<Outline, Fault> {
+    let outline = match interpreter::ask(request(script, None)) {
+        Reply::Outline(outline) => outline,
+        Reply::Failed(fault) => return Err(fault),
+        Reply::Returned(_) => unreachable!("no function was called"),
+    };
+    for (place, (name, arguments)) in role.functions().iter().enumerate() {
+        let signature = format!("fn {name}({})", arguments.join(", "));
+        let near = |function: &&Function| nearest(&function.name, &[name]).is_some();
+        let named = || outline.functions.iter().filter(|function| function.name == *name);
+        match named().next() {
+            _ if named().any(|function| function.arguments == arguments.len()) => {}
+            Some(function) => return Err(Fault::new(function.line, format!("this function must begin {signature}"))),
+            None if place == 0 => {
+                let missing = |line| Fault::new(line, format!("the script must define {signature}"));
+                let slip = outline.functions.iter().find(near);
+                return Err(slip.map_or_else(|| missing(1), |it| missing(it.line).fixing(&it.name, Some(name))));
+            }
+            None => {}
+        }
+    }
+    Ok(outline)
+}
+
+fn request<'a>(script: &'a Script, call: Option<Call<'a>>) -> Request<'a> {
+    Request { source: script.source(), params: Cow::Borrowed(script.params()), call }
+}
+
+impl Runner {
+    pub fn new(role: Role, script: &Script) -> Self {
+        let (functions, state) = match outline(role, script) {
+            Ok(Outline { functions, state, .. }) => (Ok(functions), state),
+            Err(fault) => (Err(fault), Vec::new()),
+        };
+        Self { role, script: script.clone(), functions: Arc::new(functions), state, returned_at: Cell::new(0) }
+    }
+
+    pub fn has(&self, function: &str) -> bool {
+        self.line(function).is_some()
+    }
+
+    fn line(&self, function: &str) -> Option<u32> {
+        Some(self.functions.as_deref().ok()?.iter().find(|it| it.name == function)?.line)
+    }
+
+    /// Calls a function that may change the state and draw random numbers; `None` after an error.
+    pub fn call(&mut self, function: &str, arguments: Vec<Datum>, chance: u64) -> Option<Datum> {
+        let Returned { value, state, .. } = self.run(function, arguments, Some(chance))?;
+        self.state = state;
+        Some(value)
+    }
+
+    /// Calls a function that may do neither.
+    pub fn ask(&self, function: &str, arguments: Vec<Datum>) -> Option<Returned> {
+        self.run(function, arguments, None)
+    }
+
+    fn run(&self, function: &str, arguments: Vec<Datum>, chance: Option<u64>) -> Option<Returned> {
+        if meter::has_failed() {
+            return None;
+        }
+        let entries = arguments.iter().map(|it| if let Datum::List(list) = it { list.len() as u64 } else { 0 });
+        let operations = OPERATIONS + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
+        let call = Call { function, arguments, state: Cow::Borrowed(&self.state), chance, operations };
+        let fault = match self.functions.as_ref().as_ref().map(|_| interpreter::ask(request(&self.script, Some(call))))
+        {
+            Ok(Reply::Returned(returned)) if meter::spend(returned.operations) => {
+                self.returned_at.set(returned.line);
+                return Some(returned);
+            }
+            Ok(Reply::Failed(fault)) => fault,
+            Ok(_) => Fault::new(0, format!("{function} took too many operations at one moment of simulated time")),
+            Err(fault) => fault.clone(),
+        };
+        self.fail(function, fault)
+    }
+
+    /// Stops the run. An error without a line gets that of the function.
+    fn fail<T>(&self, function: &str, mut fault: Fault) -> Option<T> {
+        if fault.line == 0 {
+            fault.line = self.line(function).unwrap_or(0);
+        }
+        meter::fail(self.role, fault);
+        None
+    }
+
+    /// Stops the run because of what a function returned.
+    pub fn refuse<T>(&self, function: &str, value: &Datum, expected: &str) -> Option<T> {
+        let value = match value {
+            Datum::Unit => "()".to_owned(),
+            Datum::Flag(flag) => flag.to_string(),
+            Datum::Integer(number) => number.to_string(),
+            Datum::Real(number) => number.to_string(),
+            Datum::Text(text) => format!("{:?}", short(text)),
+            Datum::List(_) => "[...]".to_owned(),
+            Datum::Map(_) => "#{...}".to_owned(),
+            Datum::Record(record, _) => record.name().to_owned(),
+        };
+        self.fail(
+            function,
+            Fault::new(self.returned_at.get(), format!("{function} returned {value}: expected {expected}")),
+        )
+    }
+
+    /// What a function returned, if it is a number of at least `min`.
+    pub fn number(&self, function: &str, value: &Datum, min: f64, expected: &str) -> Option<f64> {
+        match *value {
+            Datum::Integer(number) if number as f64 >= min => Some(number as f64),
+            // Adding 0 makes −0 equal to 0 in every order.
+            Datum::Real(number) if number >= min => Some(number + 0.0),
+            _ => self.refuse(function, value, expected),
+        }
+    }
+}

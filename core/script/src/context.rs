@@ -1,0 +1,57 @@
+//! The context of the call that runs, which Rhai's callbacks and the library read and change.
+
+use rhai::{Dynamic, EvalAltResult, ImmutableString, Position};
+use std::cell::RefCell;
+use std::rc::Rc;
+use switchyard_base::interpreter::Slider;
+use switchyard_base::rng::Rng;
+
+#[derive(Default)]
+pub struct Context {
+    pub spent: u64,
+    pub allowed: u64,
+    /// The statement or expression that was begun last.
+    pub position: Position,
+    /// `None` in a pure call.
+    pub rng: Option<Rng>,
+    /// The top-level constants. Rhai hides them from functions.
+    pub constants: Rc<[(String, Dynamic)]>,
+    /// The name of the function's last argument, until that is read.
+    pub unread: Option<ImmutableString>,
+    /// `Some` while the top level runs.
+    pub top: Option<Top>,
+}
+
+impl Context {
+    pub fn spend(&mut self, operations: u64) -> Result<(), Box<EvalAltResult>> {
+        self.spent += operations;
+        match self.spent > self.allowed {
+            true => Err(EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into()),
+            false => Ok(()),
+        }
+    }
+}
+
+/// What the top level declares.
+#[derive(Default)]
+pub struct Top {
+    /// The constant whose value is being computed.
+    pub constant: Option<String>,
+    pub params: Vec<(String, f64)>,
+    pub sliders: Vec<Slider>,
+}
+
+thread_local! {
+    static CONTEXT: RefCell<Context> = RefCell::default();
+}
+
+pub fn with<T>(change: impl FnOnce(&mut Context) -> T) -> T {
+    CONTEXT.with_borrow_mut(change)
+}
+
+/// Runs Rhai in a context, and returns that as it is afterwards.
+pub fn within<T>(context: Context, run: impl FnOnce() -> T) -> (T, Context) {
+    CONTEXT.set(context);
+    let result = run();
+    (result, CONTEXT.take())
+}

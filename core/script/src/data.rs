@@ -1,0 +1,96 @@
+//! Values between the simulation and Rhai, and what they weigh.
+
+use rhai::{Array, Dynamic, ImmutableString, Map};
+use std::rc::Rc;
+use switchyard_base::interpreter::{Datum, Record};
+
+/// The most nested calls.
+pub const CALLS: usize = 24;
+/// The most entries of a list or map, and the most bytes of text in a value.
+pub const ENTRIES: usize = 20_000;
+/// The deepest that lists and maps may nest: copying and dropping them recurse.
+const DEPTH: usize = 16;
+/// So many entries of a list are copied in the time of one operation.
+const ENTRIES_PER_OPERATION: u64 = 16;
+
+/// A task, a node or metrics. It cannot be changed, so a copy is a pointer.
+#[derive(Clone)]
+pub struct Shown(Rc<(Record, Vec<Datum>)>);
+
+impl Shown {
+    pub fn record(&self) -> Record {
+        self.0.0
+    }
+
+    pub fn field(&self, name: &str) -> Option<Dynamic> {
+        let place = self.record().fields().iter().position(|field| *field == name)?;
+        self.0.1.get(place).cloned().map(dynamic)
+    }
+
+    pub fn is(&self, other: &Self) -> bool {
+        self.record() == other.record() && self.0.1.last() == other.0.1.last()
+    }
+}
+
+pub fn dynamic(datum: Datum) -> Dynamic {
+    match datum {
+        Datum::Unit => Dynamic::UNIT,
+        Datum::Flag(flag) => flag.into(),
+        Datum::Integer(number) => number.into(),
+        Datum::Real(number) => number.into(),
+        Datum::Text(text) => text.into(),
+        Datum::List(list) => Dynamic::from_array(list.into_iter().map(dynamic).collect()),
+        Datum::Map(map) => {
+            Dynamic::from_map(map.into_iter().map(|(key, value)| (key.into(), dynamic(value))).collect())
+        }
+        Datum::Record(record, fields) => Dynamic::from(Shown(Rc::new((record, fields)))),
+    }
+}
+
+/// `None` for a function or a range.
+pub fn datum(value: &Dynamic) -> Option<Datum> {
+    let plain = (value.as_float().map(Datum::Real))
+        .or_else(|_| value.as_int().map(Datum::Integer))
+        .or_else(|_| value.as_bool().map(Datum::Flag))
+        .or_else(|_| value.as_unit().map(|()| Datum::Unit));
+    if let Ok(plain) = plain {
+        Some(plain)
+    } else if let Some(list) = value.read_lock::<Array>() {
+        list.iter().map(datum).collect::<Option<_>>().map(Datum::List)
+    } else if let Some(map) = value.read_lock::<Map>() {
+        map.iter().map(|(key, value)| Some((key.to_string(), datum(value)?))).collect::<Option<_>>().map(Datum::Map)
+    } else if let Some(shown) = value.read_lock::<Shown>() {
+        Some(Datum::Record(shown.0.0, shown.0.1.clone()))
+    } else {
+        (value.is_string() || value.is_char()).then(|| Datum::Text(value.to_string()))
+    }
+}
+
+/// The operations that a use of a value counts as, beyond 1; `None` when it nests too deeply. Rhai counts the copy of a long list
+/// as 1 operation, which would bound neither time nor memory.
+pub fn weight(value: &Dynamic) -> Option<u64> {
+    entries(value, DEPTH).map(|entries| entries / ENTRIES_PER_OPERATION)
+}
+
+/// The entries of a value at all depths. Those of a map count twice, and 8 bytes of text as 1.
+pub fn size(value: &Dynamic) -> u64 {
+    entries(value, DEPTH + 1).unwrap_or(u32::MAX.into())
+}
+
+fn entries(value: &Dynamic, depth: usize) -> Option<u64> {
+    if value.is_array() {
+        let depth = depth.checked_sub(1)?;
+        value.read_lock::<Array>()?.iter().map(|entry| Some(1 + entries(entry, depth)?)).sum()
+    } else if value.is_map() {
+        let depth = depth.checked_sub(1)?;
+        value
+            .read_lock::<Map>()?
+            .iter()
+            .map(|(key, entry)| Some(2 + key.len() as u64 / 8 + entries(entry, depth)?))
+            .sum()
+    } else if value.is_string() {
+        Some(value.read_lock::<ImmutableString>()?.len() as u64 / 8)
+    } else {
+        Some(0)
+    }
+}

@@ -1,0 +1,177 @@
+//! Rhai's errors as sentences with a line, and with what was probably meant. Most readers know Python, so its syntax gets a hint.
+
+use crate::context::Context;
+use crate::data::{CALLS, ENTRIES};
+use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Position};
+use switchyard_base::hint::{cut, nearest, short};
+use switchyard_base::interpreter::{Fault, Record};
+
+/// Words of Python, and Rhai's for them.
+const PYTHON: [(&str, &str); 7] = [
+    ("elif", "else if"),
+    ("and", "&&"),
+    ("or", "||"),
+    ("not", "!"),
+    ("True", "true"),
+    ("False", "false"),
+    ("None", "()"),
+];
+
+/// The names that are suggested for a function that does not exist.
+const NAMES: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
+    random,param,len,is_empty,push,pop,shift,remove,contains,get,keys,values,filter,map,sort,starts_with,to_string";
+
+/// An error of our own, on its way through Rhai, which adds the place.
+pub fn refusal(fault: Fault) -> Box<EvalAltResult> {
+    EvalAltResult::ErrorRuntime(Dynamic::from(fault), Position::NONE).into()
+}
+
+/// The source of a script, and the names of its state.
+pub struct Source<'a> {
+    pub text: &'a str,
+    pub state: &'a [String],
+}
+
+fn code(line: &str) -> &str {
+    line.split("//").next().unwrap_or(line).trim()
+}
+
+/// The names and numbers of a text, without its comments.
+pub fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.lines()
+        .flat_map(|line| code(line).split(|c: char| !c.is_alphanumeric() && c != '_'))
+        .filter(|it| !it.is_empty())
+}
+
+fn at(position: Position, mut fault: Fault) -> Fault {
+    (fault.line, fault.column) = (position.line().unwrap_or(0) as u32, position.position().unwrap_or(0) as u32);
+    fault
+}
+
+impl Source<'_> {
+    fn line(&self, position: Position) -> &str {
+        position.line().and_then(|line| self.text.lines().nth(line - 1)).map_or("", code)
+    }
+
+    pub fn syntax(&self, ParseError(kind, position): ParseError) -> Fault {
+        let line = self.line(position);
+        let whole = position.line().and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
+        let is_at_colon = matches!(&*kind, ParseErrorType::MissingToken(token, _) if token == "{")
+            && position.position().and_then(|column| whole.chars().nth(column - 1)) == Some(':');
+        let python = PYTHON.iter().find(|(python, _)| words(line).any(|word| word == *python));
+        let said = |message: &str| Fault::new(0, message);
+        let fault = match (*kind, python) {
+            _ if line.starts_with('#') && !line.starts_with("#{") => {
+                said("a comment begins with //").fixing("#", Some("//"))
+            }
+            _ if line.starts_with("def ") => {
+                said("this is Rhai, not Python: a function is written fn name(arguments) { ... }")
+            }
+            (_, Some((python, rhai))) => said("this is Rhai, not Python").fixing(python, Some(rhai)),
+            _ if line.ends_with(':') || is_at_colon => {
+                said("this is Rhai, not Python: a block stands in { } and not after a colon")
+            }
+            _ if line.contains("**") => said("a power is written pow(x, y)"),
+            (ParseErrorType::VariableUndefined(name), _) => self.unknown(&name, line),
+            (ParseErrorType::MissingToken(token, _), _) if token == ";" => return self.missing_semicolon(position),
+            (ParseErrorType::MissingToken(token, _), _) => said(&format!("{token:?} is missing here")),
+            (ParseErrorType::UnexpectedEOF, _) => said("the script ends in the middle of a statement"),
+            (ParseErrorType::ExprTooDeep, _) => said("this expression is nested too deeply: name its parts with let"),
+            (ParseErrorType::AssignmentToConstant(name), _) => self.constant(&name),
+            (ParseErrorType::Reserved(word) | ParseErrorType::BadInput(LexError::UnexpectedInput(word)), _) => {
+                said(&format!("{:?} cannot stand here", short(&word)))
+            }
+            (other, _) => said(&format!("syntax error: {}", cut(&other.to_string(), 200))),
+        };
+        let mut fault = at(position, fault);
+        fault.line = fault.line.clamp(1, self.text.lines().count().max(1) as u32);
+        fault
+    }
+
+    /// Rhai notices at the next token, which is usually on a later line.
+    fn missing_semicolon(&self, position: Position) -> Fault {
+        let mut fault = at(position, Fault::new(0, format!("{:?} is missing here", ";")));
+        let lines: Vec<_> = self.text.lines().take(fault.line as usize).collect();
+        if let Some((last, before)) = lines.split_last()
+            && last.chars().take((fault.column as usize).saturating_sub(1)).all(char::is_whitespace)
+            && let Some(place) = before.iter().rposition(|line| !code(line).is_empty())
+        {
+            (fault.line, fault.column) = (place as u32 + 1, 0);
+        }
+        fault
+    }
+
+    fn unknown(&self, name: &str, line: &str) -> Fault {
+        if self.state.iter().any(|known| known == name) {
+            return Fault::new(0, format!("{name:?} is not visible in this function: pass it as an argument"));
+        }
+        let fields = Record::ALL.iter().filter(|record| record.fields().contains(&name));
+        let field = fields.map(|record| record.name()).find(|record| words(self.text).any(|word| word == *record));
+        let others: Vec<_> = words(self.text).chain(["NEVER"]).filter(|word| *word != name).collect();
+        let is_set = line.strip_prefix(name).is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
+        if line.contains('|') && !line.contains("||") && words(self.text).filter(|word| *word == name).count() > 1 {
+            return Fault::new(0, format!("{name:?} is not visible in a closure: use a for loop"));
+        }
+        let meant = (nearest(name, &others).map(str::to_owned))
+            .or(is_set.then(|| format!("let {name}")))
+            .or(field.map(|record| format!("{record}.{name}")));
+        Fault::new(0, format!("there is no name {:?}", short(name))).fixing(name, meant.as_deref())
+    }
+
+    fn constant(&self, name: &str) -> Fault {
+        match self.state.iter().any(|known| known == name) {
+            true => Fault::new(0, "the state cannot be changed here; a queue changes it in fn enqueued(task, now)"),
+            false => Fault::new(0, "a constant cannot be changed: declare it with let"),
+        }
+    }
+
+    /// The error of a run that ended in this context.
+    pub fn failure(&self, error: &EvalAltResult, context: &Context) -> Fault {
+        use EvalAltResult as Error;
+        let (error, allowed) = (error.unwrap_inner(), context.allowed);
+        let said = |message: String| Fault::new(0, message);
+        let fault = match error {
+            Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<Fault>())
+                .unwrap_or_else(|| said(format!("the script threw {:?}", cut(&thrown.to_string(), 200)))),
+            Error::ErrorTerminated(..) => {
+                said(format!("more than {allowed} operations in one call: does a loop never end?"))
+            }
+            Error::ErrorStackOverflow(_) => {
+                said(format!("more than {CALLS} nested calls: does a recursion never end?"))
+            }
+            Error::ErrorDataTooLarge(..) => said(format!("a text, list or map is longer than {ENTRIES}")),
+            Error::ErrorVariableNotFound(name, position) => self.unknown(name, self.line(*position)),
+            Error::ErrorAssignmentToConstant(name, _) => self.constant(name),
+            Error::ErrorNonPureMethodCallOnConstant(_, position) => {
+                let is_state = |word: &&str| self.state.iter().any(|known| known == word);
+                self.constant(words(self.line(*position)).find(is_state).unwrap_or_default())
+            }
+            Error::ErrorFunctionNotFound(signature, _) => self.no_function(signature),
+            Error::ErrorArithmetic(..) => said("a whole number overflows, or is divided by 0".to_owned()),
+            Error::ErrorArrayBounds(length, index, _) => said(format!("a list of {length} has no entry {index}")),
+            Error::ErrorMismatchDataType(expected, found, _) => {
+                said(format!("wrong type: {found} in place of {expected}"))
+            }
+            other => {
+                let text = other.to_string();
+                said(format!("the script failed: {}", cut(text.rsplit_once(" (line").map_or(&*text, |it| it.0), 200)))
+            }
+        };
+        let is_placed = !error.is_system_exception() && !error.position().is_none();
+        at(if is_placed { error.position() } else { context.position }, fault)
+    }
+
+    /// `signature` is `name (type, type)`.
+    fn no_function(&self, signature: &str) -> Fault {
+        let (name, types) = signature.split_once(' ').unwrap_or((signature, "()"));
+        let types = types.replace("&str | ImmutableString | String", "string");
+        let defined = words(self.text).zip(words(self.text).skip(1)).filter(|(word, _)| *word == "fn");
+        let known: Vec<_> = defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();
+        match known.contains(&name) || !name.starts_with(char::is_alphabetic) {
+            true => Fault::new(0, format!("wrong type: {name} does not take {types}")),
+            false => {
+                Fault::new(0, format!("there is no function {:?}", short(name))).fixing(name, nearest(name, &known))
+            }
+        }
+    }
+}

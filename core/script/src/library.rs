@@ -1,0 +1,148 @@
+//! The functions that a script can call: Rhai's for numbers, ranges, lists and maps, and our own wherever Rhai's would differ
+//! between hosts (mathematics, sorting by a comparison) or allocate before they check a bound (strings).
+
+use crate::context;
+use crate::data::{ENTRIES, Shown, weight};
+use crate::faults::refusal;
+use rhai::packages::{
+    ArithmeticPackage, BasicArrayPackage, BasicIteratorPackage, BasicMapPackage, BasicStringPackage, LogicPackage,
+    Package,
+};
+use rhai::{Array, Dynamic, Engine, EvalAltResult, FnPtr, NativeCallContext};
+use switchyard_base::hint::nearest;
+use switchyard_base::interpreter::{Fault, Record, Slider};
+
+type Answer<T> = Result<T, Box<EvalAltResult>>;
+
+pub fn register(engine: &mut Engine) {
+    ArithmeticPackage::new().register_into_engine(engine);
+    LogicPackage::new().register_into_engine(engine);
+    BasicIteratorPackage::new().register_into_engine(engine);
+    BasicStringPackage::new().register_into_engine(engine);
+    BasicArrayPackage::new().register_into_engine(engine);
+    BasicMapPackage::new().register_into_engine(engine);
+    mathematics(engine);
+    records(engine);
+    engine.register_fn("param", param);
+    engine.register_fn("random", || draw(|rng| rng.unit()));
+    engine.register_fn("random", |below: Dynamic| match whole(number(&below)?)? {
+        below @ 1.. => draw(|rng| rng.below(below.cast_unsigned()).cast_signed()),
+        _ => Err(refusal(Fault::new(0, "random(n) needs an n of at least 1"))),
+    });
+    engine.register_fn("starts_with", |text: &str, start: &str| text.starts_with(start));
+    engine.register_fn("len", |text: &str| text.chars().count() as i64);
+    engine.register_fn("pad", pad);
+    for name in ["sort", "sort_by"] {
+        engine.register_fn(name, |cx: NativeCallContext, list: &mut Array, compare: FnPtr| sort(&cx, list, &compare));
+    }
+    for name in ["order", "order_by"] {
+        engine.register_fn(name, |cx: NativeCallContext, mut list: Array, compare: FnPtr| {
+            sort(&cx, &mut list, &compare).map(|()| list)
+        });
+    }
+}
+
+fn number(value: &Dynamic) -> Answer<f64> {
+    let number = value.as_float().or_else(|_| value.as_int().map(|whole| whole as f64));
+    number.map_err(|_| refusal(Fault::new(0, "this function takes numbers")))
+}
+
+fn whole(number: f64) -> Answer<i64> {
+    match number.abs() < 9e18 {
+        true => Ok(number as i64),
+        false => Err(refusal(Fault::new(0, format!("{number} is no whole number")))),
+    }
+}
+
+fn mathematics(engine: &mut Engine) {
+    type Function = (&'static str, fn(f64) -> f64);
+    let real: [Function; 8] = [
+        ("sqrt", libm::sqrt),
+        ("exp", libm::exp),
+        ("ln", libm::log),
+        ("log2", libm::log2),
+        ("log10", libm::log10),
+        ("sin", libm::sin),
+        ("cos", libm::cos),
+        ("to_float", |x| x),
+    ];
+    for (name, function) in real {
+        engine.register_fn(name, move |x: Dynamic| number(&x).map(function));
+    }
+    let rounding: [Function; 4] =
+        [("floor", libm::floor), ("ceil", libm::ceil), ("round", libm::round), ("to_int", libm::trunc)];
+    for (name, function) in rounding {
+        engine.register_fn(name, move |x: Dynamic| whole(function(number(&x)?)));
+    }
+    engine.register_fn("pow", |x: Dynamic, y: Dynamic| -> Answer<f64> { Ok(libm::pow(number(&x)?, number(&y)?)) });
+}
+
+fn records(engine: &mut Engine) {
+    engine.register_type_with_name::<Shown>("record");
+    for name in Record::ALL.iter().flat_map(|record| record.fields()) {
+        engine.register_get(name, move |shown: &mut Shown| field(shown, name));
+    }
+    // Rhai tries the indexer for a property without a getter.
+    engine.register_indexer_get(|shown: &mut Shown, name: &str| field(shown, name));
+    engine.register_fn("==", |a: Shown, b: Shown| a.is(&b));
+    engine.register_fn("!=", |a: Shown, b: Shown| !a.is(&b));
+}
+
+fn field(shown: &Shown, name: &str) -> Answer<Dynamic> {
+    shown.field(name).ok_or_else(|| {
+        let (record, name) = (shown.record(), switchyard_base::hint::short(name));
+        let fault = Fault::new(0, format!("{} has no field {name:?}", record.name()));
+        refusal(fault.fixing(&name, nearest(&name, record.fields())))
+    })
+}
+
+fn draw<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> Answer<T> {
+    context::with(|context| context.rng.as_mut().map(draw)).ok_or_else(|| {
+        refusal(Fault::new(0, "random numbers cannot be drawn here; a queue draws them in fn enqueued(task, now)"))
+    })
+}
+
+/// Declares the constant that is being defined as a parameter, and returns its value.
+fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> Answer<f64> {
+    let is_whole = default.is_int() && min.is_int() && max.is_int();
+    let (default, min, max) = (number(&default)?, number(&min)?, number(&max)?);
+    let declared = context::with(|context| {
+        let top = context.top.as_mut().filter(|_| (min..=max).contains(&default) && (max - min).is_finite())?;
+        let name = top.constant.take()?;
+        let value = top.params.iter().find(|(given, _)| *given == name).map_or(default, |(_, value)| *value);
+        top.sliders.push(Slider::new(name.clone(), [value, min, max], is_whole));
+        Some((name, value))
+    });
+    let message = match declared {
+        Some((_, value)) if (min..=max).contains(&value) => return Ok(value),
+        Some((name, value)) => format!("the parameter {name} is {value}: expected {min} to {max}"),
+        None => "a parameter is declared outside functions, as const name = param(default, min, max);".to_owned(),
+    };
+    Err(refusal(Fault::new(0, message)))
+}
+
+/// Rhai's fills a whole list in 1 operation.
+fn pad(list: &mut Array, length: i64, entry: Dynamic) -> Answer<()> {
+    let added = length.clamp(0, ENTRIES as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);
+    context::with(|context| context.spend(added * (1 + weight(&entry).unwrap_or(0))))?;
+    list.resize(list.len() + added as usize, entry);
+    Ok(())
+}
+
+/// Binary insertion sort. The standard library's sort compares in an order that depends on the size of a pointer, and may panic
+/// on a comparison that is no order.
+fn sort(cx: &NativeCallContext, list: &mut Array, compare: &FnPtr) -> Answer<()> {
+    for next in 1..list.len() {
+        let (mut low, mut high) = (0, next);
+        while low < high {
+            let middle = low.midpoint(high);
+            let order: Dynamic = compare.call_within_context(cx, (list[next].clone(), list[middle].clone()))?;
+            match order.as_bool().or_else(|_| number(&order).map(|order| order < 0.0))? {
+                true => high = middle,
+                false => low = middle + 1,
+            }
+        }
+        list[low..=next].rotate_right(1);
+    }
+    Ok(())
+}

@@ -1,0 +1,123 @@
+//! A code exercise: a role to write a script for, a script to begin with, and tests.
+//!
+//! A test bounds a metric, by numbers or by factors on its value under a reference policy. It passes when it holds with every seed.
+
+use super::file::{ExerciseFile, Test};
+use super::judge::{Judge, Judged};
+use crate::scenario::{Bounds, Scenario};
+use crate::script::{Role, Script};
+use serde_json::Value;
+
+/// The seeds of an exercise that does not say how many, and the most.
+const SEEDS: u32 = 5;
+const SEEDS_MAX: u32 = 20;
+/// The reference that means the scenario's own policy.
+const AS_IS: &str = "as-is";
+
+macro_rules! table {
+    ($($key:literal),+ $(,)?) => {
+        /// Every built-in code exercise, in the order of the lessons: its key, which is `write-` and its lesson's, and its text.
+        pub const CODE_EXERCISES: &[(&str, &str)] =
+            &[$((concat!("write-", $key), crate::static_text!("learn/exercises/write-", $key, ".yaml"))),+];
+    };
+}
+
+table! {
+    "queues",
+    "shortest",
+    "starvation",
+    "turns",
+    "shares",
+    "choices",
+    "packing",
+    "graphs",
+    "autoscaling",
+    "retries",
+}
+
+/// The rules of a code exercise.
+#[derive(Clone, Debug)]
+pub struct Coding {
+    role: Role,
+    start: String,
+    seeds: u32,
+    pub(super) tests: Vec<Test>,
+    /// The scenario under its own policy.
+    pub(super) plain: Scenario,
+    /// For each test that has a reference, the scenario under that policy.
+    pub(super) references: Vec<Option<Scenario>>,
+}
+
+impl Coding {
+    /// Checks the rules of a file that asks for a script in `role`. Nothing is run or compiled.
+    pub(super) fn new(role: Role, file: &ExerciseFile, scenario: &Scenario) -> Result<Self, String> {
+        let has_others = file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
+        if has_others || file.tests.is_empty() || file.start.trim().is_empty() {
+            return Err("a code exercise has write, start and tests, and no goals, choices or inputs".to_owned());
+        }
+        if file.seeds > SEEDS_MAX {
+            return Err(format!("an exercise has at most {SEEDS_MAX} seeds"));
+        }
+        if !scenario.suits(role) {
+            let role = role.key();
+            return Err(format!("the scenario of the exercise never calls a {role} script"));
+        }
+        let references = file.tests.iter().map(|test| check(test, role, scenario)).collect::<Result<_, _>>()?;
+        let seeds = if file.seeds == 0 { SEEDS } else { file.seeds };
+        let (start, tests) = (file.start.clone(), file.tests.clone());
+        Ok(Self { role, start, seeds, tests, plain: scenario.clone(), references })
+    }
+
+    /// What the script decides.
+    #[must_use]
+    pub fn role(&self) -> Role {
+        self.role
+    }
+
+    /// The script that a student begins with.
+    #[must_use]
+    pub fn start(&self) -> Script {
+        Script::new(&self.start)
+    }
+
+    /// The seeds that a student sees: the scenario's own, and those after it.
+    #[must_use]
+    pub fn seeds(&self) -> Vec<u64> {
+        self.seeds_from(self.plain.seed)
+    }
+
+    /// As many seeds, from another first one.
+    #[must_use]
+    pub fn seeds_from(&self, first: u64) -> Vec<u64> {
+        (0..self.seeds).map(|place| first.wrapping_add(place.into())).collect()
+    }
+
+    /// The run of a script with one seed.
+    #[must_use]
+    pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
+        Scenario { seed, ..self.plain.clone() }.scripted(self.role, script.clone())
+    }
+
+    /// The result of each test. For many scripts, one [`Judge`] saves the runs of the references.
+    #[must_use]
+    pub fn judge(&self, script: &Script, seeds: &[u64]) -> Vec<Judged> {
+        Judge::new(self, seeds).judge(script)
+    }
+}
+
+/// Checks a test, and returns the scenario under its reference policy if it has one.
+fn check(test: &Test, role: Role, scenario: &Scenario) -> Result<Option<Scenario>, String> {
+    let Test { metric, min, max, reference, .. } = test;
+    let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
+    if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max) {
+        let metric = crate::hint::short(metric);
+        return Err(format!("the test of {metric:?} needs min or max, and min may not exceed max"));
+    }
+    let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
+    Scenario { expect, ..scenario.clone() }.check().map_err(|problem| problem.message)?;
+    let under = |policy: &Value| match policy.as_str() {
+        Some(AS_IS) => Ok(scenario.clone()),
+        _ => scenario.with(&[(&format!("policies.{}", role.key()), &policy.to_string())]),
+    };
+    reference.as_ref().map(under).transpose().map_err(|error| error.to_string())
+}

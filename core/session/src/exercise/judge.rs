@@ -1,0 +1,200 @@
+//! The judge of a code exercise: it runs a script with each seed, and holds the metrics against the tests' bounds.
+//!
+//! A script fails every test when it stops a run, takes too many steps, or leaves tasks undone. The last rule is needed because
+//! times are measured over completed tasks: a script that ran only the first task would have no waiting time at all.
+
+use super::Coding;
+use crate::clock::Time;
+use crate::expect::{self, Claim};
+use crate::scenario::{Bounds, Scenario};
+use crate::script::{self, Fault, Script};
+use crate::world::World;
+
+/// The most steps of one run. The operations of a script count as steps.
+const STEPS_MAX: u64 = 1_000_000;
+/// A script must complete this many percent of the tasks that the scenario's own policy completes.
+const DONE_MIN: f64 = 90.0;
+
+/// The result of one test, with the seed that came closest to a bound or went furthest beyond it.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Judged {
+    /// Whether the test holds with every seed.
+    pub passed: bool,
+    /// The worst seed.
+    pub seed: u64,
+    /// The metric with that seed; `None` when the run has none.
+    pub value: Option<f64>,
+    /// The lower bound with that seed, in the metric's unit.
+    pub min: Option<f64>,
+    /// The upper bound with that seed, in the metric's unit.
+    pub max: Option<f64>,
+    /// Why the run does not count.
+    pub fault: Option<Fault>,
+}
+
+impl Judged {
+    /// The value and its bounds as an expectation about `metric`, which prints them with their label and unit.
+    #[must_use]
+    pub fn claim(&self, metric: &str) -> Claim {
+        Claim { name: metric.to_owned(), bounds: Bounds { min: self.min, max: self.max }, value: self.value }
+    }
+
+    /// The distance to the nearer bound: negative beyond it.
+    fn slack(&self) -> f64 {
+        let Some(value) = self.value else { return f64::NEG_INFINITY };
+        self.min.map_or(f64::INFINITY, |min| value - min).min(self.max.map_or(f64::INFINITY, |max| max - value))
+    }
+}
+
+/// The tests of an exercise with their bounds for some seeds.
+#[derive(Clone, Debug)]
+pub struct Judge {
+    coding: Coding,
+    trials: Vec<Trial>,
+}
+
+/// What is asked of a script with one seed.
+#[derive(Clone, Debug)]
+struct Trial {
+    seed: u64,
+    /// The tasks that the scenario's own policy completes.
+    done: f64,
+    /// For each test; `None` when the run of its reference has no such metric.
+    bounds: Vec<Option<Bounds>>,
+}
+
+/// What a run ended with.
+struct Measured {
+    done: f64,
+    /// The metric of each test.
+    values: Vec<Option<f64>>,
+}
+
+impl Judge {
+    /// Runs the references with these seeds; with the exercise's own when none is given.
+    #[must_use]
+    pub fn new(coding: &Coding, seeds: &[u64]) -> Self {
+        let seeds = if seeds.is_empty() { coding.seeds() } else { seeds.to_vec() };
+        Self { coding: coding.clone(), trials: seeds.into_iter().map(|seed| Trial::new(coding, seed)).collect() }
+    }
+
+    /// The first test whose reference gives no value with some seed, by its place: no script can pass it.
+    #[must_use]
+    pub fn unbounded(&self) -> Option<usize> {
+        self.trials.iter().find_map(|trial| trial.bounds.iter().position(Option::is_none))
+    }
+
+    /// The result of each test.
+    #[must_use]
+    pub fn judge(&self, script: &Script) -> Vec<Judged> {
+        let mut judging = Judging::new(script.clone());
+        loop {
+            if let Some(judged) = self.advance(&mut judging, STEPS_MAX) {
+                return judged;
+            }
+        }
+    }
+
+    /// Goes on for at most so many steps. It has a result after the last seed, or after the first run that does not count.
+    pub fn advance(&self, judging: &mut Judging, steps: u64) -> Option<Vec<Judged>> {
+        let Some(trial) = self.trials.get(judging.trial) else { return Some(judging.worst.clone()) };
+        let values = match trial.advance(&self.coding, judging, steps).transpose()? {
+            Ok(values) => values,
+            Err(fault) => {
+                let failed = |place| Judged { fault: Some(fault.clone()), ..trial.judged(place, None) };
+                return Some((0..trial.bounds.len()).map(failed).collect());
+            }
+        };
+        for (place, value) in values.into_iter().enumerate() {
+            let judged = trial.judged(place, value);
+            match judging.worst.get_mut(place) {
+                Some(known) if judged.slack() < known.slack() => *known = judged,
+                Some(_) => {}
+                None => judging.worst.push(judged),
+            }
+        }
+        judging.trial += 1;
+        None
+    }
+}
+
+/// A script part of the way through its tests, so that a page can judge it between frames.
+pub struct Judging {
+    script: Script,
+    /// The place of the seed that runs, and its run once that has begun.
+    trial: usize,
+    world: Option<World>,
+    worst: Vec<Judged>,
+}
+
+impl Judging {
+    /// Before the first seed.
+    #[must_use]
+    pub fn new(script: Script) -> Self {
+        Self { script, trial: 0, world: None, worst: Vec::new() }
+    }
+}
+
+impl Trial {
+    fn new(coding: &Coding, seed: u64) -> Self {
+        let mut runs: Vec<(&Scenario, Option<Measured>)> = Vec::new();
+        for scenario in [&coding.plain].into_iter().chain(coding.references.iter().flatten()) {
+            if runs.iter().all(|(known, _)| *known != scenario) {
+                let world = World::new(&Scenario { seed, ..scenario.clone() }).ok();
+                runs.push((scenario, world.and_then(|mut world| measure(coding, &mut world, STEPS_MAX).ok()?)));
+            }
+        }
+        let measured = |scenario: &Scenario| runs.iter().find(|(known, _)| *known == scenario)?.1.as_ref();
+        let bounds = coding.tests.iter().zip(&coding.references).enumerate().map(|(place, (test, reference))| {
+            let unit = reference.as_ref().map_or(Some(1.0), |scenario| measured(scenario)?.values[place])?;
+            Some(Bounds { min: test.min.map(|min| min * unit), max: test.max.map(|max| max * unit) })
+        });
+        Self { seed, done: measured(&coding.plain).map_or(0.0, |plain| plain.done), bounds: bounds.collect() }
+    }
+
+    /// The metric of each test under a script, once its run has ended.
+    fn advance(&self, coding: &Coding, judging: &mut Judging, steps: u64) -> Result<Option<Vec<Option<f64>>>, Fault> {
+        let begun = || {
+            script::sliders(coding.role(), &judging.script)?;
+            World::new(&coding.scenario(&judging.script, self.seed))
+                .map_err(|problem| Fault::new(0, problem.to_string()))
+        };
+        let mut world = judging.world.take().map_or_else(begun, Ok)?;
+        let Some(Measured { done, values }) = measure(coding, &mut world, steps)? else {
+            judging.world = Some(world);
+            return Ok(None);
+        };
+        let needed = libm::ceil(self.done * DONE_MIN / 100.0);
+        if done < needed {
+            return Err(Fault::new(0, format!("only {done} tasks were completed: expected at least {needed}")));
+        }
+        Ok(Some(values))
+    }
+
+    fn judged(&self, place: usize, value: Option<f64>) -> Judged {
+        let Bounds { min, max } = self.bounds[place].unwrap_or(Bounds { min: None, max: None });
+        let value = value.filter(|value| !value.is_nan() && self.bounds[place].is_some());
+        let judged = Judged { passed: false, seed: self.seed, value, min, max, fault: None };
+        Judged { passed: judged.slack() >= 0.0, ..judged }
+    }
+}
+
+/// `None` while the run goes on.
+fn measure(coding: &Coding, world: &mut World, steps: u64) -> Result<Option<Measured>, Fault> {
+    let has_ended = world.run_some(Time::NEVER, steps.min(STEPS_MAX - world.steps()), &mut ());
+    if let Some(halt) = world.script_fault() {
+        return Err(halt.fault.clone());
+    }
+    if world.steps() >= STEPS_MAX {
+        return Err(Fault::new(0, format!("the run took more than {STEPS_MAX} steps: the script is too slow")));
+    }
+    if !has_ended {
+        return Ok(None);
+    }
+    let view = world.view();
+    // With clients a task is an attempt, and a request is done when it is answered.
+    let done = expect::figure(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
+    let values = coding.tests.iter().map(|test| expect::value(&view, world, &test.metric)).collect();
+    Ok(Some(Measured { done, values }))
+}

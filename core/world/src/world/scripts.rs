@@ -1,0 +1,125 @@
+//! Runs with scripted policies: each step is metered, and the first error of a script ends the run after its step.
+//!
+//! Operations count as steps of the world. So whatever bounds steps, a frame of the page or the judging of an exercise, bounds
+//! scripts too.
+
+use super::World;
+use super::scheduler::policies::Choice;
+use crate::clock::Time;
+use crate::interpreter::Datum;
+use crate::policy::{Family, Policy};
+use crate::queue::{Item, QueueDiscipline};
+use crate::scenario::Problem;
+use crate::script::{Halt, Role, meter, records};
+use crate::trace::AnySink;
+
+/// So many operations take about as long as a step without a script.
+const OPERATIONS_PER_STEP: u64 = 16;
+/// The most operations at one moment of simulated time, and what each task that arrives at that moment adds.
+const OPERATIONS_PER_MOMENT: u64 = 3_000_000;
+const OPERATIONS_PER_ARRIVAL: u64 = 20_000;
+
+/// The most operations for the keys of one view. A script may be slow only between events, where no step would notice.
+const OPERATIONS_PER_VIEW: u64 = 500_000;
+
+/// What a run with scripts has besides.
+#[derive(Clone, Default)]
+pub(super) struct Scripts {
+    halt: Option<Halt>,
+    moment: Time,
+    /// Operations at that moment, and the tasks that had arrived before it.
+    spent: u64,
+    arrived: u64,
+}
+
+/// Tells the script of a policy the names of the classes.
+pub(super) fn name_classes<F: Family>(policy: &mut Policy<F>, classes: &[String]) {
+    if let Some(script) = policy.slot_mut() {
+        *script = script.knowing(classes);
+    }
+}
+
+impl Choice {
+    pub(super) fn name_classes(&mut self, classes: &[String]) {
+        match self {
+            Self::Queue(policy) => name_classes(policy, classes),
+            Self::Balance(policy) => name_classes(policy, classes),
+            Self::Place(policy) => name_classes(policy, classes),
+            Self::Predict(_) => {}
+        }
+    }
+}
+
+impl World {
+    /// The error of a script at which the run has stopped for good. Its figures are then those of an unfinished run.
+    #[must_use]
+    pub fn script_fault(&self) -> Option<&Halt> {
+        self.scripts.as_ref()?.halt.as_ref()
+    }
+
+    /// Refuses a run that a script has stopped, whose figures must not pass for results.
+    ///
+    /// # Errors
+    /// The [`World::script_fault`].
+    pub fn check_scripts(&self) -> Result<(), Problem> {
+        self.script_fault().map_or(Ok(()), |halt| Err(Problem { path: String::new(), message: halt.to_string() }))
+    }
+
+    /// Bounds the scripts that a view calls.
+    pub(super) fn viewing<T>(look: impl FnOnce() -> T) -> T {
+        meter::aside(OPERATIONS_PER_VIEW, look)
+    }
+
+    #[inline(never)]
+    pub(super) fn go_metered(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
+        let Some(mut scripts) = self.scripts.take() else { return 0 };
+        let start = self.steps;
+        while self.steps - start < most && scripts.halt.is_none() {
+            let arrivals = self.counts.arrived - scripts.arrived;
+            meter::start((OPERATIONS_PER_MOMENT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.spent));
+            // With its scripts taken out, the world steps as any other.
+            let (before, stepped) = (self.counts.arrived, self.go(until, 1, sink) == 1);
+            let (spent, halt) = meter::stop(self.now);
+            self.scripts = None; // an alarm may have scheduled another script
+            if self.now != scripts.moment {
+                *scripts = Scripts { moment: self.now, arrived: before, ..Scripts::default() };
+            }
+            scripts.spent += spent;
+            scripts.halt = halt;
+            self.steps += spent / OPERATIONS_PER_STEP;
+            if !stepped {
+                break;
+            }
+        }
+        self.scripts = Some(scripts);
+        (self.steps - start).min(most)
+    }
+
+    /// The present values of the names of a role, as a script would write them: those of the task that is next or else runs, of the
+    /// first node, and of the first autoscaler's last look. A name without a value is left out.
+    #[must_use]
+    pub fn script_values(&self, role: Role) -> Vec<(&'static str, String)> {
+        let script = self.regime.policies.script(role).cloned().unwrap_or_default().knowing(&self.setup.classes);
+        let task = Self::viewing(|| self.next_item()).map(|item| records::task(&script, &item, item.mark));
+        let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node);
+        let shown: Vec<_> = task.into_iter().chain(node).chain(self.scripted_metrics()).collect();
+        let value = |name: &str| match name.split_once('.') {
+            None => (name == "now").then(|| records::seconds(self.now.0)),
+            Some((_, "turn")) if self.regime.policies.queue.script().is_none() => None,
+            Some((of, field)) => shown.iter().find_map(|datum| {
+                let Datum::Record(record, fields) = datum else { return None };
+                let place = record.fields().iter().position(|known| *known == field && record.name() == of)?;
+                fields.get(place).cloned()
+            }),
+        };
+        role.names().filter_map(|name| Some((name.name, records::written(&value(name.name)?)))).collect()
+    }
+
+    fn next_item(&self) -> Option<Item> {
+        let first = |queue: &dyn QueueDiscipline| queue.first(self.now, 1).pop();
+        let running =
+            || self.workers.iter().find_map(|worker| Some(worker.progress(worker.running.first()?, self.now)));
+        let waiting = || self.workers.iter().find_map(|worker| first(&*worker.queue));
+        first(&*self.dispatcher().central).or_else(waiting).or_else(running)
+    }
+}

@@ -1,0 +1,42 @@
+title:
+  en: "Write an autoscaler"
+  zh: "编写自动扩缩容器"
+task:
+  en: "The load rises and then falls, and a replica takes 30 s to start. This script follows the backlog, so it orders far too many and drops them again. Keep the waits short with fewer replicas, and give them back at the end."
+  zh: "负载先升后降，而副本启动需要 30 秒。这个脚本紧跟积压量，所以一会儿申请过多，一会儿又全部撤掉。请用较少的副本保持较短的等待，并在最后归还多余的副本。"
+hints:
+  - en: "The backlog keeps growing while replicas start. metrics.busy, the number of requests being served, does not. Add headroom to it."
+    zh: "副本启动期间，积压量还会继续增长；而正在处理的请求数 metrics.busy 不会。在它的基础上留出余量。"
+  - en: "A variable outside the function, such as let load = 5.0; keeps its value between calls. Use it for a moving average."
+    zh: "函数之外的变量（如 let load = 5.0;）在两次调用之间保持不变，可以用它计算移动平均。"
+scenario:
+  version: 1
+  title: Write an autoscaler
+  seed: 1
+  until: 6m
+  nodes: [{count: 3, cpu: 8}]
+  workload:
+    - class: requests
+      arrivals: {diurnal: {rate: 1.2, swing: 0.8, period: 8m}}
+      service: {uniform: {low: 2s, high: 4s}}
+  services:
+    - {name: web, replicas: 8, placed_on: [w1, w2, w3, w1, w2, w3, w1, w2], requests: {cpu: 1}, start: 30s}
+  policies: {balance: least_connections}
+  autoscale:
+    services:
+      - {service: web, class: requests, max: 24, metric: backlog, target: 1, down: {window: 0}}
+write: autoscaler
+start: |
+  fn replicas(metrics) {
+      metrics.backlog
+  }
+tests:
+  - metric: all.wait.p90
+    max: 2
+    say: {en: "9 of 10 requests wait at most 2 s", zh: "九成请求的等待时间不超过 2 秒"}
+  - metric: autoscalers.web.peak
+    max: 16
+    say: {en: "There are never more than 16 replicas", zh: "副本数始终不超过 16"}
+  - metric: autoscalers.web.replicas
+    max: 6
+    say: {en: "At the end there are at most 6 replicas", zh: "结束时副本数不超过 6"}

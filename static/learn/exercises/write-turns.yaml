@@ -1,0 +1,33 @@
+title:
+  en: "Write round robin"
+  zh: "编写时间片轮转"
+task:
+  en: "8 tasks arrive at almost the same time, and each runs to its end. Let them take turns, so that each starts soon, without switching more often than needed."
+  zh: "8 个任务几乎同时到达，每个都一直运行到结束。请让它们轮流运行：每个任务都能很快开始，切换又不过于频繁。"
+hints:
+  - en: "fn quantum(task) returns the length of a time slice in seconds. The last task waits for 7 slices."
+    zh: "fn quantum(task) 返回时间片的长度，单位是秒。最后一个任务要等 7 个时间片。"
+  - en: "A preempted task keeps its task.arrival, so it would run again at once. It gets a new task.turn each time it enters the queue."
+    zh: "被抢占的任务 task.arrival 不变，所以它会立刻再次运行；而每次进入队列，它都会得到新的 task.turn。"
+scenario:
+  version: 1
+  title: Write round robin
+  seed: 1
+  until: 2m
+  nodes: [{name: cpu}]
+  workload:
+    - {class: tasks, limit: 8, arrivals: {deterministic: {every: 10ms}}, service: {uniform: {low: 3s, high: 8s}}}
+  policies: {queue: fcfs}
+write: queue
+start: |
+  fn key(task, now) {
+      task.arrival
+  }
+tests:
+  - metric: all.response.max
+    max: 8
+    say: {en: "Every task starts within 8 s of its arrival", zh: "每个任务的响应时间都不超过 8 秒"}
+  - metric: tally.preempted
+    max: 1.5
+    reference: {round_robin: {quantum: 1s}}
+    say: {en: "There are at most 1.5 times as many preemptions as with slices of 1 s", zh: "抢占次数至多是时间片为 1 秒时的 1.5 倍"}

@@ -1,0 +1,95 @@
+//! Scripted policies: equal runs and equal errors on both hosts.
+
+use std::fmt::Write as _;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::script::{Role, Script, sliders};
+use switchyard::session::Session;
+use wasm_bindgen_test::wasm_bindgen_test;
+
+const SCENARIO: &str = "version: 1
+nodes: [{count: 3}]
+workload: [{arrivals: {poisson: {rate: 4}}, service: {exponential: {mean: 1s}}, limit: 60}]";
+
+const STATEFUL: &str = "let heat = #{};
+fn pick(task, nodes) {
+    let rated = [];
+    for node in nodes { rated.push([(heat[node.name] ?? 0.0) + ln(1.0 + random()), node]); }
+    rated.sort(|a, b| a[0] - b[0]);
+    heat[rated[0][1].name] = rated[0][0] + pow(task.work, 0.7) + exp(sin(task.arrival));
+    rated[0][1]
+}";
+
+/// What a queue's script does on its line 4, from the task with id 5 on.
+const MISTAKES: [&str; 20] = [
+    "loop {}",
+    "let n = 0; while n >= 0 { n += 1; }",
+    "key(task, now)",
+    r#"let text = "a"; loop { text += text; }"#,
+    "let list = [1]; loop { list += list; }",
+    "let list = []; loop { list = [list]; }",
+    "loop { let list = []; list.pad(19000, 0); }",
+    r#""soon""#,
+    "task.work - task.class",
+    "if task.work { 1 }",
+    "0.0 / 0.0",
+    "1 / (task.id - task.id)",
+    "task.wrok",
+    "sqr(task.work)",
+    "random()",
+    "count += 1; count",
+    "if task.work > 1: 2",
+    "cuont",
+    "sleep(100)",
+    r#"import "file" as file;"#,
+];
+
+fn scripted(role: Role, source: &str) -> Scenario {
+    switchyard_script::install();
+    Scenario::parse(SCENARIO).expect("it is sound").scripted(role, Script::new(source))
+}
+
+/// The error of a script, and the event before which it stopped the run.
+fn error(role: Role, source: &str) -> String {
+    let mut session = Session::new(scripted(role, source)).expect("it is sound");
+    if let Err(fault) = sliders(role, &Script::new(source)) {
+        return fault.to_string();
+    }
+    session.seek(Time::NEVER);
+    assert!(session.is_over());
+    format!("#{} {}", session.world().next_seq().0, session.world().script_fault().expect(source))
+}
+
+#[wasm_bindgen_test(unsupported = test)]
+fn state_and_chance_leave_the_same_trace_also_after_rewinding() {
+    let shuffle = Role::Queue.examples().find(|example| example.key == "shuffle").unwrap().source;
+    let mut session =
+        Session::new(scripted(Role::Balance, STATEFUL).scripted(Role::Queue, Script::new(shuffle))).unwrap();
+    session.seek(Time::NEVER);
+    assert_eq!((session.world().script_fault(), session.world().tally().completed), (None, 60));
+    for seconds in [9, 0, 4] {
+        session.seek(Time(seconds * 1_000_000));
+        assert!(!session.view().over);
+        while session.step().is_some() {}
+        assert_eq!(session.fingerprint().to_string(), "71cb212357424c7b");
+    }
+}
+
+/// Both hosts compare with one file, written natively with `BLESS=1`.
+#[wasm_bindgen_test(unsupported = test)]
+fn a_mistake_stops_the_run_at_the_same_event_and_names_its_line() {
+    let queue = MISTAKES.map(|line| (Role::Queue, "key(task, now)", "0", line));
+    let balance = [r#""w9""#, "nodes[7]"].map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));
+    let mut found = String::new();
+    for (role, function, sound, line) in queue.into_iter().chain(balance) {
+        let said =
+            error(role, &format!("let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {sound}; }}\n{line}\n}}"));
+        assert!(said.contains("line 4 of"), "{line}: {said}");
+        writeln!(found, "{line}\n    {said}").unwrap();
+    }
+    #[cfg(not(target_arch = "wasm32"))]
+    if std::env::var_os("BLESS").is_some() {
+        return std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/golden/script-errors.txt"), found).unwrap();
+    }
+    assert_eq!(found, include_str!("../../golden/script-errors.txt"));
+}
