@@ -2,6 +2,7 @@
 //!
 //! | has | is |
 //! | --- | --- |
+//! | a JSON object whose first key is `switchyard_recording` | a recording |
 //! | a JSON object with `resourceSpans` | an OpenTelemetry trace |
 //! | one with `operationName` and `spanID` | a trace of Jaeger |
 //! | an expression with `(?<clock>` in its first line, or a host before its vector clock | a ShiViz log |
@@ -12,6 +13,7 @@ mod expression;
 mod shiviz;
 mod otlp;
 mod jaeger;
+mod recorded;
 
 use crate::{Recording, Text, text};
 use switchyard_history::{Error, Place};
@@ -32,7 +34,7 @@ pub struct Selection {
     pub pattern: Option<String>,
 }
 
-/// Reads a history, a ShiViz log, or a trace of OpenTelemetry or Jaeger.
+/// Reads a history, a recording, a ShiViz log, or a trace of OpenTelemetry or Jaeger.
 ///
 /// # Errors
 /// With line and column, when the text is none of them.
@@ -46,7 +48,9 @@ pub fn read(text: &str) -> Result<Recording, Error> {
 /// As [`read()`], and when the text has no such execution.
 pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> {
     let (text, is_plain) = (text.trim_start_matches('\u{feff}'), *selection == Selection::default());
-    let reader: &dyn Fn(&str) -> Result<Recording, Error> = if is_plain && otlp::is_trace(text) {
+    let reader: &dyn Fn(&str) -> Result<Recording, Error> = if is_plain && recorded::is_recording(text) {
+        &recorded::read
+    } else if is_plain && otlp::is_trace(text) {
         &otlp::read
     } else if is_plain && jaeger::is_trace(text) {
         &jaeger::read

@@ -31,6 +31,7 @@
 //! | [`transactions`] | isolation levels: Adya's anomalies, by cycles of dependencies |
 //! | [`judge()`], [`Criterion`], [`describe()`] | any of these checkers; the table of their names; a verdict in sentences |
 //! | [`read()`] | histories from Jepsen, Elle, porcupine and tables |
+//! | [`workload`] | Maelstrom's 10 workloads: their histories, checkers and files |
 //! | [`store`] | etcd, ZooKeeper, a lock, quorums and version vectors as state machines |
 //! | [`cases`] | exercises: JSON in, JSON out |
 
@@ -51,6 +52,7 @@ mod judge;
 mod criterion;
 mod describe;
 mod read;
+pub mod workload;
 pub mod store;
 pub mod cases;
 

@@ -10,6 +10,7 @@ mod dependencies;
 mod real_time;
 
 pub use real_time::strictly_serializable;
+pub(crate) use real_time::strictly_serializable_by_reads;
 
 use crate::graph::Graph;
 use crate::verdict::{Anomaly, Caveat, Dependency, Edge, Finding};
@@ -54,7 +55,7 @@ impl Anomaly {
 /// At an operation that is no transaction, a value that is written twice, or a write that `order` lacks.
 pub fn check(history: &History, order: Option<&VersionOrder>, level: Isolation, work: Work) -> Result<Verdict, Error> {
     let versions = Versions::new(history, order)?;
-    let (found, searched) = search(history, &versions, work);
+    let (found, searched) = search(history, &versions, level, work);
     Ok(verdict(found.findings(|anomaly| anomaly.forbidden_from() <= level), searched, versions.is_open))
 }
 
@@ -64,15 +65,21 @@ pub fn check(history: &History, order: Option<&VersionOrder>, level: Isolation, 
 /// As [`check`].
 pub fn read_uncommitted(history: &History, work: Work) -> Result<Verdict, Error> {
     let versions = Versions::new(history, None)?;
-    let (found, searched) = search(history, &versions, work);
+    let (found, searched) = search(history, &versions, Isolation::ReadCommitted, work);
     // Reads of a list that disagree are allowed here, and hide the order of its versions.
     let is_open = versions.is_open || found.anomalies.contains_key(&Anomaly::IncompatibleOrder);
     Ok(verdict(found.findings(|anomaly| matches!(anomaly, Anomaly::G0 | Anomaly::Duplicate)), searched, is_open))
 }
 
-fn search(history: &History, versions: &Versions, work: Work) -> (Dependencies, Result<(), Exhausted>) {
+fn search(
+    history: &History,
+    versions: &Versions,
+    level: Isolation,
+    work: Work,
+) -> (Dependencies, Result<(), Exhausted>) {
     let (mut found, mut work) = (Dependencies::default(), with_passes(history, work));
-    let searched = found.collect(history, versions, &mut work).and_then(|()| cycles(history, &mut found, &mut work));
+    let searched =
+        found.collect(history, versions, &mut work).and_then(|()| cycles(history, &mut found, level, &mut work));
     (found, searched)
 }
 
@@ -96,7 +103,7 @@ fn verdict(findings: Vec<Finding>, searched: Result<(), Exhausted>, is_open: boo
     verdict
 }
 
-fn cycles(history: &History, found: &mut Dependencies, work: &mut Work) -> Result<(), Exhausted> {
+fn cycles(history: &History, found: &mut Dependencies, level: Isolation, work: &mut Work) -> Result<(), Exhausted> {
     use Dependency::{Rw, Wr, Ww};
     let (count, edges) = (history.operations.len(), &found.edges);
     let graph = |kinds: &[Dependency]| {
@@ -111,9 +118,14 @@ fn cycles(history: &History, found: &mut Dependencies, work: &mut Work) -> Resul
         found.anomalies.extend(cycle);
         is_found
     };
-    let (flow, all) = (graph(&[Ww, Wr]), graph(&[Ww, Wr, Rw]));
+    let flow = graph(&[Ww, Wr]);
     note(Anomaly::G0, graph(&[Ww]).cycle(work)?);
     let is_circular = note(Anomaly::G1c, flow.cycle(work)?);
+    // Read committed allows every cycle with an anti-dependency, and the search for those is not linear.
+    if level == Isolation::ReadCommitted {
+        return Ok(());
+    }
+    let all = graph(&[Ww, Wr, Rw]);
     let components = all.components();
     let in_cycle = |edge: &Edge| edge.dependency == Rw && components[edge.from] == components[edge.to];
     let suspects: Vec<_> = (0..edges.len()).filter(|&number| in_cycle(&edges[number])).collect();

@@ -21,9 +21,10 @@
 //! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
 //! | `replicas`, `walk`, `schedule` | a protocol's replicas under chosen steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as the textbooks have them |
-//! | `timed` | the event queue and the timers of the next two |
+//! | `timed` | the event queue and the timers of the next three |
 //! | [`store`] | a replicated store with clients, locks and recipes, in time |
 //! | [`threat`] | a scheduler under an attacker after Dolev and Yao, with defences that can be switched |
+//! | `workbench` | other people's programs as nodes, under the workloads and rules of Maelstrom |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
 //! | `hunt` | which run each seed of a hunt stands for |
 //! | `subject` | the one interface to all of them |
@@ -42,6 +43,9 @@ mod model;
 mod timed;
 pub mod store;
 pub mod threat;
+// Public for the command line; it is not a stable interface.
+#[doc(hidden)]
+pub mod workbench;
 mod experiment;
 mod builtin;
 mod hunt;

@@ -10,8 +10,9 @@ const EXPERIMENT: [&str; 4] = ["store", "schedule", "model", "threat"];
 const SCENARIO: [&str; 3] = ["nodes", "workload", "control"];
 /// The top-level keys of Kubernetes objects and of Compose files.
 const DEPLOYMENT: [&str; 2] = ["apiVersion", "services"];
-/// What Jepsen, Elle, porcupine, ShiViz, OpenTelemetry and Jaeger write, without white space.
-const RECORDED: [&str; 5] = [":invoke", "\"type\":\"invoke\"", "(?<clock>", "\"resourceSpans\":", "\"traceID\":"];
+/// What Jepsen, Elle, porcupine, ShiViz, OpenTelemetry, Jaeger and `switchyard test` write, without white space.
+const RECORDED: [&str; 6] =
+    ["{\"switchyard_recording\":", ":invoke", "\"type\":\"invoke\"", "(?<clock>", "\"resourceSpans\":", "\"traceID\":"];
 /// The same for `kubectl -o json` and WfCommons.
 const WORKLOAD: [&str; 2] = ["\"apiVersion\":", "\"workflow\":"];
 

@@ -5,7 +5,7 @@
 
 use super::dependencies::Dependencies;
 use super::versions::Versions;
-use super::{closed, cycles, verdict, with_passes};
+use super::{Isolation, closed, cycles, verdict, with_passes};
 use crate::graph::Graph;
 use crate::verdict::Dependency::{self, Rw, Wr, Ww};
 use crate::verdict::{Anomaly, Edge, Finding};
@@ -24,12 +24,21 @@ const REAL_TIME: usize = usize::MAX;
 pub fn strictly_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
     let mut versions = Versions::new(history, None)?;
     versions.follow_real_time(history);
+    Ok(judge(history, &versions, work))
+}
+
+/// The same for a checker that learns the order of a register's versions from reads alone, as Maelstrom's does.
+pub(crate) fn strictly_serializable_by_reads(history: &History, work: Work) -> Result<Verdict, Error> {
+    Ok(judge(history, &Versions::new(history, None)?, work))
+}
+
+fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
     let (mut found, mut work, mut timed) = (Dependencies::default(), with_passes(history, work), None);
-    let searched = found.collect(history, &versions, &mut work).and_then(|()| {
+    let searched = found.collect(history, versions, &mut work).and_then(|()| {
         timed = cycle(history, &versions.committed, &found.edges, &mut work)?;
         if timed.is_some() {
             // The verdict is certain, and more findings are a courtesy.
-            _ = cycles(history, &mut found, &mut Work(work.0 / 2));
+            _ = cycles(history, &mut found, Isolation::Serializable, &mut Work(work.0 / 2));
         }
         Ok(())
     });
@@ -37,7 +46,7 @@ pub fn strictly_serializable(history: &History, work: Work) -> Result<Verdict, E
     if let Some(timed) = timed.filter(|timed| findings.is_empty() || !timed.real_time().is_empty()) {
         findings.insert(0, timed);
     }
-    Ok(verdict(findings, searched, versions.is_open))
+    verdict(findings, searched, versions.is_open)
 }
 
 /// A cycle with as few anti-dependencies as the work lets it find.

@@ -8,3 +8,4 @@ mod transactions;
 mod reading;
 mod describing;
 mod stores;
+mod workloads;

@@ -1,4 +1,5 @@
-//! The event queue of the laboratory's timed systems, [`super::store`] and [`super::threat`], with the timers of their replicas.
+//! The event queue of the laboratory's timed systems, with the timers of their replicas: [`super::store`], [`super::threat`] and
+//! [`super::workbench`].
 
 use crate::clock::{Duration, Time};
 use crate::rng::Rng;

@@ -1,0 +1,162 @@
+//! The workloads of Maelstrom: their histories, their checkers, and the files that it writes.
+//!
+//! [`check`] gives 2 verdicts. One follows Maelstrom's rules. The strict one also demands what those let pass, such as a
+//! value in every final read. Requests, clients and the network are the host's business, and are not known here.
+//!
+//! ```
+//! use serde_json::json;
+//! use switchyard_history::Holds;
+//! use switchyard_history::workload::{Entry, Kind, Options, Workload, check};
+//!
+//! let call = Entry::invoke(0, 0, "n1", "echo", json!("ping"));
+//! let answer = call.completed(1_000, Kind::Ok, json!("pong"));
+//! let report = check(Workload::Echo, &[call, answer], &Options::default());
+//! assert_eq!(report.verdict, Holds::No);
+//! assert_eq!(report.findings[0].sentence, r#"n1 answered "pong" to the echo of "ping""#);
+//! ```
+//!
+//! # Operations
+//!
+//! A `fail` or an `info` repeats the value of its `invoke`, except as noted.
+//!
+//! | workload | `f` | value of `invoke` | value of `ok` |
+//! | --- | --- | --- | --- |
+//! | `echo` | `echo` | the payload | the answer's `echo` |
+//! | `unique-ids` | `generate` | `null` | the id |
+//! | `broadcast` | `broadcast` | the message | the same |
+//! | `g-set`, the counters | `add` | the element, or the delta | the same |
+//! | `broadcast`, `g-set` | `read` | `null` | the list |
+//! | the counters | `read` | `null` | the integer |
+//! | `lin-kv` | `read` | `[key, null]` | `[key, value]` |
+//! | | `write` | `[key, value]` | the same |
+//! | | `cas` | `[key, [from, to]]` | the same |
+//! | `kafka` | `send` | `[["send", key, msg]]` | `[["send", key, [offset, msg]]]` |
+//! | | `poll` | `[["poll"]]` | `[["poll", {key: [[offset, msg], …]}]]`; also of a `fail` or `info` of its commit |
+//! | | `assign` | `[key, …]` | `{key: committed offset or null}` for every key; `[key, …]` if the node was not asked |
+//! | | `crash` | `null` | none: it ends as `info` |
+//! | transactions | `txn` | `[[f, key, value], …]` | the answer's `txn` |
+
+mod entry;
+mod edn;
+mod files;
+mod report;
+mod calls;
+mod stats;
+mod echo;
+mod unique_ids;
+mod set;
+mod counter;
+mod lin_kv;
+mod kafka;
+mod txn;
+
+pub use edn::Edn;
+pub use entry::{Entry, Failure, Kind, Process};
+pub use files::{history_edn, history_txt, results_edn};
+pub use report::{Finding, Latencies, Missing, Report, Rules};
+
+use crate::{Criterion, Work};
+
+/// What the clients ask of the nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Workload {
+    /// Every payload comes back.
+    Echo,
+    /// No id is given out twice.
+    UniqueIds,
+    /// Every message reaches every node.
+    Broadcast,
+    /// A grow-only set.
+    GSet,
+    /// A grow-only counter.
+    GCounter,
+    /// A counter that also goes down.
+    PnCounter,
+    /// Linearizable registers with compare-and-set.
+    LinKv,
+    /// Append-only logs with committed offsets.
+    Kafka,
+    /// Transactions over registers.
+    TxnRwRegister,
+    /// Transactions over lists.
+    TxnListAppend,
+}
+
+impl Workload {
+    /// Every workload by its name.
+    pub const ALL: [(&str, Self); 10] = [
+        ("echo", Self::Echo),
+        ("unique-ids", Self::UniqueIds),
+        ("broadcast", Self::Broadcast),
+        ("g-set", Self::GSet),
+        ("g-counter", Self::GCounter),
+        ("pn-counter", Self::PnCounter),
+        ("lin-kv", Self::LinKv),
+        ("kafka", Self::Kafka),
+        ("txn-rw-register", Self::TxnRwRegister),
+        ("txn-list-append", Self::TxnListAppend),
+    ];
+
+    /// The workload of a name in [`Self::ALL`].
+    #[must_use]
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.iter().find(|(known, _)| *known == name).map(|(_, workload)| *workload)
+    }
+
+    /// Its name in [`Self::ALL`].
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        Self::ALL[self as usize].0
+    }
+}
+
+/// What is demanded of a run besides its workload's own rules.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The isolation levels of transactions, from [`Options::consistency_model`]. The strongest counts.
+    pub consistency_models: Vec<Criterion>,
+    /// The least share of operations that must be `ok`; `total` is 1.
+    pub availability: Option<f64>,
+    /// The bound on each search.
+    pub work: Work,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self { consistency_models: vec![Criterion::StrictSerializable], availability: None, work: Work::DEFAULT }
+    }
+}
+
+impl Options {
+    /// The isolation levels that transactions can be held to, from the weakest.
+    pub const CONSISTENCY_MODELS: [&str; 5] =
+        ["read-uncommitted", "read-committed", "snapshot-isolation", "serializable", "strict-serializable"];
+
+    /// The level of a name in [`Self::CONSISTENCY_MODELS`], or of Elle's other name for one.
+    #[must_use]
+    pub fn consistency_model(name: &str) -> Option<Criterion> {
+        Criterion::named(name).filter(|model| Self::CONSISTENCY_MODELS.contains(&model.words().0))
+    }
+}
+
+/// Judges a history. An entry's index is its place in `history`.
+///
+/// A call that is never completed counts as `info`, and so does an `ok` whose value has not the shape of the table above;
+/// the strict verdict rejects the latter.
+#[must_use]
+pub fn check(workload: Workload, history: &[Entry], options: &Options) -> Report {
+    let calls = calls::pair(history);
+    let part = match workload {
+        Workload::Echo => echo::check(&calls),
+        Workload::UniqueIds => unique_ids::check(&calls),
+        Workload::Broadcast | Workload::GSet => set::check(&calls),
+        Workload::GCounter | Workload::PnCounter => counter::check(&calls, options.work),
+        Workload::LinKv => lin_kv::check(&calls, options.work),
+        Workload::Kafka => kafka::check(&calls),
+        Workload::TxnRwRegister | Workload::TxnListAppend => txn::check(workload, &calls, options),
+    };
+    let availability = stats::availability(&calls, options.availability);
+    Report::of([("workload", part), ("stats", stats::counts(&calls)), ("availability", availability)])
+}

@@ -1,0 +1,147 @@
+//! Operations: each invocation with its outcome, and the words by which all checkers name them.
+
+use super::report::{Finding, Rules};
+use super::{Entry, Failure, Kind, Process};
+use crate::{Action, History, Model, Operation, Outcome, Place, Value};
+use serde_json::Value as Json;
+use std::collections::BTreeMap;
+
+/// The most characters of a node's data that a sentence shows.
+const SHOWN_MAX: usize = 60;
+
+/// An operation of a client.
+#[derive(Clone, Copy)]
+pub(super) struct Call<'h> {
+    pub(super) invoke: &'h Entry,
+    /// The invocation again if the history ends before the outcome.
+    pub(super) end: &'h Entry,
+    /// The indexes of the 2 entries. They order events, since many can share an instant of virtual time.
+    pub(super) invoked: usize,
+    pub(super) ended: usize,
+}
+
+/// The operations in the order of their invocations.
+pub(super) fn pair(history: &[Entry]) -> Vec<Call<'_>> {
+    let (mut calls, mut open) = (Vec::new(), BTreeMap::new());
+    for (index, entry) in history.iter().enumerate().filter(|(_, entry)| entry.process != Process::Nemesis) {
+        if entry.kind == Kind::Invoke {
+            open.insert(entry.process, calls.len());
+            calls.push(Call { invoke: entry, end: entry, invoked: index, ended: index });
+        } else if let Some(place) = open.remove(&entry.process) {
+            (calls[place].end, calls[place].ended) = (entry, index);
+        }
+    }
+    calls
+}
+
+impl<'h> Call<'h> {
+    /// Never [`Kind::Invoke`].
+    pub(super) fn outcome(&self) -> Kind {
+        if self.end.kind == Kind::Invoke { Kind::Info } else { self.end.kind }
+    }
+
+    pub(super) fn answer(&self) -> Option<&'h Json> {
+        (self.end.kind == Kind::Ok).then_some(&self.end.value)
+    }
+
+    pub(super) fn node(&self) -> Value {
+        self.invoke.node.as_str().into()
+    }
+
+    /// Such as `4.2 s`.
+    pub(super) fn time(&self) -> String {
+        let milliseconds = self.end.time / 1_000_000;
+        let seconds = format!("{}.{:03}", milliseconds / 1_000, milliseconds % 1_000);
+        format!("{} s", seconds.trim_end_matches('0').trim_end_matches('.'))
+    }
+
+    /// Why it is not `ok`, such as `n1 did not answer in time`.
+    pub(super) fn failure(&self) -> String {
+        let what = match &self.end.error {
+            None | Some(Failure::Timeout) => "did not answer in time".to_owned(),
+            Some(error @ Failure::Error(code, _)) => format!("answered with error {code} ({})", error.name()),
+            Some(Failure::Malformed(why)) => format!("gave a malformed answer ({})", printable(why, 2 * SHOWN_MAX)),
+        };
+        format!("{} {what}", self.node())
+    }
+
+    /// The finding about an operation whose value is not `expected`.
+    pub(super) fn malformed(&self, expected: &str) -> Finding {
+        let (f, node, time, value) = (self.invoke.f, self.node(), self.time(), shown(&self.end.value));
+        let sentence = format!("the {f} on {node} at {time} has the value {value}: expected {expected}");
+        Finding::new("malformed", sentence, [self.ended]).under(Rules::Strict)
+    }
+
+    /// The operation for the crate's general checkers. Its place is its line in `history.edn`.
+    pub(super) fn operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
+        let (called, answered) = (self.invoked as i64, (outcome != Outcome::Unknown).then_some(self.ended as i64));
+        let place = Place { line: self.invoked + 1, column: 1 };
+        Operation { client: 0, name: self.invoke.f, key, action, outcome, called, answered, place }
+    }
+}
+
+/// A history for the general checkers, in which each process is a client under the name of its node.
+pub(super) fn history<'c>(model: Model, all: impl IntoIterator<Item = (&'c Call<'c>, Operation)>) -> History {
+    let (mut numbers, mut clients, mut operations) = (BTreeMap::new(), Vec::new(), Vec::new());
+    for (call, operation) in all {
+        let client = *numbers.entry(call.invoke.process).or_insert_with(|| {
+            clients.push(call.node());
+            clients.len() - 1
+        });
+        operations.push(Operation { client, ..operation });
+    }
+    History { model, initial: Value::Nil, clients, operations, decimals: 0 }
+}
+
+/// The strict demand that every node which is asked for a final read answers one.
+pub(super) fn final_reads(calls: &[Call]) -> Option<Finding> {
+    let mut nodes: BTreeMap<&str, &Call> = BTreeMap::new();
+    for call in calls.iter().filter(|call| call.invoke.is_final && call.invoke.f == "read") {
+        let best = nodes.entry(&call.invoke.node).or_insert(call);
+        if call.answer().is_some() {
+            *best = call;
+        }
+    }
+    let finding = match nodes.values().find(|call| call.answer().is_none()) {
+        Some(call) => Finding::new("no-final-read", format!("a final read failed: {}", call.failure()), [call.ended]),
+        None if nodes.is_empty() => Finding::new("no-final-read", "there is no final read".to_owned(), []).undecided(),
+        None => return None,
+    };
+    Some(finding.under(Rules::Strict))
+}
+
+/// JSON in an order, and with 1 spelling of each object.
+pub(super) fn comparable(json: &Json) -> Value {
+    match json {
+        Json::Null => Value::Nil,
+        Json::Bool(flag) => Value::Flag(*flag),
+        // No key of an object is a number, so no other JSON gives this map.
+        Json::Number(number) => number
+            .as_i64()
+            .map_or_else(|| Value::Map(vec![(Value::Int(0), Value::Text(number.to_string()))]), Value::Int),
+        Json::String(text) => text.as_str().into(),
+        Json::Array(items) => Value::List(items.iter().map(comparable).collect()),
+        Json::Object(fields) => {
+            let mut fields: Vec<_> =
+                fields.iter().map(|(key, value)| (key.as_str().into(), comparable(value))).collect();
+            fields.sort();
+            Value::Map(fields)
+        }
+    }
+}
+
+/// The items of an array; none of anything else.
+pub(super) fn items(json: &Json) -> &[Json] {
+    json.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// A node's data as it was sent, but short.
+pub(super) fn shown(json: &Json) -> String {
+    printable(&json.to_string(), SHOWN_MAX)
+}
+
+fn printable(text: &str, length_max: usize) -> String {
+    let is_plain = |letter: char| matches!(letter, '"' | '\'' | '\\') || letter.escape_debug().len() == 1;
+    let letters = text.chars().map(|letter| if is_plain(letter) { letter } else { char::REPLACEMENT_CHARACTER });
+    letters.take(length_max).chain(text.chars().nth(length_max).map(|_| '…')).collect()
+}

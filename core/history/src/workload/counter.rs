@@ -1,0 +1,102 @@
+//! `g-counter` and `pn-counter`: a final read is the sum of all `ok` adds and of some of the `info` adds.
+//!
+//! The strict rules also want a final read from every node. And they hold each earlier read between the sums of the negative
+//! and of the positive adds so far: a node may have heard of any of those, and of no others.
+
+use super::calls::{Call, final_reads};
+use super::report::{EXAMPLES_MAX, Finding, Part, Rules};
+use super::{Edn, Kind};
+use crate::Work;
+use crate::work::Exhausted;
+
+/// Closed ranges. Invariant: ascending, and no 2 touch. No history is long enough to add deltas of 64 bits up to 128.
+type Ranges = Vec<(i128, i128)>;
+
+pub(super) fn check(calls: &[Call], work: Work) -> Part {
+    let mut part = Part::default();
+    let (mut adds, mut reads) = (Vec::new(), Vec::new());
+    for call in calls.iter().filter(|call| call.outcome() != Kind::Fail) {
+        let (numbers, value) = match (call.invoke.f, call.answer()) {
+            ("read", None) => continue,
+            ("read", Some(answer)) => (&mut reads, answer),
+            _ => (&mut adds, &call.invoke.value),
+        };
+        match value.as_number().and_then(serde_json::Number::as_i128) {
+            Some(number) => numbers.push((call, number)),
+            None => part.note("malformed", || call.malformed("an integer")),
+        }
+    }
+    let (finals, earlier): (Vec<_>, Vec<_>) = reads.into_iter().partition(|(call, _)| call.invoke.is_final);
+    part.fields.push(("final-reads", Edn::list(finals.iter().map(|(_, value)| number(*value)))));
+    match acceptable(&adds, work) {
+        Ok(ranges) => check_finals(&finals, &ranges, &mut part),
+        Err(Exhausted) => {
+            let sentence = "the adds without an answer have too many sums to try".to_owned();
+            part.findings.push(Finding::new("out-of-work", sentence, []).undecided());
+        }
+    }
+    part.findings.extend(final_reads(calls).into_iter().chain(impossible_read(&adds, &earlier)));
+    part.summary = format!("no final read differs from the sum of the adds, among {}", finals.len());
+    part
+}
+
+fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, part: &mut Part) {
+    let is_acceptable = |value| ranges.get(ranges.partition_point(|it| it.1 < value)).is_some_and(|it| it.0 <= value);
+    let finding = |(call, value): &(&Call, i128)| {
+        let sentence = format!("the final read of {} is {value}, but the adds sum to {}", call.node(), listed(ranges));
+        Finding::new("wrong-sum", sentence, [call.ended])
+    };
+    let errors: Vec<_> = finals.iter().filter(|(_, it)| !is_acceptable(*it)).take(EXAMPLES_MAX).map(finding).collect();
+    part.fields.extend([
+        ("errors", Edn::list(errors.iter().map(Finding::example))),
+        ("acceptable", Edn::list(ranges.iter().map(|&(low, high)| Edn::list([low, high].map(number))))),
+    ]);
+    part.findings.extend(errors.into_iter().take(1));
+}
+
+/// The subset sums. Small deltas go first: they close the gaps, so the ranges stay few.
+fn acceptable(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhausted> {
+    let (sure, mut unsure): (Vec<_>, Vec<_>) = adds.iter().partition(|(call, _)| call.answer().is_some());
+    let sum = sure.iter().map(|(_, delta): &(_, i128)| delta).sum();
+    let mut ranges: Ranges = vec![(sum, sum)];
+    unsure.sort_by_key(|(_, delta)| delta.abs());
+    for (_, delta) in unsure {
+        work.spend(64 * ranges.len())?;
+        ranges = ranges.iter().flat_map(|&(low, high)| [(low, high), (low + delta, high + delta)]).collect();
+        ranges.sort_unstable();
+        ranges.dedup_by(|next, kept| {
+            let touches = next.0 <= kept.1 + 1;
+            if touches {
+                kept.1 = kept.1.max(next.1);
+            }
+            touches
+        });
+    }
+    Ok(ranges)
+}
+
+fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Finding> {
+    let mut bounds = vec![(0, 0)];
+    for (place, &(_, delta)) in adds.iter().enumerate() {
+        bounds.push((bounds[place].0 + delta.min(0), bounds[place].1 + delta.max(0)));
+    }
+    reads.iter().find_map(|(read, value)| {
+        let (low, high) = bounds[adds.partition_point(|(add, _)| add.invoked < read.ended)];
+        (!(low..=high).contains(value)).then(|| {
+            let (node, time, range) = (read.node(), read.time(), listed(&[(low, high)]));
+            let sentence =
+                format!("the read of {node} at {time} is {value}, but the adds until then allow only {range}");
+            Finding::new("impossible-read", sentence, [read.ended]).under(Rules::Strict)
+        })
+    })
+}
+
+fn listed(ranges: &[(i128, i128)]) -> String {
+    let range = |&(low, high): &(i128, i128)| if low == high { low.to_string() } else { format!("{low} to {high}") };
+    let more = (ranges.len() > EXAMPLES_MAX).then(|| "…".to_owned());
+    ranges.iter().take(EXAMPLES_MAX).map(range).chain(more).collect::<Vec<_>>().join(" or ")
+}
+
+fn number(value: i128) -> Edn {
+    serde_json::Number::from_i128(value).map_or_else(|| (value as f64).into(), Edn::from)
+}

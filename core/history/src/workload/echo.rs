@@ -1,0 +1,25 @@
+//! `echo`: every request gets its payload back. An error or a time-out is a fault too.
+
+use super::Edn;
+use super::calls::{Call, shown};
+use super::report::{EXAMPLES_MAX, Finding, Part};
+
+pub(super) fn check(calls: &[Call]) -> Part {
+    let wrong = calls.iter().filter(|call| call.answer() != Some(&call.invoke.value));
+    let errors: Vec<_> = wrong.take(EXAMPLES_MAX).map(finding).collect();
+    Part {
+        fields: vec![("errors", Edn::list(errors.iter().map(Finding::example)))],
+        findings: errors.into_iter().take(1).collect(),
+        summary: "every payload came back".to_owned(),
+        ..Part::default()
+    }
+}
+
+fn finding(call: &Call) -> Finding {
+    let payload = shown(&call.invoke.value);
+    let (name, sentence) = match call.answer() {
+        Some(answer) => ("wrong-echo", format!("{} answered {} to the echo of {payload}", call.node(), shown(answer))),
+        None => ("no-echo", format!("the echo of {payload} did not come back: {}", call.failure())),
+    };
+    Finding::new(name, sentence, [call.invoked, call.ended])
+}

@@ -1,0 +1,128 @@
+//! EDN for writing. Unlike [`Value`](crate::Value), it tells the keywords of a report from the strings of a node.
+
+use serde_json::Value as Json;
+use std::fmt::{self, Write};
+
+/// How deep a node's data is written. The crate's reader takes 64 levels, of which a report needs some for itself.
+const DEPTH_MAX: usize = 48;
+
+/// A value of `results.edn` or `history.edn`. It is displayed on 1 line, without control characters.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Edn {
+    /// Nil, a truth value, a number, a string, or whatever a node sent.
+    Data(Json),
+    /// A keyword, without its colon.
+    Keyword(String),
+    /// A vector.
+    List(Vec<Edn>),
+    /// A map, in the order of writing.
+    Map(Vec<(Edn, Edn)>),
+}
+
+impl Edn {
+    /// The keyword `:name`.
+    #[must_use]
+    pub fn keyword(name: &str) -> Self {
+        Self::Keyword(name.to_owned())
+    }
+
+    /// A vector.
+    pub fn list<T: Into<Self>>(items: impl IntoIterator<Item = T>) -> Self {
+        Self::List(items.into_iter().map(Into::into).collect())
+    }
+
+    /// A map whose keys are keywords.
+    pub fn map<'n>(fields: impl IntoIterator<Item = (&'n str, Self)>) -> Self {
+        Self::Map(fields.into_iter().map(|(name, value)| (Self::keyword(name), value)).collect())
+    }
+
+    /// The value of a map under the keyword `:name`.
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<&Self> {
+        let Self::Map(fields) = self else { return None };
+        fields.iter().find(|(key, _)| matches!(key, Self::Keyword(key) if key == name)).map(|(_, value)| value)
+    }
+}
+
+impl<T: Into<Json>> From<T> for Edn {
+    fn from(data: T) -> Self {
+        Self::Data(data.into())
+    }
+}
+
+impl fmt::Display for Edn {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Data(json) => Data(json, 0).fmt(out),
+            Self::Keyword(name) if is_keyword(name) => write!(out, ":{name}"),
+            Self::Keyword(name) => Quoted(name).fmt(out),
+            Self::List(items) => row(out, ["[", " ", "]"], items),
+            Self::Map(fields) => row(out, ["{", ", ", "}"], fields.iter().map(|(key, value)| Pair(key, value))),
+        }
+    }
+}
+
+/// JSON as EDN, and how deep it lies.
+pub(super) struct Data<'j>(pub(super) &'j Json, pub(super) usize);
+
+impl fmt::Display for Data<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self(json, depth) = *self;
+        match json {
+            Json::Null => out.write_str("nil"),
+            Json::Bool(_) | Json::Number(_) => write!(out, "{json}"),
+            Json::String(text) => Quoted(text).fmt(out),
+            _ if depth >= DEPTH_MAX => Quoted("…").fmt(out),
+            Json::Array(items) => row(out, ["[", " ", "]"], items.iter().map(|item| Data(item, depth + 1))),
+            Json::Object(fields) => {
+                row(out, ["{", ", ", "}"], fields.iter().map(|(key, value)| Pair(Quoted(key), Data(value, depth + 1))))
+            }
+        }
+    }
+}
+
+struct Pair<K, V>(K, V);
+
+impl<K: fmt::Display, V: fmt::Display> fmt::Display for Pair<K, V> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{} {}", self.0, self.1)
+    }
+}
+
+struct Quoted<'t>(&'t str);
+
+impl fmt::Display for Quoted<'_> {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.write_char('"')?;
+        for letter in self.0.chars() {
+            match letter {
+                '"' | '\\' => write!(out, "\\{letter}")?,
+                '\n' => out.write_str("\\n")?,
+                // Separators of lines and marks of direction rearrange a terminal as control characters do.
+                '\0'..='\u{1f}' | '\u{7f}'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => {
+                    write!(out, "\\u{:04x}", u32::from(letter))?;
+                }
+                _ => out.write_char(letter)?,
+            }
+        }
+        out.write_char('"')
+    }
+}
+
+fn row<T: fmt::Display>(
+    out: &mut fmt::Formatter<'_>,
+    [open, between, close]: [&str; 3],
+    items: impl IntoIterator<Item = T>,
+) -> fmt::Result {
+    out.write_str(open)?;
+    for (place, item) in items.into_iter().enumerate() {
+        write!(out, "{}{item}", if place == 0 { "" } else { between })?;
+    }
+    out.write_str(close)
+}
+
+fn is_keyword(name: &str) -> bool {
+    name.starts_with(|letter: char| letter.is_ascii_alphabetic())
+        && name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_?".contains(letter))
+}

@@ -1,0 +1,94 @@
+//! The texts of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) takes the first 2 back.
+
+use super::edn::Data;
+use super::{Edn, Entry, Failure, Process};
+use serde_json::Value as Json;
+
+/// A map or a vector that is longer than this gets a line for each item.
+const WIDTH_MAX: usize = 100;
+
+/// A map for each entry, on the line of its index plus 1.
+#[must_use]
+pub fn history_edn(history: &[Entry]) -> String {
+    let line = |(index, entry): (usize, &Entry)| {
+        let (time, kind, process, f) = (entry.time, entry.kind.name(), process(entry), Edn::keyword(entry.f));
+        let mut line = format!(
+            "{{:index {index}, :time {time}, :type :{kind}, :process {process}, :f {f}, :value {}",
+            value(entry)
+        );
+        if !entry.node.is_empty() {
+            line += &format!(", :node {}", Edn::from(entry.node.as_str()));
+        }
+        if let Some(failure) = &entry.error {
+            line += &format!(", :error {}", error(failure));
+        }
+        line + if entry.is_final { ", :final? true}\n" } else { "}\n" }
+    };
+    history.iter().enumerate().map(line).collect()
+}
+
+/// Process, type, function, value and error of each entry, between tabs.
+#[must_use]
+pub fn history_txt(history: &[Entry]) -> String {
+    let line = |entry: &Entry| {
+        let error = entry.error.as_ref().map(|failure| format!("\t{}", error(failure))).unwrap_or_default();
+        format!("{}\t:{}\t{}\t{}{error}\n", process(entry), entry.kind.name(), Edn::keyword(entry.f), value(entry))
+    };
+    history.iter().map(line).collect()
+}
+
+/// A result map, indented.
+#[must_use]
+pub fn results_edn(results: &Edn) -> String {
+    indented(results, 0) + "\n"
+}
+
+pub(super) fn error(failure: &Failure) -> Edn {
+    let name = Edn::keyword(failure.name());
+    match failure {
+        Failure::Timeout => name,
+        Failure::Error(code, text) if failure.name() == "unknown" => {
+            Edn::List(vec![name, (*code).into(), text.as_str().into()])
+        }
+        Failure::Error(_, text) | Failure::Malformed(text) => Edn::List(vec![name, text.as_str().into()]),
+    }
+}
+
+fn process(entry: &Entry) -> Edn {
+    match entry.process {
+        Process::Client(number) => number.into(),
+        Process::Nemesis => Edn::keyword("nemesis"),
+    }
+}
+
+/// Elle knows the steps of a transaction, a `send` and a `poll` by keywords.
+fn value(entry: &Entry) -> String {
+    let step = |step: &Json| match step.as_array().map(Vec::as_slice) {
+        Some([Json::String(f), rest @ ..]) => {
+            Edn::list([Edn::keyword(f)].into_iter().chain(rest.iter().cloned().map(Edn::Data)))
+        }
+        _ => step.clone().into(),
+    };
+    match (entry.f, &entry.value) {
+        ("txn" | "send" | "poll", Json::Array(steps)) => Edn::list(steps.iter().map(step)).to_string(),
+        (_, value) => Data(value, 0).to_string(),
+    }
+}
+
+fn indented(edn: &Edn, column: usize) -> String {
+    let (line, between) = (edn.to_string(), format!("\n{:column$} ", ""));
+    match edn {
+        _ if column + line.len() <= WIDTH_MAX => line,
+        Edn::Map(fields) => {
+            let field = |(key, value): &(Edn, Edn)| {
+                let key = key.to_string();
+                format!("{key} {}", indented(value, column + key.chars().count().min(WIDTH_MAX) + 2))
+            };
+            format!("{{{}}}", fields.iter().map(field).collect::<Vec<_>>().join(&format!(",{between}")))
+        }
+        Edn::List(items) if items.iter().any(|item| matches!(item, Edn::Map(_))) => {
+            format!("[{}]", items.iter().map(|item| indented(item, column + 1)).collect::<Vec<_>>().join(&between))
+        }
+        _ => line,
+    }
+}

@@ -1,0 +1,71 @@
+//! Committed offsets. A poll commits the highest offset that it returned of each key, and an `assign` lists them.
+//!
+//! The protocol does not say whether a lower commit replaces a higher one, so both are accepted. A listed offset is wrong
+//! if nobody committed it, or if a higher commit began after all commits of it and was acknowledged before the listing.
+
+use super::Errors;
+use super::logs::{name, source};
+use super::steps::{Step, Steps};
+use crate::workload::calls::Call;
+use std::collections::BTreeMap;
+
+/// The commits of a key, in the order of their invocations.
+#[derive(Default)]
+struct Commits<'c> {
+    /// For each offset, the index at which its last commit ends. One that is not `ok` never does.
+    ends: BTreeMap<i64, usize>,
+    /// Those that were acknowledged, each with its offset.
+    acknowledged: Vec<(i64, &'c Call<'c>)>,
+}
+
+/// How many of the latest commits before a listing are held against it. Each client has at most 1 that is still open.
+const RIVALS_MAX: usize = 64;
+
+pub(super) fn check(steps: &Steps, errors: &mut Errors) {
+    // A listing can show every commit that began before its own end, so that is where it takes its turn.
+    let mut steps: Vec<_> = steps.iter().collect();
+    steps.sort_by_key(|(call, step)| if matches!(step, Step::Assign(_)) { call.ended } else { call.invoked });
+    let mut keys: BTreeMap<&str, Commits> = BTreeMap::new();
+    for &(call, ref step) in steps {
+        match step {
+            Step::Poll(polled) => {
+                for (key, records) in polled {
+                    let highest = records.iter().map(|(offset, _)| *offset).max();
+                    highest.into_iter().for_each(|offset| keys.entry(key).or_default().add(call, offset));
+                }
+            }
+            Step::Assign(listed) => {
+                listed.iter().for_each(|&(key, offset)| keys.entry(key).or_default().check(call, key, offset, errors));
+            }
+            Step::Send { .. } | Step::Crash => {}
+        }
+    }
+}
+
+impl<'c> Commits<'c> {
+    fn add(&mut self, call: &'c Call<'c>, offset: i64) {
+        let end = self.ends.entry(offset).or_default();
+        *end = call.answer().map_or(usize::MAX, |_| call.ended.max(*end));
+        self.acknowledged.extend(call.answer().map(|_| (offset, call)));
+    }
+
+    fn check(&self, assign: &Call, key: &str, listed: Option<i64>, errors: &mut Errors) {
+        let said = || {
+            let offset = listed.map_or("no offset".to_owned(), |offset| format!("offset {offset}"));
+            format!("{} listed {offset} as committed for key {}", source(assign), name(key))
+        };
+        let end = listed.and_then(|offset| self.ends.get(&offset).copied());
+        // Many nodes list 0 for a key without a commit, from which a client starts all the same.
+        if end.is_none() && listed.is_some_and(|offset| offset != 0) {
+            return errors.note("unexpected-commit", &[assign], || format!("{}, which no client committed", said()));
+        }
+        let supersedes = |(offset, commit): &&(i64, &Call)| {
+            commit.ended < assign.invoked && Some(*offset) > listed && Some(commit.invoked) > end
+        };
+        if let Some((offset, commit)) = self.acknowledged.iter().rev().take(RIVALS_MAX).find(supersedes) {
+            errors.note("lost-commit", &[commit, assign], || {
+                format!("{}, though {} had acknowledged the commit of {offset}", said(), source(commit))
+            });
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! The logs as all sends and polls together show them, and the findings that need no client's order.
+
+use super::Errors;
+use super::steps::{Record, Step, Steps};
+use crate::Value;
+use crate::workload::calls::{Call, comparable, shown};
+use crate::workload::{Edn, Kind};
+use serde_json::Value as Json;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Bound::{Excluded, Unbounded};
+
+pub(super) struct Logs<'c>(BTreeMap<&'c str, Log<'c>>);
+
+#[derive(Default)]
+struct Log<'c> {
+    /// For each offset its message, and the first call that showed it.
+    records: BTreeMap<i64, (&'c Json, &'c Call<'c>)>,
+    /// The converse.
+    offsets: BTreeMap<Value, (i64, &'c Call<'c>)>,
+    /// For each offset, when the first record from there on had been shown.
+    known_from: BTreeMap<i64, u64>,
+    /// Each message that was polled, with the first poll.
+    polled: BTreeMap<Value, (&'c Json, &'c Call<'c>)>,
+    highest_polled: Option<i64>,
+}
+
+impl<'c> Logs<'c> {
+    pub(super) fn new(steps: &Steps<'c>, errors: &mut Errors) -> Self {
+        let mut logs: BTreeMap<_, Log> = BTreeMap::new();
+        for &(call, ref step) in steps {
+            match *step {
+                Step::Send { key, message, offset: Some(offset) } => {
+                    logs.entry(key).or_default().show(call, key, (offset, message), errors);
+                }
+                Step::Poll(ref polled) => {
+                    for &(key, ref records) in polled {
+                        let log = logs.entry(key).or_default();
+                        for &(offset, message) in records {
+                            log.show(call, key, (offset, message), errors);
+                            log.polled.entry(comparable(message)).or_insert((message, call));
+                            log.highest_polled = log.highest_polled.max(Some(offset));
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        for log in logs.values_mut() {
+            let mut earliest = u64::MAX;
+            for time in log.known_from.values_mut().rev() {
+                earliest = earliest.min(*time);
+                *time = earliest;
+            }
+        }
+        Self(logs)
+    }
+
+    /// The first offset of `key` after `offset` at which a message was seen.
+    pub(super) fn next(&self, key: &str, offset: i64) -> Option<i64> {
+        self.0.get(key)?.records.range((Excluded(offset), Unbounded)).next().map(|(next, _)| *next)
+    }
+
+    /// Holds what was sent against what was polled.
+    pub(super) fn check_messages(&self, steps: &Steps, errors: &mut Errors) {
+        let mut sent = BTreeSet::new();
+        for &(send, ref step) in steps {
+            let Step::Send { key, message, offset } = *step else { continue };
+            let Some(log) = self.0.get(key) else { continue };
+            let named = || format!("message {} of key {}", shown(message), name(key));
+            match (log.polled.get(&comparable(message)), offset) {
+                (Some((_, poll)), _) if send.outcome() == Kind::Fail => errors.note("G1a", &[send, poll], || {
+                    format!("{} was polled from {}, though {} to its send", named(), poll.node(), send.failure())
+                }),
+                (None, Some(offset)) => {
+                    let never =
+                        || format!("{} got offset {offset} from {}, and was never polled", named(), source(send));
+                    if let Some(later) = log.highest_polled.filter(|later| *later > offset) {
+                        errors.note("lost-write", &[send], || format!("{}, though offset {later} was", never()));
+                    }
+                    errors.note("unseen", &[send], never);
+                }
+                _ => {}
+            }
+            sent.insert((key, comparable(message)));
+        }
+        for (key, log) in &self.0 {
+            for (_, (message, poll)) in log.polled.iter().filter(|(it, _)| !sent.contains(&(key, (*it).clone()))) {
+                errors.note("unexpected", &[poll], || {
+                    format!(
+                        "{} returned message {} of key {}, which nobody sent",
+                        source(poll),
+                        shown(message),
+                        name(key)
+                    )
+                });
+            }
+        }
+    }
+
+    /// The poll that ends furthest behind: by how many seconds a later record had been known when it began.
+    pub(super) fn worst_lag(&self, steps: &Steps) -> Option<Edn> {
+        let mut worst = None;
+        for (call, step) in steps {
+            let Step::Poll(polled) = step else { continue };
+            for (key, records) in polled {
+                let highest = records.iter().map(|(offset, _)| *offset).max()?;
+                let later = self.0[key].known_from.range((Excluded(highest), Unbounded)).next();
+                let lag = later.map_or(0, |(_, known)| call.invoke.time.saturating_sub(*known));
+                worst = worst.max(Some((lag, call.invoke.time, *key)));
+            }
+        }
+        let seconds = |nanoseconds: u64| Edn::from(nanoseconds as f64 / 1e9);
+        worst.map(|(lag, time, key)| Edn::map([("time", seconds(time)), ("key", key.into()), ("lag", seconds(lag))]))
+    }
+}
+
+impl<'c> Log<'c> {
+    fn show(&mut self, call: &'c Call<'c>, key: &str, (offset, message): Record<'c>, errors: &mut Errors) {
+        let known = self.known_from.entry(offset).or_insert(u64::MAX);
+        *known = call.end.time.min(*known);
+        let (other, first) = *self.records.entry(offset).or_insert((message, call));
+        if other != message {
+            errors.note("inconsistent-offsets", &[first, call], || {
+                let [one, two] =
+                    [(other, first), (message, call)].map(|(it, by)| format!("{} by {}", shown(it), source(by)));
+                format!("offset {offset} of key {} has 2 messages: {one}, and {two}", name(key))
+            });
+        }
+        let (other, first) = *self.offsets.entry(comparable(message)).or_insert((offset, call));
+        if other != offset {
+            errors.note("duplicate", &[first, call], || {
+                let [one, two] = [(other, first), (offset, call)].map(|(it, by)| format!("{it} by {}", source(by)));
+                format!("message {} of key {} has 2 offsets: {one}, and {two}", shown(message), name(key))
+            });
+        }
+    }
+}
+
+pub(super) fn name(key: &str) -> String {
+    shown(&key.into())
+}
+
+/// Such as `n1 at 4.2 s`.
+pub(super) fn source(call: &Call) -> String {
+    format!("{} at {}", call.node(), call.time())
+}

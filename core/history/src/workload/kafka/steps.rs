@@ -1,0 +1,73 @@
+//! The operations of `kafka`, parsed.
+
+use crate::workload::calls::{Call, items};
+use crate::workload::report::Part;
+use serde_json::Value as Json;
+
+/// An offset, and the message there.
+pub(super) type Record<'c> = (i64, &'c Json);
+
+pub(super) enum Step<'c> {
+    /// With an offset when it was acknowledged.
+    Send {
+        key: &'c str,
+        message: &'c Json,
+        offset: Option<i64>,
+    },
+    /// Invariant: no key is without records.
+    Poll(Vec<(&'c str, Vec<Record<'c>>)>),
+    /// The committed offsets that the node listed, if it was asked.
+    Assign(Vec<(&'c str, Option<i64>)>),
+    Crash,
+}
+
+pub(super) type Steps<'c> = [(&'c Call<'c>, Step<'c>)];
+
+pub(super) fn parse<'c>(calls: &'c [Call<'c>], part: &mut Part) -> Vec<(&'c Call<'c>, Step<'c>)> {
+    let mut steps = Vec::new();
+    for call in calls {
+        let step = step(call, &call.end.value).or_else(|| {
+            part.note("malformed", || {
+                call.malformed("keys that are strings, and offsets that are integers of 64 bits")
+            });
+            step(call, &call.invoke.value)
+        });
+        steps.extend(step.map(|step| (call, step)));
+    }
+    steps
+}
+
+fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
+    Some(match (call.invoke.f, value) {
+        ("send", _) => {
+            let [_, key, message] = items(&call.invoke.value[0]) else { return None };
+            let is_acknowledged = call.answer().is_some() && !std::ptr::eq(value, &call.invoke.value);
+            let offset = if is_acknowledged { Some(value[0][2][0].as_i64()?) } else { None };
+            Step::Send { key: key.as_str()?, message, offset }
+        }
+        ("poll", _) => Step::Poll(polled(&value[0][1])?),
+        ("assign", Json::Object(offsets)) => {
+            let offset = |json: &Json| if json.is_null() { Some(None) } else { json.as_i64().map(Some) };
+            Step::Assign(offsets.iter().map(|(key, it)| Some((key.as_str(), offset(it)?))).collect::<Option<_>>()?)
+        }
+        ("assign", _) => Step::Assign(Vec::new()),
+        ("crash", _) => Step::Crash,
+        _ => return None,
+    })
+}
+
+fn polled(messages: &Json) -> Option<Vec<(&str, Vec<Record<'_>>)>> {
+    let mut polled = Vec::new();
+    if messages.is_null() {
+        return Some(polled);
+    }
+    for (key, records) in messages.as_object()?.iter().filter(|(_, records)| !records.is_null()) {
+        let records = records.as_array()?.iter().map(|record| match items(record) {
+            [offset, message] => Some((offset.as_i64()?, message)),
+            _ => None,
+        });
+        polled.push((key.as_str(), records.collect::<Option<Vec<_>>>()?));
+    }
+    polled.retain(|(_, records)| !records.is_empty());
+    Some(polled)
+}

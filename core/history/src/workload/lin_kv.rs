@@ -1,0 +1,121 @@
+//! `lin-kv`: each key is a linearizable register that starts empty.
+//!
+//! Maelstrom leaves failed operations out. But errors 20 and 22 are observations, of an empty register and of one that does
+//! not hold `from`, so the strict rules want a place in the order for them too.
+
+use super::calls::{self, Call, comparable, items, shown};
+use super::report::{Finding, Part, Rules, validity};
+use super::{Edn, Failure, Kind};
+use crate::verdict::Misfit;
+use crate::{Action, Consistency, History, Holds, Model, Operation, Outcome, Value, Verdict, Work, describe, order};
+use std::collections::BTreeMap;
+
+const KEY_DOES_NOT_EXIST: i64 = 20;
+const PRECONDITION_FAILED: i64 = 22;
+
+type Register<'c> = Vec<(&'c Call<'c>, Operation)>;
+
+pub(super) fn check(calls: &[Call], work: Work) -> Part {
+    let mut part = Part::default();
+    let mut registers: BTreeMap<Value, Register> = BTreeMap::new();
+    for call in calls {
+        match operation(call) {
+            Some(operation) => registers.entry(operation.key.clone()).or_default().push((call, operation)),
+            None => part.note("malformed", || call.malformed("a key and a value")),
+        }
+    }
+    let (mut results, mut failures) = (Vec::new(), Vec::new());
+    for register in registers.values() {
+        let share = Work(work.0 / calls.len() as u64 * register.len() as u64);
+        let (holds, result) = check_register(register, share, &mut part);
+        let key = Edn::from(register[0].0.invoke.value[0].clone());
+        failures.extend((holds == Holds::No).then(|| key.clone()));
+        results.push((key, result));
+    }
+    part.fields = vec![("results", Edn::Map(results)), ("failures", Edn::List(failures))];
+    part.summary = format!("every key is linearizable, among {}", registers.len());
+    part
+}
+
+/// Maelstrom's verdict on a key, and its result map.
+fn check_register(register: &Register, work: Work, part: &mut Part) -> (Holds, Edn) {
+    let strict = judge(register, work).1;
+    if strict.holds == Holds::Yes {
+        return (Holds::Yes, Edn::map([("valid?", true.into())]));
+    }
+    let lenient: Register = register.iter().filter(|(call, _)| call.outcome() != Kind::Fail).cloned().collect();
+    let (history, verdict) = judge(&lenient, work);
+    let key = shown(&register[0].0.invoke.value[0]);
+    for (rules, register, verdict) in [(Rules::Maelstrom, &lenient, &verdict), (Rules::Strict, register, &strict)] {
+        let finding = match (&verdict.misfit, verdict.holds) {
+            (_, Holds::Yes) => continue,
+            (Some(misfit), _) => finding(rules, &key, register[misfit.operation].0, misfit),
+            (None, _) => {
+                let name = if rules == Rules::Strict { "errors-out-of-work" } else { "out-of-work" };
+                Finding::new(name, format!("the search for an order of key {key} reached its bound"), []).undecided()
+            }
+        };
+        let is_certain = finding.holds == Holds::No;
+        part.note(&finding.name.clone(), || finding.under(rules));
+        if is_certain {
+            break;
+        }
+    }
+    let mut result = vec![("valid?", validity(verdict.holds))];
+    if let Some(misfit) = &verdict.misfit {
+        let lines = describe(&history, Consistency::Linearizable, &verdict);
+        result.extend([("op", lenient[misfit.operation].0.ended.into()), ("explanation", lines.into())]);
+    }
+    (verdict.holds, Edn::map(result))
+}
+
+fn judge(register: &Register, work: Work) -> (History, Verdict) {
+    let history = calls::history(Model::Register, register.iter().cloned());
+    let verdict = order::linearizable(&history, work).expect("a register knows read, write and cas");
+    (history, verdict)
+}
+
+/// The operation as the strict rules see it.
+fn operation(call: &Call) -> Option<Operation> {
+    let [key, argument] = items(&call.invoke.value) else { return None };
+    let action = match (call.invoke.f, items(argument)) {
+        ("read", _) => Action::Read,
+        ("write", _) => Action::Write(comparable(argument)),
+        ("cas", [from, to]) => Action::Cas(comparable(from), comparable(to)),
+        _ => return None,
+    };
+    let code = if let Some(Failure::Error(code, _)) = call.end.error { Some(code) } else { None };
+    let (action, outcome) = match (call.outcome(), action, code) {
+        (Kind::Ok, Action::Read, _) => (Action::Read, Outcome::Ok(comparable(call.end.value.get(1)?))),
+        (Kind::Ok, action, _) => (action, Outcome::Ok(Value::Nil)),
+        (Kind::Fail, Action::Read | Action::Cas(..), Some(KEY_DOES_NOT_EXIST)) => {
+            (Action::Read, Outcome::Ok(Value::Nil))
+        }
+        (Kind::Fail, cas @ Action::Cas(..), Some(PRECONDITION_FAILED)) => (cas, Outcome::Ok(Value::Flag(false))),
+        (Kind::Fail, action, _) => (action, Outcome::Failed),
+        (_, action, _) => (action, Outcome::Unknown),
+    };
+    Some(call.operation(comparable(key), action, outcome))
+}
+
+fn finding(rules: Rules, key: &str, call: &Call, misfit: &Misfit) -> Finding {
+    let (node, argument) = (call.node(), &call.end.value[1]);
+    let what = match call.invoke.f {
+        "cas" => format!("a cas from {} to {}", shown(&argument[0]), shown(&argument[1])),
+        f => format!("a {f}"),
+    };
+    let answer = match call.answer() {
+        None => format!("{} to {what}", call.failure()),
+        Some(_) if call.invoke.f == "read" => format!("{node} answered {what} with {}", shown(argument)),
+        Some(_) => format!("{node} accepted {what}"),
+    };
+    let state = |state: &Value| if *state == Value::Nil { "nothing".to_owned() } else { state.to_string() };
+    let states: Vec<_> = misfit.states.iter().map(state).collect();
+    let why = match states.is_empty() {
+        true => "which fits into no order".to_owned(),
+        false => format!("when the key held {}", states.join(" or ")),
+    };
+    let name = if rules == Rules::Strict { "wrong-error" } else { "not-linearizable" };
+    let sentence = format!("key {key} is not linearizable: at {} {answer}, {why}", call.time());
+    Finding::new(name, sentence, [call.invoked, call.ended])
+}

@@ -1,0 +1,181 @@
+//! `txn-rw-register` and `txn-list-append`: the anomalies of [`transactions`], under Elle's names.
+//!
+//! The strict rules add what Maelstrom does not find: G0 among registers, reads of values that nobody wrote, `internal` under
+//! read committed, and cycles that show only when real time orders the versions of a register. They also do not take a
+//! search that reached its bound for a pass.
+
+mod interleaved;
+
+use super::calls::{self, Call, comparable, items};
+use super::report::{Finding, Part, Rules};
+use super::{Edn, Kind, Options, Workload};
+use crate::transactions::{self, Isolation};
+use crate::verdict::{self, Anomaly, Caveat};
+use crate::{Access, Action, Consistency, Criterion, Error, History, Holds, Model, Outcome, Value, Verdict, describe};
+use serde_json::Value as Json;
+
+/// Places in [`Options::CONSISTENCY_MODELS`].
+const READ_UNCOMMITTED: usize = 0;
+const READ_COMMITTED: usize = 1;
+const SNAPSHOT: usize = 2;
+const SERIALIZABLE: usize = 3;
+const STRICT_SERIALIZABLE: usize = 4;
+
+/// A history of transactions, with the call of each.
+struct Run<'c> {
+    history: History,
+    calls: Vec<&'c Call<'c>>,
+    has_registers: bool,
+    /// The place of the level that is asked for.
+    level: usize,
+}
+
+pub(super) fn check(workload: Workload, calls: &[Call], options: &Options) -> Part {
+    let mut part = Part::default();
+    let place = |model: &Criterion| Options::CONSISTENCY_MODELS.iter().position(|name| *name == model.words().0);
+    let levels: Option<Vec<_>> = options.consistency_models.iter().map(place).collect();
+    let judged = match levels.and_then(|levels| levels.into_iter().max()) {
+        Some(level) => Run::new(workload, calls, level, &mut part).judge(options, &mut part).map_err(|it| it.message),
+        None => Err(format!("expected consistency models among {}", Options::CONSISTENCY_MODELS.join(", "))),
+    };
+    if let Err(why) = judged {
+        part.findings
+            .push(Finding::new("not-judged", format!("the transactions were not judged: {why}"), []).undecided());
+    }
+    part
+}
+
+impl<'c> Run<'c> {
+    fn new(workload: Workload, calls: &'c [Call<'c>], level: usize, part: &mut Part) -> Self {
+        let (has_registers, mut all) = (workload == Workload::TxnRwRegister, Vec::new());
+        let is_version =
+            |value: &Value| if has_registers { !value.is_empty() } else { matches!(value, Value::List(_)) };
+        let answers = |asked: &Access, answered: &Access| match (asked, answered) {
+            (Access::Read(key, _), Access::Read(same, value)) => {
+                key == same && (*value == Value::Nil || is_version(value))
+            }
+            _ => asked == answered,
+        };
+        for call in calls {
+            let Some(asked) = accesses(&call.invoke.value) else {
+                part.note("malformed", || call.malformed("a list of steps"));
+                continue;
+            };
+            let is_answer =
+                |it: &Vec<Access>| it.len() == asked.len() && asked.iter().zip(it).all(|(a, b)| answers(a, b));
+            let (steps, outcome) = match (call.outcome(), call.answer().and_then(accesses).filter(is_answer)) {
+                (_, Some(answered)) => (answered, Outcome::Ok(Value::Nil)),
+                (Kind::Fail, _) => (asked, Outcome::Failed),
+                _ => (asked, Outcome::Unknown),
+            };
+            if call.answer().is_some() && outcome == Outcome::Unknown {
+                part.note("malformed", || call.malformed("the steps of the request, with its reads filled in"));
+            }
+            all.push((call, call.operation(Value::Nil, Action::Transaction(steps), outcome)));
+        }
+        let calls = all.iter().map(|(call, _)| *call).collect();
+        Self { history: calls::history(Model::Transactions, all), calls, has_registers, level }
+    }
+
+    fn judge(&self, options: &Options, part: &mut Part) -> Result<(), Error> {
+        let (history, work) = (&self.history, options.work);
+        let verdict = match self.level {
+            READ_UNCOMMITTED => transactions::read_uncommitted(history, work),
+            READ_COMMITTED => transactions::check(history, None, Isolation::ReadCommitted, work),
+            SNAPSHOT => transactions::check(history, None, Isolation::Snapshot, work),
+            SERIALIZABLE => transactions::check(history, None, Isolation::Serializable, work),
+            _ => transactions::strictly_serializable_by_reads(history, work),
+        }?;
+        let (mut anomalies, mut weakest, mut caveat) = (Vec::new(), usize::MAX, verdict.caveat);
+        for found in &verdict.findings {
+            let (finding, level) = self.finding(found);
+            if finding.rules == Rules::Maelstrom && anomalies.iter().all(|(name, _)| *name != finding.name) {
+                anomalies.push((finding.name.clone(), finding.example()));
+                weakest = weakest.min(level);
+            }
+            part.note(&finding.name.clone(), || finding);
+        }
+        if self.has_registers && self.level == STRICT_SERIALIZABLE && anomalies.is_empty() {
+            let timed = transactions::strictly_serializable(history, work)?;
+            for (finding, _) in timed.findings.iter().map(|found| self.finding(found)) {
+                part.note(&finding.name.clone(), || finding.under(Rules::Strict));
+            }
+            caveat = timed.caveat;
+        }
+        if let Some(finding) = self.has_registers.then(|| interleaved::find(history, &self.calls)).flatten() {
+            part.note("G0", || finding);
+        }
+        if caveat == Some(Caveat::OutOfWork) {
+            let finding = Finding::new("out-of-work", "the search for cycles reached its bound".to_owned(), []);
+            part.findings.push(finding.undecided().under(if self.has_registers {
+                Rules::Strict
+            } else {
+                Rules::Maelstrom
+            }));
+        }
+        let mut ruled_out = Options::CONSISTENCY_MODELS.into_iter().skip(weakest).map(Edn::keyword);
+        part.fields = vec![
+            ("anomaly-types", Edn::list(anomalies.iter().map(|(name, _)| Edn::keyword(name)))),
+            ("anomalies", Edn::map(anomalies.iter().map(|(name, it)| (name.as_str(), Edn::list([it.clone()]))))),
+            ("not", Edn::list(ruled_out.next())),
+            ("also-not", Edn::list(ruled_out)),
+        ];
+        let open = if caveat.is_some() { ", though the reads do not show the order of all writes" } else { "" };
+        part.summary = format!("no anomaly was found that {} forbids{open}", Options::CONSISTENCY_MODELS[self.level]);
+        Ok(())
+    }
+
+    /// The finding, and the weakest level that it rules out.
+    fn finding(&self, found: &verdict::Finding) -> (Finding, usize) {
+        let sentence = self.sentence(found);
+        let verdict::Finding::Anomaly { anomaly, edges } = found else {
+            let read =
+                if let verdict::Finding::ThinAir { read } = found { Some(self.calls[*read].ended) } else { None };
+            return (Finding::new("unexpected", sentence, read).under(Rules::Strict), READ_UNCOMMITTED);
+        };
+        let level = match (anomaly, anomaly.forbidden_from()) {
+            _ if !found.real_time().is_empty() => STRICT_SERIALIZABLE,
+            (Anomaly::G0 | Anomaly::Duplicate, _) => READ_UNCOMMITTED,
+            (Anomaly::Internal, _) | (_, Isolation::Snapshot) => SNAPSHOT,
+            (_, Isolation::ReadCommitted) => READ_COMMITTED,
+            (_, Isolation::Serializable) => SERIALIZABLE,
+        };
+        let (name, rules) = match found.elle_name().unwrap_or_default() {
+            name if name != "G0" || !self.has_registers => {
+                (name, if level <= self.level { Rules::Maelstrom } else { Rules::Strict })
+            }
+            _ if edges.iter().all(|edge| edge.key == edges[0].key) => ("cyclic-versions".to_owned(), Rules::Maelstrom),
+            name => (name, Rules::Strict),
+        };
+        let mut entries: Vec<_> = edges.iter().flat_map(|it| [it.from, it.to]).map(|it| self.calls[it].ended).collect();
+        entries.sort_unstable();
+        entries.dedup();
+        (Finding::new(&name, sentence, entries).under(rules), level)
+    }
+
+    /// The paragraph that [`describe`] has for it, on 1 line.
+    fn sentence(&self, found: &verdict::Finding) -> String {
+        let alone = Verdict { findings: vec![found.clone()], ..Verdict::plain(Holds::No) };
+        let lines = describe(&self.history, Consistency::Linearizable, &alone);
+        let mut paragraph = lines.iter().skip_while(|line| !line.is_empty()).skip(1).map(|line| line.trim_start());
+        let (head, steps) = (paragraph.next().unwrap_or_default(), paragraph.collect::<Vec<_>>().join("; "));
+        match steps.is_empty() {
+            true => format!("in history.edn, {}", head.trim_end_matches('.')),
+            false => format!("{head} In history.edn, {steps}"),
+        }
+    }
+}
+
+fn accesses(steps: &Json) -> Option<Vec<Access>> {
+    let access = |step| {
+        let [f, key, value] = items(step) else { return None };
+        let kind = match f.as_str()? {
+            "r" => Access::Read,
+            "w" => Access::Write,
+            "append" => Access::Append,
+            _ => return None,
+        };
+        Some(kind(comparable(key), comparable(value)))
+    };
+    steps.as_array()?.iter().map(access).collect()
+}

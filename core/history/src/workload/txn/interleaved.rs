@@ -1,0 +1,51 @@
+//! G0 among registers, whose reads do not show the order of writes.
+//!
+//! A node is taken to know the writes that it has acknowledged. Let 2 overlapping transactions both write x and y there, and
+//! a later one read x from the first and y from the second. Then each overwrote the other: a cycle of ww.
+
+use crate::workload::calls::Call;
+use crate::workload::report::{Finding, Rules};
+use crate::{Access, History, Value};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// How many reads of a transaction are compared in pairs.
+const READS_MAX: usize = 16;
+
+/// `calls` are those of the history's operations.
+pub(super) fn find(history: &History, calls: &[&Call]) -> Option<Finding> {
+    let committed = || history.operations.iter().enumerate().filter(|(_, operation)| operation.answer().is_some());
+    let (mut writers, mut written) = (BTreeMap::new(), BTreeSet::new());
+    for (writer, operation) in committed() {
+        for access in operation.accesses() {
+            if let Access::Write(key, value) = access {
+                writers.insert((key, value), writer);
+                written.insert((writer, key));
+            }
+        }
+    }
+    committed().find_map(|(reader, operation)| {
+        let reads = operation.accesses().iter().filter_map(|access| {
+            let Access::Read(key, value) = access else { return None };
+            let writer = *writers.get(&(key, value))?;
+            let (write, read) = (calls[writer], calls[reader]);
+            (write.ended < read.invoked && write.invoke.node == read.invoke.node).then_some((key, writer))
+        });
+        let reads: Vec<_> = reads.take(READS_MAX).collect();
+        let mut pairs = reads.iter().flat_map(|one| reads.iter().map(move |other| (*one, *other)));
+        let ((x, first), (y, second)) = pairs.find(|&((x, first), (y, second))| {
+            let overlap = first < second && calls[second].invoked < calls[first].ended;
+            overlap && x != y && written.contains(&(first, y)) && written.contains(&(second, x))
+        })?;
+        Some(finding([x, y], [first, second, reader].map(|it| calls[it])))
+    })
+}
+
+fn finding([x, y]: [&Value; 2], calls: [&Call; 3]) -> Finding {
+    let [first, second, reader] = calls.map(|call| call.invoked + 1);
+    let sentence = format!(
+        "G0, dirty write: the writes of transactions interleave. In history.edn, lines {first} and {second} both wrote #{x} \
+         and #{y} on {}, and line {reader} then read #{x} from the one and #{y} from the other",
+        calls[2].node(),
+    );
+    Finding::new("G0", sentence, calls.map(|call| call.ended)).under(Rules::Strict)
+}

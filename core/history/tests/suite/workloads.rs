@@ -1,0 +1,75 @@
+//! Maelstrom's workloads. A case is a script of operations, and the findings that it must give.
+//!
+//! | in a script, between `;` | is |
+//! | --- | --- |
+//! | `0 read null` | process 0 invokes this on `n0`; process 10 asks `n0` too |
+//! | `0 => ok [1]`, `ok`, `info`, `error 20` | its outcome; `ok` alone repeats the value |
+//! | `0 read null => ok [1]` | both |
+//! | `final` | the final phase begins |
+//!
+//! Entries are 100 ms apart.
+
+mod simple;
+mod kafka;
+mod txn;
+mod files;
+
+use serde_json::Value as Json;
+use switchyard_history::Holds;
+use switchyard_history::workload::{Entry, Failure, Kind, Options, Process, Report, Rules, Workload, check};
+
+fn history(script: &'static str) -> Vec<Entry> {
+    let (mut history, mut is_final) = (Vec::<Entry>::new(), false);
+    let json = |text: &str| serde_json::from_str::<Json>(text).unwrap();
+    for line in script.split(';').map(str::trim).filter(|line| !line.is_empty()) {
+        let Some((process, rest)) = line.split_once(' ') else {
+            is_final = true;
+            continue;
+        };
+        let (process, (call, outcome)) = (process.parse().unwrap(), rest.split_once("=> ").unwrap_or((rest, "")));
+        if let Some((f, value)) = call.split_once(' ') {
+            let node = format!("n{}", process % 10);
+            let mut call = Entry::invoke(history.len() as u64 * 100_000_000, process, &node, f, json(value));
+            call.is_final = is_final;
+            history.push(call);
+        }
+        let call = history.iter().rfind(|entry| entry.process == Process::Client(process)).unwrap();
+        let (kind, value, error) = match outcome.split_once(' ').unwrap_or((outcome, "")) {
+            ("", _) => continue,
+            ("ok", "") => (Kind::Ok, call.value.clone(), None),
+            ("ok", value) => (Kind::Ok, json(value), None),
+            ("error", code) => {
+                (Kind::Fail, call.value.clone(), Some(Failure::Error(code.parse().unwrap(), "no".into())))
+            }
+            _ => (Kind::Info, call.value.clone(), Some(Failure::Timeout)),
+        };
+        let mut end = call.completed(history.len() as u64 * 100_000_000, kind, value);
+        end.error = error;
+        history.push(end);
+    }
+    history
+}
+
+fn report(workload: Workload, script: &'static str) -> Report {
+    check(workload, &history(script), &Options::default())
+}
+
+/// The names of the findings. Those of the strict rules alone are in brackets, and undecided ones end with `?`.
+fn names(report: &Report) -> String {
+    let names = report.findings.iter().map(|finding| {
+        let name = finding.name.clone() + if finding.holds == Holds::Unknown { "?" } else { "" };
+        if finding.rules == Rules::Strict { format!("[{name}]") } else { name }
+    });
+    names.collect::<Vec<_>>().join(" ")
+}
+
+#[track_caller]
+fn expect(workload: Workload, cases: &[(&'static str, &str)]) {
+    let found: Vec<_> = cases.iter().map(|&(script, _)| (script, names(&report(workload, script)))).collect();
+    let wrong: Vec<_> = found.iter().zip(cases).filter(|(found, case)| found.1 != case.1).map(|it| it.0).collect();
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+fn sentence(workload: Workload, script: &'static str) -> String {
+    report(workload, script).reason(Rules::Strict).unwrap().sentence.clone()
+}
