@@ -1,11 +1,12 @@
 //! The commands and exit codes: 0 for success, 1 for invalid input or an unmet expectation, 2 for a usage error, 3 for the
 //! answer no about a cluster, a history or a safety property, 4 for an undecided one. A closed pipe (`| head`) changes none
-//! of these.
+//! of these. `test` has the exit codes of Maelstrom.
 
 mod backlog;
 mod check;
 mod class;
 mod cluster;
+mod grade;
 mod homework;
 mod input;
 mod json;
@@ -22,6 +23,8 @@ mod reference;
 mod run;
 mod store;
 mod sweep;
+#[cfg(unix)]
+mod test;
 mod verify;
 mod wall;
 mod watch;
@@ -70,6 +73,10 @@ enum Command {
     Cluster(cluster::Options),
     /// Check a history of operations: is it linearizable, causal, serializable?
     Check(check::Options),
+    /// Test your own program as the nodes of a distributed system, with the workloads of Maelstrom
+    #[cfg(unix)]
+    #[command(after_help = manual::TEST)]
+    Test(Box<test::Options>),
     /// Search seeds, faults and message orders for a counterexample, or any run that meets a condition, and shrink it
     Hunt(lab::Hunt),
     /// Model-check a small configuration of a protocol: visit every interleaving
@@ -92,6 +99,9 @@ enum Command {
     /// Check the completion codes of a whole class, and print a table or CSV
     #[command(after_help = manual::CLASS)]
     Class(class::Options),
+    /// Grade scripts with unseen seeds, or completion codes: a table, CSV, JUnit XML or Gradescope's results
+    #[command(after_help = manual::GRADE)]
+    Grade(grade::Options),
     /// Make a homework sheet for each student from a table of jobs, with worked answers
     #[command(after_help = manual::HOMEWORK)]
     Homework(homework::Options),
@@ -149,8 +159,9 @@ enum Foreign {
 }
 
 pub fn main() -> ExitCode {
-    // Clap ends the program by itself for --help, --version and usage errors.
-    let Cli { command, max_memory } = Cli::parse();
+    // Reading `--script` compiles its file.
+    switchyard::script::install();
+    let Cli { command, max_memory } = Cli::try_parse().unwrap_or_else(|error| end_early(&error));
     memory::limit_to(max_memory);
     if command.has_own_bounds() && max_memory == memory::DEFAULT {
         memory::allow(u64::MAX);
@@ -163,6 +174,8 @@ pub fn main() -> ExitCode {
         Command::Show(options) => store::show::show(&options),
         Command::Cluster(options) => cluster::cluster(&options),
         Command::Check(options) => check::check(&options),
+        #[cfg(unix)]
+        Command::Test(options) => Ok(test::test(&options)),
         Command::Hunt(hunt) => hunt.run(),
         Command::Explore(explore) => explore.run(),
         Command::Futures(futures) => futures.run(),
@@ -171,6 +184,7 @@ pub fn main() -> ExitCode {
         Command::Solve { file } => solve(&file),
         Command::VerifyCode(options) => verify::verify(&options),
         Command::Class(options) => class::class(&options),
+        Command::Grade(options) => grade::grade(&options),
         Command::Homework(options) => homework::homework(&options),
         Command::Schema => schema(),
         Command::Dashboard => watch::dashboard::print(),
@@ -185,6 +199,19 @@ pub fn main() -> ExitCode {
             ExitCode::FAILURE
         }
     }
+}
+
+/// Ends the program for --help, --version and usage errors. To `test`, clap's exit code 2 is the verdict unknown.
+fn end_early(error: &clap::Error) -> ! {
+    #[cfg(unix)]
+    if error.use_stderr() {
+        let matches = <Cli as clap::CommandFactory>::command().ignore_errors(true).try_get_matches();
+        if matches.is_ok_and(|matches| matches.subcommand_name() == Some("test")) {
+            let _ = error.print();
+            std::process::exit(test::USAGE.into());
+        }
+    }
+    error.exit()
 }
 
 impl Command {

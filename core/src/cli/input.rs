@@ -18,6 +18,7 @@ use switchyard::import::{self, Format, Imported, Incoming};
 use switchyard::link::{self, Link};
 use switchyard::race;
 use switchyard::scenario::{Scenario, TEXT_LIMIT};
+use switchyard::script::{Role, Script, sliders};
 
 /// What errors call a file.
 pub fn name(file: &str) -> String {
@@ -115,6 +116,30 @@ pub struct Overrides {
     /// Override a field of the scenario, such as nodes.0.count=4 or queue=sjf (short for policies.queue=sjf). Repeatable
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = assignment)]
     sets: Vec<(String, String)>,
+    /// Use a Rhai script as a policy, such as queue=mine.rhai; the families are queue, balance, place, retry and autoscaler.
+    /// Repeatable
+    #[arg(long = "script", value_name = "FAMILY=FILE", value_parser = script)]
+    scripts: Vec<Scripted>,
+}
+
+/// The overrides that put a script in force. What a scenario expects is about its own policies, and is dropped.
+#[derive(Clone)]
+struct Scripted(Vec<(String, String)>);
+
+fn script(text: &str) -> Result<Scripted, String> {
+    let (family, file) = text.split_once('=').unwrap_or_default();
+    let role =
+        Role::of_key(family.trim()).ok_or("expected queue, balance, place, retry or autoscaler, then = and a file")?;
+    let script = Script::new(&saved_text(file).map_err(|error| format!("{error:#}"))?);
+    sliders(role, &script).map_err(|fault| fault.to_string())?;
+    let needed = match role {
+        Role::Balance => Some(("policies.place", "balancer")),
+        Role::Place => Some(("policies.binding", "late")),
+        _ => None,
+    };
+    let (path, policy) = (format!("policies.{}", role.key()), serde_json::json!({ "script": script }).to_string());
+    let all = [(&*path, &*policy), ("expect", "{}")].into_iter().chain(needed);
+    Ok(Scripted(all.map(|(path, value)| (path.to_owned(), value.to_owned())).collect()))
 }
 
 fn assignment(text: &str) -> Result<(String, String), String> {
@@ -127,7 +152,12 @@ fn assignment(text: &str) -> Result<(String, String), String> {
 impl Overrides {
     /// Paths and values.
     pub fn pairs(&self) -> Vec<(&str, &str)> {
-        let sets = self.sets.iter().map(|(path, value)| (path.as_str(), value.as_str()));
+        let sets = self
+            .scripts
+            .iter()
+            .flat_map(|scripted| &scripted.0)
+            .chain(&self.sets)
+            .map(|(path, value)| (path.as_str(), value.as_str()));
         let until = self.until.as_deref().map(|until| ("until", until));
         let seed = self.seed.as_deref().map(|seed| ("seed", seed));
         sets.chain(until).chain(seed).collect()

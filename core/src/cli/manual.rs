@@ -48,6 +48,15 @@ Examples:
   switchyard sweep plan.yaml --on slurm --parts 40
   switchyard sweep plan.yaml --on kubernetes --image switchyard --volume results";
 
+#[cfg(unix)]
+pub const TEST: &str = "Examples:
+  switchyard test -w echo --bin ./echo.py --node-count 1 --time-limit 10
+  switchyard test -w broadcast --bin ./node.py --node-count 5 --time-limit 20 --rate 10 --nemesis partition
+  switchyard test --challenge 3c --bin ./node.py --hunt 20
+
+The program runs with your rights: this is no sandbox.
+Exit codes: 0 valid, 1 invalid, 2 unknown, 254 usage error, 255 the test crashed.";
+
 pub const MERGE: &str = "Examples:
   switchyard merge plan.3-of-40.db --into plan.db";
 
@@ -63,6 +72,14 @@ Examples:
 pub const CLASS: &str = "Examples:
   switchyard class codes.txt
   switchyard class codes.txt --exercise mine.yaml --format gradebook -o grades.csv";
+
+pub const GRADE: &str = "Examples:
+  switchyard grade write-shortest ada.rhai bo.rhai
+  switchyard grade mine.yaml ada.rhai bo.rhai --format csv -o grades.csv
+  switchyard grade write-shortest ada.rhai --format gradescope -o results.json
+  switchyard grade 3c ./node.py
+
+The exit code is 0 when every submission passes every test, and 3 when one does not.";
 
 pub const SOLVE: &str = r#"An input:
   {"kind": "cpu_sched/cases", "cases": [

@@ -3,7 +3,7 @@
 //! A closed pipe (`| head`) is no error of a write: the rest is dropped, so that a command still comes to its exit code.
 
 #[cfg(unix)]
-mod signal;
+pub mod signal;
 
 use anyhow::{Context as _, Result};
 use serde::Serialize;
@@ -152,8 +152,10 @@ impl Drop for Replacement {
     }
 }
 
-/// Removes the temporary file of an output, for an end of the program at which no destructor runs.
+/// Removes the temporary file of an output and kills child processes, for an end of the program at which no destructor runs.
 pub fn remove_unfinished() {
+    #[cfg(unix)]
+    signal::kill_groups();
     if let Ok(Some(file)) = UNFINISHED.try_lock().as_deref() {
         let _ = fs::remove_file(file);
     }

@@ -23,6 +23,9 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
     let text = options.code.trim();
     let mut out = output::open(None)?;
     let own = options.exercise.as_deref().map(assignment).transpose()?;
+    if own.as_ref().is_some_and(|own| own.coding().is_some()) {
+        bail!("a code exercise gives no completion code: use switchyard grade");
+    }
     if link::is_link(text) || text.starts_with('#') {
         return graded(text, own, &mut out);
     }

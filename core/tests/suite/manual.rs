@@ -44,6 +44,7 @@ fn parsed_only(script: &str) -> String {
 
 /// What is wrong with the examples of a chapter.
 fn faults(chapter: &Path) -> Vec<String> {
+    switchyard::script::install();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("manual").join(chapter.file_stem().unwrap());
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
@@ -81,6 +82,18 @@ fn every_example_runs() {
     assert!(chapters.len() > 20);
     let faults: Vec<_> = chapters.iter().flat_map(|chapter| faults(chapter)).collect();
     assert!(faults.is_empty(), "{}", faults.join("\n\n"));
+}
+
+#[test]
+fn the_tutorial_shows_the_example_nodes_as_they_are() {
+    let read = |file: &str| fs::read_to_string(repository().join("static/manual").join(file)).unwrap();
+    let chapter = read("en/nodes-tutorial.md");
+    let blocks = chapter.split("\n```python,file=").skip(1);
+    let shown: Vec<_> = blocks.map(|block| block.split("```").next().unwrap().split_once('\n').unwrap()).collect();
+    assert!(!shown.is_empty());
+    for (name, text) in shown {
+        assert_eq!(text, read(&format!("nodes/python/{name}")), "{name}");
+    }
 }
 
 #[test]

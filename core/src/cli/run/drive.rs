@@ -48,7 +48,7 @@ impl Run {
         self.go_watched(Time::NEVER, sink, &mut pause)?;
         self.watch.finish(&self.world);
         self.progress.finish_and_clear();
-        Ok(())
+        Ok(self.world.check_scripts()?)
     }
 
     /// True when nothing that the run could still do would be seen.
@@ -78,6 +78,7 @@ impl Run {
                 break;
             }
             self.go(look, sink, pause)?;
+            self.world.check_scripts()?;
             self.watch.look(&self.world);
         }
         self.go(to, sink, pause)

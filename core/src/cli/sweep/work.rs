@@ -90,6 +90,7 @@ fn trial(sweep: &Sweep, setting: usize, seed: u64, is_over: &AtomicBool) -> Resu
         }
         backlog::check(&world).with_context(named)?;
     }
+    world.check_scripts().with_context(named)?;
     let view = world.view();
     let claims = expect::claims(&scenario, &view, &world);
     let unmet: Vec<_> = claims.iter().filter(|claim| !claim.is_met()).map(ToString::to_string).collect();

@@ -1,0 +1,198 @@
+//! `switchyard test`: a program as the nodes of a distributed system, under the workloads of Maelstrom and with its exit codes.
+//!
+//! The host is [`switchyard::lab::workbench`]. This module adds what that must not know: processes, files and the wall clock.
+
+mod log;
+mod process;
+mod preload;
+mod program;
+mod cluster;
+mod bench;
+mod options;
+mod store;
+mod grade;
+
+#[allow(unused_imports)]
+pub use grade::{Grade, grade};
+pub use options::Options;
+
+use super::wall::Stopwatch;
+use super::{input, output};
+use anyhow::{Context as _, Error, Result};
+use bench::{Bench, Clock, Played};
+use preload::Preloads;
+use program::Program;
+use std::process::ExitCode;
+use store::Folder;
+use switchyard::lab::workbench::{Script, Test, Verdict, shrink};
+use switchyard_history::Holds;
+use switchyard_history::workload::Rules;
+
+/// Maelstrom's exit codes.
+const VALID: u8 = 0;
+const INVALID: u8 = 1;
+const UNKNOWN: u8 = 2;
+pub const USAGE: u8 = 254;
+const CRASH: u8 = 255;
+
+pub fn test(options: &Options) -> ExitCode {
+    let code = match plan(options) {
+        Ok((tests, script)) => run(options, &tests, script.as_ref()).map_err(|error| (CRASH, error)),
+        Err(error) => Err((USAGE, error)),
+    };
+    ExitCode::from(code.unwrap_or_else(|(code, error)| {
+        output::say(output::harmless(&format!("error: {error:#}")));
+        code
+    }))
+}
+
+/// A script has its own faults, so it needs only 1 of a challenge's tests: that with the thresholds, if it has no faults.
+fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
+    let mut tests = options.tests()?;
+    let Some(file) = &options.replay else { return Ok((tests, None)) };
+    let script = Script::parse(&input::text(file)?, &tests[0]).map_err(Error::msg).with_context(|| file.clone())?;
+    let test = tests.remove(if script.has_faults() { tests.len() - 1 } else { 0 });
+    Ok((vec![test], Some(script)))
+}
+
+fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8> {
+    let program = Program::new(&options.bin, &options.arguments)?;
+    let create = || Folder::create(&options.store, tests[0].workload.name());
+    let folder = create()?;
+    let preloads = Preloads::write(&folder.path().join("preload"))?;
+    let bench = Bench { program, preloads, clock: options.clock, copies_logs: options.log_stderr };
+    let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
+    let (mut session, mut first) = (Session { options, bench, rules, console: String::new() }, Some(folder));
+    for (test, offset) in (0..options.test_count.get()).flat_map(|offset| tests.iter().map(move |it| (it, offset))) {
+        let folder = first.take().map_or_else(create, Ok)?;
+        let seed = options.seed.wrapping_add(offset);
+        let code = match (options.hunt, script) {
+            (Some(count), _) => session.hunt(test, count.get(), &folder)?,
+            (None, Some(script)) => session.single(test, script, &folder)?,
+            (None, None) => session.single(test, &Script::draw(test, seed), &folder)?,
+        };
+        if code != VALID {
+            return Ok(code);
+        }
+    }
+    Ok(VALID)
+}
+
+struct Session<'o> {
+    options: &'o Options,
+    bench: Bench,
+    rules: Rules,
+    /// What was printed about the present run.
+    console: String,
+}
+
+impl Session<'_> {
+    fn single(&mut self, test: &Test, script: &Script, folder: &Folder) -> Result<u8> {
+        let began = Stopwatch::start();
+        let played = self.play((test, script), folder, true)?;
+        self.conclude(&played, &began, folder)
+    }
+
+    /// Without a catch, the last seed is the run that is kept.
+    fn hunt(&mut self, test: &Test, count: u64, folder: &Folder) -> Result<u8> {
+        let (began, mut tried) = (Stopwatch::start(), 0);
+        let (played, verdict) = loop {
+            let script = Script::draw(test, self.options.seed.wrapping_add(tried));
+            let played = self.play((test, &script), folder, tried == 0)?;
+            tried += 1;
+            let verdict = played.crash.is_none().then(|| played.run.judge());
+            let is_invalid = |verdict: &Verdict| verdict.reason(self.rules).is_some_and(|it| it.holds == Holds::No);
+            match verdict {
+                Some(verdict) if is_invalid(&verdict) => break (played, verdict),
+                Some(_) if tried < count => {}
+                Some(_) => {
+                    self.print(&format!("No invalid run among {count} seeds. The last one follows."))?;
+                    return self.conclude(&played, &began, folder);
+                }
+                None => return self.conclude(&played, &began, folder),
+            }
+        };
+        let (seed, size) = (played.run.script.seed, played.run.script.size());
+        self.print(&format!("Found with seed {seed}, which has {size}."))?;
+        if self.bench.clock == Clock::Real || played.parting.is_some() {
+            self.print("It is not shrunk, since its runs cannot be repeated.")?;
+            return self.conclude(&played, &began, folder);
+        }
+        let mut trial = |script: &Script| self.bench.once(test, script, None).expect("no file is written").run;
+        let (small, _) = shrink(played.run, verdict, self.rules, &mut trial);
+        self.print(&format!("Shrunk to {}.", small.script.size()))?;
+        let played = self.play((test, &small.script), folder, true)?;
+        self.conclude(&played, &began, folder)
+    }
+
+    fn play(&mut self, run: (&Test, &Script), folder: &Folder, twice: bool) -> Result<Played> {
+        self.bench.play(run, Some(&folder.logs()), twice, &mut |why| {
+            let note = output::harmless(&format!("note: falling back to real time, because {why}"));
+            output::say(&note);
+            self.console += &(note + "\n");
+        })
+    }
+
+    /// Tells the verdict, keeps the files, and returns the exit code.
+    fn conclude(&mut self, played: &Played, began: &Stopwatch, folder: &Folder) -> Result<u8> {
+        let Played { run, crash, notes, .. } = played;
+        if self.options.log_net_send {
+            run.messages().for_each(|line| output::say(output::harmless(&line)));
+        }
+        notes.iter().for_each(|note| self.say(&format!("note: {note}")));
+        let (clock, path) = (self.clock(played, began), folder.path());
+        if let Some(crash) = crash {
+            self.say(&format!("error: {crash}\n{clock}\nLogs and history: {}", path.display()));
+            return folder.keep(run, None, &self.console).map(|()| CRASH);
+        }
+        let judging = Stopwatch::start();
+        let verdict = run.judge();
+        let judged = format!("Judged in {:.2} s. Results: {}", judging.elapsed().as_secs_f64(), path.display());
+        let [lenient, strict] = [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.sentence(rules));
+        let holds = |rules| verdict.reason(rules).map_or(Holds::Yes, |reason| reason.holds);
+        let differ = holds(Rules::Maelstrom) != holds(Rules::Strict);
+        let lines = match (differ, self.rules) {
+            (true, Rules::Strict) => vec![strict, format!("By Maelstrom's rules, {}", uncapitalised(&lenient))],
+            (true, _) => vec![lenient, format!("Strictly, {}", uncapitalised(&strict))],
+            (false, rules) => vec![verdict.sentence(rules)],
+        };
+        self.print(&[lines, verdict.facts.clone(), vec![clock, judged]].concat().join("\n"))?;
+        let reason = verdict.reason(if differ { Rules::Strict } else { self.rules });
+        folder.keep(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
+        Ok(match holds(self.rules) {
+            Holds::Yes => VALID,
+            Holds::No => INVALID,
+            Holds::Unknown => UNKNOWN,
+        })
+    }
+
+    fn clock(&self, played: &Played, began: &Stopwatch) -> String {
+        let (seed, simulated, real) =
+            (played.run.script.seed, played.run.ended.as_secs_f64(), began.elapsed().as_secs_f64());
+        let virtual_time = format!("Virtual time, seed {seed}: {simulated:.1} s, after {real:.1} s of real time.");
+        match &played.parting {
+            _ if self.bench.clock == Clock::Real => {
+                format!("Real time, seed {seed}: the run cannot be repeated exactly.")
+            }
+            Some(parting) => format!("{virtual_time} The run cannot be repeated: {parting}"),
+            None => virtual_time,
+        }
+    }
+
+    fn print(&mut self, lines: &str) -> Result<()> {
+        let text = output::harmless(lines) + "\n";
+        self.console += &text;
+        output::print(&text)
+    }
+
+    fn say(&mut self, lines: &str) {
+        let text = output::harmless(lines);
+        output::say(&text);
+        self.console += &(text + "\n");
+    }
+}
+
+/// For a sentence that begins with an ASCII letter.
+fn uncapitalised(sentence: &str) -> String {
+    sentence[..1].to_ascii_lowercase() + &sentence[1..]
+}

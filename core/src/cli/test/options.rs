@@ -1,0 +1,196 @@
+//! The flags of `switchyard test`, which are Maelstrom's and a few more, and the tests that they describe.
+
+use super::bench::Clock;
+use crate::cli::input;
+use anyhow::{Error, Result};
+use clap::Args;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use std::ffi::OsString;
+use std::num::NonZero;
+use std::path::PathBuf;
+use switchyard::clock::Duration;
+use switchyard::lab::workbench::{Challenge, Latency, NODES_MAX, Nemesis, Test, Topology};
+use switchyard_history::Criterion;
+use switchyard_history::workload::{self, Workload};
+
+#[derive(Args)]
+#[command(args_override_self = true)]
+pub struct Options {
+    /// The node: an executable file that reads messages from standard input and prints messages
+    #[arg(long, value_name = "PROGRAM")]
+    pub bin: PathBuf,
+    /// Arguments for the program; those that begin with a hyphen go after `--`
+    pub arguments: Vec<OsString>,
+    /// What the clients ask [default: lin-kv]
+    #[arg(short, long, value_parser = named(&Workload::ALL), conflicts_with = "challenge")]
+    workload: Option<Workload>,
+    /// A challenge of Gossip Glomers, such as 3c, with its flags and thresholds. Other flags override its own
+    #[arg(long, value_name = "NAME", value_parser = Challenge::named)]
+    challenge: Option<Challenge>,
+    /// The number of nodes, which are named from n0 [default: n1 to n5]
+    #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u64).range(1..=NODES_MAX as u64))]
+    node_count: Option<u64>,
+    /// The names of the nodes, with commas; `--node` is the same
+    #[arg(long, short = 'n', alias = "node", value_name = "NAMES", value_delimiter = ',')]
+    nodes: Vec<String>,
+    /// A file with the name of a node in each line
+    #[arg(long, value_name = "FILE")]
+    nodes_file: Option<String>,
+    /// The number of clients; with n, as in 2n, for each node [default: 1n]
+    #[arg(long, value_name = "COUNT", value_parser = concurrency)]
+    concurrency: Option<Concurrency>,
+    /// How long operations are issued [default: 60]
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    time_limit: Option<Duration>,
+    /// Operations a second [default: 5]
+    #[arg(long)]
+    rate: Option<f64>,
+    /// The mean latency between servers [default: 0]
+    #[arg(long, value_name = "MILLISECONDS")]
+    latency: Option<u32>,
+    /// The distribution of latencies [default: constant]
+    #[arg(long, value_name = "NAME", value_parser = named(&Latency::ALL))]
+    latency_dist: Option<Latency>,
+    /// Kinds of faults, with commas
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = named(&Nemesis::ALL))]
+    nemesis: Vec<Nemesis>,
+    /// The mean length of a fault, and of the time between 2 of a kind [default: 10]
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    nemesis_interval: Option<Duration>,
+    /// The share of messages that loss and duplicate affect while they last [default: 0.2]
+    #[arg(long, value_name = "SHARE")]
+    nemesis_probability: Option<f64>,
+    /// The neighbours that broadcast suggests [default: grid]
+    #[arg(long, value_name = "NAME", value_parser = named(&Topology::ALL))]
+    topology: Option<Topology>,
+    /// The least share of operations that must succeed: total, or 0 to 1
+    #[arg(long, value_name = "SHARE", value_parser = availability)]
+    availability: Option<f64>,
+    /// The isolation levels of transactions, with commas [default: strict-serializable]
+    #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = consistency_model)]
+    consistency_models: Vec<Criterion>,
+    /// How many keys transactions and kafka use at a time [default: 10]
+    #[arg(long, value_name = "COUNT")]
+    key_count: Option<usize>,
+    /// The most steps of a transaction [default: 4]
+    #[arg(long, value_name = "COUNT")]
+    max_txn_length: Option<usize>,
+    /// After so many writes, a fresh key takes a key's place [default: 16]
+    #[arg(long, value_name = "COUNT")]
+    max_writes_per_key: Option<u64>,
+    /// Let the strict verdict decide the exit code, in place of Maelstrom's
+    #[arg(long)]
+    pub strict: bool,
+    /// The seed of the first run
+    #[arg(long, default_value_t = 0)]
+    pub seed: u64,
+    /// Run so many seeds, and stop at the first that is not valid
+    #[arg(long, value_name = "COUNT", default_value = "1")]
+    pub test_count: NonZero<u64>,
+    /// Try so many seeds, and shrink the faults and operations of the first that is invalid
+    #[arg(long, value_name = "COUNT", conflicts_with = "test_count")]
+    pub hunt: Option<NonZero<u64>>,
+    /// Play the script.json of an earlier run, which had the same other flags
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["hunt", "test_count", "seed"])]
+    pub replay: Option<String>,
+    /// Virtual or real time
+    #[arg(long, value_enum, default_value_t = Clock::Auto)]
+    pub clock: Clock,
+    /// How long a node may take to answer init, or in virtual time to become idle [default: 10]
+    #[arg(long, value_name = "SECONDS", value_parser = seconds)]
+    hang_timeout: Option<Duration>,
+    /// The folder for the results
+    #[arg(long, value_name = "FOLDER", default_value = "store")]
+    pub store: PathBuf,
+    /// Copy the nodes' logs to standard error
+    #[arg(long)]
+    pub log_stderr: bool,
+    /// List every message with its fate on standard error, after the run; `--log-net-recv` is the same
+    #[arg(long, alias = "log-net-recv")]
+    pub log_net_send: bool,
+    /// Jepsen's flags for SSH, which mean nothing to Maelstrom either
+    #[arg(long, hide = true, aliases = ["password", "ssh-private-key"])]
+    username: Option<String>,
+    #[arg(long, hide = true, alias = "strict-host-key-checking")]
+    no_ssh: bool,
+}
+
+#[derive(Clone, Copy)]
+enum Concurrency {
+    Total(usize),
+    PerNode(usize),
+}
+
+impl Options {
+    /// The tests that have to be valid: 1, or those of a challenge.
+    pub fn tests(&self) -> Result<Vec<Test>> {
+        let plain = || vec![Test::new(self.workload.unwrap_or(Workload::LinKv))];
+        let mut tests = self.challenge.map_or_else(plain, Challenge::tests);
+        let listed = self.nodes_file.as_deref().map(input::text).transpose()?.unwrap_or_default();
+        let names: Vec<_> = listed.split_whitespace().map(str::to_owned).chain(self.nodes.clone()).collect();
+        let names = self.node_count.map_or(names, |count| Test::numbered(count as usize));
+        for test in &mut tests {
+            self.apply(test, &names);
+            test.check().map_err(Error::msg)?;
+        }
+        tests.dedup();
+        Ok(tests)
+    }
+
+    fn apply(&self, test: &mut Test, names: &[String]) {
+        fn set<T>(field: &mut T, given: Option<T>) {
+            given.into_iter().for_each(|value| *field = value);
+        }
+        fn list<T: Clone>(given: &[T]) -> Option<Vec<T>> {
+            (!given.is_empty()).then(|| given.to_vec())
+        }
+        let usual = Concurrency::PerNode(test.concurrency / test.nodes.len());
+        set(&mut test.nodes, list(names));
+        test.concurrency = match self.concurrency.unwrap_or(usual) {
+            Concurrency::Total(count) => count,
+            Concurrency::PerNode(count) => count.saturating_mul(test.nodes.len()),
+        };
+        set(&mut test.time_limit, self.time_limit);
+        set(&mut test.rate, self.rate);
+        set(&mut test.latency, self.latency.map(|latency| Duration::from_millis(latency.into())));
+        set(&mut test.latency_distribution, self.latency_dist);
+        set(&mut test.nemeses, list(&self.nemesis));
+        set(&mut test.nemesis_interval, self.nemesis_interval);
+        set(&mut test.nemesis_probability, self.nemesis_probability);
+        set(&mut test.topology, self.topology);
+        set(&mut test.checks.availability, self.availability.map(Some));
+        set(&mut test.checks.consistency_models, list(&self.consistency_models));
+        set(&mut test.key_count, self.key_count);
+        set(&mut test.max_txn_length, self.max_txn_length);
+        set(&mut test.max_writes_per_key, self.max_writes_per_key);
+        set(&mut test.init_timeout, self.hang_timeout);
+        // A challenge's thresholds are for a network without faults.
+        test.thresholds = test.thresholds.filter(|_| test.nemeses.is_empty());
+    }
+}
+
+fn named<T: Copy + Send + Sync>(table: &'static [(&'static str, T)]) -> impl TypedValueParser<Value = T> {
+    let names = PossibleValuesParser::new(table.iter().map(|(name, _)| *name));
+    names.map(|name| table.iter().find(|(known, _)| *known == name).expect("clap has checked the name").1)
+}
+
+fn seconds(text: &str) -> Result<Duration, &'static str> {
+    text.parse().ok().and_then(Duration::from_secs_f64).ok_or("expected a number of seconds")
+}
+
+fn concurrency(text: &str) -> Result<Concurrency, &'static str> {
+    let parsed = match text.strip_suffix('n') {
+        Some(count) => count.parse().map(Concurrency::PerNode),
+        None => text.parse().map(Concurrency::Total),
+    };
+    parsed.map_err(|_| "expected a number, such as 10, or a number for each node, such as 2n")
+}
+
+fn availability(text: &str) -> Result<f64, &'static str> {
+    if text == "total" { Ok(1.0) } else { text.parse().map_err(|_| "expected total, or a share from 0 to 1") }
+}
+
+fn consistency_model(name: &str) -> Result<Criterion, String> {
+    let known = || format!("expected one of {}", workload::Options::CONSISTENCY_MODELS.join(", "));
+    workload::Options::consistency_model(name.trim()).ok_or_else(known)
+}

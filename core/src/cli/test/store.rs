@@ -1,0 +1,96 @@
+//! The files of a run, in `store/WORKLOAD/TIMESTAMP`, where Maelstrom has them.
+
+use crate::cli::{output, wall};
+use anyhow::{Context as _, Result};
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+use switchyard::lab::workbench::{Reason, Run, Verdict};
+use switchyard_diagram::{Judged, Options, Theme, View};
+use switchyard_history::workload::{history_edn, history_txt, results_edn};
+
+pub struct Folder {
+    store: PathBuf,
+    /// Within the store.
+    name: PathBuf,
+}
+
+impl Folder {
+    /// A new one, to which `current` leads.
+    pub fn create(store: &Path, workload: &str) -> Result<Self> {
+        let (stamp, failure) =
+            (timestamp(wall::seconds_since_1970()), || format!("{} cannot be written", store.display()));
+        fs::create_dir_all(store.join(workload)).with_context(failure)?;
+        let mut name = Path::new(workload).join(&stamp);
+        for number in 2.. {
+            match fs::create_dir(store.join(&name)) {
+                Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
+                    name.set_file_name(format!("{stamp}-{number}"))
+                }
+                created => {
+                    created.with_context(failure)?;
+                    break;
+                }
+            }
+        }
+        let folder = Self { store: store.to_owned(), name };
+        fs::create_dir(folder.logs()).with_context(failure)?;
+        folder.link("current");
+        Ok(folder)
+    }
+
+    pub fn path(&self) -> PathBuf {
+        self.store.join(&self.name)
+    }
+
+    pub fn logs(&self) -> PathBuf {
+        self.path().join("node-logs")
+    }
+
+    /// Writes all but the logs, and makes `latest` lead here. A run that was aborted has no verdict.
+    pub fn keep(&self, run: &Run, verdict: Option<(&Verdict, Option<&Reason>)>, console: &str) -> Result<()> {
+        let write = |name: &str, text: &str| output::write(Some(&self.path().join(name)), text);
+        let reason = verdict.and_then(|(_, reason)| reason);
+        verdict.map_or(Ok(()), |(verdict, _)| write("results.edn", &results_edn(&verdict.results)))?;
+        write("history.edn", &history_edn(&run.history))?;
+        write("history.txt", &history_txt(&run.history))?;
+        write("script.json", &run.script.to_json())?;
+        write("jepsen.log", console)?;
+        write("recording.json", &run.recording(reason).to_json())?;
+        let width = (120 * run.test.nodes.len() as u32).clamp(800, 2_400);
+        let options = Options { view: View::Messages, theme: Theme::Light, width, ..Options::default() };
+        write("messages.svg", &Judged::new(run.excerpt(reason), None)?.draw(&options).svg)?;
+        self.link("latest");
+        Ok(())
+    }
+
+    /// A file system may have no links, and another test may be setting the same one. The results are there without it.
+    fn link(&self, name: &str) {
+        let link = self.store.join(name);
+        if link.is_symlink() {
+            let _ = fs::remove_file(&link);
+        }
+        let _ = std::os::unix::fs::symlink(&self.name, link);
+    }
+}
+
+/// Such as `20270115T080000Z`.
+fn timestamp(seconds: u64) -> String {
+    let (mut days, mut year, mut month) = (seconds / 86_400, 1970_u64, 0);
+    loop {
+        let is_leap = year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
+        let length = [31, 28 + u64::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month];
+        if days < length {
+            let (hour, minute, second) = (seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60);
+            return format!("{year}{:02}{:02}T{hour:02}{minute:02}{second:02}Z", month + 1, days + 1);
+        }
+        (days, year, month) = (days - length, year + month as u64 / 11, (month + 1) % 12);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_timestamp_knows_leap_years() {
+        assert_eq!([1_709_251_199, 1_800_000_000].map(super::timestamp), ["20240229T235959Z", "20270115T080000Z"]);
+    }
+}

@@ -1,0 +1,107 @@
+//! Code exercises: the built-in ones with their solutions, and what the judge refuses.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "script")]
+
+use std::fs;
+use std::path::Path;
+use switchyard::exercise::{Assignment, CODE_EXERCISES, Judge, Judged};
+use switchyard::script::Script;
+
+const OWN: &str = "task: Place them.
+scenario:
+  version: 1
+  until: 1m
+  nodes: [{count: 2}]
+  workload: [{class: a, limit: 20, arrivals: {poisson: {rate: 2}}, service: {fixed: 1s}}]
+  policies: {binding: late}
+write: place
+start: 'fn score(task, node) { 0 }'
+seeds: 3
+tests: [{metric: all.wait.mean, max: 1.0, reference: as-is}]";
+
+fn judged(file: &str, source: &str, seeds: &[u64]) -> Judged {
+    switchyard::script::install();
+    Assignment::parse(file).unwrap().coding().unwrap().judge(&Script::new(source), seeds).remove(0)
+}
+
+/// `ROUNDS=200` tries so many sets of unseen seeds, which is worth doing when an exercise's bounds change.
+#[test]
+fn each_solution_passes_with_shown_and_unseen_seeds_and_each_start_fails() {
+    switchyard::script::install();
+    let rounds = std::env::var("ROUNDS").map_or(2, |rounds| rounds.parse().unwrap());
+    let mut wrong = Vec::new();
+    for (key, _) in CODE_EXERCISES {
+        let assignment = Assignment::parse(key).unwrap();
+        let (file, coding) = (assignment.file(), assignment.coding().unwrap());
+        let mut words =
+            [&file.title, &file.task].into_iter().chain(&file.hints).chain(file.tests.iter().map(|it| &it.say));
+        assert!(words.all(|words| words.say("en") != words.say("zh")) && assignment.link() == *key, "{key}");
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../tests/solutions/{key}.rhai"));
+        let solution = Script::new(&fs::read_to_string(path).unwrap());
+        for seeds in (1..=rounds).map(|round| coding.seeds_from(round * 1_000)).chain([coding.seeds()]) {
+            let judge = Judge::new(coding, &seeds);
+            let failed = judge.judge(&solution).into_iter().filter(|test| !test.passed);
+            wrong.extend(failed.map(|test| format!("{key}: the solution fails: {test:?}")));
+            let start = judge.judge(&coding.start());
+            let has_run = seeds != coding.seeds() || start.iter().all(|test| test.fault.is_none());
+            if start.iter().all(|test| test.passed) || !has_run {
+                wrong.push(format!("{key}: the start should run and fail: {start:?}"));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn a_script_that_halts_is_slow_or_leaves_tasks_undone_fails() {
+    assert!(judged(OWN, "fn score(task, node) { 0 }", &[]).passed);
+    let many = OWN.replace("limit: 20", "limit: 5000").replace("rate: 2", "rate: 100").replace("1s", "1ms");
+    for (file, body, expected) in [
+        (OWN, "()", "only 0 tasks were completed"),
+        (OWN, "if task.id < 2 { 0 }", "only 2 tasks were completed"),
+        (OWN, "task.wrok", "wrok"),
+        (&many, "for i in 0..20000 {} 0", "too slow"),
+    ] {
+        let judged = judged(file, &format!("fn score(task, node) {{ {body} }}"), &[]);
+        assert!(!judged.passed && judged.fault.as_ref().unwrap().message.contains(expected), "{body}: {judged:?}");
+    }
+}
+
+#[test]
+fn the_worst_seed_decides_and_a_metric_without_a_value_fails() {
+    let (file, source) = (OWN.replace("1.0, reference: as-is", "100"), "fn score(task, node) { 0 }");
+    let each = [1, 2, 3, 4].map(|seed| judged(&file, source, &[seed]));
+    let worst = each.iter().max_by(|a, b| a.value.partial_cmp(&b.value).unwrap()).unwrap();
+    assert_eq!(judged(&file, source, &[1, 2, 3, 4]), *worst);
+    let tight = file.replace("100", &(worst.value.unwrap() - 1e-6).to_string());
+    assert!(worst.passed && !judged(&tight, source, &[1, 2, 3, 4]).passed);
+    let unmeasured = judged(&file.replace("all.wait.mean", "clients.failed"), source, &[1]);
+    assert_eq!((unmeasured.passed, unmeasured.value), (false, None));
+}
+
+#[test]
+fn its_name_follows_its_rules_and_it_gives_no_completion_code() {
+    let name = |text: &str| Assignment::parse(text).unwrap().name().to_owned();
+    let own = Assignment::parse(OWN).unwrap();
+    assert!(Assignment::is_file(OWN) && own.code(&[]).is_err());
+    assert_eq!([name(&own.link()), name(&OWN.replace("{ 0 }", "{ 1 }"))], [own.name(); 2]);
+    assert_ne!(name(&OWN.replace("1.0", "1.5")), own.name());
+}
+
+#[test]
+fn a_wrong_file_is_refused() {
+    for (right, wrong, expected) in [
+        ("write: place\n", "", "need write"),
+        ("write: place", "write: autoscaler", "never calls"),
+        ("seeds: 3", "seeds: 21", "at most 20 seeds"),
+        ("seeds: 3", "may: [crash]", "no goals, choices or inputs"),
+        ("max: 1.0,", "", "needs min or max"),
+        ("max: 1.0,", "min: 2, max: 1,", "needs min or max"),
+        ("all.wait.mean", "all.wiat.mean", "wiat"),
+        ("as-is", "best_fti", "best_fit"),
+    ] {
+        let error = Assignment::parse(&OWN.replace(right, wrong)).unwrap_err();
+        assert!(error.contains(expected), "{wrong}: {error}");
+    }
+}

@@ -1,0 +1,158 @@
+//! `switchyard grade`, and `--script` of the other commands.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use serde_json::Value;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use switchyard::clock::Time;
+use switchyard::exercise::{Assignment, puzzle};
+use switchyard::link;
+use switchyard::scenario::{Step, from_text};
+
+const SRTF: &str = "fn key(task, now) { task.remaining }\nfn preemptive() { true }";
+const SJF: &str = "fn key(task, now) { task.work }";
+const FCFS: &str = "fn key(task, now) { task.arrival }";
+const ENDLESS: &str = "fn key(task, now) {\n    loop {}\n}";
+
+/// A folder with these files.
+fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade").join(name);
+    fs::create_dir_all(&folder).unwrap();
+    files.iter().for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
+    folder
+}
+
+/// The exit code of `switchyard grade`, and all that it prints.
+fn grade(folder: &Path, words: &[&str]) -> (i32, String) {
+    switchyard(folder, "grade", words)
+}
+
+fn switchyard(folder: &Path, name: &str, words: &[&str]) -> (i32, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
+    let output = command.arg(name).args(words).current_dir(folder).output().unwrap();
+    (output.status.code().unwrap(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
+}
+
+#[test]
+fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
+    let kinds = [(SRTF, "0"), (SJF, "1"), (FCFS, "2"), (ENDLESS, "2"), ("def key(task, now):", "2")];
+    let names: Vec<_> = (0..100).map(|number| format!("{number}.rhai")).collect();
+    let files: Vec<_> = names.iter().zip(kinds.iter().cycle()).map(|(name, kind)| (name.as_str(), kind.0)).collect();
+    let words = ["write-shortest", "--seed", "1000", "--format", "junit"].into_iter();
+    let folder = folder("hundred", &files);
+    let (code, xml) = grade(&folder, &words.chain(files.iter().map(|file| file.0)).collect::<Vec<_>>());
+    let document = roxmltree::Document::parse(&xml).unwrap();
+    let root = document.root_element();
+    assert_eq!((code, root.attribute("tests"), root.attribute("failures")), (3, Some("200"), Some("140")));
+    let suites: Vec<_> = root.children().filter(|node| node.has_tag_name("testsuite")).collect();
+    assert_eq!(suites.len(), 100);
+    for ((suite, name), (source, failures)) in suites.iter().zip(&names).zip(kinds.iter().cycle()) {
+        assert_eq!((suite.attribute("name"), suite.attribute("failures")), (Some(&**name), Some(*failures)));
+        let failed: Vec<_> = suite.descendants().filter(|node| node.has_tag_name("failure")).collect();
+        assert_eq!(failed.len().to_string(), *failures);
+        assert!(*source != ENDLESS || failed[0].attribute("message").unwrap().contains("operations in one call"));
+    }
+}
+
+#[test]
+fn a_failed_test_links_to_its_run_and_the_link_can_be_handed_in() {
+    let folder = folder("link", &[("sjf.rhai", SJF)]);
+    let flags = ["--seed", "1000", "--format", "gradescope", "--site", "https://example.org/sy/"];
+    let results = |submission: &str| grade(&folder, &[&["write-shortest", submission], &flags[..]].concat()).1;
+    let json: Value = serde_json::from_str(&results("sjf.rhai")).unwrap();
+    for (test, (score, status)) in json["tests"].as_array().unwrap().iter().zip([(1, "passed"), (0, "failed")]) {
+        assert!(test["score"] == score && test["max_score"] == 1 && test["status"] == status, "{test}");
+        assert!(test["visibility"] == "visible" && test["output_format"] == "text" && test["name"].is_string());
+    }
+    let (found, address) = json["tests"][1]["output"].as_str().unwrap().split_once('\n').unwrap();
+    assert!(address.starts_with("https://example.org/sy/play/#"), "{address}");
+    switchyard::script::install();
+    let scenario = link::decode(address).unwrap().scenario;
+    assert!((1000..1005).contains(&scenario.seed) && found.ends_with(&format!("(seed {})", scenario.seed)), "{found}");
+    assert_eq!(serde_json::from_str::<Value>(&results(address)).unwrap(), json);
+}
+
+#[test]
+fn seeds_are_new_each_time_and_the_printed_one_repeats_the_result() {
+    let folder = folder("seeds", &[("fcfs.rhai", FCFS)]);
+    let [one, other] = [(); 2].map(|()| grade(&folder, &["write-graphs", "fcfs.rhai"]).1);
+    let seed = one.trim_end().trim_end_matches('.').rsplit(' ').next().unwrap();
+    assert_ne!(one, other);
+    assert_eq!(grade(&folder, &["write-graphs", "fcfs.rhai", "--seed", seed]).1, one);
+}
+
+#[test]
+fn the_text_of_a_student_stays_text() {
+    let thrown = "fn key(task, now) { throw \"</failure>&\\x1b[2J\\uffff\\nforged.rhai  1/1\" }";
+    let folder = folder("text", &[("=1+1&.rhai", thrown)]);
+    let printed = |format| grade(&folder, &["write-queues", "=1+1&.rhai", "missing.rhai", "--format", format]).1;
+    let [table, csv, xml] = ["text", "csv", "junit"].map(printed);
+    assert!(table.contains("</failure>") && !table.contains('\x1b') && !table.contains("\nforged"), "{table}");
+    assert!(csv.contains("\n'=1+1&.rhai,0,1,0,") && csv.contains("\nmissing.rhai,0,1,0,"), "{csv}");
+    let document = roxmltree::Document::parse(&xml).unwrap();
+    let failure = document.descendants().find(|node| node.has_tag_name("failure")).unwrap();
+    assert!(failure.attribute("message").unwrap().contains("</failure>&"), "{xml}");
+}
+
+#[test]
+fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
+    let inputs: Vec<Step> = from_text(include_str!("../../../tests/solutions/queues.yaml")).unwrap();
+    let queues = Assignment::builtin("queues").unwrap();
+    let run = |inputs| format!("#{}", link::encode(&queues.exercise().scenario, inputs, Time::ZERO, None));
+    let code = queues.code(&inputs).unwrap();
+    let clocks = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
+    let folder = folder("codes", &[("code.txt", &format!("{code}\n"))]);
+    for (exercise, submission, exit, said) in [
+        ("queues", "code.txt", 0, "1 of 1 passed"),
+        ("queues", &run(&inputs), 0, "1 of 1 passed"),
+        ("clocks", &clocks, 0, "1 of 1 passed"),
+        ("queues", &run(&[]), 3, "does not reach every goal\n    #"),
+        ("queues", &code[..code.len() - 2], 3, "were changed"),
+        ("turns", &code, 3, "the code is for queues, not for turns"),
+        ("quorums", &clocks, 3, "the code is for clocks, not for quorums"),
+        ("write-queues", &code, 3, "this is a completion code"),
+        ("write-queues", &run(&[]), 3, "has no queue script"),
+        ("write-nothing", &code, 1, "there is no exercise"),
+    ] {
+        let (found, text) = grade(&folder, &[exercise, submission]);
+        assert!(found == exit && text.contains(said), "{exercise} {submission}: {text}");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn a_program_is_graded_against_a_challenge() {
+    let nodes = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/manual/nodes/python");
+    let (code, csv) = grade(&nodes, &["1", "echo.py", "echo_wrong.py", "missing.py", "--seed", "7", "--format", "csv"]);
+    assert_eq!(code, 3, "{csv}");
+    for row in ["\necho.py,1,1,1,7,", "\necho_wrong.py,0,1,0,7,", "\nmissing.py,0,1,0,7,"] {
+        assert!(csv.contains(row), "{csv}");
+    }
+}
+
+#[test]
+fn no_command_reports_a_run_that_a_script_has_stopped() {
+    let plan = "version: 1\nscenario: slip.yaml\nseeds: 2\nvary: {nodes.0.speed: [1, 2]}";
+    let scenario = r#"{version: 1, until: 20s, nodes: [{}], workload: [{arrivals: {poisson: {rate: 1}}, service: 1s}],
+        policies: {queue: {script: {source: "fn key(task, now) { task.wrok }"}}}}"#;
+    let folder = folder(
+        "stopped",
+        &[("slip.yaml", scenario), ("plan.yaml", plan), ("slip.rhai", "fn key(task, now) { task.wrok }")],
+    );
+    for line in [
+        "run convoy-fcfs --script queue=slip.rhai",
+        "run slip.yaml --format openmetrics",
+        "run slip.yaml --format csv",
+        "race slip.yaml --lane queue=sjf --lane as-is",
+        "race slip.yaml --lane queue=sjf --lane as-is --sweep rho=0.5,0.8",
+        "sweep plan.yaml",
+        "hunt slip.yaml",
+    ] {
+        let words: Vec<_> = line.split(' ').collect();
+        let (code, said) = switchyard(&folder, words[0], &words[1..]);
+        assert!(code == 1 && said.contains("line 1 of the script: task has no field \"wrok\""), "{line}: {said}");
+    }
+}

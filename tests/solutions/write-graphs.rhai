@@ -1,0 +1,3 @@
+fn key(task, now) {
+    -task.work
+}

@@ -1,0 +1,3 @@
+fn score(task, node) {
+    task.cpu - node.free_cpu
+}

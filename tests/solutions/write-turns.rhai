@@ -1,0 +1,5 @@
+fn key(task, now) {
+    task.turn
+}
+
+fn quantum(task) { 1.0 }
