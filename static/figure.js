@@ -228,7 +228,7 @@ class SwitchyardFigure extends HTMLElement {
       case "event":
         return data.lines.trim().split("\n").forEach((line) => tell("event", read(line)));
       case "solved":
-        return tell("solved", { code: data.code });
+        return tell("solved", { code: data.code, script: data.script });
       case "error":
         return data.fatal ? this.#fail(data.message) : tell("error", { message: data.message });
     }

@@ -141,7 +141,8 @@
     const tell = (code) => {
       const line = one(".code", exercise);
       one("code", line).textContent = code;
-      line.hidden = false;
+      // A code exercise gives no code, and its figure says that it is solved.
+      line.hidden = code === "";
     };
     if (typeof kept[place] === "string") tell(kept[place]);
     (one("switchyard-figure", exercise) ?? exercise).addEventListener("solved", (event) => {

@@ -72,6 +72,8 @@ async function start() {
   });
   const keep = async (group) => (await workers.ready).active?.postMessage({ keep: group });
   keep(language());
+  const isInterpreter = ({ name }) => name.endsWith("_script.wasm");
+  new PerformanceObserver((all) => all.getEntries().some(isInterpreter) && keep("script")).observe({ type: "resource", buffered: true });
   // A program that has run is kept.
   if (document.querySelector("#playground, switchyard-figure[running]")) keep("program");
   else document.addEventListener("ready", () => keep("program"), { capture: true, once: true });

@@ -10,7 +10,7 @@ const base = new URL(scope).pathname;
 const NAME = `switchyard ${scope} `;
 const own = NAME + VERSION;
 const known = new Set(Object.values(FILES).flatMap((group) => group.map(([path]) => path)));
-const asked = { en: ["en"], zh: ["zh"], program: ["program", "doors"], lab: ["lab", "labDoor"], module: ["module"] };
+const asked = { en: ["en"], zh: ["zh"], program: ["program", "doors"], lab: ["lab", "labDoor"], module: ["module"], script: ["script"] };
 // The content of such a file never changes.
 const hashed = (path) => /-[0-9a-f]{16}[._]/.test(path);
 const addressOf = (path) => new URL(path, scope).href;

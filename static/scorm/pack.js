@@ -28,9 +28,10 @@ export async function pack(wish, progress) {
   const get = (/** @type {string} */ path) => fetched(path, listed.get(path)?.digest);
   const inGroups = (/** @type {string[]} */ ...groups) => [...listed].filter(([, { group }]) => groups.includes(group)).map(([path]) => path);
   const launch = `learn/${wish.folder}/${wish.lesson}.html`;
-  const { page, title, needs, usesLab } = launchPage(await (await get(launch)).text(), wish, new URL(launch, site));
+  const { page, title, needs, usesLab, usesScript } = launchPage(await (await get(launch)).text(), wish, new URL(launch, site));
   const named = needs.map((address) => address.pathname.slice(site.pathname.length));
-  const paths = [...new Set([launch, ...named, ...ALWAYS, ...inGroups("program"), ...(usesLab ? inGroups("lab", "labDoor") : [])])];
+  const interpreter = inGroups("script").filter((path) => usesScript && !path.startsWith("lab/"));
+  const paths = [...new Set([launch, ...named, ...interpreter, ...ALWAYS, ...inGroups("program"), ...(usesLab ? inGroups("lab", "labDoor") : [])])];
   const key = wish.own ? `own-${checksum(wish.own.exercise)}` : wish.lesson + (wish.whole ? "" : "-exercise");
   const name = `switchyard-${key}-${wish.folder}`;
 

@@ -26,7 +26,8 @@ export function launchPage(built, { whole, own, folder }, address) {
   page = page.replace(/(<a\s[^>]*?)href="(?!#)([^"]*)"/g, (_, start, href) => `${start}target="_blank" href="${new URL(href, address).href}"`);
   const loaded = page.matchAll(/<(?:script|link|img|switchyard-figure)\s[^>]*?\b(?:src|href|scenario)="(\.\.?\/[^"]*)"/g);
   const usesLab = /views="(operations|messages)"|<p class="open"><a [^>]*\/lab\//.test(page);
-  return { page, title, needs: [...loaded].map(([, path]) => new URL(path, address)), usesLab };
+  const usesScript = Boolean(own) || page.includes('exercise="write-');
+  return { page, title, needs: [...loaded].map(([, path]) => new URL(path, address)), usesLab, usesScript };
 }
 
 /** A page without the service worker, the search and the other language. @param {string} page */

@@ -1,8 +1,9 @@
 // The entry for Node: the program is read from beside this file, so that nothing has to be awaited.
 import { readFileSync } from "node:fs";
-import { initSync } from "./switchyard.js";
+import { initSync, interpreter } from "./switchyard.js";
 
 const program = initSync({ module: readFileSync(new URL("switchyard_bg.wasm", import.meta.url)) });
+interpreter.source = () => readFileSync(new URL("switchyard_script.wasm", import.meta.url));
 
 export * from "./switchyard.js";
 

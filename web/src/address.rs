@@ -20,6 +20,12 @@ pub fn exercise() -> Option<String> {
     parameter("exercise")
 }
 
+/// The key of the role that the address asks to write a policy for; empty for a bare `write`.
+#[must_use]
+pub fn role() -> Option<String> {
+    parameter("write")
+}
+
 /// What may be the key of a scenario: `#KEY`, `#scenario=KEY`, or `?scenario=KEY` where no fragment follows.
 #[must_use]
 pub fn scenario() -> Option<String> {

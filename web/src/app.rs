@@ -12,6 +12,7 @@ mod past;
 mod present;
 mod racing;
 mod protocols;
+mod script;
 
 use crate::background::{Background, News};
 use crate::browser::Resizing;
@@ -23,6 +24,7 @@ use crate::modes::jobs::jobs;
 use crate::modes::present::present;
 use crate::modes::protocols::{Chooser, notice, protocols};
 use crate::modes::race::race;
+use crate::modes::script::desk;
 use crate::panels::panels;
 use crate::sheets::branches::Branches;
 use crate::sheets::database::database;
@@ -50,6 +52,7 @@ use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Layout, Mode, Pane, Scene, Sheet, Subject, Ui};
 use crate::widgets::field::field_link;
 use crate::widgets::pulse::Pulse;
+use crate::widgets::script::halt;
 use crate::widgets::stylesheet::Stylesheet;
 use crate::{address, browser, crash_box};
 use embedding::Embedding;
@@ -132,8 +135,8 @@ pub struct App {
     picture_ms: f64,
     pulse: Pulse,
     resizing: Option<Resizing>,
-    /// What was drawn last, and whether it was presented.
-    stages: (Stages, bool),
+    /// What was drawn last, whether it was presented, and whether it stood beside the script editor.
+    stages: (Stages, [bool; 2]),
     _listeners: Vec<EventListener>,
     /// The time of the last animation frame in microseconds; `None` while time stands still.
     last_us: Option<u64>,
@@ -191,7 +194,7 @@ impl Component for App {
             picture_ms: 0.0,
             pulse: Pulse::new(cx.link().callback(Msg::Tick)),
             resizing: None,
-            stages: (Stages::None, false),
+            stages: (Stages::None, [false; 2]),
             _listeners: listeners(cx, embedded),
             last_us: None,
             panels_ms: 0.0,
@@ -312,13 +315,13 @@ impl Component for App {
             Sheet::Database => database(&scene),
             Sheet::Saved => html! { <Saved ..scene.clone() /> },
         };
-        let (embed, task) =
-            (self.ui.embed, self.ui.task.as_ref().filter(|_| self.ui.race.is_none() && self.frame.beside.is_none()));
+        let is_covered = self.ui.race.is_some() || self.frame.beside.is_some() || self.ui.writing.is_some();
+        let (embed, task) = (self.ui.embed, self.ui.task.as_ref().filter(|_| !is_covered));
         if let Some(room) = self.ui.present {
             return html! {
                 <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
                     <Stylesheet text={self.ui.selection().style()} />
-                    { notice(&scene) }
+                    { notice(&scene) }{ halt(&scene) }
                     { present(&scene, room) }
                     { sheet }
                     { banner(&scene) }
@@ -336,6 +339,12 @@ impl Component for App {
             Mode::Jobs(table) => html! { <>{ jobs(&scene, table) }</> },
             Mode::Race(contest) => html! { <>{ race(&scene, contest) }</> },
             Mode::Compare(beside) => html! { <>{ compare(&scene, beside) }</> },
+            Mode::Script(writing) => html! {
+                <>
+                    { desk(&scene, writing) }
+                    if embed.is_none() && self.ui.subject != Subject::System { { inspector(&scene) } }
+                </>
+            },
             Mode::Protocols => html! {
                 <>
                     { protocols(&scene) }
@@ -356,7 +365,7 @@ impl Component for App {
             <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
-                { notice(&scene) }
+                { notice(&scene) }{ halt(&scene) }
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
                     if embed.is_some() { { embedding::heading(&scene) } }
@@ -392,10 +401,11 @@ impl Component for App {
             Mode::Cluster(_) | Mode::Jobs(_) | Mode::Race(_) => Stages::None,
             Mode::Compare(_) => Stages::Two,
             Mode::Protocols => Stages::Protocols,
-            Mode::Run => one,
+            Mode::Script(_) | Mode::Run => one,
         };
-        if (stages, presents) != self.stages {
-            self.stages = (stages, presents);
+        let shown = (stages, [presents, self.ui.writing.is_some()]);
+        if shown != self.stages {
+            self.stages = shown;
             let resized = || cx.link().callback(|()| Msg::Resized);
             self.resizing = (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
             self.layout.0 = u32::MAX;
@@ -431,6 +441,9 @@ impl App {
             let arrived = self.player.lags() && self.player.catch_up(enough);
             if arrived {
                 self.frame = self.player.frame();
+                if let Some(departed) = self.player.take_departure() {
+                    self.ui_mut().banner = Some(crate::state::share::departure_banner(self.ui.lang, &departed));
+                }
             }
             self.beat();
             return arrived;

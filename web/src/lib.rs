@@ -24,7 +24,7 @@
 //! | [`panels`], [`inspector`] | the tabs under the stage; the details of what is selected |
 //! | [`sheets`] | modal dialogs |
 //! | [`shell`] | top bar, headline, transport, tooltips, keyboard, files |
-//! | [`modes`] | race, comparison, protocols, jobs, cluster, exercise, presentation |
+//! | [`modes`] | race, comparison, protocols, jobs, cluster, exercise, script editor, presentation |
 //! | [`app`] | the root component: what each command changes |
 
 // The library without `solve` and `lab`, under its usual paths.

@@ -6,4 +6,5 @@ pub mod protocols;
 pub mod jobs;
 pub mod cluster;
 pub mod exercise;
+pub mod script;
 pub mod present;

@@ -9,6 +9,7 @@ pub mod knob;
 pub mod cluster;
 pub mod database;
 pub mod exercise;
+pub mod script;
 pub mod present;
 pub mod saved;
 pub mod offer;

@@ -11,5 +11,6 @@ pub mod draft;
 pub mod sheet;
 pub mod glossary;
 pub mod knob;
+pub mod script;
 pub mod plot;
 pub mod pulse;

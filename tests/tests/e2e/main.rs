@@ -41,6 +41,7 @@ mod snippet;
 mod converters;
 mod exercises;
 mod maker;
+mod script;
 mod puzzles;
 mod widths;
 mod words;

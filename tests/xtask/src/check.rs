@@ -137,6 +137,8 @@ impl Checks<'_> {
         self.with_node("the types of the site's scripts", ("the type checker", tools::typescript), &project);
         let project = ["--project", "static/teach"];
         self.with_node("the types of the teacher's tools", ("the type checker", tools::typescript), &project);
+        let project = ["--project", "static/manual/nodes/javascript"];
+        self.with_node("the types of the example nodes", ("the type checker", tools::typescript), &project);
     }
 
     /// Runs a check whose tool is a script for Node.

@@ -50,9 +50,8 @@ fn write_bound(root: &Path, site: &Path, page: &Bound, worker: &Bound) -> Result
         Ok(name)
     };
     let put_program = |stem: &str, bound: &Bound, ending: &str, start: &str| -> Result<String> {
-        let name = format!("{stem}{}", hash(&[bound.script.as_bytes(), &bound.wasm, start.as_bytes()]));
-        fs::write(folder.join(format!("{name}.js")), &bound.script)?;
-        fs::write(folder.join(format!("{name}_bg.wasm")), &bound.wasm)?;
+        let name = format!("{stem}{}", bound.hash(start));
+        bound.write(&folder, &name)?;
         fs::write(folder.join(format!("{name}{ending}")), start.replace("NAME", &name))?;
         Ok(name)
     };
@@ -73,7 +72,12 @@ mod tests {
     fn every_file_that_the_page_names_is_there() -> Result<()> {
         let site = std::env::temp_dir().join(format!("switchyard-lab-{}", std::process::id()));
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        let bound = |script: &str| Bound { script: script.to_owned(), declarations: String::new(), wasm: Vec::new() };
+        let bound = |script: &str| Bound {
+            script: script.to_owned(),
+            declarations: String::new(),
+            wasm: Vec::new(),
+            interpreter: None,
+        };
         write_bound(root, &site, &bound("page"), &bound("worker"))?;
         let page = fs::read_to_string(site.join(DOOR))?;
         let named: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();

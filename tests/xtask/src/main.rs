@@ -50,6 +50,9 @@ enum Task {
         #[arg(long)]
         debug: bool,
     },
+    /// The hook in Trunk.toml: add the interpreter of scripts to what trunk has built
+    #[command(hide = true)]
+    Interpreter,
     /// Time the simulation beside a bare loop, and exact placement: natively, then in the browser; and the built page
     Bench {
         /// Only this part of it
@@ -118,6 +121,7 @@ fn obey(task: Task) -> Result<ExitCode> {
             site::report(root)?;
         }
         Task::Module { debug } => site::build_module(root, if debug { Profile::Quick } else { Profile::Release })?,
+        Task::Interpreter => site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?,
         Task::Bench { only } => bench(root, only)?,
         Task::Soak { seeds, first, protocol, mistakes } => {
             let mut command = check::soak(root);

@@ -25,10 +25,10 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
         fs::remove_dir_all(&folder)?;
     }
     fs::create_dir_all(folder.join("examples"))?;
-    let bound = bind(root, profile, Program::Module)?;
-    fs::write(folder.join(format!("{name}_bg.wasm")), bound.wasm)?;
-    fs::write(folder.join(format!("{name}.d.ts")), tidied(&bound.declarations)?)?;
-    fs::write(folder.join(format!("{name}.js")), findable(&bound.script)?)?;
+    let mut bound = bind(root, profile, Program::Module)?;
+    bound.script = findable(&bound.script)? + INTERPRETER;
+    bound.write(&folder, name)?;
+    fs::write(folder.join(format!("{name}.d.ts")), tidied(&bound.declarations)? + INTERPRETER_TYPE)?;
     let source = root.join("web/module");
     for file in ["package.json", "node.js", "README.md"] {
         fs::copy(source.join(file), folder.join(file)).with_context(|| format!("cannot copy {file}"))?;
@@ -41,6 +41,14 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     }
     Ok(())
 }
+
+/// Where the program finds the interpreter of scripted policies, in a form that bundlers follow.
+const INTERPRETER: &str =
+    "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
+const INTERPRETER_TYPE: &str = "
+/** Returns the address or the bytes of `switchyard_script.wasm`, when the first script needs it. It may be replaced. */
+export const interpreter: { source: () => string | Uint8Array };
+";
 
 /// Where the script looks for the program.
 const BESIDE: &str = "module_or_path = new URL('switchyard_bg.wasm', import.meta.url);";

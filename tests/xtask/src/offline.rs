@@ -11,6 +11,7 @@ use sha2::{Digest as _, Sha256};
 use crate::{
     lab,
     pages::{HEADERS, PLAIN},
+    programs::SCRIPT,
     shorten::trimmed,
     site::SHOTS,
     sizes,
@@ -135,13 +136,14 @@ fn lists(files: &[(String, Vec<u8>)]) -> Result<String> {
     };
     let group = |name: &str| match name {
         _ if DOORS.contains(&name) => "doors",
+        _ if name.ends_with(SCRIPT) => "script",
         lab::DOOR => "labDoor",
         _ if sizes::MODULE_FILES.contains(&name) => "module",
         _ if name.starts_with(lab::FOLDER) => "lab",
         _ if name.starts_with(PROGRAM) || named(name) => "program",
         _ => LANGUAGES.iter().find(|folder| format!("/{name}").contains(&format!("/{folder}/"))).unwrap_or(&"shared"),
     };
-    let mut groups: BTreeMap<_, String> = ["shared", "program", "doors", "lab", "labDoor", "module"]
+    let mut groups: BTreeMap<_, String> = ["shared", "program", "doors", "lab", "labDoor", "module", "script"]
         .iter()
         .chain(&LANGUAGES)
         .map(|name| (*name, String::new()))

@@ -57,7 +57,8 @@ pub fn all(root: &Path, folder: &Path) -> Result<()> {
     }
     // The largest first, so that no core is left with it in the end.
     open.sort();
-    let missing = open.iter().filter(|(_, optimised, _)| !optimised.is_file()).cloned().collect::<Vec<_>>();
+    let mut missing = open.iter().filter(|(_, optimised, _)| !optimised.is_file()).cloned().collect::<Vec<_>>();
+    missing.dedup_by(|a, b| a.1 == b.1);
     if !missing.is_empty() {
         let what = format!("optimising {} wasm files with wasm-opt {LEVEL}: 1 to 3 minutes", missing.len());
         step(&what, || {

@@ -131,12 +131,11 @@ impl Files {
         let wasm = format!("{}_bg.wasm", Program::Page.name());
         put(&format!("{name}.js"), script.replace(&wasm, &format!("{name}_bg.wasm")).as_bytes())?;
         let (start, sheets) = if is_split { (START_SPLIT, Sheets::First) } else { (START, Sheets::All) };
-        put(&format!("{name}_start.js"), trimmed(start).replace("NAME", &name).as_bytes())?;
+        let worker_name = format!("{}-{}", Program::Worker.name(), worker.hash(""));
+        let start = trimmed(start).replace("NAME", &name).replace("WORKER", &worker_name);
+        put(&format!("{name}_start.js"), start.as_bytes())?;
 
-        let worker_name =
-            format!("{}-{}", Program::Worker.name(), page::hash(&[worker.script.as_bytes(), &worker.wasm]));
-        put(&format!("{worker_name}.js"), worker.script.as_bytes())?;
-        put(&format!("{worker_name}_bg.wasm"), &worker.wasm)?;
+        worker.write(site, &worker_name)?;
         let loader = format!(
             "importScripts('./{worker_name}.js');wasm_bindgen({{module_or_path:'./{worker_name}_bg.wasm'}});\n"
         );

@@ -91,8 +91,23 @@ pub fn compile(root: &Path, profile: Profile, packages: &[&str]) -> Result<()> {
 /// What the linker made of a program.
 #[must_use]
 pub fn linked(root: &Path, profile: Profile, program: Program) -> PathBuf {
+    linked_as(root, profile, program.linked())
+}
+
+/// How the file of the interpreter of scripted policies ends. It begins as the files of the program that loads it.
+pub const SCRIPT: &str = "_script.wasm";
+
+/// The interpreter of scripted policies. It imports nothing, and so needs no script around it.
+///
+/// # Errors
+/// When it is not compiled.
+pub fn interpreter(root: &Path, profile: Profile) -> Result<Vec<u8>> {
+    fs::read(linked_as(root, profile, "switchyard_script_wasm")).context("the interpreter is not compiled")
+}
+
+fn linked_as(root: &Path, profile: Profile, name: &str) -> PathBuf {
     let folder = if profile == Profile::Release { "wasm-release" } else { "debug" };
-    target(root).join(WASM).join(folder).join(format!("{}.wasm", program.linked()))
+    target(root).join(WASM).join(folder).join(format!("{name}.wasm"))
 }
 
 /// Where cargo leaves what it builds.
@@ -109,6 +124,32 @@ pub struct Bound {
     pub declarations: String,
     /// The program, with the names of its functions where the page's are split by them.
     pub wasm: Vec<u8>,
+    /// The [`interpreter`] that lies beside it. A page uses that of its worker.
+    pub interpreter: Option<Vec<u8>>,
+}
+
+impl Bound {
+    /// A hash of its files and of the script that starts it.
+    #[must_use]
+    pub fn hash(&self, start: &str) -> String {
+        let interpreter = self.interpreter.as_deref().unwrap_or_default();
+        crate::page::hash(&[self.script.as_bytes(), &self.wasm, interpreter, start.as_bytes()])
+    }
+
+    /// Writes its files, whose names begin with `name`.
+    ///
+    /// # Errors
+    /// When one cannot be written.
+    pub fn write(&self, folder: &Path, name: &str) -> Result<()> {
+        let interpreter = self.interpreter.as_deref().map(|content| (SCRIPT, content));
+        for (ending, content) in
+            [(".js", self.script.as_bytes()), ("_bg.wasm", &self.wasm)].into_iter().chain(interpreter)
+        {
+            fs::write(folder.join(format!("{name}{ending}")), content)
+                .with_context(|| format!("cannot write {name}{ending}"))?;
+        }
+        Ok(())
+    }
 }
 
 /// Has wasm-bindgen write the script around a linked program.
@@ -131,7 +172,14 @@ pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<Bound> {
     bindgen.generate(&folder).with_context(|| format!("wasm-bindgen and {name}"))?;
     let text = |ending: &str| fs::read_to_string(folder.join(format!("{name}{ending}")));
     let declarations = if program == Program::Module { text(".d.ts")? } else { String::new() };
-    let bound = Bound { script: text(".js")?, declarations, wasm: fs::read(folder.join(format!("{name}_bg.wasm")))? };
+    let is_page = matches!(program, Program::Page | Program::Lab);
+    let interpreter = (!is_page).then(|| interpreter(root, profile)).transpose()?;
+    let bound = Bound {
+        script: text(".js")?,
+        declarations,
+        interpreter,
+        wasm: fs::read(folder.join(format!("{name}_bg.wasm")))?,
+    };
     fs::remove_dir_all(folder)?;
     Ok(bound)
 }

@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use sha2::{Digest as _, Sha256};
 
-use crate::{pages, playground, sizes};
+use crate::{pages, playground, programs::SCRIPT, sizes};
 
 /// Starts the program from the parts in the page.
 const START: &str = include_str!("single/start.js");
@@ -31,7 +31,7 @@ pub fn write(dist: &Path) -> Result<()> {
         "element": weight(&pages::PLAIN.to_owned())?,
         "figure": page,
         "chinese": page + sum(&program.chinese)?,
-        "offline": template.len(),
+        "offline": template.split_inclusive('\n').filter(|line| !line.contains("data-interpreter>")).map(str::len).sum::<usize>(),
     });
     fs::write(dist.join("embed/sizes.json"), told.to_string())?;
     Ok(fs::write(dist.join("embed/offline.tpl"), template)?)
@@ -42,6 +42,7 @@ struct Program {
     script: String,
     /// The modules, in the order of the loader's numbers.
     parts: Vec<String>,
+    interpreter: String,
     always: Vec<String>,
     chinese: Vec<String>,
 }
@@ -59,7 +60,8 @@ impl Program {
         let rest = rest.into_iter().flatten();
         let always = [script.clone(), start, first.clone()].into_iter().chain(rest.clone()).collect();
         let parts = [first].into_iter().chain(chinese.clone()).chain(rest).collect();
-        Ok(Self { script, parts, always, chinese: chinese.into_iter().collect() })
+        let interpreter = like("", SCRIPT).context("the interpreter is there")?.clone();
+        Ok(Self { script, parts, interpreter, always, chinese: chinese.into_iter().collect() })
     }
 }
 
@@ -74,10 +76,10 @@ fn template(dist: &Path, files: &[String], program: &Program) -> Result<String> 
         }
     }
     let mut parts = String::new();
-    for part in &program.parts {
+    for (kind, part) in program.parts.iter().map(|part| ("part", part)).chain([("interpreter", &program.interpreter)]) {
         let packed = STANDARD.encode(sizes::gzipped(&fs::read(dist.join(part))?)?);
         // Writing to a string does not fail.
-        let _ = writeln!(parts, "<script type=\"text/plain\" data-part>{packed}</script>");
+        let _ = writeln!(parts, "<script type=\"text/plain\" data-{kind}>{packed}</script>");
     }
     assembled(&styles, &scripts, &parts, &(text(dist, &program.script)? + START))
 }

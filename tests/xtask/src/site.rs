@@ -10,7 +10,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::{
     lab, module, offline, optimise, playground,
-    programs::{Profile, compile, renamed},
+    programs::{Profile, Program, SCRIPT, compile, interpreter, renamed},
     single,
     sizes::{self, Codings, Sizes},
     sources,
@@ -30,14 +30,19 @@ pub const SHOTS: &str = "shots";
 /// The folders of the packages that are compiled to wasm for it.
 const PAGE: &str = "web";
 const MODULE: &str = "web/module";
-const PROGRAMS: [&str; 4] = [PAGE, MODULE, "web/lab", "web/lab/worker"];
+const INTERPRETER: &str = "web/script";
+const PROGRAMS: [&str; 5] = [PAGE, MODULE, INTERPRETER, "web/lab", "web/lab/worker"];
 
 /// The names of those packages.
 ///
 /// # Errors
 /// When one is not in the workspace.
 pub fn packages(workspace: &Workspace) -> Result<Vec<&str>> {
-    PROGRAMS.iter().map(|folder| Ok(workspace.in_folder(folder)?.name.as_str())).collect()
+    named(workspace, &PROGRAMS)
+}
+
+fn named<'a>(workspace: &'a Workspace, folders: &[&str]) -> Result<Vec<&'a str>> {
+    folders.iter().map(|folder| Ok(workspace.in_folder(folder)?.name.as_str())).collect()
 }
 
 /// A site in the making.
@@ -68,7 +73,7 @@ impl Site {
     /// When the program does not compile.
     pub fn write_playground(&self) -> Result<()> {
         // Alone, so that the crates of the core which only other programs use are not compiled before it.
-        compile(&self.root, self.profile, &[&Workspace::read(&self.root)?.in_folder(PAGE)?.name])?;
+        compile(&self.root, self.profile, &named(&Workspace::read(&self.root)?, &[PAGE, INTERPRETER])?)?;
         playground::write(&self.root, &self.folder, self.profile)
     }
 
@@ -198,7 +203,7 @@ fn forget(root: &Path) -> Result<()> {
 pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     tools::add_wasm_target(root)?;
     forget(root)?;
-    compile(root, profile, &[&Workspace::read(root)?.in_folder(MODULE)?.name])?;
+    compile(root, profile, &named(&Workspace::read(root)?, &[MODULE, INTERPRETER])?)?;
     module::write(root, &dist(root), profile)?;
     let folder = dist(root).join(module::FOLDER);
     if profile == Profile::Release {
@@ -206,6 +211,15 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     }
     println!("\nThe module is in {}", folder.display());
     Ok(())
+}
+
+/// Leaves the interpreter of scripted policies in a playground that trunk builds.
+///
+/// # Errors
+/// When it does not compile.
+pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
+    compile(root, Profile::Release, &named(&Workspace::read(root)?, &[INTERPRETER])?)?;
+    Ok(fs::write(folder.join(format!("{}{SCRIPT}", Program::Worker.name())), interpreter(root, Profile::Release)?)?)
 }
 
 /// Prints what a reader has to fetch.

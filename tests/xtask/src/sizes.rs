@@ -9,7 +9,7 @@ use std::{
 
 use anyhow::{Context, Result};
 
-use crate::{lab, page::attribute, pages::PLAIN, playground, site::SHOTS};
+use crate::{lab, page::attribute, pages::PLAIN, playground, programs::SCRIPT, site::SHOTS};
 
 /// The most that a first view of the playground may weigh, in gzip: page, styles, scripts and the first part of the program.
 const PLAYGROUND: usize = 321_500;
@@ -20,6 +20,8 @@ const MODULE: usize = 1_680_000;
 const LAB_PAGE: usize = 190_000;
 /// The same for the program of its workers: the simulation, the checkers, the explorer and the pictures.
 const LAB_WORKER: usize = 1_800_000;
+/// The same for the interpreter of scripted policies, which is fetched only for a script.
+const INTERPRETER: usize = 330_000;
 /// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
 /// that it waits for.
 const FIRST_PAINT: usize = 60_000;
@@ -158,11 +160,19 @@ impl Sizes {
         let paints = self.paints.iter().map(|row| (row.clone(), budget(row)));
         let element = sum(&self.rows, "embed script".to_owned(), |row| row.name == PLAIN);
         let of_lab = |name: &str, stem: &str| {
-            let is_part = |row: &Row| row.name.strip_prefix(lab::FOLDER).is_some_and(|file| file.starts_with(stem));
+            let is_part = |row: &Row| {
+                row.name.strip_prefix(lab::FOLDER).is_some_and(|file| file.starts_with(stem) && !file.ends_with(SCRIPT))
+            };
             sum(&self.rows, format!("laboratory, {name}"), is_part)
         };
         let lab = [(of_lab("page", lab::PAGE), LAB_PAGE), (of_lab("worker", lab::WORKER), LAB_WORKER)];
-        [(playground, PLAYGROUND), (module, MODULE), (element, ELEMENT)].into_iter().chain(lab).chain(paints).collect()
+        let is_interpreter = |row: &Row| row.name.ends_with(SCRIPT) && !row.name.contains('/');
+        let interpreter = sum(&self.rows, "interpreter of scripts".to_owned(), is_interpreter);
+        [(playground, PLAYGROUND), (module, MODULE), (interpreter, INTERPRETER), (element, ELEMENT)]
+            .into_iter()
+            .chain(lab)
+            .chain(paints)
+            .collect()
     }
 }
 

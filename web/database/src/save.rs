@@ -32,6 +32,7 @@ pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, Unsa
     // A run that is over has its own end, which `at` may have passed: its figures are over its length.
     let mut ahead = world.clone();
     ahead.run(at, &mut ());
+    ahead.check_scripts().map_err(Unsaved::Scenario)?;
     let is_early = !ahead.is_over();
     drop(ahead);
 

@@ -20,6 +20,13 @@ thread_local! {
     static WATCHED: Cell<bool> = const { Cell::new(false) };
 }
 
+#[wasm_bindgen::prelude::wasm_bindgen]
+extern "C" {
+    /// `interpreter` is an export that the build adds to the module's script.
+    #[wasm_bindgen(js_namespace = interpreter)]
+    fn source() -> JsValue;
+}
+
 /// Something that is thrown.
 pub struct Thrown(Error);
 
@@ -79,7 +86,7 @@ impl From<Rejected> for Thrown {
     }
 }
 
-/// Notes that a function was called, as long as nothing is broken. The first call sees to it that panics are thrown.
+/// Notes that a function was called, as long as nothing is broken. The first call sees to it that panics are thrown and scripts run.
 ///
 /// # Errors
 /// The program broke before.
@@ -89,6 +96,7 @@ pub fn enter(call: String) -> Result<(), Thrown> {
     }
     if !WATCHED.replace(true) {
         throw_panics();
+        switchyard_interpreter::install(source);
     }
     CALLS.with_borrow_mut(|calls| {
         if calls.len() == REMEMBERED {

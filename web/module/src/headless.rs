@@ -48,6 +48,7 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
 
 /// The report of a moment.
 pub fn report(scenario: &Scenario, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
+    world.check_scripts()?;
     let report = Report::new(scenario, view, world, fingerprint);
     to_js(&Outcome { over: view.over, met: report.is_met(), report, progress: world.progress() })
 }

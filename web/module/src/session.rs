@@ -96,6 +96,13 @@ impl Session {
         self.inner.is_over()
     }
 
+    /// The error of a script that has stopped the run, with its line.
+    #[wasm_bindgen(getter, js_name = scriptError)]
+    #[must_use]
+    pub fn script_error(&self) -> Option<String> {
+        self.inner.world().script_fault().map(ToString::to_string)
+    }
+
     /// How many events have happened: the number of the next one.
     #[wasm_bindgen(getter)]
     #[must_use]

@@ -157,11 +157,19 @@ impl Wanted {
                 None => (self.scenario()?, Time::ZERO),
             };
             let link = Link { at: self.at.unwrap_or(at), ..Link::to(scenario) };
-            let (session, _) = link.open().map_err(|problem| problem.to_string())?;
-            (Player::with(session), Shown::default())
+            (Player::open(link)?, Shown::default())
         };
         player.set_playing(self.autoplay);
         Ok((player, Shown { embed: Some(self.embed), ..shown }))
+    }
+
+    /// Whether it needs the interpreter of scripts.
+    #[must_use]
+    pub fn has_script(&self) -> bool {
+        let exercise = self.exercise.as_deref().and_then(|text| Assignment::parse(text).ok());
+        exercise.is_some_and(|found| found.coding().is_some() || found.exercise().scenario.has_script())
+            || link::decode(&self.scenario).is_ok_and(|link| link.has_script())
+            || self.scenario().is_ok_and(|scenario| scenario.has_script())
     }
 
     fn scenario(&self) -> Result<Scenario, String> {

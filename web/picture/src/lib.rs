@@ -14,6 +14,7 @@
 //! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`race`] | quorum checks; playback speed; roles, event density and cues, read incrementally from the trace; the runs of a race |
 //! | [`frame`], [`scan`], [`player`] | one immutable moment; searches in its trace; the owner of the session, which hands frames out |
 //! | [`wording`] | events and states as sentences |
+//! | [`script`] | the reader's own policy: colours and edits of its source, samples to run it in, its rivals |
 //! | [`layout`] | positions for the stage, ring, cards, Gantt chart, space-time diagram, charts |
 //! | [`subject`] | a picture for each subject of a scenario, with its caption and its knob |
 //! | [`still`] | figures as SVG |
@@ -39,6 +40,7 @@ pub mod frame;
 pub mod scan;
 pub mod player;
 pub mod wording;
+pub mod script;
 pub mod layout;
 pub mod subject;
 pub mod still;

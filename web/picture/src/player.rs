@@ -7,6 +7,7 @@ mod cues;
 mod easing;
 mod past;
 mod protocols;
+mod seeking;
 
 use crate::cue::Cues;
 use crate::frame::{Beside, Frame, Moment, Side};
@@ -60,6 +61,10 @@ pub struct Player {
     /// The cues of the run, while it is presented; and the one to which time passes.
     cues: Option<Cues>,
     goal: Option<Time>,
+    /// The moment of a seek that has not arrived yet.
+    sought: Option<Time>,
+    /// What the link that it was opened from says of its moment, until that is compared.
+    claim: Option<seeking::Claim>,
 }
 
 impl Player {
@@ -97,6 +102,8 @@ impl Player {
             beside: Timeline::new(u64::MAX),
             cues: None,
             goal: None,
+            sought: None,
+            claim: None,
         }
     }
 
@@ -136,18 +143,21 @@ impl Player {
         self.lanes = None;
     }
 
-    /// True while lanes are not yet at the moment of the run.
+    /// True while the run is not yet at the moment that is sought, or lanes are not at that of the run.
     #[must_use]
     pub fn lags(&self) -> bool {
-        self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
+        self.sought.is_some() || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
 
     fn all_lanes(&self) -> impl Iterator<Item = &Lanes> {
         self.lanes.iter().chain(self.protocols.as_ref().map(|protocols| &protocols.lanes))
     }
 
-    /// Lets the lanes come nearer to the moment of the run, as far as `enough` allows; true when they are there.
+    /// Lets the run and its lanes come nearer to their moment, as far as `enough` allows; true when they are there.
     pub fn catch_up(&mut self, mut enough: impl FnMut() -> bool) -> bool {
+        if self.sought.is_some_and(|to| !self.seek_on(to, &mut enough)) {
+            return false;
+        }
         let now = self.session.borrow().now();
         let mut all = self.lanes.iter_mut().chain(self.protocols.as_mut().map(|protocols| &mut protocols.lanes));
         all.all(|lanes| lanes.are_at(now) || lanes.follow(now, &mut enough))
@@ -208,9 +218,10 @@ impl Player {
         self.goal = None;
     }
 
-    /// True when nothing is left to happen, in the lanes of a race neither.
+    /// True when nothing is left to happen, in the lanes of a race neither. They cannot pass a run that a script has stopped.
     fn is_over(&self) -> bool {
-        self.session.borrow().is_over() && self.all_lanes().all(Lanes::are_over)
+        let session = self.session.borrow();
+        session.is_over() && (self.all_lanes().all(Lanes::are_over) || session.world().script_fault().is_some())
     }
 
     /// True while time passes.
@@ -246,22 +257,14 @@ impl Player {
 
     /// One event on, and stop.
     pub fn step(&mut self) -> Option<Seq> {
-        self.playing = false;
+        (self.playing, self.sought) = (false, None);
         self.session.borrow_mut().step()
     }
 
     /// One event back, and stop.
     pub fn step_back(&mut self) -> Option<Seq> {
-        self.playing = false;
+        (self.playing, self.sought) = (false, None);
         self.session.borrow_mut().step_back()
-    }
-
-    /// Goes to a moment; never beyond where the run ends.
-    pub fn seek(&mut self, to: Time) {
-        self.carry = Carry::default();
-        self.goal = None;
-        self.easing.renew();
-        self.session.borrow_mut().seek(to);
     }
 
     /// Does something to the run now.
@@ -273,7 +276,7 @@ impl Player {
             self.check_in_lanes(&input)?;
         }
         // What comes next is another thing from here on.
-        self.goal = None;
+        (self.goal, self.sought, self.claim) = (None, None, None);
         self.easing.renew();
         self.session.borrow_mut().act(input)
     }

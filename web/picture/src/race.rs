@@ -167,10 +167,11 @@ impl Lanes {
         }
     }
 
-    /// True when every lane is at `now`.
+    /// True when every lane is at `now`, or was stopped before it by a script.
     #[must_use]
     pub fn are_at(&self, now: Time) -> bool {
-        self.lanes.iter().all(|lane| lane.session.borrow().now() == now)
+        let is_at = |run: &Session| run.now() == now || run.now() < now && run.world().script_fault().is_some();
+        self.lanes.iter().all(|lane| is_at(&lane.session.borrow()))
     }
 
     /// True when nothing is left to happen in any lane.
@@ -238,6 +239,17 @@ mod tests {
         }
         let parted: Vec<_> = lanes.shown().iter().map(|lane| lane.parted.map(|parted| parted.at)).collect();
         assert_eq!(parted, [None, Some(Time::ZERO)]);
+    }
+
+    #[test]
+    fn a_lane_that_a_script_has_stopped_does_not_hold_the_others_up() {
+        switchyard_script::install();
+        let scenario = builtin::scenario("convoy-fcfs").unwrap();
+        let endless = switchyard::script::Script::new("fn key(task, now) { loop {} }");
+        let choices = [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)].map(Choice::of);
+        let mut lanes = Lanes::new(&scenario, &choices).unwrap();
+        assert!(lanes.follow(Time(26_000_000), &mut || false) && lanes.are_at(Time(26_000_000)));
+        assert!(lanes.shown()[1].session().world().script_fault().is_some());
     }
 
     #[test]

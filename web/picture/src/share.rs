@@ -65,9 +65,7 @@ pub fn read(fragment: &str) -> Result<Followed, String> {
     let mut link = link::decode(fragment).map_err(|error| error.to_string())?;
     let words = std::mem::take(&mut link.view);
     let (lanes, mut sets) = (std::mem::take(&mut link.lanes), std::mem::take(&mut link.lane_sets).into_iter());
-    let engine = switchyard::hint::short(&link.engine);
-    let (session, departure) = link.open().map_err(|problem| problem.to_string())?;
-    let mut player = Player::with(session);
+    let mut player = Player::open(link)?;
     player.set_playing(false);
     let choice = |policies| Choice::new(policies, sets.next().unwrap_or_default());
     let lanes: Option<Vec<_>> = (!lanes.is_empty()).then(|| lanes.into_iter().map(choice).collect());
@@ -81,6 +79,6 @@ pub fn read(fragment: &str) -> Result<Followed, String> {
     if let Some(speed) = words.get(SPEED).and_then(|word| Speed::named(word)) {
         player.set_speed(speed);
     }
-    let departed = departure.map(|departure| (departure, engine));
+    let departed = player.take_departure();
     Ok(Followed { player, departed, shown: Shown { words, lanes, embed: None } })
 }

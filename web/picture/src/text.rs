@@ -25,6 +25,7 @@ mod policy;
 mod progress;
 mod protocol;
 mod scenario;
+mod script;
 mod trouble;
 pub mod pseudo;
 
@@ -35,10 +36,11 @@ pub use class::class_name;
 pub use glossary::meaning;
 pub use headline::scenario_headline;
 pub use page::Text;
-pub use policy::{param_help, param_name, policy_name, policy_summary};
+pub use policy::{name_of_key, param_help, param_name, policy_name, policy_summary};
 pub use progress::unfinished_sentence;
 pub use protocol::{phrase, reason_sentence};
 pub use scenario::{GROUPS, scenario_group, scenario_summary, scenario_title};
+pub use script::{example_title, name_help};
 pub use switchyard_diagram::Language as Lang;
 pub use trouble::Told;
 

@@ -85,6 +85,7 @@ verbs! {
     Protocols "protocols" ProtocolsAction Page [];
     RaceTruth "race-truth" RaceTruth Page [];
     Jobs "jobs" JobsTitle Page ["y"];
+    Write "write" ScriptTitle Page [];
     Cluster "cluster" ClusterTitle Page [];
     SwitchStage "switch-stage" SwitchStage Page [];
     Present "present" PresentAction Page ["z"];

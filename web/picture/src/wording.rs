@@ -319,9 +319,9 @@ pub fn site(frame: &Frame, lang: Lang, site: Site) -> String {
 pub fn policy_at(lang: Lang, family: PolicyFamily, index: u8) -> &'static str {
     let index = usize::from(index);
     match family {
-        PolicyFamily::Queue => Queue::TABLE.get(index).map_or("", |entry| policy_name::<Queue>(lang, entry)),
-        PolicyFamily::Place => Place::TABLE.get(index).map_or("", |entry| policy_name::<Place>(lang, entry)),
-        PolicyFamily::Balance => Balance::TABLE.get(index).map_or("", |entry| policy_name::<Balance>(lang, entry)),
+        PolicyFamily::Queue => Queue::entry_at(index).map_or("", |entry| policy_name::<Queue>(lang, entry)),
+        PolicyFamily::Place => Place::entry_at(index).map_or("", |entry| policy_name::<Place>(lang, entry)),
+        PolicyFamily::Balance => Balance::entry_at(index).map_or("", |entry| policy_name::<Balance>(lang, entry)),
         PolicyFamily::Predict => Predict::TABLE.get(index).map_or("", |entry| policy_name::<Predict>(lang, entry)),
     }
 }

@@ -1,13 +1,14 @@
 //! Command handling: each command changes the run through the player, or the user's choices.
 
 use super::breadcrumb::describe;
-use super::{App, Msg};
+use super::{App, Msg, script};
 use crate::state::cluster::Dump;
 use crate::state::exercise::Task;
 use crate::state::jobs::{Jobs, JobsRequest};
 use crate::state::offer::{Keep, Offer};
 use crate::state::present::PresentRequest;
 use crate::state::saved::file;
+use crate::state::script::Writing;
 use crate::state::share::{self, Shared};
 use crate::state::{Banner, Command, Layout, Pane, Sheet, Subject, Ui, about};
 use crate::{address, browser, crash_box};
@@ -50,6 +51,12 @@ pub fn first_run(ui: &mut Ui) -> Player {
         return player;
     }
     let named = address::scenario().and_then(|key| place_of(&key));
+    if let Some(key) = address::role()
+        && !link::is_link(&fragment)
+        && let Some(player) = script::first(ui, &key, named.and_then(library::builtin))
+    {
+        return player;
+    }
     let fragment = if named.is_some() { String::new() } else { fragment };
     if !fragment.is_empty() {
         ui.cluster = Dump::of_link(&fragment);
@@ -91,6 +98,7 @@ fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     player.seek(task.assignment.file().at);
     player.set_playing(false);
     ui.tab = panel::fitting(ui.tab, &player.session().borrow());
+    ui.writing = Writing::of(task.scenario(), Some(&task));
     ui.task = Some(Rc::new(task));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
     Some(player)
@@ -101,7 +109,9 @@ fn taken(ui: &mut Ui, shared: Shared) -> Player {
     let banner = shared.banner(ui.lang);
     let (builtin, scale) = known(&shared.player);
     let task = Task::of_scenario(shared.player.session().borrow().scenario(), ui.task.as_deref()).map(Rc::new);
-    *ui = Ui { builtin, scale, lang: ui.lang, theme: ui.theme, layout: ui.layout, banner, task, ..shared.shown };
+    let writing = Writing::of(shared.player.session().borrow().scenario(), task.as_deref());
+    let Ui { lang, theme, layout, .. } = *ui;
+    *ui = Ui { builtin, scale, lang, theme, layout, banner, task, writing, ..shared.shown };
     crash_box::remember_seed(shared.player.session().borrow().scenario().seed);
     shared.player
 }
@@ -157,6 +167,7 @@ impl App {
 
             Command::Cluster(dump) => self.change_cluster(cx, dump),
             Command::Jobs(request) => self.change_jobs(cx, request),
+            Command::Script(request) => self.change_script(request),
             Command::Present(request) => self.change_present(cx, request),
             Command::Race(open) => self.open_race(open),
             Command::RaceTruth => self.race_truth(),
@@ -233,8 +244,11 @@ impl App {
         }
     }
 
-    /// Opens a file as a link, as a list of saved runs, or as a scenario.
+    /// Opens a file as a link, as a script, as a list of saved runs, or as a scenario.
     fn open(&mut self, cx: &Context<Self>, name: String, bytes: Vec<u8>) {
+        if name.ends_with(".rhai") {
+            return self.open_script(&name, &bytes);
+        }
         if let Some(link) = library::link_in(&bytes) {
             self.follow_link(&link);
             return;
@@ -342,8 +356,9 @@ impl App {
         let (builtin, scale) = known(&self.player);
         let tab = panel::fitting(self.ui.tab, &self.player.session().borrow());
         let task = Task::of_scenario(self.player.session().borrow().scenario(), self.ui.task.as_deref()).map(Rc::new);
+        let writing = Writing::of(self.player.session().borrow().scenario(), task.as_deref());
         let ui = self.ui_mut();
-        ui.task = task;
+        (ui.task, ui.writing) = (task, writing);
         ui.tab = tab;
         (ui.builtin, ui.scale) = (builtin, scale);
         ui.subject = Subject::System;
@@ -415,7 +430,7 @@ impl App {
             self.change_jobs(cx, JobsRequest::Open);
         } else if let Some(Ok(task)) = fragment.strip_prefix("exercise=").map(Task::parse) {
             self.begin_task(task);
-        } else if !self.follow_link(&fragment) {
+        } else if !(fragment.starts_with("write") && self.follow_write() || self.follow_link(&fragment)) {
             self.address_later(cx);
         }
     }

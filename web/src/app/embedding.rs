@@ -5,6 +5,7 @@ use super::{App, Msg};
 use crate::shell::talk;
 use crate::shell::topbar::title;
 use crate::state::exercise::Task;
+use crate::state::script::Writing;
 use crate::state::{Banner, Command, Scene, Ui, share};
 use crate::widgets::knob::knob;
 use crate::{address, browser, crash_box};
@@ -67,7 +68,17 @@ fn take(ui: &mut Ui, shown: Shown, player: &Player, wanted: &Wanted) {
         task: wanted.exercise.as_deref().and_then(|text| Task::parse(text).ok()).map(Rc::new),
         ..shown
     };
+    // A figure shows a script's run; only an exercise brings the editor.
+    ui.writing = ui.task.as_deref().and_then(|task| Writing::of(player.session().borrow().scenario(), Some(task)));
     crash_box::remember_seed(player.session().borrow().scenario().seed);
+}
+
+/// How high a code exercise wants to be, in CSS pixels. In 1 column, that is as high as its parts are drawn.
+fn desk_height(width: f64) -> u32 {
+    const BESIDE: u32 = 760;
+    const GAP: u32 = 16;
+    let parts = [".desk-head", ".desk-editor", ".desk-result", ".stage", ".desk-names", ".transport", ".embed-foot"];
+    if width >= 1024.0 { BESIDE } else { parts.into_iter().filter_map(browser::height_of).map(|it| it + GAP).sum() }
 }
 
 /// Hears the page around this one.
@@ -139,7 +150,10 @@ impl App {
     #[inline(never)]
     fn tell_all(&mut self, first: bool) {
         let (Some(_), Some(wanted)) = (self.ui.embed, &self.embedding.wanted) else { return };
-        let height = wanted.height(browser::width(), browser::height_of(".task"));
+        let height = match &self.ui.writing {
+            Some(_) => desk_height(browser::width()),
+            None => wanted.height(browser::width(), browser::height_of(".task")),
+        };
         if height != self.embedding.height {
             self.embedding.height = height;
             talk::say(&[("event", "height".into()), ("height", height.into())]);
@@ -169,7 +183,7 @@ impl App {
 
     #[inline(never)]
     fn grade_task(&mut self) {
-        let Some(task) = self.ui.task.clone() else { return };
+        let Some(task) = self.ui.task.clone().filter(|task| task.assignment.coding().is_none()) else { return };
         let session = self.player.session().borrow();
         let graded = (!task.knows(session.inputs())).then(|| task.graded(session.inputs()));
         drop(session);
@@ -179,7 +193,7 @@ impl App {
             if self.ui.embed.is_some() {
                 talk::say(&[("event", "solved".into()), ("code", JsValue::from(code))]);
             } else {
-                graded.keep();
+                graded.keep(code);
             }
         }
         self.ui_mut().task = Some(Rc::new(graded));
@@ -188,8 +202,11 @@ impl App {
     /// Where the run can be looked at in full.
     pub(super) fn outside(&self) -> String {
         let run = share::fragment_of(&self.player, &self.ui);
-        // The playground knows a built-in exercise by its scenario, and a teacher's by the address alone.
-        match self.ui.task.as_ref().filter(|task| task.assignment.is_own()) {
+        // The playground knows a built-in exercise by its scenario, a teacher's and a code exercise by the address alone.
+        match self.ui.task.as_ref().filter(|task| task.assignment.is_own() || task.assignment.coding().is_some()) {
+            Some(task) if !task.assignment.is_own() => {
+                format!("{}#{run}", address::of_exercise(task.assignment.name()))
+            }
             Some(task) => match address::of_exercise(&task.assignment.link()) {
                 long if long.contains('#') => long,
                 short => format!("{short}#{run}"),
@@ -212,7 +229,7 @@ pub fn foot(scene: &Scene) -> Html {
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
             <button class="plain" data-testid="reset" onclick={scene.on(Command::Reset)}>{ lang.say(Text::Reset) }</button>
-            if scene.ui.embed.is_some_and(|embed| embed.controls) { { knob(scene) } }
+            if scene.ui.embed.is_some_and(|embed| embed.controls) && scene.ui.writing.is_none() { { knob(scene) } }
             if !address::site().is_empty() {
                 <a href={address::playground("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.say(Text::OpenOutside) }</a>
             }

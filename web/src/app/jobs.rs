@@ -52,6 +52,6 @@ impl App {
         ui.subject = Subject::System;
         ui.forget_event();
         ui.banner = None;
-        (ui.jobs, ui.cluster) = (Some(jobs), None);
+        (ui.jobs, ui.cluster, ui.writing) = (Some(jobs), None, None);
     }
 }

@@ -32,6 +32,8 @@ impl App {
             return;
         }
         (self.ui_mut().turned, self.ui_mut().picture) = (Some(turned), shown);
+        // The editor was closed, or there would be no knob.
+        self.ui_mut().writing = None;
         if let Some(speed) = speed {
             self.player.set_speed(speed);
         }

@@ -11,6 +11,7 @@ use switchyard::race::Curves;
 use switchyard::scenario::{Binding, Policies, Scenario};
 use switchyard_picture::library;
 use switchyard_picture::race::{Choice, LEAST, MOST};
+use switchyard_picture::script::{rivals, scripted_role};
 use switchyard_picture::text::{Text, Told as _};
 use yew::Context;
 
@@ -38,10 +39,14 @@ const WORTH_RACING: &[(&str, &[&str])] = &[
     ("slow-node", &["", "balance=least_connections", "balance=random"]),
 ];
 
-/// The lanes that a race of this scenario begins with: what the table says, or the scenario as it is and another discipline.
+/// The lanes that a race of this scenario begins with: a script and its rivals, what the table says, or the scenario as it is and another discipline.
 #[must_use]
 pub fn first_choices(scenario: &Scenario, key: Option<&str>) -> Vec<Choice> {
     let own = Choice::of(scenario);
+    if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
+        let rivals = rivals::keys(role).iter().filter_map(|key| rivals::under(&scenario.policies, role, key));
+        return [own].into_iter().chain(rivals.map(|policies| Choice::new(policies, Vec::new()))).collect();
+    }
     let known = WORTH_RACING.iter().find(|(known, _)| Some(*known) == key).map_or(&[][..], |(_, lanes)| lanes);
     let lane = |text: &&str| {
         let pairs = text.split(',').filter_map(|pair| pair.split_once('='));
@@ -113,6 +118,7 @@ impl App {
     }
 
     pub(super) fn change_lanes(&mut self, request: LaneRequest) {
+        let own = self.player.session().borrow().scenario().policies.clone();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         let before = race.clone();
@@ -133,6 +139,11 @@ impl App {
             LaneRequest::Set(place, input) => {
                 if let Some(choice) = race.choices.get_mut(place) {
                     choice.policies.set(&input);
+                }
+            }
+            LaneRequest::Script(place) => {
+                if let Some(choice) = race.choices.get_mut(place) {
+                    choice.policies = own;
                 }
             }
             LaneRequest::Add | LaneRequest::Remove(_) => return,
@@ -212,6 +223,20 @@ mod tests {
         }
         let known = |key: &str| SCENARIOS.iter().any(|(known, _)| *known == key);
         assert!(WORTH_RACING.iter().all(|(key, _)| known(key)));
+    }
+
+    #[test]
+    fn a_script_races_its_rivals() {
+        switchyard_script::install();
+        for role in switchyard::script::Role::ALL {
+            let script = switchyard::script::Script::new(role.examples().next().unwrap().source);
+            let mut scenario = switchyard_picture::script::sample(role).0.scripted(role, script);
+            scenario.lanes.clear();
+            let choices = first_choices(&scenario, None);
+            let scripted: Vec<_> = choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
+            assert!(scripted[0] && !scripted[1..].contains(&true), "{role:?}");
+            assert!(Lanes::new(&scenario, &choices).is_ok(), "{role:?}");
+        }
     }
 
     #[test]

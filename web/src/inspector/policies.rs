@@ -5,6 +5,7 @@ use super::parts::verbs;
 use crate::browser;
 use crate::state::{Command, Scene, when};
 use crate::widgets::draft::Draft;
+use crate::widgets::script::entry;
 use std::str::FromStr;
 use switchyard::balance::Balance;
 use switchyard::clock::Duration;
@@ -13,6 +14,7 @@ use switchyard::policy::{Family, Param, ParamKind, Policy, Value};
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::scenario::{Binding, Input};
+use switchyard::script::{self, Role};
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
 use switchyard_picture::numbers::short;
@@ -33,11 +35,17 @@ pub fn policies(scene: &Scene) -> Html {
         <section class="policies">
             <h3>{ scene.say(Text::Policies) }</h3>
             <Chooser of={PolicyFamily::Queue} policy={view.queue_policy.clone()} {lang} emit={emit.clone()} />
+            { own(scene, Role::Queue) }
             <Chooser of={PolicyFamily::Balance} policy={view.balance_policy.clone()} {lang} emit={emit.clone()} />
+            { own(scene, Role::Balance) }
             if view.binding == Binding::Late {
                 <Chooser of={PolicyFamily::Place} policy={view.place_policy.clone()} {lang} emit={emit.clone()} />
+                { entry(scene, Role::Place, "write") }
             }
             <Chooser of={PolicyFamily::Predict} policy={view.predict_policy.clone()} {lang} emit={emit.clone()} />
+            if scene.frame.session().scenario().suits(Role::Autoscaler) {
+                <div class="field"><span>{ scene.say(Text::ScriptAutoscaler) }</span>{ own(scene, Role::Autoscaler) }</div>
+            }
             <p class="soft">{ scene.say(binding) }</p>
             if view.predict_policy.key == "exact" {
                 { verbs(scene, &["race"]) }
@@ -46,6 +54,11 @@ pub fn policies(scene: &Scene) -> Html {
             }
         </section>
     }
+}
+
+/// The way to the editor, below the chooser of a role that decides something in this run.
+pub(super) fn own(scene: &Scene, role: Role) -> Html {
+    html! { if scene.frame.session().scenario().suits(role) { { entry(scene, role, "write") } } }
 }
 
 /// A family's table without its type, so that one chooser serves every family.
@@ -59,9 +72,14 @@ pub(crate) struct Table {
 
 impl Table {
     pub(crate) fn of<F: Family>(lang: Lang, key: &str) -> Option<Self> {
-        let entry = F::TABLE.iter().find(|entry| entry.key == key)?;
+        let entry = F::entry_of(key)?;
+        let script = (key == script::KEY).then_some(entry);
         Some(Self {
-            choices: F::TABLE.iter().map(|choice| (choice.key, policy_name::<F>(lang, choice))).collect(),
+            choices: script
+                .into_iter()
+                .chain(F::TABLE)
+                .map(|choice| (choice.key, policy_name::<F>(lang, choice)))
+                .collect(),
             summary: policy_summary::<F>(lang, entry),
             params: entry.params,
         })

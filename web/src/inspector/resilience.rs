@@ -1,6 +1,6 @@
 //! Choosers for the clients' patience and the six families of resilience, made from the core's tables.
 
-use super::policies::{Table, chosen, control, with};
+use super::policies::{Table, chosen, control, own, with};
 use crate::boards::resilience;
 use crate::browser;
 use crate::state::{Command, Scene, when};
@@ -8,6 +8,7 @@ use std::rc::Rc;
 use switchyard::clock::Duration;
 use switchyard::policy::{Family, Param, ParamKind, Policy, STACK_MAX, Stack, Value};
 use switchyard::scenario::{Client, Errors, Input, Policies};
+use switchyard::script::Role;
 use switchyard::view::PolicyView;
 use switchyard_picture::text::{Lang, Text, param_help, param_name};
 use yew::{Callback, Event, Html, html};
@@ -31,6 +32,7 @@ pub fn section(scene: &Scene) -> Html {
         <details class="policies safeguards" data-testid="safeguards" open={view.is_some()}>
             <summary><h3>{ scene.say(Text::Resilience) }</h3></summary>
             { resilience::styles() }
+            { own(scene, Role::Retry) }
             { form.all(view.map_or(&session.scenario().policies, |view| &view.policies), session.scenario().redundancy.is_some()) }
             { rate }
         </details>

@@ -8,9 +8,10 @@ use switchyard::ids::Seq;
 use switchyard::place::Place;
 use switchyard::policy::{Family, Measure};
 use switchyard::queue::{Queue, level_of};
+use switchyard::script;
 use switchyard::trace::{Candidate, Event, EventKind, Rule, Verdict, Who, Why};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::numbers::{length, short, stamp};
+use switchyard_picture::numbers::{length, scripted, short, stamp};
 use switchyard_picture::text::{Lang, Text, policy_name};
 use switchyard_picture::wording::container::verdict_text;
 use switchyard_picture::wording::{incident, raft, sentence};
@@ -45,23 +46,23 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
             (rule, among(scene.ui.lang, why.among), session.trace().candidates(seq).copied().collect())
         }
         (EventKind::Consensus { note }, None) => {
-            (Ruling { name: "", source: raft::source(note), measure: None }, String::new(), Vec::new())
+            (Ruling { name: "", source: raft::source(note), scale: None }, String::new(), Vec::new())
         }
         (EventKind::Protocol { .. }, None) => {
             let source = session.scenario().control.as_ref().map_or("", |control| control.entry().source);
-            (Ruling { name: "", source, measure: None }, String::new(), Vec::new())
+            (Ruling { name: "", source, scale: None }, String::new(), Vec::new())
         }
         (EventKind::Resilience(what), None) => {
             let [name, source] = incident::rule(scene.ui.lang, **what).unwrap_or_default();
-            (Ruling { name, source, measure: None }, String::new(), Vec::new())
+            (Ruling { name, source, scale: None }, String::new(), Vec::new())
         }
         (EventKind::SubmitRepeated { .. }, None) => {
             let source = "Ongaro, dissertation, section 6.3";
-            (Ruling { name: "", source, measure: None }, String::new(), Vec::new())
+            (Ruling { name: "", source, scale: None }, String::new(), Vec::new())
         }
         (EventKind::ReadAnswered { .. } | EventKind::ReadRefused { .. }, None) => {
             let source = "Ongaro, dissertation, section 6.4";
-            (Ruling { name: "", source, measure: None }, String::new(), Vec::new())
+            (Ruling { name: "", source, scale: None }, String::new(), Vec::new())
         }
         (
             EventKind::Fenced { .. }
@@ -71,7 +72,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
             | EventKind::ContainerBackedOff { .. }
             | EventKind::ContainerStopping { .. },
             None,
-        ) => (Ruling { name: "", source: "", measure: None }, String::new(), Vec::new()),
+        ) => (Ruling { name: "", source: "", scale: None }, String::new(), Vec::new()),
         _ => return html! {},
     };
     let among_all = decision(&event.kind).map_or(0, |why| why.among);
@@ -108,7 +109,7 @@ pub fn brief(scene: &Scene, seq: Seq) -> Option<(String, String)> {
     let compared = weighed.take(BRIEF).filter_map(|candidate| {
         let sign = if candidate.verdict == Verdict::Chosen { " ✓" } else { "" };
         let name = who(frame, lang, candidate.who);
-        Some(format!("{name} {}{sign}", score(rule.measure?, candidate.score)))
+        Some(format!("{name} {}{sign}", rule.scale?.shown(candidate.score)))
     });
     let compared = compared.collect::<Vec<_>>().join(" · ");
     let parts = [format!("{}{}", rule.name, among(lang, why.among)), compared];
@@ -129,26 +130,48 @@ fn who(frame: &Frame, lang: Lang, who: Who) -> String {
 struct Ruling {
     name: &'static str,
     source: &'static str,
-    measure: Option<Measure>,
+    scale: Option<Scale>,
+}
+
+/// What the numbers of a decision are.
+#[derive(Clone, Copy)]
+enum Scale {
+    Measured(Measure),
+    /// Plain numbers of a script, with their name.
+    Scripted(Text),
+}
+
+impl Scale {
+    fn shown(self, number: i64) -> String {
+        match self {
+            Self::Measured(measure) => score(measure, number),
+            Self::Scripted(_) => scripted(number),
+        }
+    }
+
+    fn name(self) -> Text {
+        match self {
+            Self::Measured(measure) => measure_text(measure),
+            Self::Scripted(name) => name,
+        }
+    }
 }
 
 impl Ruling {
+    /// The policy at a place of its family; `numbers` is what a script of the family compares.
+    fn of_policy<F: Family>(lang: Lang, place: u8, numbers: Text) -> Option<Self> {
+        let entry = F::entry_at(place.into())?;
+        let scale = if entry.key == script::KEY { Scale::Scripted(numbers) } else { Scale::Measured(entry.measure) };
+        Some(Self { name: policy_name::<F>(lang, entry), source: entry.source, scale: Some(scale) })
+    }
+
     fn of(lang: Lang, rule: Rule) -> Self {
-        let plain = |text: Text| Self { name: lang.say(text), source: "", measure: None };
+        let plain = |text: Text| Self { name: lang.say(text), source: "", scale: None };
+        let known = |ruling: Option<Self>| ruling.unwrap_or(plain(Text::RuleOrder));
         match rule {
-            Rule::Queue(place) => Queue::TABLE.get(usize::from(place)).map_or(plain(Text::RuleOrder), |entry| Self {
-                name: policy_name::<Queue>(lang, entry),
-                source: entry.source,
-                measure: Some(entry.measure),
-            }),
-            Rule::Balance(place) => Balance::TABLE.get(usize::from(place)).map_or(plain(Text::RuleOrder), |entry| {
-                Self { name: policy_name::<Balance>(lang, entry), source: entry.source, measure: Some(entry.measure) }
-            }),
-            Rule::Place(place) => Place::TABLE.get(usize::from(place)).map_or(plain(Text::RuleOrder), |entry| Self {
-                name: policy_name::<Place>(lang, entry),
-                source: entry.source,
-                measure: Some(entry.measure),
-            }),
+            Rule::Queue(place) => known(Self::of_policy::<Queue>(lang, place, Text::ScriptKey)),
+            Rule::Balance(place) => known(Self::of_policy::<Balance>(lang, place, Text::ScriptActive)),
+            Rule::Place(place) => known(Self::of_policy::<Place>(lang, place, Text::ScriptScore)),
             Rule::Slice => plain(Text::RuleSlice),
             Rule::Order => plain(Text::RuleOrder),
             Rule::Inherited => plain(Text::RuleInherited),
@@ -156,7 +179,7 @@ impl Ruling {
             Rule::Kube => Self {
                 name: lang.say(Text::RuleKube),
                 source: "kubernetes/kubernetes 1.33, pkg/scheduler",
-                measure: Some(Measure::Count),
+                scale: Some(Scale::Measured(Measure::Count)),
             },
         }
     }
@@ -207,12 +230,12 @@ fn table(scene: &Scene, rule: &Ruling, candidates: &[Candidate], among: u32) -> 
             Verdict::Chosen => ("won", "✓", lang.say(Text::Chosen).to_owned()),
             Verdict::Passed => ("", "", String::new()),
             Verdict::Proved => ("bound", "✓", lang.say(Text::SearchProved).to_owned()),
-            Verdict::Unproved => ("bound", "", gap(lang, rule.measure, candidates, candidate.score)),
+            Verdict::Unproved => ("bound", "", gap(lang, rule.scale, candidates, candidate.score)),
             other => ("out", "✕", lang.say(verdict_text(other)).to_owned()),
         };
-        let score = match (candidate.verdict, rule.measure) {
-            (Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved, Some(measure)) => {
-                score(measure, candidate.score)
+        let score = match (candidate.verdict, rule.scale) {
+            (Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved, Some(scale)) => {
+                scale.shown(candidate.score)
             }
             _ => String::new(),
         };
@@ -224,8 +247,8 @@ fn table(scene: &Scene, rule: &Ruling, candidates: &[Candidate], among: u32) -> 
     };
     html! {
         <table>
-            if let Some(measure) = rule.measure {
-                <caption>{ caption(lang, measure, candidates) }</caption>
+            if let Some(scale) = rule.scale {
+                <caption>{ caption(lang, scale, candidates) }</caption>
             }
             <tbody>{ for candidates.iter().take(SHOWN).map(row) }</tbody>
             if more > 0 {
@@ -236,8 +259,8 @@ fn table(scene: &Scene, rule: &Ruling, candidates: &[Candidate], among: u32) -> 
 }
 
 /// What the numbers are; where a search has found a plan, they are about all of it.
-fn caption(lang: Lang, measure: Measure, candidates: &[Candidate]) -> String {
-    let said = lang.say(measure_text(measure));
+fn caption(lang: Lang, scale: Scale, candidates: &[Candidate]) -> String {
+    let said = lang.say(scale.name());
     match candidates.iter().any(|candidate| candidate.who == Who::Bound) {
         true => lang.fill(Text::OfPlan, &[said]),
         false => said.to_owned(),
@@ -245,10 +268,10 @@ fn caption(lang: Lang, measure: Measure, candidates: &[Candidate]) -> String {
 }
 
 /// How far the plan that was chosen may be from the best.
-fn gap(lang: Lang, measure: Option<Measure>, candidates: &[Candidate], bound: i64) -> String {
+fn gap(lang: Lang, scale: Option<Scale>, candidates: &[Candidate], bound: i64) -> String {
     let chosen = candidates.iter().find(|candidate| candidate.verdict == Verdict::Chosen);
-    match chosen.zip(measure) {
-        Some((chosen, measure)) => lang.fill(Text::SearchGap, &[&score(measure, (chosen.score - bound).abs())]),
+    match chosen.zip(scale) {
+        Some((chosen, scale)) => lang.fill(Text::SearchGap, &[&scale.shown((chosen.score - bound).abs())]),
         None => lang.say(Text::SearchUnproved).to_owned(),
     }
 }

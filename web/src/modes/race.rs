@@ -119,7 +119,8 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                                 { metrics::of_lane(scene, place, &table) }
                                 { lane::parted(scene, place, &lanes) }
                             }
-                            if let Some(work) = shortfalls[place] { { lane::undone(scene, place, moment, work) } }
+                            if let Some(halted) = lane::halted(scene, place, moment) { { halted } }
+                            else if let Some(work) = shortfalls[place] { { lane::undone(scene, place, moment, work) } }
                         }
                     </li>
                 }) }

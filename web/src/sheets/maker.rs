@@ -1,10 +1,13 @@
-//! The maker: a form that turns the run on the screen into an exercise or a prediction, as a link, an embed and a file.
+//! The maker: a form that turns the run on the screen into an exercise, a prediction or a code exercise, as a link, an embed and a file.
 //!
 //! The browser keeps the form, so it outlasts trying the exercise and a reload. Fields report when an edit ends, not at every
 //! key, because each change runs the whole scenario.
 
+mod words;
+mod code;
 mod draft;
 mod form;
+mod code_form;
 mod offers;
 
 use crate::address;
@@ -16,9 +19,11 @@ use draft::{Draft, Finding, Line, Taken};
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
 use switchyard::scenario::{Scenario, from_text, to_yaml};
+use switchyard::script::Role;
 use switchyard_picture::embed::Wanted;
 use switchyard_picture::embed::snippet::{Form, Snippet};
 use switchyard_picture::numbers::stamp;
+use switchyard_picture::script::scripted_role;
 use switchyard_picture::still;
 use switchyard_picture::text::Text;
 use switchyard_picture::views::Embed;
@@ -57,6 +62,8 @@ pub struct Maker {
     /// What is offered for the draft's scenario.
     actions: Vec<&'static str>,
     conditions: Rc<[Line]>,
+    /// The roles that decide something in it, that of its script first.
+    roles: Vec<Role>,
     made: Result<(Assignment, Finding), String>,
     said: String,
 }
@@ -106,7 +113,7 @@ impl Component for Maker {
             <Leaf scene={cx.props().clone()} title={Text::MakeTitle} name="maker-sheet">
                 <Stylesheet text={include_str!("../../../static/maker.css")} />
                 <div class="maker">
-                    <div class="maker-form">{ self.form(cx) }</div>
+                    <div class="maker-form">{ self.form(cx, self.draft.code.as_ref().map(|code| code_form::fields(cx, code, &self.roles))) }</div>
                     <div class="maker-result">{ self.result(cx) }</div>
                 </div>
             </Leaf>
@@ -121,11 +128,16 @@ fn taken(scene: &Scene) -> Taken {
 
 impl Maker {
     fn of(draft: Draft, scene: &Scene) -> Self {
-        let scenario = Scenario::parse_with(&draft.run.scenario.to_string(), &[]).ok();
+        let scenario = draft.run.parsed();
+        let mut roles: Vec<_> =
+            Role::ALL.into_iter().filter(|role| scenario.as_ref().is_some_and(|it| it.suits(*role))).collect();
+        if let Some(place) = roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role)) {
+            roles[..=place].rotate_right(1);
+        }
         let names = scenario.as_ref().map(Scenario::names);
         let actions = names.as_ref().map(offers::actions).unwrap_or_default();
         let conditions = names.as_ref().map(offers::conditions).unwrap_or_default().into();
-        Self { made: draft.made(scene.ui.lang), draft, actions, conditions, said: String::new() }
+        Self { made: draft.made(scene.ui.lang), draft, actions, conditions, roles, said: String::new() }
     }
 
     fn edit(&mut self, scene: &Scene, edit: impl FnOnce(&mut Draft)) {
@@ -142,11 +154,12 @@ impl Maker {
     /// What the run says of the exercise, and the ways to hand it out.
     fn result(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
+        let said = |usual, of_code| scene.say(if self.draft.code.is_some() { of_code } else { usual }).to_owned();
         let (key, finding) = match &self.made {
             Err(lack) => ("lacking", lack.clone()),
-            Ok((_, Finding::Idle)) => ("idle", scene.say(Text::MakeIdle).to_owned()),
-            Ok((_, Finding::Solved)) => ("solved", scene.say(Text::MakeSolved).to_owned()),
-            Ok((_, Finding::Untried)) => ("untried", scene.say(Text::MakeUntried).to_owned()),
+            Ok((_, Finding::Idle)) => ("idle", said(Text::MakeIdle, Text::MakeCodeIdle)),
+            Ok((_, Finding::Solved)) => ("solved", said(Text::MakeSolved, Text::MakeCodeSolved)),
+            Ok((_, Finding::Untried)) => ("untried", said(Text::MakeUntried, Text::MakeCodeUntried)),
             Ok((assignment, Finding::Answer(place, at))) => {
                 let choice = assignment.file().choices[*place].said(scene.ui.lang.tag());
                 ("answer", scene.fill(Text::MakeAnswer, &[choice, &stamp(*at)]))
@@ -181,7 +194,8 @@ impl Maker {
                 { handout(Text::MakeFrame, "make-frame", self.frame(assignment)) }
                 { handout(Text::MakeFile, "make-yaml", self.yaml()) }
                 <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::QuoteSave, &[FILE]) }</button>
-                if !self.draft.is_prediction { <p class="soft">{ scene.fill(Text::MakeKeep, &[assignment.name()]) }</p> }
+                if self.draft.code.is_some() { <p class="soft">{ scene.say(Text::MakeCodeKeep) }</p> }
+                else if !self.draft.is_prediction { <p class="soft">{ scene.fill(Text::MakeKeep, &[assignment.name()]) }</p> }
             </>
         }
     }

@@ -13,6 +13,7 @@ use yew::{Callback, Html, html};
 const GROUPS: [&[(&str, &str)]; 4] = [
     &[
         ("jobs", "jobs"),
+        ("write", "write"),
         ("cluster", "open-cluster"),
         ("race", "open-race"),
         ("protocols", "open-protocols"),

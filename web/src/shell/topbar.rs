@@ -84,6 +84,9 @@ pub fn title_of(ui: &Ui, frame: &Frame) -> String {
     if let Some(title) = ui.task.as_ref().and_then(|task| task.title(ui.lang)) {
         return title.to_owned();
     }
+    if ui.writing.is_some() {
+        return ui.lang.say(Text::ScriptTitle).to_owned();
+    }
     let place = ui.builtin.or(ui.turned.as_ref().and_then(|turned| turned.builtin));
     let builtin = place.and_then(|place| library::builtins().nth(place));
     let known = builtin.map(|(key, title)| scenario_title(ui.lang, key).unwrap_or(title).to_owned());
@@ -98,7 +101,7 @@ fn opener(scene: &Scene) -> Html {
     let onchange = move |event: Event| files::open(files::picked(&event), emit.clone());
     // The menu clicks it: a browser asks for files at a click alone.
     html! {
-        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.json,.gz,.swf,.csv,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"
+        <input type="file" id="open-file" hidden=true multiple=true accept=".yaml,.yml,.rhai,.json,.gz,.swf,.csv,.dot,.gv,.txt,.edn,.log,.switchyard,.db,.db-wal" data-testid="open"
             aria-label={scene.say(Text::OpenHint)} {onchange} />
     }
 }

@@ -5,6 +5,8 @@
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
 use crate::widgets::icons::icon;
+use crate::widgets::script::entry;
+use switchyard_picture::script::role_of;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::story::{Story, told};
@@ -26,15 +28,19 @@ fn story(scene: &Scene) -> Story {
     picture.map_or(told as fn(&_, _) -> _, |picture| picture.caption)(&scene.frame, scene.ui.lang)
 }
 
-/// The button that leads from the picture to the whole cluster, and back.
+/// The buttons of a picture: to the editor of its policy, and to the whole cluster and back.
 #[inline(never)]
 fn switch(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, sign) = if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
+    let role = role_of(scene.frame.subject).filter(|_| scene.ui.writing.is_none());
     html! {
-        <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.say(label)} onclick={scene.on(Command::Picture(!is_shown))}>
-            { icon(sign) }<span class="word">{ scene.say(label) }</span>
-        </button>
+        <>
+            { role.map(|role| entry(scene, role, "picture-write")) }
+            <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.say(label)} onclick={scene.on(Command::Picture(!is_shown))}>
+                { icon(sign) }<span class="word">{ scene.say(label) }</span>
+            </button>
+        </>
     }
 }
 
@@ -78,7 +84,7 @@ impl Component for Caption {
             <div class="caption">
                 <p data-testid="narration"><strong>{ said }</strong>if !more.is_empty() { { " " }<span>{ more }</span> }</p>
                 if scene.ui.has_picture(&scene.frame) { { switch(scene) } }
-                if scene.ui.embed.is_none() && scene.ui.task.is_none() {
+                if scene.ui.embed.is_none() && scene.ui.task.is_none() && scene.ui.writing.is_none() {
                     <button class="plain boxed" data-testid="closer" aria-pressed={layout.closer.to_string()} onclick={scene.on(Command::Divide(closer))}>
                         { scene.say(label) }{ icon(if layout.closer { "down" } else { "up" }) }
                     </button>

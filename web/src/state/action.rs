@@ -14,6 +14,7 @@ use super::direction::Direction;
 use super::jobs::JobsRequest;
 use super::offer::Keep;
 use super::present::PresentRequest;
+use super::script::ScriptRequest;
 use super::selection::Subject;
 use super::ui::{Sheet, Ui};
 use node::{
@@ -26,7 +27,9 @@ use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::predicate::Happening;
 use switchyard::scenario::{All, Input, ReadWay};
+use switchyard::script::Role;
 use switchyard_picture::frame::Frame;
+use switchyard_picture::script::{role_of, scripted_role};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::verbs::Action;
 use switchyard_picture::verbs::Verb;
@@ -142,6 +145,7 @@ fn rule(verb: Verb) -> fn(&Situation) -> Result<Command, String> {
         Verb::Protocols => |_| Ok(Command::Lay(Sheet::Protocols)),
         Verb::RaceTruth => race_truth,
         Verb::Jobs => jobs,
+        Verb::Write => write,
         Verb::Cluster => cluster,
         Verb::SwitchStage => {
             |s| s.picture.map_or_else(|| refuse(s, Text::NoPicture), |shown| Ok(Command::Picture(!shown)))
@@ -163,6 +167,15 @@ fn rule(verb: Verb) -> fn(&Situation) -> Result<Command, String> {
         Verb::Help => |_| Ok(Command::Lay(Sheet::Help)),
         Verb::Back => |_| Ok(Command::Back),
     }
+}
+
+/// The editor for the run's script, else for what its picture is about, else for a queue.
+fn write(s: &Situation) -> Result<Command, String> {
+    if s.embedded || s.presents {
+        return refuse(s, Text::ScriptNotHere);
+    }
+    let role = scripted_role(s.frame.session().scenario()).or(role_of(s.frame.subject));
+    Ok(Command::Script(role.map_or(ScriptRequest::Sample(Role::Queue), ScriptRequest::Open)))
 }
 
 fn refuse(s: &Situation, text: Text) -> Result<Command, String> {

@@ -8,6 +8,7 @@ use super::layout::Layout;
 use super::offer::Keep;
 use super::present::PresentRequest;
 use super::race::{LaneRequest, RaceTab, SweepRequest};
+use super::script::ScriptRequest;
 use super::selection::Subject;
 use super::ui::{Pane, Sheet};
 use switchyard::clock::Time;
@@ -131,6 +132,8 @@ pub enum Command {
     Present(PresentRequest),
     /// Shows or changes the table of jobs.
     Jobs(JobsRequest),
+    /// Opens the script editor, or changes the script.
+    Script(ScriptRequest),
     /// Shows a Kubernetes cluster, or the run again.
     Cluster(Option<Dump>),
     /// Shows a database of runs and sweeps, or begins one of its runs.

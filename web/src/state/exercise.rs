@@ -63,10 +63,22 @@ impl Task {
     #[must_use]
     #[inline(never)]
     pub fn of_scenario(scenario: &Scenario, present: Option<&Self>) -> Option<Self> {
-        let fits = |task: &Self| task.scenario() == scenario;
+        let fits = |task: &Self| task.scenario() == scenario || task.is_attempted_in(scenario);
         let asked = || Self::parse(&crate::address::exercise()?).ok().filter(fits);
         let builtin = || Assignment::released(exercise::of_scenario(scenario)?).map(Self::new);
         present.cloned().filter(fits).or_else(asked).or_else(builtin)
+    }
+
+    /// True for the scenario of a code exercise under any script and seed.
+    fn is_attempted_in(&self, scenario: &Scenario) -> bool {
+        let attempt = self.assignment.coding().and_then(|it| Some((it, scenario.policies.script(it.role())?)));
+        attempt.is_some_and(|(coding, script)| coding.scenario(script, scenario.seed) == *scenario)
+    }
+
+    /// Where the browser keeps the student's source.
+    #[must_use]
+    pub fn draft_key(&self) -> String {
+        format!("script-{}", self.assignment.name())
     }
 
     /// What runs in it, in a few words.
@@ -112,12 +124,11 @@ impl Task {
         self.code.as_deref().filter(|_| self.is_seen)
     }
 
-    /// Leaves the code where the lessons look for it.
-    pub fn keep(&self) {
-        let Some(code) = &self.code else { return };
+    /// Leaves a completion code where the lessons look for it.
+    pub fn keep(&self, code: &str) {
         let kept = browser::stored(KEPT).and_then(|text| serde_json::from_str(&text).ok());
         let mut kept: BTreeMap<String, serde_json::Value> = kept.unwrap_or_default();
-        kept.insert(format!("{}-code", self.assignment.name()), code.as_str().into());
+        kept.insert(format!("{}-code", self.assignment.name()), code.into());
         browser::store(KEPT, &serde_json::to_string(&kept).unwrap_or_default());
     }
 

@@ -6,6 +6,7 @@
 use super::cluster::Dump;
 use super::jobs::Jobs;
 use super::race::Race;
+use super::script::Writing;
 use super::ui::Ui;
 use switchyard_picture::frame::{Beside, Frame};
 
@@ -20,6 +21,8 @@ pub enum Mode<'a> {
     Race(&'a Race),
     /// Two branches side by side.
     Compare(&'a Beside),
+    /// The editor of a script beside the stage.
+    Script(&'a Writing),
     /// Protocols side by side.
     Protocols,
     /// The stage, with inspector and panels.
@@ -34,6 +37,7 @@ impl<'a> Mode<'a> {
             .or(ui.jobs.as_ref().map(Self::Jobs))
             .or(ui.race.as_ref().map(Self::Race))
             .or(frame.beside.as_ref().map(Self::Compare))
+            .or(ui.writing.as_ref().map(Self::Script))
             .unwrap_or(if ui.shows_protocols(frame) { Self::Protocols } else { Self::Run })
     }
 

@@ -68,6 +68,8 @@ pub enum LaneRequest {
     Remove(usize),
     /// Another policy, as the input that would choose it.
     Set(usize, Box<Input>),
+    /// The policies of the run, with its script.
+    Script(usize),
     /// Tasks are bound to nodes at another time.
     Bind(usize, Binding),
 }

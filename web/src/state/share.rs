@@ -56,12 +56,16 @@ impl Shared {
     /// The same in words.
     #[must_use]
     pub fn banner(&self, lang: Lang) -> Option<Banner> {
-        let (departure, engine) = self.departed.as_ref()?;
-        let equal = departure.equal.to_string();
-        let until = departure.until.map_or_else(|| format!("#{equal}"), |until| until.to_string());
-        let detail = lang.fill(Text::LinkParts, &[&until, &equal, engine]);
-        Some(Banner::error(lang.say(Text::LinkOther).to_owned(), detail))
+        self.departed.as_ref().map(|departed| departure_banner(lang, departed))
     }
+}
+
+/// The banner for a run that did not come out as it was shared.
+#[must_use]
+pub fn departure_banner(lang: Lang, (departure, engine): &(Departure, String)) -> Banner {
+    let equal = departure.equal.to_string();
+    let until = departure.until.map_or_else(|| format!("#{equal}"), |until| until.to_string());
+    Banner::error(lang.say(Text::LinkOther).to_owned(), lang.fill(Text::LinkParts, &[&until, &equal, engine]))
 }
 
 /// The run that a fragment describes.

@@ -9,6 +9,7 @@ use super::layout::Layout;
 use super::offer::Offer;
 use super::present::Present;
 use super::race::Race;
+use super::script::Writing;
 use super::selection::{Selection, Subject};
 use std::rc::Rc;
 use switchyard::ids::Seq;
@@ -153,6 +154,8 @@ pub struct Ui {
     pub database: Option<Opened>,
     /// The exercise that the run is for.
     pub task: Option<Rc<Task>>,
+    /// The script editor, while it is open.
+    pub writing: Option<Writing>,
     /// The room, while the run is presented.
     pub present: Option<Present>,
     /// The race that stands where the stage and the panels stood.
@@ -170,10 +173,12 @@ impl Ui {
         Selection { subject: self.subject, event: self.event }
     }
 
-    /// Whether panels and inspector are shown: when they were asked for, and where what was shared needs them.
+    /// Whether panels and inspector are shown: when they were asked for, and where what was shared needs them. The
+    /// script editor takes their room.
     #[must_use]
     pub fn closer(&self) -> bool {
-        self.layout.closer || self.task.is_some() || self.event.is_some() || self.pane == Pane::Panel
+        let is_asked = self.layout.closer || self.task.is_some() || self.event.is_some() || self.pane == Pane::Panel;
+        is_asked && self.writing.is_none()
     }
 
     /// Whether the stage has the page for itself.
@@ -192,7 +197,7 @@ impl Ui {
     #[must_use]
     pub fn has_picture(&self, frame: &Frame) -> bool {
         frame.subject != switchyard::subject::Subject::Cluster
-            && self.embed.map_or(self.task.is_none(), |embed| embed.subject)
+            && (self.writing.is_some() || self.embed.map_or(self.task.is_none(), |embed| embed.subject))
     }
 
     /// True when it does.
@@ -213,9 +218,10 @@ impl Ui {
         self.layout.eased && self.embed.is_none()
     }
 
-    /// Opens a panel, on a phone too.
+    /// Opens a panel, on a phone too, and in the place of the script editor.
     pub fn show(&mut self, tab: Tab) {
         (self.tab, self.pane) = (tab, Pane::Panel);
+        self.writing.take_if(|_| self.task.is_none());
     }
 
     /// Remembers what has the focus on the stage, so that the tab key leads back to it.

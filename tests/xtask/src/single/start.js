@@ -3,8 +3,11 @@
 const unpacked = (part) => {
   const packed = Uint8Array.from(atob(part.textContent), (letter) => letter.charCodeAt(0));
   const bytes = new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"));
-  return WebAssembly.compileStreaming(new Response(bytes, { headers: { "Content-Type": "application/wasm" } }));
+  return new Response(bytes, { headers: { "Content-Type": "application/wasm" } });
 };
-const [program, ...later] = await Promise.all([...document.querySelectorAll("script[data-part]")].map(unpacked));
+const compiled = (part) => WebAssembly.compileStreaming(unpacked(part));
+const interpreter = document.querySelector("script[data-interpreter]");
+if (interpreter) window.switchyardInterpreter = await unpacked(interpreter).arrayBuffer();
+const [program, ...later] = await Promise.all([...document.querySelectorAll("script[data-part]")].map(compiled));
 later.forEach((module, place) => { fetched[place + 1] = module; });
 await __wbg_init({ module_or_path: program });

@@ -11,6 +11,7 @@ const paused = matchMedia("(prefers-reduced-motion: reduce)").matches;
 const needed = Promise.all([(chinese || kept) && prefetch(CHINESE), whole ? prefetch(CLICK, NEXT, LATER) : paused && prefetch(CLICK, NEXT)]);
 // The part for the first click is asked for as soon as the line is free, before the start keeps this thread busy.
 await Promise.all([needed, program]);
+if (kept) window.switchyardInterpreter = await caches.match(new URL('./WORKER_script.wasm', address)).then((it) => it?.arrayBuffer(), () => {});
 const next = prefetch(CLICK).then(() => prefetch(NEXT));
 await init({ module_or_path: await program });
 window.wasmBindings = bindings;

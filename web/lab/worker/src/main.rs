@@ -14,6 +14,7 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 const PAUSE_MS: f64 = 100.0;
 
 fn main() {
+    switchyard_interpreter::install(switchyard_interpreter::beside_worker);
     // The handler of the last source: a long history is read and judged once, and drawn many times.
     let mut open: Option<(JsValue, Result<Handler, String>)> = None;
     let listener = EventListener::new(&scope(), "message", move |event| {

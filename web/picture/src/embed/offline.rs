@@ -12,6 +12,9 @@ use crate::text::Lang;
 /// What the template is called, from the site's root.
 pub const TEMPLATE: &str = "embed/offline.tpl";
 
+/// How the template's line with the interpreter of scripts begins. A file without a script leaves it out.
+const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
+
 /// What fills the gaps.
 pub struct Offline<'a> {
     /// What is asked for.
@@ -52,7 +55,9 @@ impl Offline<'_> {
             out += &value;
             rest = after;
         }
-        Ok(out + rest)
+        let lines = rest.split_inclusive('\n');
+        out.extend(lines.filter(|line| !line.starts_with(INTERPRETER) || self.wanted.has_script()));
+        Ok(out)
     }
 }
 
@@ -72,6 +77,16 @@ mod tests {
 
     const GAPS: &str = "<html lang={{LANG}} data-embed=\"{{QUERY}}\" data-site=\"{{SITE}}\"><title>{{TITLE}}</title><h1>{{NAME}}</h1>\
         <img src=\"{{PICTURE}}\" alt=\"{{ALT}}\"><p>{{WORDS}}</p>";
+
+    #[test]
+    fn only_a_figure_with_a_script_carries_the_interpreter() {
+        let carries = |field: &str, value: &str| {
+            let wanted = Wanted::read(|key| (key == field).then(|| value.to_owned())).unwrap();
+            let offline = Offline { wanted: &wanted, lang: Lang::En, title: "", svg: "", site: "" };
+            offline.fill(&format!("{GAPS}\n{INTERPRETER}</script>\n")).unwrap().contains(INTERPRETER)
+        };
+        assert!(carries("exercise", "write-queues") && !carries("scenario", "convoy-fcfs"));
+    }
 
     #[test]
     fn gaps_are_filled_and_nothing_that_is_filled_in_is_a_gap_or_markup() {

@@ -1,9 +1,9 @@
 //! The stage as a whole: how many cards it takes, in how many columns, and what the gateway says.
 
-use crate::text::{Lang, policy_name};
-use switchyard::balance::{Balance, BalancePolicy};
-use switchyard::place::{Place, PlacePolicy};
-use switchyard::queue::{Queue, QueuePolicy};
+use crate::text::{Lang, name_of_key};
+use switchyard::balance::Balance;
+use switchyard::place::Place;
+use switchyard::queue::Queue;
 use switchyard::view::View;
 
 /// More workers than this are drawn as small cards, fewer than that as large ones.
@@ -27,9 +27,9 @@ pub fn side_by_side(workers: usize) -> (usize, usize) {
 
 /// What chooses a node, and what orders a queue.
 pub fn policies_said(view: &View, lang: Lang) -> [&'static str; 2] {
-    let balancer = match PlacePolicy::new(view.place_policy.key) {
-        Some(place) if place.index() > 0 => policy_name::<Place>(lang, place.entry()),
-        _ => BalancePolicy::new(view.balance_policy.key).map_or("", |p| policy_name::<Balance>(lang, p.entry())),
+    let balancer = match view.place_policy.key {
+        "balancer" => name_of_key::<Balance>(lang, view.balance_policy.key),
+        key => name_of_key::<Place>(lang, key),
     };
-    [balancer, QueuePolicy::new(view.queue_policy.key).map_or("", |p| policy_name::<Queue>(lang, p.entry()))]
+    [balancer, name_of_key::<Queue>(lang, view.queue_policy.key)]
 }

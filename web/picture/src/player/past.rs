@@ -16,7 +16,7 @@ impl Player {
         self.alarmed = false;
         self.easing.renew();
         self.lanes = None;
-        self.hit = None;
+        (self.hit, self.sought, self.claim) = (None, None, None);
         // They are looked for anew.
         self.cues = None;
         // What was waited for may name what is not there any more.
@@ -83,7 +83,7 @@ impl Player {
     /// Goes to the next event of a kind, or to the last before this moment, and stops. `None` when there is none, or none
     /// was found before `enough`.
     pub fn jump(&mut self, kind: Happening, forward: bool, mut enough: impl FnMut() -> bool) -> Option<Seq> {
-        self.playing = false;
+        (self.playing, self.sought) = (false, None);
         self.carry = Carry::default();
         let mut session = self.session.borrow_mut();
         let known = if forward { session.next_known(kind) } else { session.last_known(kind) };

@@ -7,7 +7,7 @@ use super::parts::{heading, inside, label, small, width};
 use super::plot::Scale;
 use crate::frame::Frame;
 use crate::numbers::{length, short};
-use crate::text::{Lang, Text, policy_name, unfinished_sentence};
+use crate::text::{Lang, Text, name_of_key, unfinished_sentence};
 use crate::ticks;
 use crate::wording::story::Story;
 use std::fmt::Write as _;
@@ -188,6 +188,6 @@ pub fn brief(name: &str) -> String {
 
 /// A knob for the policies of a family.
 pub fn policies<F: Family>(lang: Lang, label: Text, own: &str, usual: &[&str]) -> Knob {
-    let name = |key: &str| F::TABLE.iter().find(|entry| entry.key == key).map_or("", |it| policy_name::<F>(lang, it));
+    let name = |key: &str| name_of_key::<F>(lang, key);
     Knob::among(lang.say(label), own, usual, |key| Choice::new(name(key), &format!("policies.{}", F::NAME), key))
 }

@@ -11,6 +11,10 @@ type Line = (&'static str, &'static str, &'static str);
 
 /// Family and key, name, summary.
 const POLICIES: &[Line] = &[
+    ("queue/script", "你的策略", "脚本中 key(task, now) 的值最小的任务先运行。"),
+    ("balance/script", "你的策略", "把任务交给脚本中 pick(task, nodes) 返回的节点。"),
+    ("place/script", "你的策略", "把任务放到脚本中 score(task, node) 得分最高的节点上。"),
+    ("retry/script", "你的策略", "按脚本中 delay(attempt) 返回的时间等待后重试。"),
     ("queue/fcfs", "先来先服务", "按到达次序运行，每个任务一次运行完：次序公平，但一个长任务会挡住后面的所有任务。"),
     ("queue/sjf", "短作业优先", "先运行工作量最小的任务：平均等待时间短，但长任务可能一直得不到运行。"),
     ("queue/srtf", "最短剩余时间优先", "总是运行剩余工作量最小的任务，必要时抢占正在运行的任务。"),
@@ -387,6 +391,12 @@ pub fn policy_name<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static 
     chinese::<F>(lang, entry.key).map_or_else(|| pseudo::shown(entry.name), |line| line.1)
 }
 
+/// The name of the policy with this key; empty where the family has none.
+#[must_use]
+pub fn name_of_key<F: Family>(lang: Lang, key: &str) -> &'static str {
+    F::entry_of(key).map_or("", |entry| policy_name::<F>(lang, entry))
+}
+
 /// The policy's one sentence in this language.
 #[must_use]
 pub fn policy_summary<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
@@ -445,7 +455,7 @@ mod tests {
     use switchyard::standby::Standby;
 
     fn check<F: Family>() {
-        for entry in F::TABLE {
+        for entry in F::TABLE.iter().chain(F::entry_of(switchyard::script::KEY)) {
             assert!(chinese::<F>(Lang::Zh, entry.key).is_some(), "{} {} has no Chinese name", F::NAME, entry.key);
             for param in entry.params {
                 let known = param_help(Lang::Zh, entry.key, param) != param.help;

@@ -1,12 +1,13 @@
 //! Chinese translations of the core's errors about scenarios, links, files and inputs.
 //!
-//! The core says it in English, for every host alike. [`run`] and [`file`] hold its messages as its source spells them, with
+//! The core says it in English, for every host alike. [`run`], [`file`] and [`script`] hold its messages as its source spells them, with
 //! their holes, each beside its Chinese, in which `{0}` is what stood in the first hole. What stood there may be a message
 //! of its own. A message that no line fits is shown as it is; a test reads the core's source and names the lines that are
 //! missing.
 
 mod file;
 mod run;
+mod script;
 #[cfg(test)]
 mod source;
 
@@ -21,9 +22,11 @@ const PLACES: &[(&str, &str)] = &[
     ("lane {}: {}", "赛道 {0}：{1}"),
     ("at load {}: {}", "负载为 {0} 时：{1}"),
     ("service {}: {}", "服务 {0}：{1}"),
+    ("the {} script stopped the run at {}: {}", "{0} 脚本出错，运行停在 {1}：{2}"),
     ("{:?}: {}", "“{0}”：{1}"),
     ("line {}, column {}, {}: {}", "第 {0} 行第 {1} 列，{2}：{3}"),
     ("line {}, column {}: {}", "第 {0} 行第 {1} 列：{2}"),
+    ("line {} of the script: {}", "脚本第 {0} 行：{1}"),
 ];
 
 /// Messages whose holes hold single words of the core.
@@ -66,7 +69,7 @@ fn chinese(message: &str) -> String {
             return format!("{path}：{said}");
         }
     }
-    let lines = [WORDS, run::LINES, file::LINES].into_iter().flatten();
+    let lines = [WORDS, run::LINES, file::LINES, script::LINES].into_iter().flatten();
     let fits = lines.filter_map(|(english, chinese)| Some((fit(english, message)?, chinese)));
     // Of several, the one that says most itself.
     if let Some(((_, values), line)) = fits.max_by_key(|((own, _), _)| *own) {
@@ -185,7 +188,7 @@ mod tests {
 
     #[test]
     fn chinese_asks_for_no_more_than_english_has() {
-        for (english, chinese) in [WORDS, run::LINES, file::LINES].into_iter().flatten() {
+        for (english, chinese) in [WORDS, run::LINES, file::LINES, script::LINES].into_iter().flatten() {
             let there = parts(english).0.len();
             for (_, name) in parts(chinese).0 {
                 assert!(name.parse::<usize>().is_ok_and(|place| place < there), "{english}: {chinese}");

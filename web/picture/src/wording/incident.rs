@@ -75,7 +75,7 @@ fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
 #[must_use]
 pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
     fn of<F: Family>(lang: Lang, place: u8) -> Option<[&'static str; 2]> {
-        F::TABLE.get(usize::from(place)).map(|entry| [policy_name::<F>(lang, entry), entry.source])
+        F::entry_at(place.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
     }
     match incident {
         Incident::RequestHeld { guard, .. } | Incident::RequestFailed { guard: Some(guard), .. } => {

@@ -11,10 +11,12 @@ use crate::widgets::plot::left;
 use switchyard::clock::Time;
 use switchyard::race::{Doing, Move, Work};
 use switchyard::scenario::{Binding, Input};
+use switchyard::script::Role;
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
 use switchyard_picture::numbers::{decimal, stamp};
 use switchyard_picture::race::{Choice, LaneMoment, letter};
+use switchyard_picture::script::{halt_sentence, scripted_role};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::policy::name_of;
 use web_sys::Element;
@@ -38,6 +40,9 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
     };
     let name = scene.fill(Text::LaneName, &[&letter(place).to_string()]);
     let remove = scene.fill(Text::RemoveLane, &[&letter(place).to_string()]);
+    // A chooser lists a script only while it is chosen: this is the way back to it.
+    let role = scripted_role(scene.frame.session().scenario());
+    let lacks_script = role.is_some_and(|role| choices.iter().all(|choice| choice.policies.script(role).is_none()));
     let scheduling = html! {
         <>
             { chooser(PolicyFamily::Queue, chosen(&policies.queue)) }
@@ -58,7 +63,7 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
     html! {
         <div class="racer-head" role="group" aria-label={name}>
             <span class={letter_class(place)} aria-hidden="true">{ letter(place) }</span>
-            if resilience.is_some() || choices.iter().any(|choice| !choice.sets.is_empty()) {
+            if resilience.is_some() || role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.sets.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ distinction(scene, place, choices) }</strong>
                 <details class="params"><summary>{ scene.say(Text::ChangePolicies) }</summary>
                     { resilience.map(|view| Form { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some())) }
@@ -66,6 +71,9 @@ pub(super) fn head(scene: &Scene, place: usize, choices: &[Choice], may_go: bool
                 </details>
             } else {
                 { scheduling }
+            }
+            if lacks_script {
+                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.on(Command::Lanes(LaneRequest::Script(place)))}>{ scene.say(Text::ScriptUse) }</button>
             }
             if may_go {
                 <button class="plain square racer-go" data-testid={format!("lane-{place}-remove")} title={remove.clone()} aria-label={remove}
@@ -117,6 +125,12 @@ pub(super) fn undone(scene: &Scene, place: usize, lane: &LaneMoment, work: Work)
     html! { <p class="racer-undone bad" data-testid={format!("undone-{place}")}>{ scene.fill(text, &[&undone, &offered]) }</p> }
 }
 
+/// The line at which a script has stopped the lane, if one has.
+pub(super) fn halted(scene: &Scene, place: usize, lane: &LaneMoment) -> Option<Html> {
+    let said = halt_sentence(scene.ui.lang, &lane.session())?;
+    Some(html! { <p class="racer-undone bad" role="alert" data-testid={format!("halt-{place}")}>{ said }</p> })
+}
+
 /// The first difference from lane A, in words; a click leads there.
 pub(super) fn parted(scene: &Scene, place: usize, lanes: &[LaneMoment]) -> Html {
     let (Some(first), Some(lane)) = (lanes.first(), lanes.get(place)) else { return html! {} };
@@ -154,7 +168,9 @@ fn distinction(scene: &Scene, place: usize, choices: &[Choice]) -> String {
     let own =
         choices[place].policies.inputs().filter(|input| others.iter().all(|other| other.policies.is_changed_by(input)));
     let set = |(path, value): &(String, String)| format!("{}: {value}", path.rsplit('.').next().unwrap_or(path));
-    let names: Vec<_> =
+    let mut names: Vec<_> =
         own.map(|input| name_of(scene.ui.lang, &input)).chain(choices[place].sets.iter().map(set)).collect();
+    let is_scaled = choices[place].policies.script(Role::Autoscaler).is_some();
+    names.extend(is_scaled.then(|| scene.say(Text::ScriptYours).to_owned()));
     if names.is_empty() { scene.say(Text::AsItIs).to_owned() } else { scene.ui.lang.list(&names) }
 }

@@ -3,11 +3,14 @@
 //! The exercise carries its whole scenario, never a built-in one's key: a built-in scenario may be improved, and the codes of a
 //! class have to hold after that.
 
+use super::code::Code;
+use super::words::both;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::Time;
 use switchyard::exercise::{Assignment, ExerciseFile, Goal, Words};
-use switchyard::scenario::Step;
+use switchyard::scenario::{Scenario, Step};
+use switchyard::script::Script;
 use switchyard::session::Session;
 use switchyard_picture::text::{Lang, Text, Told as _};
 
@@ -60,6 +63,10 @@ impl Taken {
         }
     }
 
+    pub fn parsed(&self) -> Option<Scenario> {
+        Scenario::parse_with(&self.scenario.to_string(), &[]).ok()
+    }
+
     /// The scenario's own inputs.
     pub fn script(&self) -> &[Value] {
         self.scenario["script"].as_array().map_or(&[], Vec::as_slice)
@@ -72,6 +79,8 @@ impl Taken {
 pub struct Draft {
     pub run: Taken,
     pub is_prediction: bool,
+    /// There for a code exercise, which is no prediction.
+    pub code: Option<Code>,
     pub drops_script: bool,
     pub keeps_inputs: bool,
     pub may: Vec<String>,
@@ -105,7 +114,11 @@ impl Draft {
     /// Whether nothing would be lost with it.
     pub fn is_blank(&self) -> bool {
         let texts = [&self.title, &self.task, &self.hints];
-        self.goals.is_empty() && self.choices.is_empty() && self.may.is_empty() && texts.iter().all(|it| it.is_empty())
+        self.code.is_none()
+            && self.goals.is_empty()
+            && self.choices.is_empty()
+            && self.may.is_empty()
+            && texts.iter().all(|it| it.is_empty())
     }
 
     /// The choices of a prediction, the goals of an exercise.
@@ -119,6 +132,9 @@ impl Draft {
 
     /// The exercise, or what keeps the form from being one.
     pub fn made(&self, lang: Lang) -> Result<(Assignment, Finding), String> {
+        if let Some(code) = &self.code {
+            return self.made_of(code, lang);
+        }
         let file = self.file();
         if self.is_prediction && file.choices.len() < 2 {
             return Err(lang.say(Text::MakeNeedsChoices).to_owned());
@@ -138,19 +154,42 @@ impl Draft {
         Ok((assignment, finding))
     }
 
-    fn file(&self) -> ExerciseFile {
-        let written = || self.lines().iter().filter(|line| !line.goal.when.trim().is_empty());
-        let of = |kind| written().filter(|line| line.kind == kind).map(|line| line.goal.clone()).collect();
-        let usual = if self.is_prediction { Text::MakeUsualQuestion } else { Text::MakeUsualTask };
+    fn made_of(&self, code: &Code, lang: Lang) -> Result<(Assignment, Finding), String> {
+        let lacking = || lang.say(Text::MakeNeedsTest).to_owned();
+        let scenario = self.run.parsed().filter(|_| !code.bounds.is_empty()).ok_or_else(lacking)?;
+        let mut file = self.worded(Text::MakeUsualCode);
+        code.fill(&mut file, &scenario);
+        let assignment = Assignment::new(file).map_err(|detail| lang.told(&detail))?;
+        let coding = assignment.coding().ok_or_else(lacking)?;
+        let passes = |script: &Script| coding.judge(script, &coding.seeds()).iter().all(|judged| judged.passed);
+        let finding = match scenario.policies.script(code.role) {
+            _ if passes(&coding.start()) => Finding::Idle,
+            Some(own) if passes(own) => Finding::Solved,
+            _ => Finding::Untried,
+        };
+        Ok((assignment, finding))
+    }
+
+    /// What every kind of exercise has; `usual` is the task where none was written.
+    fn worded(&self, usual: Text) -> ExerciseFile {
         let mut file = ExerciseFile::default();
         file.title = self.title.trim().into();
         file.task = if self.task.trim().is_empty() { both(usual, "") } else { self.task.trim().into() };
         file.scenario = self.scenario();
+        if !self.is_prediction {
+            file.hints = self.hints.lines().map(str::trim).filter(|hint| !hint.is_empty()).map(Words::from).collect();
+        }
+        file
+    }
+
+    fn file(&self) -> ExerciseFile {
+        let written = || self.lines().iter().filter(|line| !line.goal.when.trim().is_empty());
+        let of = |kind| written().filter(|line| line.kind == kind).map(|line| line.goal.clone()).collect();
+        let mut file = self.worded(if self.is_prediction { Text::MakeUsualQuestion } else { Text::MakeUsualTask });
         if self.is_prediction {
             file.at = self.run.now;
             file.choices = written().map(|line| line.goal.clone()).collect();
         } else {
-            file.hints = self.hints.lines().map(str::trim).filter(|hint| !hint.is_empty()).map(Words::from).collect();
             (file.may, file.inputs_max) = (self.may.clone(), self.inputs_max);
             (file.reach, file.never, file.end) = (of(Kind::Reach), of(Kind::Never), of(Kind::End));
         }
@@ -170,12 +209,6 @@ impl Draft {
         fields.insert("until".to_owned(), json!(self.run.until));
         fields.into()
     }
-}
-
-/// A text of the page in both languages, so that each student reads their own.
-pub fn both(text: Text, name: &str) -> Words {
-    let [en, zh] = [Lang::En, Lang::Zh].map(|lang| lang.fill(text, &[name]));
-    Words::try_from(json!({ "en": en, "zh": zh })).expect("these are texts under en and zh")
 }
 
 #[cfg(test)]
@@ -235,6 +268,24 @@ mod tests {
         assert_eq!(answer(3), Ok(Finding::Answer(1, Time(6_000_000))));
         assert_eq!(answer(12), Ok(Finding::Answer(0, Time(16_000_000))));
         assert!(answer(25).unwrap_err().contains("no choice becomes true"));
+    }
+
+    #[test]
+    fn a_code_exercise_is_tried_with_the_teachers_script_and_does_not_hold_it() {
+        switchyard_script::install();
+        let role = switchyard::script::Role::Queue;
+        let made = |key: &str, max: f64| {
+            let script = Script::new(&format!("fn key(task, now) {{ {key} }}"));
+            let session = Session::new(switchyard_picture::script::sample(role).0.scripted(role, script)).unwrap();
+            let mut code = Code::new(role);
+            code.bounds[0].max = max;
+            Draft { code: Some(code), ..Draft::new(Taken::of(&session, String::new())) }.made(Lang::En).unwrap()
+        };
+        let (assignment, finding) = made("task.work", 1.0);
+        assert_eq!([finding, made("1", 1.0).1, made("1", 2.0).1], [Finding::Solved, Finding::Untried, Finding::Idle]);
+        let yaml = to_yaml(assignment.file());
+        assert!(!yaml.contains("task.work") && yaml.contains("at most 1 × that of “Shortest job first”"), "{yaml}");
+        assert_eq!(Assignment::parse(&assignment.link()).unwrap().file(), assignment.file());
     }
 
     #[test]

@@ -1,11 +1,13 @@
 //! The fields of the maker.
 
+use super::code::Code;
 use super::draft::{Draft, Kind, Line};
 use super::{Edit, Maker, Msg};
 use crate::browser;
 use crate::widgets::form::{chooser, tick};
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
+use switchyard::script::Role;
 use switchyard_picture::numbers::stamp;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::exercise::label;
@@ -19,7 +21,7 @@ const KINDS: [(Kind, &str, Text); 3] = [
 ];
 
 /// A callback that changes the form by what it is given.
-fn editing<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, T) + Clone + 'static) -> Callback<T> {
+pub fn editing<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, T) + Clone + 'static) -> Callback<T> {
     cx.link().callback(move |given| {
         let edit = edit.clone();
         Msg::Edit(Edit(Box::new(move |draft| edit(draft, given))))
@@ -27,7 +29,7 @@ fn editing<T: 'static>(cx: &Context<Maker>, edit: impl Fn(&mut Draft, T) + Clone
 }
 
 /// The same by the text of a field.
-fn typing(cx: &Context<Maker>, edit: impl Fn(&mut Draft, String) + Clone + 'static) -> Callback<Event> {
+pub fn typing(cx: &Context<Maker>, edit: impl Fn(&mut Draft, String) + Clone + 'static) -> Callback<Event> {
     editing(cx, edit).reform(|event: Event| {
         let line = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
         line.or_else(|| event.target_dyn_into::<HtmlTextAreaElement>().map(|area| area.value())).unwrap_or_default()
@@ -44,11 +46,15 @@ fn of_line<T>(place: usize, edit: fn(&mut Line, T)) -> impl Fn(&mut Draft, T) + 
 }
 
 impl Maker {
-    pub(super) fn form(&self, cx: &Context<Self>) -> Html {
+    /// The form, with the fields of a code exercise in the place of actions and goals.
+    pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
         let (scene, draft) = (cx.props(), &self.draft);
-        let mode = |is_prediction: bool, text: Text, id: &'static str| {
-            let onclick = editing(cx, move |draft, _| draft.is_prediction = is_prediction);
-            let pressed = (draft.is_prediction == is_prediction).to_string();
+        let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
+            let onclick = editing(cx, move |draft, _| {
+                draft.is_prediction = is_prediction;
+                draft.code = role.map(|role| draft.code.take().unwrap_or_else(|| Code::new(role)));
+            });
+            let pressed = (draft.is_prediction == is_prediction && draft.code.is_some() == role.is_some()).to_string();
             html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed} {onclick}>{ scene.say(text) }</button> }
         };
         let area = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
@@ -58,12 +64,15 @@ impl Maker {
         html! {
             <>
                 <div class="verbs">
-                    { mode(false, Text::MakeExercise, "make-exercise") }
-                    { mode(true, Text::MakePrediction, "make-prediction") }
+                    { mode(false, None, Text::MakeExercise, "make-exercise") }
+                    { mode(true, None, Text::MakePrediction, "make-prediction") }
+                    { self.roles.first().map(|role| mode(false, Some(*role), Text::MakeCode, "make-code")) }
                 </div>
                 { self.run(cx) }
-                if !draft.is_prediction { { self.allowed(cx) } }
-                { self.lines(cx) }
+                if let Some(code) = code { { code } } else {
+                    if !draft.is_prediction { { self.allowed(cx) } }
+                    { self.lines(cx) }
+                }
                 <label class="field"><span>{ scene.say(Text::MakeName) }</span>
                     <input type="text" data-testid="make-title" value={draft.title.clone()} onchange={typing(cx, |draft, text| draft.title = text)} /></label>
                 { area(task, "make-task", &draft.task, typing(cx, |draft, text| draft.task = text)) }

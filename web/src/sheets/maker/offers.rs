@@ -1,6 +1,7 @@
 //! The actions and conditions that the form offers for a scenario, so that clicks are enough to make an exercise.
 
-use super::draft::{Kind, Line, both};
+use super::draft::{Kind, Line};
+use super::words::both;
 use switchyard::exercise::{Goal, INPUTS};
 use switchyard::predicate::Names;
 use switchyard_picture::text::Text;

@@ -108,7 +108,7 @@ pub fn history(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area) {
         false => arm_of(frame, pick),
     };
     let is_tried = has_canary(frame);
-    let is_other = |place: usize| Balance::TABLE.get(place).is_some_and(|it| it.key != frame.view.balance_policy.key);
+    let is_other = |place: usize| Balance::entry_at(place).is_some_and(|it| it.key != frame.view.balance_policy.key);
     let is_tall = |pick: &Pick| if is_tried { pick.balancer.is_some_and(is_other) } else { pick.from.is_some() };
     let note = match () {
         () if recent.count(|pick| pick.has_failed) > 0 => canvas.say(Text::BalanceFailed),

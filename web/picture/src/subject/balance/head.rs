@@ -49,7 +49,7 @@ pub fn draw(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area) -> ((f6
 /// The balancer's box names the rule in force, or the rule on trial where that one decided.
 fn balancer(pen: &mut Pen, canvas: &Canvas, recent: &Recent, area: Area) {
     let in_force = canvas.frame.view.balance_policy.key;
-    let decided = recent.shown(canvas.frame).and_then(|pick| Balance::TABLE.get(pick.balancer?));
+    let decided = recent.shown(canvas.frame).and_then(|pick| Balance::entry_at(pick.balancer?));
     let other = decided.filter(|entry| entry.key != in_force && super::charts::has_canary(canvas.frame));
     let rule = match other {
         Some(entry) => canvas.fill(Text::BalanceTrial, &[policy_name::<Balance>(canvas.lang, entry)]),

@@ -3,7 +3,7 @@
 use super::recent::Pick;
 use crate::frame::Frame;
 use crate::numbers::{length, short};
-use crate::text::{Lang, Text, policy_name};
+use crate::text::{Lang, Text, name_of_key, policy_name};
 use switchyard::balance::{Balance, BalancePolicy};
 use switchyard::clock::{Duration, LONGEST};
 use switchyard::ids::NodeId;
@@ -24,7 +24,7 @@ type Terms = (Text, Option<Text>, fn(Lang, i64) -> String);
 
 impl Reason {
     pub fn of(frame: &Frame, lang: Lang, pick: &Pick) -> Self {
-        let key = pick.balancer.and_then(|place| Balance::TABLE.get(place)).map_or("", |entry| entry.key);
+        let key = pick.balancer.and_then(Balance::entry_at).map_or("", |entry| entry.key);
         let looked_at = pick.looked_at(frame);
         let names = [frame.task_name(pick.task), frame.node_name(pick.node)];
         let plain = |sentence, label: &str, detail: &str| Self {
@@ -57,7 +57,7 @@ impl Reason {
 
 /// The name of the balancer with this key.
 pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
-    Balance::TABLE.iter().find(|entry| entry.key == key).map_or("", |entry| policy_name::<Balance>(lang, entry))
+    name_of_key::<Balance>(lang, key)
 }
 
 /// The names of the balancers that a bandit tries; none under another balancer.

@@ -1,8 +1,8 @@
 //! The knob: the rule that divides the room.
 
 use crate::subject::{Choice, Knob};
-use crate::text::{Lang, Text, policy_name};
-use switchyard::place::{Place, PlacePolicy};
+use crate::text::{Lang, Text, name_of_key};
+use switchyard::place::Place;
 use switchyard::queue::{Queue, QueuePolicy};
 use switchyard::scenario::{Batch, GangAdmission, Scenario, Source};
 
@@ -29,13 +29,13 @@ pub fn of(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             // Without sizes, first come, first served would be another subject.
             let is_sized = |source: &Source| source.cpu.or(source.tasks.first().and_then(|it| it.cpu)).is_some();
             let usual = &["fcfs", "easy", "conservative"][usize::from(!scenario.workload.iter().any(is_sized))..];
-            let choice = |key: &str| Choice::new(queue_name(lang, key), "policies.queue", key);
+            let choice = |key: &str| Choice::new(name_of_key::<Queue>(lang, key), "policies.queue", key);
             Knob::among(lang.say(Text::QueueDiscipline), own, usual, choice)
         }
         (None, _) => {
             let usual = ["first_fit", "next_fit", "best_fit", "worst_fit"];
             Knob::among(lang.say(Text::PlacementRule), policies.place.key(), &usual, |key| {
-                let name = PlacePolicy::new(key).map_or(key, |policy| policy_name::<Place>(lang, policy.entry()));
+                let name = name_of_key::<Place>(lang, key);
                 Choice::new(name, "policies.place", key)
             })
         }
@@ -66,12 +66,8 @@ fn of_tenants(queue: &QueuePolicy, lang: Lang) -> Knob {
     let weighted = queue.values().flag(0);
     Knob::among(lang.say(Text::QueueDiscipline), &own, &["max_min", "drf", "max_min+", "drf+"], |spelt| {
         let (key, reclaim) = (spelt.trim_end_matches('+'), spelt.ends_with('+'));
-        let name = queue_name(lang, key);
+        let name = name_of_key::<Queue>(lang, key);
         let name = if reclaim { lang.fill(Text::PackingWithReclaim, &[name]) } else { name.to_owned() };
         Choice::new(name, "policies.queue", format!("{{{key}: {{weighted: {weighted}, reclaim: {reclaim}}}}}"))
     })
-}
-
-fn queue_name(lang: Lang, key: &str) -> &'static str {
-    QueuePolicy::new(key).map_or("", |policy| policy_name::<Queue>(lang, policy.entry()))
 }

@@ -1,11 +1,12 @@
 //! The order of a discipline in words: its rule, and the key that it compares.
 
-use crate::numbers::short;
+use crate::numbers::{scripted, short};
 use crate::subject::lanes::time;
 use crate::text::{Lang, Text};
 use switchyard::clock::{Duration, LONGEST};
 use switchyard::policy::{Family, Measure, Value};
 use switchyard::queue::{Queue, level_of};
+use switchyard::script;
 use switchyard::view::{PolicyView, TaskView, View};
 
 #[derive(Clone, Copy)]
@@ -20,8 +21,9 @@ pub struct Order {
 impl Order {
     pub fn of(view: &View) -> Self {
         let key = view.queue_policy.key;
-        let measure = Queue::TABLE.iter().find(|entry| entry.key == key).map_or(Measure::Time, |entry| entry.measure);
+        let measure = Queue::entry_of(key).map_or(Measure::Time, |entry| entry.measure);
         let (rule, name) = match (key, measure) {
+            (script::KEY, _) => (Text::ScriptOrder, Text::ScriptKey),
             ("edf", _) => (Text::QueueByDeadline, Text::QueueKeyDeadline),
             ("rate_monotonic", _) => (Text::QueueByPeriod, Text::QueueKeyPeriod),
             ("round_robin", _) => (Text::QueueByTurn, Text::QueueKeyJoined),
@@ -56,6 +58,7 @@ impl Order {
     pub fn value(self, task: &TaskView, key: i64) -> String {
         let size = Duration(key.unsigned_abs());
         match self.measure {
+            _ if self.name == Text::ScriptKey => scripted(key),
             Measure::Level => time(Duration(task.since.0)),
             _ if size.0 >= LONGEST => "∞".to_owned(),
             Measure::Laxity if key < 0 => format!("−{}", time(size)),

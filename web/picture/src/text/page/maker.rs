@@ -45,6 +45,25 @@ sections! { $ maker:
     MakeCopy: "Copy", "复制";
     MakeKeep: "Keep the link or the file: you need it to check the codes, which begin with SY1.{0}.", "请保存链接或文件：检查完成码时要用到。完成码以 SY1.{0} 开头。";
 
+    // A code exercise.
+    MakeCode: "Code: write a policy", "编程：写一个策略";
+    MakeSeeds: "Seeds", "随机种子数";
+    MakeStart: "The script that students begin with", "学生拿到的初始脚本";
+    MakeAddTest: "Add a test", "添加测试";
+    MakeMetric: "Metric", "指标";
+    MakeReference: "Compared with", "比较对象";
+    MakeNoReference: "A fixed bound", "固定上限";
+    MakeBound: "At most (times in seconds)", "上限（时间以秒计）";
+    MakeFactor: "At most this many times its value", "至多为其多少倍";
+    MakeBoundSaid: "The {0} is at most {1}.", "{0}不超过 {1}。";
+    MakeFactorSaid: "The {0} is at most {1} × that of “{2}”.", "{0}不超过“{2}”的 {1} 倍。";
+    MakeUsualCode: "Change the script so that every test passes.", "修改脚本，让全部测试通过。";
+    MakeNeedsTest: "Add a test.", "请添加测试。";
+    MakeCodeIdle: "The script that students begin with passes already. Tighten a bound.", "初始脚本已经能通过全部测试。请收紧上限。";
+    MakeCodeSolved: "Your script passes and the students' first one does not. Yours is not part of the exercise.", "你的脚本能通过，初始脚本不能。练习中不包含你的脚本。";
+    MakeCodeUntried: "The students' first script does not pass. Try the exercise to see that it can be solved.", "初始脚本不能通过。请试做一遍，确认它有解。";
+    MakeCodeKeep: "Keep the file: switchyard grade checks the scripts that students hand in against it.", "请保存文件：用 switchyard grade 批改学生提交的脚本时要用到。";
+
     // Conditions that the form offers.
     OfferNoLeader: "The cluster loses its leader", "集群失去领导者";
     OfferOneLeader: "Exactly 1 node leads", "恰有 1 个领导者";

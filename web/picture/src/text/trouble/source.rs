@@ -1,6 +1,6 @@
 //! Finds the messages in the source of the core, and of the page where it reads what others wrote, that have no Chinese.
 
-use super::{PLACES, file, parts, run};
+use super::{PLACES, file, parts, run, script};
 use crate::text::protocol::PHRASES;
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 const APART: [&str; 3] = ["diagram", "explore", "history"];
 /// Files and folders of the others whose texts are for the command line, the laboratory, tables, or the library alone, or that
 /// have their own Chinese.
-const ELSEWHERE: [&str; 23] = [
+const ELSEWHERE: [&str; 24] = [
     "balance",
     "class.rs",
     "class/",
@@ -33,10 +33,15 @@ const ELSEWHERE: [&str; 23] = [
     "race/table.rs",
     "scenario/schema.rs",
     "schema.rs",
+    "script/names.rs",
     "solve",
 ];
-/// What stands around names and messages and says nothing itself, Kubernetes' own syntax, and parts of summaries.
-const AROUND: [&str; 10] = [
+/// What stands around names and messages and says nothing itself, the syntax of Kubernetes and Rhai, and parts of summaries.
+const AROUND: [&str; 14] = [
+    "&str | ImmutableString | String",
+    "else if",
+    "fn {name}({})",
+    "let {name}",
     "({name}, volumeBindingMode: Immediate)",
     "{key} in ({})",
     "{key} notin ({})",
@@ -131,8 +136,11 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 #[test]
 fn every_message_of_the_core_speaks_chinese() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core");
-    let known: BTreeSet<_> =
-        [PLACES, run::LINES, file::LINES, PHRASES].into_iter().flatten().map(|(english, _)| shape(english)).collect();
+    let known: BTreeSet<_> = [PLACES, run::LINES, file::LINES, script::LINES, PHRASES]
+        .into_iter()
+        .flatten()
+        .map(|(english, _)| shape(english))
+        .collect();
     let mut all = Vec::new();
     for folder in fs::read_dir(&core).expect("the core lies beside the page") {
         let folder = folder.expect("a listed folder").path();
@@ -149,6 +157,7 @@ fn every_message_of_the_core_speaks_chinese() {
         let name = name.rsplit("/src/").next().unwrap_or_default();
         // The profiles of protocols and the causes of undone work have tables and tests of their own.
         if name.ends_with("tests.rs")
+            || name.ends_with(".rhai")
             || name == "progress.rs"
             || (name.starts_with("consensus/") && name.ends_with("/profile.rs"))
             || ELSEWHERE.iter().any(|other| name.starts_with(other))
@@ -158,7 +167,9 @@ fn every_message_of_the_core_speaks_chinese() {
         for text in texts(&fs::read_to_string(&path).expect("source in UTF-8")) {
             if is_message(&text) && !text.starts_with(" (did you mean") && !AROUND.contains(&text.as_str()) {
                 seen += 1;
-                if !known.contains(&shape(&text)) {
+                // Braces are holes, unless the text is no format.
+                let literal = text.replace('{', "{{").replace('}', "}}");
+                if !known.contains(&shape(&text)) && !known.contains(&shape(&literal)) {
                     missing.insert(format!("    {text:?}, \"\"; // {name}"));
                 }
             }

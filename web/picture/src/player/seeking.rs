@@ -1,0 +1,97 @@
+//! Seeking. A script may make every event slow, and one from a link is untrusted: its run gets to a far moment a part at a time.
+
+use super::{BATCH, Player};
+use crate::speed::Carry;
+use switchyard::clock::Time;
+use switchyard::hint;
+use switchyard::link::Link;
+use switchyard::session::{Departure, Mark};
+
+/// The steps of a scripted run that a seek takes at once.
+const AT_ONCE: u64 = 50_000;
+
+/// The fingerprints that a link has of its run, and the version that computed them.
+pub(super) struct Claim {
+    at: Time,
+    hash: u64,
+    marks: Vec<Mark>,
+    engine: String,
+}
+
+impl Player {
+    /// The run of a link, at its moment or on the way there.
+    pub(crate) fn open(mut link: Link) -> Result<Self, String> {
+        let (at, marks, engine) = (link.at, std::mem::take(&mut link.marks), hint::short(&link.engine));
+        let claim = link.fingerprint.take().map(|hash| Claim { at, hash, marks, engine });
+        let later = link.has_script().then(|| std::mem::take(&mut link.at));
+        let mut player = Self::with(link.open().map_err(|problem| problem.to_string())?.0);
+        if let Some(at) = later {
+            player.seek(at);
+        }
+        Ok(Self { claim, ..player })
+    }
+
+    /// Once, on arriving at the moment of its link: where the run differs from the shared one, and the version that shared it.
+    #[inline(never)]
+    pub fn take_departure(&mut self) -> Option<(Departure, String)> {
+        let Claim { at, hash, marks, engine } = self.claim.take_if(|_| self.sought.is_none())?;
+        let session = self.session.borrow();
+        let is_there = session.now() == at || session.now() < at && session.is_over();
+        (is_there && hash != session.fingerprint().value()).then(|| (session.departure(&marks), engine))
+    }
+
+    /// Goes to a moment; never beyond where the run ends. A scripted run may [lag](Self::lags) behind it for a while.
+    pub fn seek(&mut self, to: Time) {
+        self.carry = Carry::default();
+        self.goal = None;
+        self.easing.renew();
+        let mut session = self.session.borrow_mut();
+        let has_script = session.scenario().has_script() || session.inputs().iter().any(|step| step.input.has_script());
+        let steps = if has_script { AT_ONCE } else { u64::MAX };
+        self.sought = (!session.advance(to, steps) && !session.is_over()).then_some(to);
+    }
+
+    /// The moment that is shown or sought; [`Time::NEVER`] at the regular end of the run.
+    #[must_use]
+    pub fn destination(&self) -> Time {
+        let session = self.session.borrow();
+        let has_ended = session.is_over() && session.world().script_fault().is_none();
+        self.sought.unwrap_or(if has_ended { Time::NEVER } else { session.now() })
+    }
+
+    /// Goes on with a seek as far as `enough` allows; true when it has arrived.
+    #[inline(never)]
+    pub(super) fn seek_on(&mut self, to: Time, enough: &mut dyn FnMut() -> bool) -> bool {
+        let mut session = self.session.borrow_mut();
+        while !session.advance(to, BATCH) && !session.is_over() {
+            if enough() {
+                return false;
+            }
+        }
+        self.sought = None;
+        true
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard::builtin;
+    use switchyard::script::{Role, Script};
+
+    #[test]
+    fn a_link_to_a_slow_script_opens_before_its_moment_and_gets_there_in_parts() {
+        switchyard_script::install();
+        let slow = Script::new("fn key(task, now) { for i in 0..2000 {} task.work }");
+        let scenario = builtin::scenario("single-queue").unwrap().scripted(Role::Queue, slow);
+        let at = Time(200_000_000);
+        let mut player =
+            crate::share::read(&Link { at, fingerprint: Some(1), ..Link::to(scenario) }.encode()).unwrap().player;
+        let opened = player.view().now;
+        assert!(player.lags() && opened < at && player.destination() == at, "{opened}");
+        assert!(!player.catch_up(|| true) && player.view().now < at);
+        assert!(player.catch_up(|| false) && !player.lags());
+        assert_eq!(player.view().now, at);
+        assert!(player.take_departure().is_some() && player.take_departure().is_none());
+    }
+}

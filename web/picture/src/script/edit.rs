@@ -1,0 +1,169 @@
+//! What a key or a fix changes in a source. Ranges count bytes; [`to_bytes`] and [`to_units`] convert those of a text field.
+
+use super::tokens::is_word;
+use std::ops::Range;
+use switchyard::script::Fault;
+
+const INDENT: &str = "    ";
+
+/// A replacement, and the selection after it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Edit {
+    /// What is replaced.
+    pub range: Range<usize>,
+    /// What replaces it.
+    pub text: String,
+    /// The selection, in the new source.
+    pub selection: Range<usize>,
+}
+
+impl Edit {
+    /// A replacement with the caret after it.
+    fn typed(range: Range<usize>, text: String) -> Self {
+        let caret = range.start + text.len();
+        Self { range, text, selection: caret..caret }
+    }
+
+    /// The new source.
+    #[must_use]
+    pub fn applied(&self, source: &str) -> String {
+        [&source[..self.range.start], &self.text, &source[self.range.end..]].concat()
+    }
+}
+
+/// The edit of a key as [`crate::verbs`] spells it; `None` where the text field's own is right.
+#[must_use]
+pub fn of_key(key: &str, source: &str, selection: Range<usize>) -> Option<Edit> {
+    let start = source[..selection.start].rfind('\n').map_or(0, |end| end + 1);
+    let before = &source[start..selection.start];
+    let indent = &before[..before.len() - before.trim_start().len()];
+    match key {
+        "Enter" => Some(new_line(indent, before, &source[selection.end..], selection)),
+        "Tab" if selection.is_empty() => Some(Edit::typed(selection, INDENT.to_owned())),
+        "Tab" => Some(shifted(source, start, selection, |line| [INDENT, line].concat())),
+        "Shift+Tab" => Some(shifted(source, start, selection, |line| outdented(line).to_owned())),
+        "}" if indent == before && !indent.is_empty() => {
+            Some(Edit::typed(start..selection.end, [outdented(indent), "}"].concat()))
+        }
+        _ => None,
+    }
+}
+
+fn new_line(indent: &str, before: &str, after: &str, selection: Range<usize>) -> Edit {
+    let opens = before.trim_end().ends_with(['{', '(', '[']);
+    let mut edit = Edit::typed(selection, ["\n", indent, if opens { INDENT } else { "" }].concat());
+    if opens && after.starts_with(['}', ')', ']']) {
+        edit.text.extend(["\n", indent]);
+    }
+    edit
+}
+
+/// Changes each line that the selection touches; the first begins at `start`.
+fn shifted(source: &str, start: usize, selection: Range<usize>, shift: fn(&str) -> String) -> Edit {
+    let last = selection.end - usize::from(source[selection.clone()].ends_with('\n'));
+    let end = source[last..].find('\n').map_or(source.len(), |end| last + end);
+    let text = source[start..end].split('\n').map(shift).collect::<Vec<_>>().join("\n");
+    let caret = (selection.start + text.len()).saturating_sub(end - start).max(start);
+    let selection = if selection.is_empty() { caret..caret } else { start..start + text.len() };
+    Edit { range: start..end, text, selection }
+}
+
+fn outdented(line: &str) -> &str {
+    let spaces = line.bytes().take(INDENT.len()).take_while(|byte| *byte == b' ').count();
+    line.strip_prefix('\t').unwrap_or(&line[spaces..])
+}
+
+/// What a fault points at: the word that it wants to fix, nearest to its column, or else the word or sign at its column.
+#[must_use]
+pub fn culprit(source: &str, fault: &Fault) -> Option<Range<usize>> {
+    let number = (fault.line as usize).checked_sub(1)?;
+    let start: usize = source.split('\n').take(number).map(|line| line.len() + 1).sum();
+    let line = source.split('\n').nth(number)?;
+    let column = line.char_indices().nth((fault.column as usize).saturating_sub(1)).map_or(line.len(), |it| it.0);
+    let (at, length) = match &fault.fix {
+        Some((wrong, _)) => {
+            let joins = |left: &str, right: &str| left.ends_with(is_word) && right.starts_with(is_word);
+            let is_whole = |at: &usize| !joins(&line[..*at], wrong) && !joins(wrong, &line[at + wrong.len()..]);
+            let places = line.match_indices(wrong.as_str()).map(|(at, _)| at).filter(is_whole);
+            (places.min_by_key(|at| at.abs_diff(column))?, wrong.len())
+        }
+        None if fault.column == 0 => return None,
+        None => {
+            let rest = &line[column..];
+            (column, rest.find(|it| !is_word(it)).unwrap_or(rest.len()).max(rest.chars().next()?.len_utf8()))
+        }
+    };
+    Some(start + at..start + at + length)
+}
+
+/// The edit that a fault proposes; `None` when it has none, or its word is no longer there.
+#[must_use]
+pub fn fix(source: &str, fault: &Fault) -> Option<Edit> {
+    Some(Edit::typed(culprit(source, fault)?, fault.fix.as_ref()?.1.clone()))
+}
+
+/// The byte offset of an offset in UTF-16 code units.
+#[must_use]
+pub fn to_bytes(source: &str, units: u32) -> usize {
+    let mut passed = 0;
+    let found = source.char_indices().find(|(_, character)| {
+        passed += character.len_utf16();
+        passed > units as usize
+    });
+    found.map_or(source.len(), |(at, _)| at)
+}
+
+/// The offset in UTF-16 code units of a byte offset.
+#[must_use]
+pub fn to_units(source: &str, bytes: usize) -> u32 {
+    source[..bytes].encode_utf16().count() as u32
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The source after a key. A caret is `|`, a selection lies between 2 of them.
+    fn pressed(key: &str, marked: &str) -> String {
+        let (source, from) = (marked.replace('|', ""), marked.find('|').unwrap());
+        let to = marked.rfind('|').unwrap().saturating_sub(1).max(from);
+        let Some(edit) = of_key(key, &source, from..to) else { return "as usual".to_owned() };
+        let mut new = edit.applied(&source);
+        new.insert(edit.selection.end, '|');
+        if !edit.selection.is_empty() {
+            new.insert(edit.selection.start, '|');
+        }
+        new
+    }
+
+    #[test]
+    fn keys_keep_the_indentation() {
+        for (key, before, after) in [
+            ("Enter", "a\n    b;|", "a\n    b;\n    |"),
+            ("Enter", "  if 等 {|", "  if 等 {\n      |"),
+            ("Enter", "f() {|}", "f() {\n    |\n}"),
+            ("}", "{\n        |", "{\n    }|"),
+            ("}", "    { a |", "as usual"),
+            ("Tab", "a|b", "a    |b"),
+            ("Tab", "a|a\nb\n|c", "|    aa\n    b|\nc"),
+            ("Shift+Tab", "a\n      b|b", "a\n  b|b"),
+            ("Shift+Tab", "a\n |   b", "a\n|b"),
+        ] {
+            assert_eq!(pressed(key, before), after, "{key} in {before:?}");
+        }
+    }
+
+    #[test]
+    fn a_fix_replaces_the_whole_word_on_its_line() {
+        let fault = |line| Fault::new(line, "").fixing("wor", Some("work"));
+        let source = "// 等 wor\nworth + task.wor";
+        assert_eq!(fix(source, &fault(2)).unwrap().applied(source), "// 等 wor\nworth + task.work");
+        assert_eq!([fix("worth", &fault(1)), fix(source, &fault(3)), fix(source, &fault(0))], [None, None, None]);
+    }
+
+    #[test]
+    fn offsets_of_a_text_field_count_utf_16() {
+        assert_eq!([0, 1, 3, 4, 9].map(|units| to_bytes("等😀a", units)), [0, 3, 7, 8, 8]);
+        assert_eq!([0, 3, 7, 8].map(|bytes| to_units("等😀a", bytes)), [0, 1, 3, 4]);
+    }
+}

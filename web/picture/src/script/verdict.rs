@@ -1,0 +1,196 @@
+//! A comparison in words: each value, which are best, and the sentence about the script.
+
+use super::fault_sentence;
+use super::rivals::{Measure, Outcome, Rivals, Row, Who, measures};
+use crate::numbers::short;
+use crate::text::{Lang, Text};
+use switchyard::exercise::Judged;
+use switchyard::race::{Work, shortfalls};
+
+/// A value as it is shown. Values that look the same count as equal.
+#[must_use]
+pub fn shown(measure: &Measure, value: f64) -> String {
+    match value {
+        _ if !measure.is_time => short(value, 2),
+        1e-6..0.1 => format!("{} ms", short(value * 1e3, 1)),
+        _ => format!("{} s", short(value, if value < 2.0 { 2 } else { 1 })),
+    }
+}
+
+/// What a test of an exercise found, and what it requires.
+#[must_use]
+pub fn judgement(lang: Lang, judged: &Judged) -> String {
+    if let Some(fault) = &judged.fault {
+        return fault_sentence(lang, fault);
+    }
+    // A value that misses its bound must not look equal to it.
+    let is_apart = |digits: &u32| {
+        let looks = |value: Option<f64>| value.map(|value| short(value, *digits));
+        judged.passed || [judged.min, judged.max].into_iter().all(|bound| looks(bound) != looks(judged.value))
+    };
+    let digits = (3..9).find(is_apart).unwrap_or(3);
+    let [value, min, max] = [judged.value, judged.min, judged.max].map(|it| it.map(|it| short(it, digits)));
+    let bound = match (min, max) {
+        (Some(min), Some(max)) if min == max => min,
+        (Some(min), Some(max)) => lang.fill(Text::CodeBetween, &[&min, &max]),
+        (Some(min), None) => lang.fill(Text::CodeAtLeast, &[&min]),
+        (None, max) => lang.fill(Text::CodeAtMost, &[max.as_deref().unwrap_or("–")]),
+    };
+    lang.fill(Text::CodeValue, &[value.as_deref().unwrap_or("–"), &bound])
+}
+
+impl Row {
+    /// Its value of the measure at a place.
+    #[must_use]
+    pub fn value(&self, place: usize) -> Option<f64> {
+        let Some(Outcome::Done { values, .. }) = &self.outcome else { return None };
+        *values.get(place)?
+    }
+
+    fn work(&self) -> Option<Work> {
+        let Some(Outcome::Done { work, .. }) = &self.outcome else { return None };
+        Some(*work)
+    }
+}
+
+impl Rivals {
+    /// The work of a row that leaves far more undone than another. Its times are of the rest only, so it cannot win.
+    #[must_use]
+    pub fn shortfall(&self, row: &Row) -> Option<Work> {
+        let all: Vec<_> = [row.work()?].into_iter().chain(self.rows.iter().filter_map(Row::work)).collect();
+        shortfalls(&all)[0]
+    }
+
+    /// Whether a row has the best value of a measure, and some row a worse one.
+    #[must_use]
+    pub fn is_best(&self, row: &Row, place: usize) -> bool {
+        let text = |value| shown(&measures(self.role)[place], value);
+        let sound = |row: &Row| row.value(place).filter(|_| self.shortfall(row).is_none());
+        let best = self.rows.iter().filter_map(sound).reduce(f64::min).map(text);
+        sound(row).is_some_and(|own| Some(text(own)) == best)
+            && self.rows.iter().any(|other| sound(other).map(text) != best)
+    }
+
+    /// How the script does, in a sentence; `None` until that is known.
+    #[must_use]
+    pub fn verdict(&self, lang: Lang) -> Option<String> {
+        let own = self.rows.first().filter(|_| self.rows.iter().all(|row| row.outcome.is_some()))?;
+        match &own.outcome {
+            Some(Outcome::Halted(fault)) => return Some(lang.fill(Text::RivalHalts, &[&fault_sentence(lang, fault)])),
+            Some(Outcome::TooLong) => return Some(lang.say(Text::RivalTooLong).to_owned()),
+            _ => {}
+        }
+        if let Some(work) = self.shortfall(own) {
+            return Some(lang.fill(Text::RivalUndone, &[&short(work.undone, 0), &short(work.offered, 0)]));
+        }
+        let name = |row: &Row| row.who.name(self.role, lang);
+        let builtin = || self.rows.iter().filter(|row| matches!(row.who, Who::Builtin(_)) && row.work().is_some());
+        if let Some(twin) = builtin().find(|row| self.changes(lang, row, own).is_empty()) {
+            return Some(lang.fill(Text::RivalSame, &[name(twin)]));
+        }
+        let rival = builtin().take(2).last()?;
+        let changes = self.changes(lang, rival, own).join(lang.say(Text::RivalAnd));
+        Some(lang.fill(Text::RivalAgainst, &[name(rival), &changes]))
+    }
+
+    /// A clause for each measure in which 2 rows differ.
+    fn changes(&self, lang: Lang, from: &Row, to: &Row) -> Vec<String> {
+        let change = |(place, measure): (usize, &Measure)| {
+            let values = [from.value(place), to.value(place)];
+            let [old, new] = values.map(|value| value.map_or_else(|| "–".to_owned(), |value| shown(measure, value)));
+            let text = if values[1] < values[0] { Text::RivalFalls } else { Text::RivalRises };
+            (old != new).then(|| lang.fill(text, &[lang.say(measure.label), &old, &new]))
+        };
+        measures(self.role).iter().enumerate().filter_map(change).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::script::sample;
+    use switchyard::scenario::Scenario;
+    use switchyard::script::{Role, Script};
+
+    fn finished(scenario: &Scenario, role: Role, source: &str) -> Rivals {
+        let mut rivals = Rivals::new(&scenario.scripted(role, Script::new(source)), role, None);
+        assert!(rivals.verdict(Lang::En).is_none() && rivals.work(|| false));
+        rivals
+    }
+
+    fn queue(key: &str) -> Rivals {
+        finished(&sample(Role::Queue).0, Role::Queue, &format!("fn key(task, now) {{\n{key}\n}}"))
+    }
+
+    #[test]
+    fn the_table_has_the_textbook_values_and_marks_the_best() {
+        switchyard_script::install();
+        let rivals = queue("task.work");
+        let cell = |row: &Row, place| {
+            let mark = if rivals.is_best(row, place) { "*" } else { "" };
+            format!("{mark}{}", shown(&measures(Role::Queue)[place], row.value(place).unwrap()))
+        };
+        let rows: Vec<_> = rivals.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
+        assert_eq!(rows, ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.1 s, 20 s", "5.1 s, 21 s"]);
+        assert_eq!(rivals.rows[4].who, Who::Optimum);
+    }
+
+    #[test]
+    fn the_verdict_names_a_twin_a_difference_or_a_fault() {
+        switchyard_script::install();
+        let verdict = |key| queue(key).verdict(Lang::En).unwrap();
+        assert_eq!(verdict("task.work"), "Your policy has the same figures as “Shortest job first”.");
+        assert_eq!(
+            verdict("if now - task.arrival > 10 { task.arrival - now } else { task.work }"),
+            "Against “Shortest job first”: mean wait rises from 5.6 s to 7.9 s; longest wait falls from 20 s to 13 s."
+        );
+        assert!(verdict("loop {}").contains("Line 2: "));
+    }
+
+    #[test]
+    fn a_failed_test_shows_a_value_that_differs_from_its_bound() {
+        switchyard_script::install();
+        let assignment = switchyard::exercise::Assignment::parse("write-shortest").unwrap();
+        let coding = assignment.coding().unwrap();
+        let failed = coding.judge(&coding.start(), &[1]).remove(0);
+        let told = |value, min, max| {
+            let mut judged = failed.clone();
+            (judged.value, judged.min, judged.max) = (Some(value), min, max);
+            judgement(Lang::En, &judged)
+        };
+        assert_eq!(told(10.25, None, Some(5.625)), "10.25; required: at most 5.625");
+        assert_eq!(told(0.99996, Some(1.0), Some(2.0)), "0.99996; required: from 1 to 2");
+    }
+
+    #[test]
+    fn every_role_has_rivals_with_all_their_values() {
+        switchyard_script::install();
+        for role in Role::ALL {
+            let rivals = finished(&sample(role).0, role, role.examples().next().unwrap().source);
+            assert!(rivals.rows.len() > crate::script::rivals::keys(role).len(), "{role:?}");
+            for row in &rivals.rows {
+                assert!(!row.who.name(role, Lang::Zh).is_ascii(), "{:?}", row.who);
+                assert!((0..measures(role).len()).all(|place| row.value(place).is_some()), "{:?}", row.who);
+            }
+        }
+    }
+
+    #[test]
+    fn an_edit_runs_only_the_script_again() {
+        switchyard_script::install();
+        let scenario = sample(Role::Queue).0.scripted(Role::Queue, Script::new("fn key(task, now) { 1 }"));
+        let again = Rivals::new(&scenario, Role::Queue, Some(&queue("task.work")));
+        let known: Vec<_> = again.rows.iter().map(|row| row.outcome.is_some()).collect();
+        assert_eq!(known, [false, true, true, true, true]);
+    }
+
+    #[test]
+    fn there_is_no_optimum_outside_its_model() {
+        switchyard_script::install();
+        for (path, value) in [("nodes.0.cpu", "2"), ("script", "[{at: 2s, pause: cpu}, {at: 3s, resume: cpu}]")] {
+            let scenario = sample(Role::Queue).0.with(&[(path, value)]).unwrap();
+            let rivals = finished(&scenario, Role::Queue, "fn key(task, now) { 1 }");
+            assert!(rivals.rows.iter().all(|row| row.who != Who::Optimum), "{path}");
+        }
+    }
+}

@@ -1,0 +1,91 @@
+//! Policies that the reader writes.
+
+sections! { $ script:
+    {
+    // Ways in, and a script outside the editor.
+    ScriptTitle: "Write your own policy", "自己写策略";
+    ScriptWrite: "Write your own", "自己写";
+    ScriptEdit: "Edit your policy", "编辑你的策略";
+    ScriptUse: "Use your policy", "改用你的策略";
+    ScriptYours: "Your policy", "你的策略";
+    ScriptOrder: "smallest key first", "键值最小的先运行";
+    ScriptKey: "key", "键值";
+    ScriptScore: "score", "得分";
+    ScriptActive: "unfinished tasks", "未完成的任务数";
+    ScriptNotHere: "The editor needs the whole playground.", "编辑器只能在完整的实验台中使用。";
+    ScriptAtLine: "Line {0}: {1}", "第 {0} 行：{1}";
+    ScriptHalted: "The script stopped the run at {0}. {1}", "脚本出错，运行停在 {0}。{1}";
+    ScriptNoRole: "it defines none of the functions key, pick, score, delay and replicas", "其中没有定义 key、pick、score、delay、replicas 中的任何一个函数";
+    ScriptOtherRole: "this exercise asks for another function", "这个练习要求写的是另一个函数";
+    }
+
+    {
+    // The editor.
+    ScriptLeadQueue: "Write your own scheduler: the task with the smallest key runs next.", "自己写调度器：键值最小的任务先运行。";
+    ScriptLeadBalance: "Write your own balancer: each task goes to the node that you pick.", "自己写负载均衡器：每个任务交给你选出的节点。";
+    ScriptLeadPlace: "Write your own placement: the node with the highest score gets the task.", "自己写放置策略：得分最高的节点得到任务。";
+    ScriptLeadRetry: "Write your own retries: say how long to wait, or give up.", "自己写重试策略：等多久再试，或者放弃。";
+    ScriptLeadAutoscaler: "Write your own autoscaler: say how many replicas to run.", "自己写自动扩缩容：决定运行多少个副本。";
+    ScriptAutoscaler: "Autoscaler", "自动扩缩容";
+    ScriptRole: "Kind of policy", "策略类型";
+    ScriptExamples: "Examples", "示例";
+    ScriptSource: "Your policy, in Rhai", "你的策略（Rhai 语言）";
+    ScriptKeys: "Tab indents. To leave the editor, press Escape, then Tab.", "Tab 键缩进。先按 Esc 再按 Tab 可离开编辑器。";
+    ScriptClose: "Close the editor", "关闭编辑器";
+    ScriptLoading: "Loading the interpreter…", "正在加载解释器…";
+    ScriptRuns: "It runs again when you stop typing.", "停止输入后会自动重新运行。";
+    ScriptKept: "The picture shows the last version that worked.", "图中仍是上一个能运行的版本。";
+    ScriptFix: "Fix it", "改正";
+    ScriptNames: "You can use", "可用的名字";
+    ScriptMeaning: "Meaning", "含义";
+    ScriptNow: "now", "当前值";
+    ScriptParam: "makes a slider: default, min, max", "声明滑块：默认值、最小值、最大值";
+    ScriptPreemptive: "true lets a smaller key interrupt", "返回 true 则键值更小的任务可以抢占";
+    ScriptQuantum: "seconds of its time slice", "时间片长度（秒）";
+    ScriptEnqueued: "called when a task joins the queue", "任务入队时调用";
+    ScriptDequeued: "called when a task leaves it", "任务出队时调用";
+    ScriptSlider: "your slider", "你声明的滑块";
+
+    // Against the built-in policies.
+    RivalTitle: "Your policy against the built-in ones", "你的策略与内置策略对比";
+    RivalWhole: "The whole run", "整次运行";
+    RivalOrder: "order", "运行次序";
+    RivalMeanWait: "mean wait", "平均等待";
+    RivalLongestWait: "longest wait", "最长等待";
+    RivalMeanTurnaround: "mean turnaround", "平均周转时间";
+    RivalTail: "p99 turnaround", "p99 周转时间";
+    RivalFailed: "failure count", "失败请求数";
+    RivalAttempts: "attempt ratio", "每请求尝试次数";
+    RivalLatency: "mean latency", "平均延迟";
+    RivalPeak: "replica peak", "副本数峰值";
+    RivalReversals: "reversal count", "扩缩反转次数";
+    RivalHorizontal: "The scenario's autoscaler", "场景自带的扩缩容规则";
+    RivalOptimum: "Best mean without preemption", "不抢占时的最优平均值";
+    RivalOptimumNote: "knows the future, may idle", "预知未来，可以空等";
+    RivalWorking: "Comparing…", "正在对比…";
+    RivalSame: "Your policy has the same figures as “{0}”.", "你的策略与“{0}”的各项指标相同。";
+    RivalAgainst: "Against “{0}”: {1}.", "与“{0}”相比：{1}。";
+    RivalFalls: "{0} falls from {1} to {2}", "{0}从 {1} 降到 {2}";
+    RivalRises: "{0} rises from {1} to {2}", "{0}从 {1} 升到 {2}";
+    RivalAnd: "; ", "；";
+    RivalHalts: "Your policy does not reach the end of the run. {0}", "你的策略没能运行到最后。{0}";
+    RivalTooLong: "This run is too long to compare here. A race follows it as it plays.", "这次运行太长，无法在这里对比。可以用竞赛边运行边比较。";
+    RivalUndone: "Your policy leaves {0} of {1} undone, so its figures cover only the rest.", "共 {1} 个任务，你的策略有 {0} 个没有完成，各项指标只统计了其余部分。";
+    RivalShort: "{0} undone", "{0} 个未完成";
+    RivalRace: "Race them", "同场竞赛";
+
+    // Code exercises.
+    CodeRun: "Run the tests", "运行测试";
+    CodeRunning: "Testing…", "正在测试…";
+    CodeTests: "Tests, each on {0} seeds", "测试（每项使用 {0} 个随机种子）";
+    CodeTestsOnce: "Tests", "测试";
+    CodeAtMost: "at most {0}", "至多 {0}";
+    CodeAtLeast: "at least {0}", "至少 {0}";
+    CodeBetween: "from {0} to {1}", "在 {0} 到 {1} 之间";
+    CodeValue: "{0}; required: {1}", "实测 {0}，要求{1}";
+    CodeShow: "Show seed {0}", "查看种子 {0} 的运行";
+    CodePassed: "{0} of {1} tests pass.", "{1} 项测试通过了 {0} 项。";
+    CodeSolved: "Solved: every test passes. Hand in the script or the link.", "已完成：全部测试通过。请提交脚本或链接。";
+    CodeCopy: "Copy the script", "复制脚本";
+    }
+}

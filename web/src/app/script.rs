@@ -1,0 +1,188 @@
+//! Handling of requests about the reader's script: each version that works runs the scenario again, up to the same moment.
+
+use super::App;
+use super::change::known;
+use crate::shell::talk;
+use crate::state::script::{ScriptRequest, Status, Writing};
+use crate::state::{Banner, Subject, Ui};
+use crate::{address, browser};
+use std::rc::Rc;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::script::{Fault, Role, Script};
+use switchyard_picture::player::Player;
+use switchyard_picture::script::{compiled, role_in, sample, trial};
+use switchyard_picture::text::Text;
+
+/// The run for `write` in the address: the scenario that it names, or the role's sample. `None` where the role decides nothing.
+#[inline(never)]
+pub fn first(ui: &mut Ui, key: &str, named: Option<Scenario>) -> Option<Player> {
+    let role = asked(key)?;
+    let (scenario, at) = named.map_or_else(|| sample(role), |named| (named, Time::ZERO));
+    ui.writing = Some(Writing::of_role(Some(&scenario).filter(|it| it.suits(role))?, role));
+    let mut player = Player::new(scenario).ok()?;
+    player.seek(at);
+    player.set_playing(false);
+    Some(player)
+}
+
+/// The role that the value of `write` names.
+fn asked(key: &str) -> Option<Role> {
+    if key.is_empty() { Some(Role::Queue) } else { Role::of_key(key) }
+}
+
+impl App {
+    #[inline(never)]
+    pub(super) fn change_script(&mut self, request: ScriptRequest) {
+        match request {
+            ScriptRequest::Open(role) => self.open_editor(role),
+            ScriptRequest::Sample(role) => self.open_sample(role),
+            ScriptRequest::Close => {
+                self.ui_mut().writing = None;
+                browser::focus_soon("stage".to_owned());
+            }
+            ScriptRequest::Try(source) => self.try_source(source),
+            ScriptRequest::Slide(name, value) => {
+                let Some((role, script)) = self.in_force() else { return };
+                // A value at which the script fails is shown as the run's halt.
+                let outcome = self.run_again(self.scripted(role, script.with(&name, value)));
+                self.tell_unless(outcome);
+            }
+            ScriptRequest::Seed(seed) => self.show_seed(seed),
+            ScriptRequest::Solved => self.tell_solved(),
+        }
+    }
+
+    /// Follows `#write` in the address; false when it names no role.
+    #[inline(never)]
+    pub(super) fn follow_write(&mut self) -> bool {
+        address::role().and_then(|key| asked(&key)).map(|role| self.open_sample(role)).is_some()
+    }
+
+    /// Opens a `.rhai` file in the editor of the role whose function it defines.
+    #[inline(never)]
+    pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
+        let source = String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let (lang, open) = (self.ui.lang, self.ui.writing.as_ref().map(|writing| writing.role));
+        let refusal = |why| Some(Banner::error(lang.fill(Text::FileFailed, &[name]), lang.say(why).to_owned()));
+        let Some(role) = role_in(&source).or(open) else { return self.ui_mut().banner = refusal(Text::ScriptNoRole) };
+        if open != Some(role) {
+            if open.is_some() && self.ui.task.is_some() {
+                return self.ui_mut().banner = refusal(Text::ScriptOtherRole);
+            }
+            self.open_editor(role);
+        }
+        self.ui_mut().writing = Some(Writing::untried(role, &source));
+    }
+
+    fn open_editor(&mut self, role: Role) {
+        self.open_race(false);
+        self.player.compare(None);
+        let scenario = self.player.session().borrow().scenario().clone();
+        let is_asked = self.ui.task.as_ref().map(|task| task.assignment.coding().is_some_and(|it| it.role() == role));
+        if is_asked == Some(true) {
+            return;
+        }
+        if is_asked.is_some() || !scenario.suits(role) || !self.frame.protocols.is_empty() {
+            return self.open_sample(role);
+        }
+        let ui = self.ui_mut();
+        (ui.jobs, ui.cluster, ui.turned, ui.subject) = (None, None, None, Subject::System);
+        ui.writing = Some(Writing::of_role(&scenario, role));
+        browser::focus_soon("script".to_owned());
+    }
+
+    fn open_sample(&mut self, role: Role) {
+        let (scenario, at) = sample(role);
+        let writing = Writing::of_role(&scenario, role);
+        self.open_race(false);
+        if self.begin(Ok(scenario), "") {
+            self.player.seek(at);
+            self.player.set_playing(false);
+            (self.ui_mut().writing, self.ui_mut().task) = (Some(writing), None);
+        }
+    }
+
+    /// The editor's role, and the script that the run has for it.
+    fn in_force(&self) -> Option<(Role, Script)> {
+        let role = self.ui.writing.as_ref()?.role;
+        Some((role, self.player.session().borrow().scenario().policies.script(role)?.clone()))
+    }
+
+    fn try_source(&mut self, source: Rc<str>) {
+        let Some(role) = self.ui.writing.as_ref().map(|writing| writing.role) else { return };
+        if let Some(task) = &self.ui.task {
+            browser::store(&task.draft_key(), &source);
+        }
+        let old = self.in_force().map(|(_, script)| script);
+        let outcome = compiled(role, &source, old.as_ref()).and_then(|script| {
+            if old.as_ref() == Some(&script) {
+                return Ok(());
+            }
+            if old.is_some() {
+                self.touch();
+            }
+            let scenario = self.scripted(role, script);
+            trial(&scenario).map_or_else(|| self.run_again(scenario), Err)
+        });
+        let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
+        self.ui_mut().writing = Some(Writing { role, source, status });
+    }
+
+    /// The run on the screen under a script, with what was done by hand.
+    fn scripted(&self, role: Role, script: Script) -> Scenario {
+        let session = self.player.session().borrow();
+        if let Some(coding) = self.ui.task.as_ref().and_then(|task| task.assignment.coding()) {
+            return coding.scenario(&script, session.scenario().seed);
+        }
+        let mut scenario = session.to_scenario().scripted(role, script);
+        // They were about another policy.
+        scenario.summary.clear();
+        scenario.lanes.clear();
+        scenario
+    }
+
+    /// Replaces the run and keeps its moment, so that 2 versions can be compared; a run that was over is shown at its end.
+    fn run_again(&mut self, scenario: Scenario) -> Result<(), Fault> {
+        let (was_playing, speed) = (self.player.playing(), self.player.own_speed());
+        let at = self.player.destination();
+        self.player.load(scenario).map_err(|message| Fault::new(0, message))?;
+        if let Some(speed) = speed {
+            self.player.set_speed(speed);
+        }
+        self.player.seek(at);
+        self.player.set_playing(was_playing);
+        let known = known(&self.player);
+        let ui = self.ui_mut();
+        (ui.builtin, ui.scale) = known;
+        ui.forget_event();
+        Ok(())
+    }
+
+    fn tell_unless(&mut self, outcome: Result<(), Fault>) {
+        if let (Err(fault), Some(writing)) = (outcome, &mut self.ui_mut().writing) {
+            writing.status = Status::Faulty(fault);
+        }
+    }
+
+    /// The end of the run is what a test has measured.
+    fn show_seed(&mut self, seed: u64) {
+        let (Some(task), Some((_, script))) = (self.ui.task.clone(), self.in_force()) else { return };
+        let Some(coding) = task.assignment.coding() else { return };
+        let outcome = self.run_again(coding.scenario(&script, seed));
+        self.tell_unless(outcome);
+        self.player.seek(Time::NEVER);
+        self.player.set_playing(false);
+        browser::focus_soon("stage".to_owned());
+    }
+
+    /// A code exercise has no completion code: the script is what is handed in.
+    fn tell_solved(&self) {
+        let (Some(task), Some((_, script))) = (&self.ui.task, self.in_force()) else { return };
+        if self.ui.embed.is_some() {
+            talk::say(&[("event", "solved".into()), ("code", "".into()), ("script", script.source().into())]);
+        } else {
+            task.keep("");
+        }
+    }
+}

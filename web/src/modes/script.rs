@@ -1,0 +1,161 @@
+//! The desk of a reader's own policy: its editor beside the picture of the run, and its rivals or tests below that.
+
+mod code;
+mod names;
+mod rivals;
+mod exercise;
+
+use crate::browser::{self, save};
+use crate::stage::stage;
+use crate::state::script::{ScriptRequest, Status, Writing};
+use crate::state::{Command, Scene, when};
+use crate::widgets::icons::icon;
+use crate::widgets::stylesheet::Stylesheet;
+use code::Code;
+use rivals::Comparison;
+use std::rc::Rc;
+use switchyard::script::{self, Role, Script, Slider};
+use switchyard_picture::script::words;
+use switchyard_picture::text::{Text, example_title};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlSelectElement;
+use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo};
+
+/// Its styles come with its code, so a first view fetches neither.
+const SHEET: &str = include_str!("../../../static/script.css");
+
+/// The desk.
+#[inline(never)]
+pub fn desk(scene: &Scene, writing: &Writing) -> Html {
+    html! { <Desk scene={scene.clone()} writing={writing.clone()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    scene: Scene,
+    writing: Writing,
+}
+
+#[component]
+fn Desk(Props { scene, writing }: &Props) -> Html {
+    let role = writing.role;
+    let script = scene.frame.session().scenario().policies.script(role).cloned();
+    let sliders = use_memo((role, script.clone()), |(role, script)| {
+        script.as_ref().and_then(|script| script::sliders(*role, script).ok()).unwrap_or_default()
+    });
+    let task = scene.ui.task.as_ref();
+    html! {
+        <div class="desk" data-testid="desk">
+            <Stylesheet text={SHEET} />
+            <header class="desk-head">
+                if let Some(task) = task {
+                    <p class="desk-task" data-testid="lead">{ task.assignment.file().task.say(scene.ui.lang.tag()) }</p>
+                } else {
+                    <h2 data-testid="lead">{ scene.say(words(role)[1]) }</h2>
+                    { roles(scene, role) }
+                    <button class="plain square" data-testid="close-script" title={scene.say(Text::ScriptClose)} aria-label={scene.say(Text::ScriptClose)}
+                        onclick={scene.on(Command::Script(ScriptRequest::Close))}>{ icon("close") }</button>
+                }
+            </header>
+            <div class="desk-side">
+                { editor(scene, writing, script.as_ref(), &sliders) }
+                { names::names(scene, role, &sliders) }
+            </div>
+            { stage(scene) }
+            if let Some(task) = task {
+                <exercise::Tests scene={scene.clone()} task={Rc::clone(task)} script={script.filter(|_| writing.status == Status::Running)} />
+            } else {
+                <Comparison scene={scene.clone()} {role} />
+            }
+        </div>
+    }
+}
+
+fn editor(scene: &Scene, writing: &Writing, script: Option<&Script>, sliders: &[Slider]) -> Html {
+    let halt = scene.frame.session().world().script_fault().filter(|halt| halt.role == writing.role).cloned();
+    let (fault, stopped) = match &writing.status {
+        Status::Faulty(fault) => (Some(fault.clone()), None),
+        Status::Running => halt.map(|halt| (halt.fault, halt.at)).unzip(),
+        Status::Untried => (None, None),
+    };
+    let note = match &writing.status {
+        Status::Untried => html! { <Loading scene={scene.clone()} writing={writing.clone()} /> },
+        Status::Faulty(_) if script.is_some() => html! { scene.say(Text::ScriptKept) },
+        _ => html! { scene.say(Text::ScriptRuns) },
+    };
+    let ontry = scene.emit.reform(|source| Command::Script(ScriptRequest::Try(source)));
+    html! {
+        <section class="desk-editor" aria-labelledby="desk-title">
+            <header>
+                <h3 id="desk-title">{ scene.say(Text::ScriptYours) }</h3>
+                // An example may be the solution of an exercise.
+                if scene.ui.task.is_none() { { examples(scene, writing) } } else { { exercise::start_over(scene) } }
+                { download(scene, writing) }
+            </header>
+            <Code key={writing.role.key()} source={Rc::clone(&writing.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
+            <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
+            { names::sliders(scene, sliders) }
+        </section>
+    }
+}
+
+/// Fetches the interpreter without blocking the page, then has the source tried.
+#[component]
+fn Loading(Props { scene, writing }: &Props) -> Html {
+    let emit = scene.emit.clone();
+    use_effect_with(writing.clone(), move |writing| {
+        let (source, is_wanted) = (Rc::clone(&writing.source), Rc::new(()));
+        let wanted = Rc::downgrade(&is_wanted);
+        spawn_local(async move {
+            switchyard_interpreter::ready().await;
+            if wanted.upgrade().is_some() {
+                emit.emit(Command::Script(ScriptRequest::Try(source)));
+            }
+        });
+        move || drop(is_wanted)
+    });
+    html! { <span class="desk-loading">{ scene.say(Text::ScriptLoading) }</span> }
+}
+
+fn roles(scene: &Scene, own: Role) -> Html {
+    let onchange = when(&scene.emit, |event: Event| {
+        Some(Command::Script(ScriptRequest::Sample(Role::of_key(&browser::choice(&event)?)?)))
+    });
+    html! {
+        <select data-testid="script-role" aria-label={scene.say(Text::ScriptRole)} {onchange}>
+            { for Role::ALL.map(|role| html! {
+                // A chooser that was used ignores `selected`: the key makes its lines anew.
+                <option key={format!("{}/{}", own.key(), role.key())} value={role.key()} selected={role == own}>{ scene.say(words(role)[0]) }</option>
+            }) }
+        </select>
+    }
+}
+
+fn examples(scene: &Scene, writing: &Writing) -> Html {
+    let role = writing.role;
+    let shown = role.examples().find(|example| *example.source == *writing.source).map_or("", |example| example.key);
+    let onchange = when(&scene.emit, move |event: Event| {
+        let key = event.target_dyn_into::<HtmlSelectElement>()?.value();
+        Some(Command::Script(ScriptRequest::Try(role.examples().find(|example| example.key == key)?.source.into())))
+    });
+    let option = |key: &'static str, title: &str| {
+        html! { <option key={format!("{shown}/{key}")} value={key} selected={key == shown} disabled={key.is_empty()}>{ title }</option> }
+    };
+    let all = role.examples().map(|example| option(example.key, example_title(scene.ui.lang, &example)));
+    html! {
+        <select data-testid="script-examples" aria-label={scene.say(Text::ScriptExamples)} {onchange}>
+            { for [option("", scene.say(Text::ScriptExamples))].into_iter().chain(all) }
+        </select>
+    }
+}
+
+fn download(scene: &Scene, writing: &Writing) -> Html {
+    let name = format!("{}.rhai", scene.ui.task.as_ref().map_or(writing.role.key(), |task| task.assignment.name()));
+    let (label, source, emit) = (scene.fill(Text::QuoteSave, &[&name]), Rc::clone(&writing.source), scene.emit.clone());
+    let onclick = move |_| {
+        if let Err(why) = save::text(&source, &name) {
+            emit.emit(Command::Unread(name.clone(), why));
+        }
+    };
+    html! { <button class="plain square" data-testid="script-save" title={label.clone()} aria-label={label} {onclick}>{ icon("download") }</button> }
+}

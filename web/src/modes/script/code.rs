@@ -1,0 +1,206 @@
+//! The code field: a transparent text area over the same text in colours.
+//!
+//! Both wrap alike and grow with the text, so neither scrolls and nothing has to be kept in step. The text area owns the text,
+//! which keeps the browser's undo, selection and input methods.
+
+use crate::browser;
+use crate::shell::keyboard::named;
+use gloo_timers::callback::Timeout;
+use js_sys::{Function, Reflect};
+use std::ops::Range;
+use std::rc::Rc;
+use switchyard::clock::Time;
+use switchyard::script::Fault;
+use switchyard_picture::numbers::stamp;
+use switchyard_picture::script::edit::{self, Edit, to_bytes, to_units};
+use switchyard_picture::script::fault_sentence;
+use switchyard_picture::script::tokens::{self, Kind, Token};
+use switchyard_picture::text::{Lang, Text};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlTextAreaElement;
+use yew::{Callback, Component, Context, Html, KeyboardEvent, NodeRef, Properties, classes, html};
+
+/// How long a pause in typing is, in milliseconds.
+const PAUSE_MS: u32 = 450;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    /// The text that was tried last.
+    pub source: Rc<str>,
+    pub fault: Option<Fault>,
+    /// When the fault stopped the run, if it did.
+    pub stopped: Option<Time>,
+    pub lang: Lang,
+    pub ontry: Callback<Rc<str>>,
+}
+
+pub enum Msg {
+    /// The text has changed.
+    Input,
+    /// Typing has paused, or the focus has left.
+    Pause,
+    /// The fault's fix is wanted.
+    Fix,
+}
+
+pub struct Code {
+    area: NodeRef,
+    text: Rc<str>,
+    /// True when `text` has to be written into the text area.
+    is_replaced: bool,
+    pause: Option<Timeout>,
+    /// Whether Tab indents: not after Escape, nor for who is tabbing through the page.
+    takes_tab: Rc<std::cell::Cell<bool>>,
+}
+
+impl Component for Code {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(cx: &Context<Self>) -> Self {
+        let text = Rc::clone(&cx.props().source);
+        Self { area: NodeRef::default(), text, is_replaced: true, pause: None, takes_tab: Rc::default() }
+    }
+
+    fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
+        let Some(area) = self.area.cast::<HtmlTextAreaElement>() else { return false };
+        let fix = cx.props().fault.as_ref().and_then(|fault| edit::fix(&area.value(), fault));
+        if let (Msg::Fix, Some(fix)) = (&msg, fix) {
+            apply(&area, &fix);
+        }
+        self.text = area.value().into();
+        let link = cx.link().clone();
+        self.pause = matches!(msg, Msg::Input).then(|| Timeout::new(PAUSE_MS, move || link.send_message(Msg::Pause)));
+        if self.pause.is_none() && self.text != cx.props().source {
+            cx.props().ontry.emit(Rc::clone(&self.text));
+        }
+        true
+    }
+
+    fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
+        let new = cx.props();
+        // An example, a file or an undo, as opposed to the echo of what was typed.
+        if new.source != old.source && new.source != self.text {
+            (self.text, self.is_replaced, self.pause) = (Rc::clone(&new.source), true, None);
+        }
+        (&new.source, &new.fault, new.stopped, new.lang) != (&old.source, &old.fault, old.stopped, old.lang)
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let Props { fault, lang, .. } = cx.props();
+        let (link, takes_tab) = (cx.link(), Rc::clone(&self.takes_tab));
+        let onblur = link.callback(move |_| {
+            takes_tab.set(false);
+            Msg::Pause
+        });
+        let takes_tab = Rc::clone(&self.takes_tab);
+        html! {
+            <div class="code">
+                <div class="code-sheet">
+                    <div class="code-lines" aria-hidden="true" translate="no">{ self.lines(cx.props()) }</div>
+                    <textarea ref={self.area.clone()} id="script" data-testid="script" spellcheck="false" autocapitalize="off" autocomplete="off"
+                        autocorrect="off" aria-label={lang.say(Text::ScriptSource)} aria-describedby="script-fault script-keys"
+                        aria-invalid={fault.is_some().to_string()} oninput={link.callback(|_| Msg::Input)} onkeydown={self.keys(cx)}
+                        onclick={move |_| takes_tab.set(true)} {onblur} />
+                </div>
+                <div id="script-fault" role="status">{ fault.as_ref().map(|fault| self.fault(cx, fault)) }</div>
+                <p id="script-keys" class="code-keys">{ lang.say(Text::ScriptKeys) }</p>
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        // A `value` would be written at every render, which ends a composition and the undo history.
+        if let Some(area) = self.area.cast::<HtmlTextAreaElement>().filter(|_| std::mem::take(&mut self.is_replaced)) {
+            area.set_value(&self.text);
+        }
+    }
+}
+
+impl Code {
+    fn keys(&self, cx: &Context<Self>) -> Callback<KeyboardEvent> {
+        let (area, takes_tab) = (self.area.clone(), Rc::clone(&self.takes_tab));
+        cx.link().batch_callback(move |event: KeyboardEvent| {
+            let (key, area) = (named(&event.key(), event.shift_key()), area.cast::<HtmlTextAreaElement>()?);
+            if event.is_composing() || event.ctrl_key() || event.meta_key() || event.key() == "Shift" {
+                return None;
+            }
+            if key == "Escape" && takes_tab.replace(false) {
+                event.prevent_default();
+            }
+            if key == "Escape" || key.ends_with("Tab") && !takes_tab.get() {
+                return None;
+            }
+            takes_tab.set(true);
+            let text = area.value();
+            let [from, to] = [area.selection_start(), area.selection_end()].map(|it| it.ok().flatten().unwrap_or(0));
+            let edit = edit::of_key(&key, &text, to_bytes(&text, from)..to_bytes(&text, to))?;
+            event.prevent_default();
+            apply(&area, &edit);
+            Some(Msg::Input)
+        })
+    }
+
+    fn lines(&self, props: &Props) -> Html {
+        // While the text is being changed, the place of a fault is no longer known.
+        let fault = props.fault.as_ref().filter(|_| self.text == props.source);
+        let culprit = fault.and_then(|fault| edit::culprit(&self.text, fault)).unwrap_or_default();
+        let mut at = 0;
+        let line = |(place, tokens): (usize, Vec<Token>)| {
+            let is_wrong = fault.is_some_and(|fault| fault.line as usize == place + 1);
+            let spans: Html = tokens.iter().map(|token| span(token, &mut at, &culprit)).collect();
+            at += 1;
+            html! { <div class={classes!(is_wrong.then_some("wrong"))} data-line={(place + 1).to_string()}>{ spans }</div> }
+        };
+        tokens::lines(&self.text).into_iter().enumerate().map(line).collect()
+    }
+
+    fn fault(&self, cx: &Context<Self>, fault: &Fault) -> Html {
+        let Props { lang, stopped, .. } = cx.props();
+        let said = fault_sentence(*lang, fault);
+        let said = stopped.map_or_else(|| said.clone(), |at| lang.fill(Text::ScriptHalted, &[&stamp(at), &said]));
+        html! {
+            <div class="code-fault">
+                <p data-testid="script-fault">{ said }</p>
+                if edit::fix(&self.text, fault).is_some() {
+                    <button class="plain main" data-testid="script-fix" onclick={cx.link().callback(|_| Msg::Fix)}>{ lang.say(Text::ScriptFix) }</button>
+                }
+            </div>
+        }
+    }
+}
+
+/// A token that begins at the byte `at`, which is moved past it.
+fn span(token: &Token, at: &mut usize, culprit: &Range<usize>) -> Html {
+    let is_culprit = *at < culprit.end && culprit.start < *at + token.text.len();
+    *at += token.text.len();
+    let kind = match token.kind {
+        Kind::Plain => None,
+        Kind::Keyword => Some("code-keyword"),
+        Kind::Literal => Some("code-literal"),
+        Kind::Field => Some("code-field"),
+        Kind::Comment => Some("code-comment"),
+    };
+    html! { <span class={classes!(kind, is_culprit.then_some("code-culprit"))}>{ token.text }</span> }
+}
+
+fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
+    let (old, select) = (area.value(), |text: &str, range: &Range<usize>| {
+        let _ = area.set_selection_range(to_units(text, range.start), to_units(text, range.end));
+    });
+    let new = edit.applied(&old);
+    let _ = area.focus();
+    select(&old, &edit.range);
+    insert_as_typed(&edit.text);
+    if area.value() != new {
+        area.set_value(&new);
+    }
+    select(&new, &edit.selection);
+}
+
+/// `execCommand` is deprecated, but no other edit enters the browser's undo history.
+fn insert_as_typed(text: &str) -> Option<()> {
+    let document = browser::document()?;
+    let command: Function = Reflect::get(&document, &"execCommand".into()).ok()?.dyn_into().ok()?;
+    command.call3(&document, &"insertText".into(), &false.into(), &text.into()).ok().map(drop)
+}

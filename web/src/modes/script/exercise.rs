@@ -1,0 +1,163 @@
+//! The tests of a code exercise, each with its value against its bound, and the hints.
+//!
+//! Tests run on request, not at every pause in typing: each runs all seeds to their end.
+
+use crate::browser;
+use crate::state::exercise::Task;
+use crate::state::script::ScriptRequest;
+use crate::state::{Command, Scene};
+use gloo_timers::callback::Timeout;
+use std::rc::Rc;
+use switchyard::exercise::{Judge, Judged, Judging, Test};
+use switchyard::script::Script;
+use switchyard_picture::script::verdict::judgement;
+use switchyard_picture::text::Text;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use yew::{Component, Context, Html, Properties, html};
+
+/// The steps that the tests take between 2 turns of the page.
+const STEPS: u64 = 5_000;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub scene: Scene,
+    pub task: Rc<Task>,
+    /// `None` while the editor's source is not in force.
+    pub script: Option<Script>,
+}
+
+pub enum Msg {
+    /// The tests are wanted.
+    Ask,
+    /// It is their turn to go on.
+    Judge,
+}
+
+#[derive(Default)]
+pub struct Tests {
+    /// Of the script in force; empty until they were run.
+    judged: Vec<Judged>,
+    running: Option<(Judge, Judging)>,
+    asked: Option<Timeout>,
+}
+
+impl Component for Tests {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        Self::default()
+    }
+
+    fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
+        let (Props { scene, task, script }, link) = (cx.props(), cx.link().clone());
+        let Some((coding, script)) = task.assignment.coding().zip(script.as_ref()) else {
+            return self.asked.take().is_some();
+        };
+        self.asked = Some(Timeout::new(0, move || link.send_message(Msg::Judge)));
+        if matches!(msg, Msg::Ask) {
+            return true;
+        }
+        let (judge, judging) =
+            self.running.get_or_insert_with(|| (Judge::new(coding, &[]), Judging::new(script.clone())));
+        let Some(judged) = judge.advance(judging, STEPS) else { return false };
+        *self = Self { judged, ..Self::default() };
+        if self.is_solved() {
+            scene.send(Command::Script(ScriptRequest::Solved));
+        }
+        true
+    }
+
+    fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
+        let is_new = cx.props().script != old.script || cx.props().task != old.task;
+        if is_new {
+            self.judged.clear();
+            self.running = None;
+        }
+        is_new || cx.props().scene.ui.lang != old.scene.ui.lang
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let Props { scene, task, script } = cx.props();
+        let (file, tag) = (task.assignment.file(), scene.ui.lang.tag());
+        let title = match task.assignment.coding().map_or(0, |coding| coding.seeds().len()) {
+            1 => scene.say(Text::CodeTestsOnce).to_owned(),
+            seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
+        };
+        let label = if self.asked.is_some() { Text::CodeRunning } else { Text::CodeRun };
+        html! {
+            <section class="desk-result code-tests" data-testid="exercise" aria-label={scene.say(Text::TaskTitle)}>
+                <header>
+                    <h3>{ title }</h3>
+                    <button class="plain main" data-testid="run-tests" aria-disabled={script.is_none().to_string()}
+                        onclick={cx.link().callback(|_| Msg::Ask)}>{ scene.say(label) }</button>
+                </header>
+                <ol class="goals">{ for file.tests.iter().enumerate().map(|(place, test)| line(scene, test, self.judged.get(place))) }</ol>
+                <div role="status" data-testid="tests-result">{ script.as_ref().map(|script| self.result(scene, script)) }</div>
+                <div class="hints">
+                    { for file.hints.iter().map(|hint| html! { <details><summary>{ scene.say(Text::TaskHint) }</summary><p>{ hint.say(tag) }</p></details> }) }
+                </div>
+            </section>
+        }
+    }
+}
+
+impl Tests {
+    fn is_solved(&self) -> bool {
+        !self.judged.is_empty() && self.judged.iter().all(|judged| judged.passed)
+    }
+
+    fn result(&self, scene: &Scene, script: &Script) -> Html {
+        if !self.is_solved() {
+            let [passed, all] =
+                [self.judged.iter().filter(|it| it.passed).count(), self.judged.len()].map(|it| it.to_string());
+            return html! { if !self.judged.is_empty() { <p>{ scene.fill(Text::CodePassed, &[&passed, &all]) }</p> } };
+        }
+        let (emit, source, lang) = (scene.emit.clone(), script.source().to_owned(), scene.ui.lang);
+        let copy = move |_| {
+            let (written, emit) = (browser::copy(&source), emit.clone());
+            spawn_local(async move {
+                let is_copied = match written {
+                    Some(written) => JsFuture::from(written).await.is_ok(),
+                    None => false,
+                };
+                emit.emit(Command::Tell(lang.say(if is_copied { Text::QuoteCopied } else { Text::QuoteNotCopied })));
+            });
+        };
+        html! {
+            <div class="solved">
+                <p><strong>{ scene.say(Text::CodeSolved) }</strong></p>
+                <button class="plain boxed" data-testid="copy-script" onclick={copy}>{ scene.say(Text::CodeCopy) }</button>
+                { scene.ui.writing.as_ref().map(|writing| super::download(scene, writing)) }
+            </div>
+        }
+    }
+}
+
+fn line(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
+    let (class, said) = match judged.map(|judged| judged.passed) {
+        None => ("open", Text::GoalOpen),
+        Some(true) => ("reached", Text::GoalReached),
+        Some(false) => ("missed", Text::GoalMissed),
+    };
+    let words = test.said(scene.ui.lang.tag());
+    html! {
+        <li {class} data-testid="goal" data-mark={class}>
+            <span class="unseen">{ scene.say(said) }{ ": " }</span>{ words }
+            if let Some(judged) = judged {
+                { " " }<span class="soft">{ judgement(scene.ui.lang, judged) }</span>
+                if !judged.passed {
+                    { " " }<button class="link" data-testid="show-seed" onclick={scene.on(Command::Script(ScriptRequest::Seed(judged.seed)))}>
+                        { scene.fill(Text::CodeShow, &[&judged.seed.to_string()]) }</button>
+                }
+            }
+        </li>
+    }
+}
+
+/// The button that brings back the source with which the exercise began.
+pub fn start_over(scene: &Scene) -> Html {
+    let Some(coding) = scene.ui.task.as_ref().and_then(|task| task.assignment.coding()) else { return html! {} };
+    let onclick = scene.on(Command::Script(ScriptRequest::Try(coding.start().source().into())));
+    html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.say(Text::TaskAgain) }</button> }
+}

@@ -1,0 +1,71 @@
+//! What a script can use: its sliders, and the names of its role with their present values.
+
+use crate::state::script::ScriptRequest;
+use crate::state::{Command, Scene, when};
+use switchyard::script::{Role, Slider};
+use switchyard_picture::numbers::short;
+use switchyard_picture::text::{Text, name_help};
+use web_sys::HtmlInputElement;
+use yew::{Html, InputEvent, TargetCast, html};
+
+/// A slider of reals has about this many positions.
+const POSITIONS: f64 = 100.0;
+/// The functions that a script may define besides that of its role.
+const OPTIONAL: [(&str, Text); 4] = [
+    ("preemptive", Text::ScriptPreemptive),
+    ("quantum", Text::ScriptQuantum),
+    ("enqueued", Text::ScriptEnqueued),
+    ("dequeued", Text::ScriptDequeued),
+];
+
+/// A slider for each parameter that the script declares.
+pub fn sliders(scene: &Scene, sliders: &[Slider]) -> Html {
+    let one = |slider: &Slider| {
+        let name = slider.name.clone();
+        let oninput = when(&scene.emit, move |event: InputEvent| {
+            let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+            Some(Command::Script(ScriptRequest::Slide(name.clone(), value)))
+        });
+        // A power of 10 keeps round values, such as the default, among the positions.
+        let step =
+            if slider.is_whole { 1.0 } else { 10_f64.powf(((slider.max - slider.min) / POSITIONS).log10().floor()) };
+        let [min, max, step, value] = [slider.min, slider.max, step, slider.value].map(|it| it.to_string());
+        html! {
+            <label key={slider.name.clone()} class="desk-slider">
+                <code>{ &slider.name }</code>
+                <input type="range" {min} {max} {step} {value} data-testid={format!("slider-{}", slider.name)} {oninput} />
+                <b aria-hidden="true">{ short(slider.value, 4) }</b>
+            </label>
+        }
+    };
+    html! { if !sliders.is_empty() { <div class="desk-sliders">{ for sliders.iter().map(one) }</div> } }
+}
+
+/// The table of names.
+pub fn names(scene: &Scene, role: Role, sliders: &[Slider]) -> Html {
+    let values = scene.frame.session().world().script_values(role);
+    let row = |name: &str, help: &str, value: Option<String>| {
+        html! { <tr><th scope="row"><code>{ name }</code></th><td>{ help }</td><td>{ value }</td></tr> }
+    };
+    let given = role.names().map(|name| {
+        let value = values.iter().find(|(own, _)| *own == name.name).map(|(_, value)| value.clone());
+        row(name.name, name_help(scene.ui.lang, &name), value)
+    });
+    let declared = sliders.iter().map(|it| row(&it.name, scene.say(Text::ScriptSlider), Some(short(it.value, 4))));
+    let optional = role.functions().iter().filter_map(|(name, arguments)| {
+        let help = OPTIONAL.iter().find(|(known, _)| known == name)?.1;
+        Some(row(&format!("fn {name}({})", arguments.join(", ")), scene.say(help), None))
+    });
+    html! {
+        <section class="desk-names" data-testid="script-names" aria-label={scene.say(Text::ScriptNames)} tabindex="0">
+            <table>
+                <thead><tr>
+                    <th scope="col">{ scene.say(Text::ScriptNames) }</th>
+                    <th scope="col"><span class="unseen">{ scene.say(Text::ScriptMeaning) }</span></th>
+                    <th scope="col">{ scene.say(Text::ScriptNow) }</th>
+                </tr></thead>
+                <tbody>{ for declared.chain(given).chain(optional) }{ row("const a = param(5, 0, 9);", scene.say(Text::ScriptParam), None) }</tbody>
+            </table>
+        </section>
+    }
+}

@@ -1,0 +1,135 @@
+//! The table of a script and its rivals. Their runs take turns with the page, a few milliseconds at a time.
+
+use crate::browser;
+use crate::state::{Command, Scene};
+use crate::widgets::icons::icon;
+use gloo_timers::callback::Timeout;
+use switchyard::clock::Time;
+use switchyard::script::Role;
+use switchyard_picture::numbers::{decimal, short};
+use switchyard_picture::script::rivals::{Bar, Measure, Outcome, Rivals, Row, Who, measures};
+use switchyard_picture::script::verdict::shown;
+use switchyard_picture::text::Text;
+use yew::{Component, Context, Html, Properties, classes, html};
+
+/// How long a turn takes, in milliseconds.
+const TURN_MS: f64 = 12.0;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub scene: Scene,
+    pub role: Role,
+}
+
+pub struct Comparison {
+    /// `None` until a script is in force.
+    rivals: Option<Rivals>,
+    turn: Option<Timeout>,
+}
+
+impl Component for Comparison {
+    type Message = ();
+    type Properties = Props;
+
+    fn create(cx: &Context<Self>) -> Self {
+        let mut new = Self { rivals: None, turn: None };
+        new.begin(cx);
+        new
+    }
+
+    fn update(&mut self, cx: &Context<Self>, (): ()) -> bool {
+        self.work(cx);
+        self.turn.is_none()
+    }
+
+    fn changed(&mut self, cx: &Context<Self>, old: &Props) -> bool {
+        let run = |props: &Props| (props.role, props.scene.frame.run, props.scene.frame.edition);
+        let is_new = run(cx.props()) != run(old);
+        if is_new {
+            self.begin(cx);
+        }
+        is_new || cx.props().scene.ui.lang != old.scene.ui.lang
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        let scene = &cx.props().scene;
+        let verdict = self.rivals.as_ref().and_then(|rivals| rivals.verdict(scene.ui.lang));
+        html! {
+            <section class="desk-result rivals" data-testid="rivals" aria-label={scene.say(Text::RivalTitle)}>
+                <header>
+                    <p role="status" data-testid="rivals-verdict">{ verdict.as_deref().unwrap_or(scene.say(Text::RivalWorking)) }</p>
+                    <button class="plain boxed" data-testid="rivals-race" onclick={scene.on(Command::Race(true))}>{ icon("race") }{ scene.say(Text::RivalRace) }</button>
+                </header>
+                { self.rivals.as_ref().map(|rivals| table(scene, rivals)) }
+            </section>
+        }
+    }
+}
+
+impl Comparison {
+    fn begin(&mut self, cx: &Context<Self>) {
+        let Props { scene, role } = cx.props();
+        let scenario = scene.frame.session().to_scenario();
+        self.rivals = scenario.policies.script(*role).map(|_| Rivals::new(&scenario, *role, self.rivals.as_ref()));
+        self.work(cx);
+    }
+
+    fn work(&mut self, cx: &Context<Self>) {
+        let (began, link) = (browser::now_ms(), cx.link().clone());
+        let is_done = self.rivals.as_mut().is_none_or(|rivals| rivals.work(|| browser::now_ms() - began > TURN_MS));
+        self.turn = (!is_done).then(|| Timeout::new(0, move || link.send_message(())));
+    }
+}
+
+fn bars(row: &Row) -> &[Bar] {
+    if let Some(Outcome::Done { bars, .. }) = &row.outcome { bars } else { &[] }
+}
+
+fn table(scene: &Scene, rivals: &Rivals) -> Html {
+    let end = rivals.rows.iter().flat_map(bars).map(|bar| bar.end).max();
+    let line = |(place, row): (usize, &Row)| {
+        let note = match rivals.shortfall(row) {
+            Some(work) => Some(scene.fill(Text::RivalShort, &[&short(work.undone, 0)])),
+            None => (row.who == Who::Optimum).then(|| scene.say(Text::RivalOptimumNote).to_owned()),
+        };
+        let cell = |(column, measure): (usize, &Measure)| {
+            let is_best = rivals.is_best(row, column);
+            let lacking = if row.outcome.is_some() { "–" } else { "…" };
+            html! {
+                <td class={classes!("rival-value", is_best.then_some("good"))} data-testid={format!("rival-{place}-{column}")}>
+                    { row.value(column).map_or_else(|| lacking.to_owned(), |value| shown(measure, value)) }
+                    if is_best { <span class="unseen">{ scene.say(Text::BestOfLanes) }</span> }
+                </td>
+            }
+        };
+        html! {
+            <tr class={classes!((row.who == Who::Own).then_some("own"))}>
+                <th scope="row">{ row.who.name(rivals.role, scene.ui.lang) }if let Some(note) = note { { " " }<small>{ note }</small> }</th>
+                if let Some(end) = end { <td class="rival-order">{ strip(bars(row), end) }</td> }
+                { for measures(rivals.role).iter().enumerate().map(cell) }
+            </tr>
+        }
+    };
+    html! {
+        <table>
+            <thead><tr>
+                <th scope="col">{ scene.say(Text::RivalWhole) }</th>
+                if end.is_some() { <th scope="col" class="rival-order">{ scene.say(Text::RivalOrder) }</th> }
+                { for measures(rivals.role).iter().map(|it| html! { <th scope="col" class="rival-value">{ scene.say(it.label) }</th> }) }
+            </tr></thead>
+            <tbody>{ for rivals.rows.iter().enumerate().map(line) }</tbody>
+        </table>
+    }
+}
+
+/// A schedule in one line, in the colours that the picture gives its tasks.
+fn strip(bars: &[Bar], end: Time) -> Html {
+    let percent = |micros: u64| decimal(100.0 * micros as f64 / end.0.max(1) as f64, 2);
+    let mut sorted: Vec<_> = bars.iter().collect();
+    switchyard::order::sort_by_key(&mut sorted, |bar| (bar.start.0, 0));
+    let one = |bar: &Bar| {
+        let style = format!("left:{}%;width:{}%", percent(bar.start.0), percent(bar.end.since(bar.start).0));
+        html! { <span class={format!("c-{}", bar.task.0 % 8)} title={bar.name.clone()} ~style={style}><i>{ &bar.name }{ " " }</i></span> }
+    };
+    html! { <div class="rival-strip">{ for sorted.into_iter().map(one) }</div> }
+}

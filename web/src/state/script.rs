@@ -1,0 +1,90 @@
+//! The state of the script editor, and the requests that change it.
+//!
+//! The script in force is the scenario's, so links, undo and races need nothing of this. The editor's source differs from it
+//! only while it has a fault, or waits for the interpreter.
+
+use super::exercise::Task;
+use crate::browser;
+use std::rc::Rc;
+use switchyard::scenario::Scenario;
+use switchyard::script::{Fault, Role};
+use switchyard_picture::script::scripted_role;
+
+/// The editor, while it is open.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Writing {
+    /// What the script decides.
+    pub role: Role,
+    /// The text at the last pause in typing.
+    pub source: Rc<str>,
+    /// What came of it.
+    pub status: Status,
+}
+
+/// What came of a source.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Status {
+    /// It is tried when the interpreter is there.
+    Untried,
+    /// It is in force.
+    Running,
+    /// It does not work, and the version before it is in force.
+    Faulty(Fault),
+}
+
+impl Writing {
+    /// The editor of a run that has a script, or of an exercise that asks for one.
+    #[must_use]
+    pub fn of(scenario: &Scenario, task: Option<&Task>) -> Option<Self> {
+        match task {
+            Some(task) => Self::of_task(scenario, task),
+            None => scripted_role(scenario).map(|role| Self::of_role(scenario, role)),
+        }
+    }
+
+    /// The editor with the scenario's script for a role, or with the role's first example.
+    #[inline(never)]
+    #[must_use]
+    pub fn of_role(scenario: &Scenario, role: Role) -> Self {
+        match scenario.policies.script(role) {
+            Some(script) => Self { role, source: script.source().into(), status: Status::Running },
+            None => Self::untried(role, role.examples().next().map_or("", |example| example.source)),
+        }
+    }
+
+    /// The editor with a source that is not in force yet.
+    #[must_use]
+    pub fn untried(role: Role, source: &str) -> Self {
+        Self { role, source: source.into(), status: Status::Untried }
+    }
+
+    /// At the start of an exercise, the student goes on with what the browser has kept.
+    #[inline(never)]
+    fn of_task(scenario: &Scenario, task: &Task) -> Option<Self> {
+        let coding = task.assignment.coding()?;
+        if scenario != task.scenario() {
+            return Some(Self::of_role(scenario, coding.role()));
+        }
+        let source = browser::stored(&task.draft_key()).unwrap_or_else(|| coding.start().source().to_owned());
+        Some(Self::untried(coding.role(), &source))
+    }
+}
+
+/// A request about the script.
+#[derive(Clone, PartialEq)]
+pub enum ScriptRequest {
+    /// Opens the editor on this run, or on a sample where the role decides nothing in it.
+    Open(Role),
+    /// Opens the editor on the role's sample.
+    Sample(Role),
+    /// Closes the editor; the script stays in force.
+    Close,
+    /// Puts this source in force, if it works.
+    Try(Rc<str>),
+    /// Gives a parameter a value.
+    Slide(String, f64),
+    /// Shows the exercise's run with this seed.
+    Seed(u64),
+    /// Every test of the exercise has passed.
+    Solved,
+}
