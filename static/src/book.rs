@@ -98,7 +98,7 @@ pub fn build(out: &Path) -> Result<()> {
         door(&out, book.place, &shared)?;
         in_both_languages(book, &out, &shared, book.chapters)?;
     }
-    Ok(())
+    manual::copy_nodes(out)
 }
 
 /// Writes these lessons alone into the site at `out`, whether the contents list them or not.

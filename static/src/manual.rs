@@ -10,11 +10,13 @@ pub mod fields;
 mod types;
 
 use crate::book::{Book, folder_of, source};
-use crate::in_lang;
 use crate::learn::element::escaped;
 use crate::learn::runs::Runs;
+use crate::{in_lang, sources};
 use anyhow::Result;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
+use std::fs;
+use std::path::Path;
 use switchyard_picture::text::Lang;
 use switchyard_places::Place;
 
@@ -41,6 +43,46 @@ pub const BOOK: Book = Book {
 const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
     <a href=\"glossary.html\">术语表</a>。</p>";
 
+/// The folders of the example nodes, and the ending of the programs in each.
+const NODES: [(&str, &str); 3] = [("python", "py"), ("javascript", "mjs"), ("rust", "rs")];
+
+/// Copies the example nodes into the site at `out`, beside the manual's languages.
+///
+/// # Errors
+/// A file cannot be read or written.
+pub fn copy_nodes(out: &Path) -> Result<()> {
+    for (language, ending) in NODES {
+        let out = out.join(BOOK.place.folder()).join("nodes").join(language);
+        fs::create_dir_all(&out)?;
+        for entry in fs::read_dir(sources().join("manual/nodes").join(language))? {
+            let entry = entry?;
+            if entry.path().extension().is_some_and(|found| found == ending) {
+                fs::copy(entry.path(), out.join(entry.file_name()))?;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The table of the example nodes, with links to their files.
+fn nodes(table: &str, lang: Lang) -> String {
+    let row = |row: &str| {
+        let mut cells: Vec<_> = row.split(" | ").map(str::to_owned).collect();
+        for cell in cells.iter_mut().skip(1).take(2).filter(|cell| cell.starts_with('`')) {
+            let name = cell.trim_matches('`');
+            *cell = format!("{cell} ([py](../nodes/python/{name}.py), [js](../nodes/javascript/{name}.mjs))");
+        }
+        cells.join(" | ") + "\n"
+    };
+    let (head, rows) = table.split_once('\n').unwrap_or_default();
+    let head = if lang == Lang::Zh {
+        "| 工作负载 | 正确 | 错误 | 选项 | 问题类型 | 原因中的文字 |"
+    } else {
+        head
+    };
+    [head].into_iter().chain(rows.lines()).map(row).collect()
+}
+
 /// Reads the table of contents line by line: mdBook's reader wants a file for each chapter in each language.
 fn chapters(lang: Lang, runs: &Runs) -> Result<Chapters> {
     let mut items = Vec::new();
@@ -62,6 +104,9 @@ fn chapter(name: &str, file: &str, lang: Lang, runs: &Runs) -> Result<Chapter> {
     let mut below = Vec::new();
     if text.contains("\n{{commands}}") {
         text = text.replace("{{commands}}", &source("manual/commands.md")?);
+    }
+    if text.contains("\n{{nodes}}") {
+        text = text.replace("{{nodes}}", &nodes(&source("manual/nodes/examples.md")?, lang));
     }
     if text.contains("\n{{fields}}") {
         let (top_level, pages) = fields::pages(lang, runs)?;

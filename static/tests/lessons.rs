@@ -2,7 +2,7 @@
 //!
 //! Figures, questions and markers are run when the book is built, which `pages.rs` does.
 
-use switchyard::exercise::EXERCISES;
+use switchyard::exercise::{CODE_EXERCISES, EXERCISES};
 use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::read;
@@ -49,6 +49,16 @@ fn every_lesson_has_an_exercise_that_a_script_solves_and_doing_nothing_does_not(
     }
     let filed = keys.iter().filter(|key| sources().join(format!("exercises/{key}.yaml")).is_file());
     assert_eq!(filed.collect::<Vec<_>>(), EXERCISES.iter().map(|(key, _)| key).collect::<Vec<_>>());
+}
+
+#[test]
+fn every_code_exercise_is_linked_from_its_lesson() {
+    for (key, _) in CODE_EXERCISES {
+        for (_, folder) in LANGUAGES {
+            let lesson = markdown(folder, key.strip_prefix("write-").unwrap()).unwrap();
+            assert!(lesson.contains(&format!("play/?exercise={key}\"")), "{folder}: {key}");
+        }
+    }
 }
 
 #[test]

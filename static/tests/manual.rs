@@ -29,6 +29,7 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
             properties(inner, &mut names);
             for name in names {
                 let has_entry = match key.strip_suffix("_policy") {
+                    Some(_) if name == "script" => text.contains("href=\"#Script\">script<"),
                     Some(family) => policies.iter().any(|policy| {
                         let has_it = policy.key == name || policy.params.iter().any(|param| param.key == name);
                         policy.family == family && has_it && text.contains(&policy.file())

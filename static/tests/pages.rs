@@ -84,7 +84,7 @@ const OTHERS: [&str; 10] = [
 
 /// True for what the playground opens by name.
 fn is_named(fragment: &str) -> bool {
-    ["jobs", "cluster"].contains(&fragment) || SCENARIOS.iter().any(|(key, _)| *key == fragment)
+    ["jobs", "cluster", "write"].contains(&fragment) || SCENARIOS.iter().any(|(key, _)| *key == fragment)
 }
 
 /// The way from a page to the root of the site.

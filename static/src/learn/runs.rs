@@ -30,9 +30,10 @@ pub struct Runs {
 }
 
 impl Runs {
-    /// Scenarios are looked for in `folder` first, then among those that come with the program.
+    /// Scenarios are looked for in `folder` first, then among those that come with the program. They may have scripts.
     #[must_use]
     pub fn new(folder: PathBuf) -> Self {
+        switchyard::script::install();
         Self { folder, worlds: RefCell::default() }
     }
 

@@ -1,7 +1,9 @@
 //! The reference of scenario fields: a page for each top-level field, a section for each type, an entry for each field.
 
 use super::examples::{Example, examples, flow};
-use super::schema::{Field, Presence, ROOT, SECTIONS, SHARED, Section, definition, description, family, targets};
+use super::schema::{
+    Field, Presence, ROOT, SCRIPT, SECTIONS, SHARED, Section, definition, description, family, takes_scripts, targets,
+};
 use super::types::{describe_type, name, values};
 use crate::book::{folder_of, source};
 use crate::learn::element::escaped;
@@ -127,7 +129,12 @@ impl Writer {
             )
         };
         let entries: String = self.policies.iter().filter(|policy| policy.family == family).map(entry).collect();
-        format!("<p>{about}</p>{entries}")
+        let script = in_lang(self.lang, "A policy of your own, written as a script.", "用脚本编写的自定义策略。");
+        let script = format!(
+            "\n\n<div class=\"field\"><p><a class=\"name\" href=\"#{SCRIPT}\">script</a></p><p>{script}</p></div>"
+        );
+        let about = if entries.is_empty() { String::new() } else { format!("<p>{about}</p>") };
+        format!("{about}{entries}{}", if takes_scripts(family) { script.as_str() } else { "" })
     }
 
     fn address(&self, policy: &Policy) -> String {

@@ -10,6 +10,8 @@ use std::sync::LazyLock;
 pub const ROOT: &str = "Scenario";
 /// The page of the types that belong to no single top-level field.
 pub const SHARED: &str = "shared";
+/// The key of a scripted policy.
+pub const SCRIPT: &str = "Script";
 
 static SCHEMA: LazyLock<Value> = LazyLock::new(switchyard::scenario::schema);
 
@@ -91,6 +93,12 @@ pub fn family(key: &str) -> Option<&str> {
     key.strip_suffix("_policy")
 }
 
+/// True when a policy of this family can be a script.
+#[must_use]
+pub fn takes_scripts(family: &str) -> bool {
+    alternatives(definition(&format!("{family}_policy"))).any(|form| form["properties"].get("script").is_some())
+}
+
 /// The description in `schema`, or nothing.
 #[must_use]
 pub fn description(schema: &Value) -> &str {
@@ -163,6 +171,9 @@ fn sections() -> Vec<Section> {
         }
         level = level.end..all.len();
     }
+    // No field leads to it, since the fields of a policy are its family's.
+    let (path, page) = ("policies.*.script".to_owned(), "policies".to_owned());
+    all.push(Section { key: SCRIPT, path, page, fields: fields(SCRIPT) });
     all
 }
 
