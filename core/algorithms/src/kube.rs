@@ -56,6 +56,7 @@ mod tournament;
 mod index;
 mod history;
 mod scheduler;
+mod fill;
 mod preempt;
 pub mod hpa;
 

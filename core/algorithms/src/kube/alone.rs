@@ -3,9 +3,10 @@
 use super::allocation::{Allocated, Balanced, Even};
 use super::attempt::Attempt;
 use super::cluster::{Cluster, Mark, NodeId, Room, Template};
+use super::fit;
+use super::image::Locality;
 use super::leaders::Leaders;
 use super::profile::{Plugin, Profile};
-use super::{fit, image};
 
 /// Below every score: the node may not take the pod.
 const NOT: i64 = i64::MIN;
@@ -18,8 +19,8 @@ pub(super) struct Alone<'a> {
     /// `None` when it says nothing.
     balanced: Option<(i64, Balanced)>,
     /// `None` when no node has an image of the pod.
-    images: Option<i64>,
-    /// All of them where they are what they mostly are.
+    images: Option<(i64, Locality<'a>)>,
+    /// The first two where they are what they mostly are.
     even: Option<Even>,
 }
 
@@ -30,8 +31,8 @@ impl<'a> Alone<'a> {
         let allocated = (weight(Plugin::NodeResourcesFit), allocated);
         let balanced = Balanced::new(cluster, template, &profile.balanced_resources);
         let balanced = balanced.map(|balanced| (weight(Plugin::NodeResourcesBalancedAllocation), balanced));
-        let images = image::is_anywhere(cluster, template).then(|| weight(Plugin::ImageLocality));
-        let both = balanced.as_ref().filter(|_| images.is_none());
+        let images = Locality::new(cluster, template).map(|images| (weight(Plugin::ImageLocality), images));
+        let both = balanced.as_ref();
         let even = both.and_then(|(weight, balanced)| Even::new((allocated.0, &allocated.1), (*weight, balanced)));
         Self { cluster, template, allocated, balanced, images, even }
     }
@@ -40,22 +41,20 @@ impl<'a> Alone<'a> {
     #[inline]
     pub(super) fn score(&self, node: NodeId, room: &Room) -> i64 {
         let even = self.even.as_ref().and_then(|even| even.score(room));
-        even.unwrap_or_else(|| self.any_score(node, room))
+        let images = self.images.as_ref().map_or(0, |(weight, images)| weight * images.score(node));
+        even.unwrap_or_else(|| self.resource_score(node, room)) + images
     }
 
-    fn any_score(&self, node: NodeId, room: &Room) -> i64 {
+    fn resource_score(&self, node: NodeId, room: &Room) -> i64 {
         let (weight, allocated) = &self.allocated;
         let mut sum = weight * allocated.score(self.cluster, node, room);
         if let Some((weight, balanced)) = &self.balanced {
             sum += weight * balanced.score(self.cluster, node, room);
         }
-        if let Some(weight) = &self.images {
-            sum += weight * image::score(self.cluster, self.template, node);
-        }
         sum
     }
 
-    /// The same; `None` when the node has no room.
+    /// The weighted sum; `None` when the node has no room.
     pub(super) fn score_with_room(&self, node: NodeId) -> Option<i32> {
         let (room, share) = (self.cluster.room(node), |resource| self.cluster.share(resource, node));
         fit::fits(&self.template.demand, room, share).then(|| self.score(node, room) as i32)
@@ -67,7 +66,7 @@ impl<'a> Alone<'a> {
     /// those this is a loop of its own, a few comparisons and the arithmetic.
     pub(super) fn offer_all(&self, attempt: &Attempt, leaders: &mut Leaders) {
         let (cluster, demand) = (self.cluster, &self.template.demand);
-        let plain = attempt.asks_for_room_alone() && demand.others.is_empty();
+        let plain = attempt.asks_for_room_alone() && demand.others.is_empty() && self.images.is_none();
         let even = self.even.filter(|_| plain);
         // What is not asked for is never lacking.
         let [cpu, memory] = demand.real.map(|asked| if asked == 0 { i64::MIN } else { asked });

@@ -3,12 +3,11 @@
 use super::allocation::{Allocated, Balanced};
 use super::cluster::{Bound, Cluster, Mark, NodeId, Room, Template, TemplateId};
 use super::funnel::{PluginScore, Reason, Rejection};
+use super::image::Locality;
 use super::interpod::{self, PodFilter};
-use super::node::Node;
-use super::pod::PodTemplate;
 use super::profile::{Filter, Plugin, Profile};
 use super::spread::{self, SpreadFilter};
-use super::{SCORE_MAX, affinity, fit, image, taint};
+use super::{SCORE_MAX, affinity, fit, taint};
 
 /// The filters for one pod.
 #[derive(Clone)]
@@ -40,9 +39,10 @@ impl<'a> Attempt<'a> {
     }
 
     /// The filters that depend on other pods.
+    #[inline]
     pub(super) fn agrees(&self, node: NodeId) -> bool {
-        self.spread.as_ref().is_none_or(|spread| spread.fault(node).is_none())
-            && self.pods.as_ref().is_none_or(|pods| pods.fault(node).is_none())
+        self.spread.as_ref().is_none_or(|spread| spread.admits(node))
+            && self.pods.as_ref().is_none_or(|pods| pods.admits(node))
     }
 
     /// True when only room and marks of nodes can keep the pod away.
@@ -78,7 +78,8 @@ impl<'a> Attempt<'a> {
         let mut reject = |filter, reason: Option<Reason>| {
             rejections.extend(reason.map(|reason| Rejection::new(filter, reason)));
         };
-        reject(Filter::NodeUnschedulable, taint::minds_unschedulable(pod, known).then_some(Reason::Unschedulable));
+        let is_closed = known.unschedulable && self.template.minds_unschedulable;
+        reject(Filter::NodeUnschedulable, is_closed.then_some(Reason::Unschedulable));
         let other = pod.node_name.as_ref().filter(|name| **name != known.name);
         reject(Filter::NodeName, other.map(|name| Reason::OtherNode { wanted: name.clone() }));
         reject(Filter::TaintToleration, taint::untolerated(pod, known).map(Reason::from));
@@ -113,12 +114,9 @@ fn is_open_row(cluster: &Cluster, template: &Template, node: NodeId, mark: Mark)
     match mark {
         Mark::Gone => false,
         Mark::Plain if !template.selective => true,
-        Mark::Plain | Mark::Guarded => is_for(&template.pod, cluster.known(node)),
+        Mark::Unschedulable if template.minds_unschedulable => false,
+        Mark::Plain | Mark::Tainted | Mark::Unschedulable => cluster.known(node).suits(&template.pod),
     }
-}
-
-fn is_for(pod: &PodTemplate, node: &Node) -> bool {
-    !taint::minds_unschedulable(pod, node) && taint::untolerated(pod, node).is_none() && affinity::admits(pod, node)
 }
 
 /// What a plugin says of the nodes that are left.
@@ -218,9 +216,9 @@ impl Scorer<'_> {
                 let Some(balanced) = balanced else { return Raw::Skipped };
                 column.extend(nodes.iter().map(|node| balanced.score(cluster, *node, cluster.room(*node))));
             }
-            Plugin::ImageLocality if !image::is_anywhere(cluster, template) => return Raw::Same(0),
             Plugin::ImageLocality => {
-                column.extend(nodes.iter().map(|node| image::score(cluster, template, *node)));
+                let Some(images) = Locality::new(cluster, template) else { return Raw::Same(0) };
+                column.extend(nodes.iter().map(|node| images.score(*node)));
             }
         }
         Raw::Each

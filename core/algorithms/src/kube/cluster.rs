@@ -5,6 +5,7 @@
 //! of pods are given again when the pod is gone.
 
 mod rows;
+mod label_index;
 
 pub(super) use rows::{Mark, Room, Share};
 
@@ -12,12 +13,14 @@ use super::demand::{CPU, Demand, MEMORY, RESOURCES, ResourceId};
 use super::label::Labels;
 use super::node::Node;
 use super::pod::PodTemplate;
-use super::taint::Effect;
+use super::taint::{self, Effect};
+use super::topology::Domains;
 use super::{Invalid, image};
 use crate::order::Gather as _;
+use label_index::LabelIndex;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 /// A node of a cluster, by the order in which nodes came.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -61,6 +64,7 @@ pub(super) struct Template {
     pub(super) images: Vec<String>,
     /// True when labels or the name of a node decide whether it can go there.
     pub(super) selective: bool,
+    pub(super) minds_unschedulable: bool,
 }
 
 /// Nodes, templates and bound pods.
@@ -77,14 +81,16 @@ pub struct Cluster {
     by_name: BTreeMap<String, NodeId>,
     templates: Vec<Arc<Template>>,
     by_template: BTreeMap<Arc<PodTemplate>, TemplateId>,
-    /// How many pods of each template are bound.
-    bound: Vec<u32>,
+    by_label: Arc<LabelIndex>,
+    /// The domains of each topology that a template names, computed on demand and kept until labels of nodes change.
+    topologies: BTreeMap<String, Arc<OnceLock<Domains>>>,
+    /// The bound pods of each template.
+    bound: Vec<BTreeSet<PodId>>,
     pods: Vec<Option<Bound>>,
     free: Vec<PodId>,
-    with_terms: BTreeSet<PodId>,
     namespaces: BTreeMap<String, Labels>,
-    /// On how many nodes each image is.
-    images: BTreeMap<String, u32>,
+    /// The nodes that have each image, ascending, with its size there.
+    images: BTreeMap<String, Vec<(NodeId, i64)>>,
     /// How many nodes have taints that make them less welcome.
     less_welcome: u32,
 }
@@ -101,10 +107,11 @@ impl Default for Cluster {
             by_name: BTreeMap::new(),
             templates: Vec::new(),
             by_template: BTreeMap::new(),
+            by_label: Arc::default(),
+            topologies: BTreeMap::new(),
             bound: Vec::new(),
             pods: Vec::new(),
             free: Vec::new(),
-            with_terms: BTreeSet::new(),
             namespaces: BTreeMap::new(),
             images: BTreeMap::new(),
             less_welcome: 0,
@@ -208,13 +215,19 @@ impl Cluster {
     /// What a node is from now on; `None` when it is gone, which only an empty one can be.
     pub(super) fn describe(&mut self, id: NodeId, node: Option<Node>) {
         let place = id.index();
+        if self.node(id).map(|old| &old.labels) != node.as_ref().map(|new| &new.labels) {
+            self.topologies.values_mut().for_each(|domains| *domains = Arc::default());
+        }
         if let Some(old) = self.nodes[place].take() {
             self.by_name.remove(&old.name);
             self.less_welcome -= u32::from(is_less_welcome(&old));
             for image in old.images.keys() {
-                *self.images.entry(image.clone()).or_insert(1) -= 1;
+                let holders = self.images.get_mut(image).expect("the node has it");
+                holders.remove(holders.partition_point(|(other, _)| *other < id));
+                if holders.is_empty() {
+                    self.images.remove(image);
+                }
             }
-            self.images.retain(|_, nodes| *nodes > 0);
         }
         let amounts = node.as_ref().map(|node| node.allocatable.clone()).unwrap_or_default();
         for resource in amounts.keys() {
@@ -228,13 +241,12 @@ impl Cluster {
         self.marks[place] = Mark::Gone;
         if let Some(mut node) = node {
             node.images = node.images.into_iter().map(|(image, size)| (image::with_tag(&image), size)).gather();
-            let guarded =
-                node.unschedulable || node.taints.iter().any(|taint| taint.effect != Effect::PreferNoSchedule);
-            self.marks[place] = if guarded { Mark::Guarded } else { Mark::Plain };
+            self.marks[place] = Mark::of(&node);
             self.by_name.insert(node.name.clone(), id);
             self.less_welcome += u32::from(is_less_welcome(&node));
-            for image in node.images.keys() {
-                *self.images.entry(image.clone()).or_insert(0) += 1;
+            for (image, size) in &node.images {
+                let holders = self.images.entry(image.clone()).or_default();
+                holders.insert(holders.partition_point(|(other, _)| *other < id), (id, *size));
             }
             self.nodes[place] = Some(Arc::new(node));
         }
@@ -256,10 +268,16 @@ impl Cluster {
         let selective =
             pod.node_name.is_some() || !pod.node_selector.is_empty() || pod.node_affinity.required.is_some();
         let id = TemplateId(self.templates.len() as u32);
+        Arc::make_mut(&mut self.by_label).add(id, &pod);
+        let spread_keys = pod.spread.iter().map(|it| &it.topology_key);
+        for key in spread_keys.chain(pod.terms().into_iter().map(|it| &it.topology_key)) {
+            self.topologies.entry(key.clone()).or_default();
+        }
+        let minds_unschedulable = taint::minds_unschedulable(&pod);
         let pod = Arc::new(pod);
         self.by_template.insert(pod.clone(), id);
-        self.bound.push(0);
-        self.templates.push(Arc::new(Template { pod, demand, images, selective }));
+        self.bound.push(BTreeSet::new());
+        self.templates.push(Arc::new(Template { pod, demand, images, selective, minds_unschedulable }));
         Ok(id)
     }
 
@@ -277,16 +295,13 @@ impl Cluster {
             return Err(Invalid::new("requests", "all pods of the node together request too much"));
         }
         self.take(bound.node, &template.demand, 1);
-        self.bound[bound.template.0 as usize] += 1;
         let pod = self.free.pop().unwrap_or_else(|| {
             self.pods.push(None);
             PodId(self.pods.len() as u32 - 1)
         });
         self.pods[pod.0 as usize] = Some(bound);
         self.on[bound.node.index()].push(pod);
-        if template.pod.has_terms() {
-            self.with_terms.insert(pod);
-        }
+        self.bound[bound.template.0 as usize].insert(pod);
         Ok(pod)
     }
 
@@ -295,10 +310,9 @@ impl Cluster {
         let bound = self.pods.get_mut(pod.0 as usize)?.take()?;
         let template = self.templates[bound.template.0 as usize].clone();
         self.take(bound.node, &template.demand, -1);
-        self.bound[bound.template.0 as usize] -= 1;
+        self.bound[bound.template.0 as usize].remove(&pod);
         let on = &mut self.on[bound.node.index()];
         on.retain(|other| *other != pod);
-        self.with_terms.remove(&pod);
         self.free.push(pod);
         Some(bound)
     }

@@ -17,21 +17,34 @@ pub fn with_tag(image: &str) -> String {
     if tagged { image.to_owned() } else { format!("{image}:latest") }
 }
 
-/// False when no node has any of the pod's images, so that all score 0.
-pub(super) fn is_anywhere(cluster: &Cluster, template: &Template) -> bool {
-    template.images.iter().any(|image| cluster.nodes_with_image(image) > 0)
+/// The score of `ImageLocality` for one pod.
+pub(super) struct Locality<'a> {
+    /// For each of its images that some node has, those nodes and its size there.
+    holders: Vec<&'a [(NodeId, i64)]>,
+    nodes: usize,
+    /// The bytes that are worth 100.
+    most: i64,
 }
 
-/// From 0 to 100.
-pub(super) fn score(cluster: &Cluster, template: &Template, node: NodeId) -> i64 {
-    let images = &cluster.known(node).images;
-    let bytes = |image: &String| {
-        let spread = f64::from(cluster.nodes_with_image(image)) / cluster.there() as f64;
-        images.get(image).map_or(0, |size| (*size as f64 * spread) as i64)
-    };
-    let sum: i64 = template.images.iter().map(bytes).sum();
-    let most = BYTES_MAX * template.images.len() as i64;
-    if most == 0 { 0 } else { SCORE_MAX * (sum.clamp(BYTES_MIN, most) - BYTES_MIN) / (most - BYTES_MIN) }
+impl<'a> Locality<'a> {
+    /// `None` when no node has any of the pod's images, so that all score 0.
+    pub(super) fn new(cluster: &'a Cluster, template: &Template) -> Option<Self> {
+        let holders: Vec<_> = template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
+        let most = BYTES_MAX * template.images.len() as i64;
+        (!holders.is_empty()).then(|| Self { holders, nodes: cluster.there(), most })
+    }
+
+    /// From 0 to 100.
+    pub(super) fn score(&self, node: NodeId) -> i64 {
+        let bytes = |holders: &&[(NodeId, i64)]| {
+            let (_, size) = holders[holders.binary_search_by_key(&node, |(id, _)| *id).ok()?];
+            Some((size as f64 * (holders.len() as f64 / self.nodes as f64)) as i64)
+        };
+        match self.holders.iter().filter_map(bytes).sum::<i64>() {
+            ..=BYTES_MIN => 0,
+            sum => SCORE_MAX * (sum.min(self.most) - BYTES_MIN) / (self.most - BYTES_MIN),
+        }
+    }
 }
 
 #[cfg(test)]

@@ -9,13 +9,14 @@
 //! the newcomer, in both directions, and gains the hard weight for each term of affinity that it requires and the
 //! newcomer meets. The sums are scaled to 0 for the least and 100 for the most.
 
-use super::cluster::{Bound, Cluster, NodeId, Template};
+use super::cluster::{Bound, Cluster, NodeId, Template, TemplateId};
 use super::funnel::Reason;
 use super::label::{Labels, Selector};
 use super::pod::{PodTemplate, Weighted};
 use super::profile::Profile;
 use super::topology::Domains;
 use super::{Invalid, SCORE_MAX};
+use crate::order;
 use std::rc::Rc;
 
 /// Some pods, and what near to them means.
@@ -68,7 +69,7 @@ impl PodTerm {
 /// Numbers by domain, for each topology that occurs.
 #[derive(Clone, Debug)]
 struct Tallies<'a> {
-    of: Vec<(Rc<Domains<'a>>, Vec<i64>)>,
+    of: Vec<(&'a Domains, Vec<i64>)>,
 }
 
 impl<'a> Tallies<'a> {
@@ -79,9 +80,8 @@ impl<'a> Tallies<'a> {
     /// Adds to the domain of `node`; false when the node is in none.
     fn add(&mut self, cluster: &'a Cluster, key: &'a str, node: NodeId, amount: i64) -> bool {
         let place = self.of.iter().position(|(domains, _)| domains.key == key).unwrap_or_else(|| {
-            let domains = Domains::new(cluster, key);
-            let tally = vec![0; domains.len()];
-            self.of.push((Rc::new(domains), tally));
+            let domains = cluster.domains(key);
+            self.of.push((domains, vec![0; domains.len()]));
             self.of.len() - 1
         });
         let (domains, tally) = &mut self.of[place];
@@ -116,8 +116,8 @@ struct Between<'a> {
 pub(super) struct PodFilter<'a> {
     cluster: &'a Cluster,
     pod: &'a PodTemplate,
-    /// For each template.
-    between: Rc<[Between<'a>]>,
+    /// For each template of which anything is required, ascending.
+    between: Rc<[(TemplateId, Between<'a>)]>,
     met: Tallies<'a>,
     /// How often a pod anywhere met the terms of affinity.
     met_anywhere: i64,
@@ -130,23 +130,26 @@ impl<'a> PodFilter<'a> {
     pub(super) fn new(cluster: &'a Cluster, template: &'a Template) -> Option<Self> {
         let pod = &*template.pod;
         let asks = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
-        let refuses = |other: &Template| !Between::new(cluster, pod, &other.pod).refuse.is_empty();
-        if !asks && !cluster.templates_with_terms().any(refuses) {
+        let of = |other| Some((other, Between::new(cluster, pod, cluster.pod_template(other))?));
+        let between: Vec<_> = cluster.related(pod).into_iter().filter_map(of).collect();
+        let mut there: Vec<_> = between.iter().filter_map(|(id, _)| Some((cluster.first_pod_of(*id)?, *id))).collect();
+        if !asks && there.is_empty() {
             return None;
         }
-        let between = cluster.templates().iter().map(|other| Between::new(cluster, pod, &other.pod)).collect();
+        // Of several topologies by which others refuse the pod, a fault names that of the pod with the lowest id.
+        order::sort_by_key(&mut there, |(first, _)| (0, first.0));
         let (met, refused, refusing) = (Tallies::new(), Tallies::new(), Tallies::new());
-        let mut filter = Self { cluster, pod, between, met, met_anywhere: 0, refused, refusing };
-        match asks {
-            true => cluster.pods().for_each(|(_, bound)| filter.update(bound, 1)),
-            false => cluster.with_terms().for_each(|bound| filter.update(bound, 1)),
+        let mut filter = Self { cluster, pod, between: between.into(), met, met_anywhere: 0, refused, refusing };
+        for (_, other) in there {
+            cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
         }
         Some(filter)
     }
 
     /// Counts a pod in (1) or out (-1), as if it came to or left its node.
     pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
-        let between = &self.between[bound.template.0 as usize];
+        let Ok(place) = self.between.binary_search_by_key(&bound.template, |(id, _)| *id) else { return };
+        let (_, between) = &self.between[place];
         if between.meets {
             for term in &self.pod.affinity {
                 let counted = self.met.add(self.cluster, &term.topology_key, bound.node, sign);
@@ -161,6 +164,14 @@ impl<'a> PodFilter<'a> {
         }
     }
 
+    /// True when there is no [`Self::fault`], without the cost of its words.
+    #[inline]
+    pub(super) fn admits(&self, node: NodeId) -> bool {
+        let is_met = || self.pod.affinity.iter().all(|term| self.met.get(&term.topology_key, node).0 > 0);
+        let is_first = || self.met_anywhere == 0 && self.unmet(node).is_none();
+        self.refused.sum(node) == 0 && self.refusing.sum(node) == 0 && (is_met() || is_first())
+    }
+
     /// What keeps the pod away, if anything does.
     pub(super) fn fault(&self, node: NodeId) -> Option<Reason> {
         self.unmet(node).or_else(|| {
@@ -172,7 +183,7 @@ impl<'a> PodFilter<'a> {
                 self.refusing.of.iter().find_map(|(domains, tally)| {
                     let domain = domains.of(node).filter(|domain| tally[*domain] > 0)?;
                     let domain = domains.value(domain).to_owned();
-                    Some(Reason::RefusedByOthers { key: domains.key.to_owned(), domain })
+                    Some(Reason::RefusedByOthers { key: domains.key.clone(), domain })
                 })
             })
         })
@@ -195,14 +206,16 @@ impl<'a> PodFilter<'a> {
 }
 
 impl<'a> Between<'a> {
-    fn new(cluster: &Cluster, pod: &'a PodTemplate, other: &'a PodTemplate) -> Self {
+    /// `None` when they require nothing.
+    fn new(cluster: &Cluster, pod: &'a PodTemplate, other: &'a PodTemplate) -> Option<Self> {
         let refused_by = pod.anti_affinity.iter().filter(|term| term.covers(cluster, pod, other));
         let refuse = other.anti_affinity.iter().filter(|term| term.covers(cluster, other, pod));
-        Self {
+        let between = Self {
             meets: !pod.affinity.is_empty() && meets_all(cluster, pod, other),
             refused_by: refused_by.map(|term| term.topology_key.as_str()).collect(),
             refuse: refuse.map(|term| term.topology_key.as_str()).collect(),
-        }
+        };
+        (between.meets || !between.refused_by.is_empty() || !between.refuse.is_empty()).then_some(between)
     }
 }
 
@@ -219,22 +232,12 @@ pub(super) fn raw_scores(
     scores: &mut Vec<i64>,
 ) -> bool {
     let pod = &*template.pod;
-    if !concerns(cluster, template, profile) {
-        return false;
-    }
-    let prefers = !pod.preferred_affinity.is_empty() || !pod.preferred_anti_affinity.is_empty();
-    let preferences: Vec<_> =
-        cluster.templates().iter().map(|other| preferences(cluster, profile, pod, &other.pod)).collect();
     let mut tallies = Tallies::new();
     let mut any = false;
-    let mut count = |bound: &Bound| {
-        for (key, weight) in &preferences[bound.template.0 as usize] {
-            any |= tallies.add(cluster, key, bound.node, *weight);
+    for other in cluster.related(pod) {
+        for (key, weight) in preferences(cluster, profile, pod, cluster.pod_template(other)) {
+            cluster.pods_of(other).for_each(|bound| any |= tallies.add(cluster, key, bound.node, weight));
         }
-    };
-    match prefers {
-        true => cluster.pods().for_each(|(_, bound)| count(bound)),
-        false => cluster.with_terms().for_each(&mut count),
     }
     if any {
         scores.extend(nodes.iter().map(|node| tallies.sum(*node)));
@@ -267,11 +270,12 @@ fn preferences<'a>(
 /// False when neither the filter nor the score has anything to say about pods of a template.
 pub(super) fn concerns(cluster: &Cluster, template: &Template, profile: &Profile) -> bool {
     let pod = &*template.pod;
-    let concerned = |other: &Template| {
-        !Between::new(cluster, pod, &other.pod).refuse.is_empty()
-            || !preferences(cluster, profile, pod, &other.pod).is_empty()
+    let concerned = |id: TemplateId| {
+        let other = cluster.pod_template(id);
+        cluster.first_pod_of(id).is_some()
+            && (Between::new(cluster, pod, other).is_some() || !preferences(cluster, profile, pod, other).is_empty())
     };
-    pod.has_terms() || cluster.templates_with_terms().any(concerned)
+    pod.has_terms() || cluster.related(pod).into_iter().any(concerned)
 }
 
 /// 0 for the least, 100 for the most, 0 for all when they are the same. A double, as upstream has it: 29 of 100 are 28.

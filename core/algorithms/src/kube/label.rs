@@ -128,6 +128,14 @@ impl Selector {
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
+
+    /// Values that all matching labels contain.
+    pub(super) fn required_values(&self) -> impl Iterator<Item = &str> {
+        self.0.iter().filter_map(|requirement| match &requirement.test {
+            Test::In(values) if values.len() == 1 => Some(values[0].as_str()),
+            _ => None,
+        })
+    }
 }
 
 /// As `kubectl --selector` takes it: `zone in (a,b),!spot`.

@@ -2,9 +2,9 @@
 
 use super::affinity::NodeAffinity;
 use super::interpod::PodTerm;
-use super::label::Labels;
+use super::label::{Labels, Selector};
 use super::node::Quantities;
-use super::spread::SpreadConstraint;
+use super::spread::{SpreadConstraint, WhenUnsatisfiable};
 use super::taint::Toleration;
 use super::{Invalid, demand};
 
@@ -79,6 +79,18 @@ impl PodTemplate {
             && self.anti_affinity.is_empty()
             && self.preferred_affinity.is_empty()
             && self.preferred_anti_affinity.is_empty())
+    }
+
+    /// Its terms of affinity and anti-affinity, required and preferred.
+    pub(super) fn terms(&self) -> Vec<&PodTerm> {
+        let preferred = self.preferred_affinity.iter().chain(&self.preferred_anti_affinity).map(|it| &it.term);
+        self.affinity.iter().chain(&self.anti_affinity).chain(preferred).collect()
+    }
+
+    /// The selectors of its terms, and of the spread constraints that filter.
+    pub(super) fn selectors(&self) -> impl Iterator<Item = &Selector> {
+        let hard = self.spread.iter().filter(|it| it.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+        hard.map(|it| &it.selector).chain(self.terms().into_iter().map(|it| &it.selector)).flatten()
     }
 
     pub(super) fn check(&self) -> Result<(), Invalid> {

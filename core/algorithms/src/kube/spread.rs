@@ -12,10 +12,9 @@
 //! A constraint without a selector matches nothing; one whose selector asks for nothing counts no pods, as upstream
 //! has it.
 
-use super::cluster::{Bound, Cluster, NodeId, Template};
+use super::cluster::{Bound, Cluster, NodeId, Template, TemplateId};
 use super::funnel::Reason;
 use super::label::Selector;
-use super::node::Node;
 use super::pod::PodTemplate;
 use super::topology::{Domains, HOSTNAME};
 use super::{Invalid, SCORE_MAX, affinity, taint};
@@ -110,9 +109,10 @@ impl SpreadConstraint {
         self.selector.as_ref().is_some_and(|selector| !selector.is_empty()) || self.kept_keys(own).next().is_some()
     }
 
-    fn includes(&self, pod: &PodTemplate, node: &Node) -> bool {
-        (self.node_affinity_policy == NodePolicy::Ignore || affinity::is_required(pod, node))
-            && (self.node_taints_policy == NodePolicy::Ignore || taint::untolerated(pod, node).is_none())
+    fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
+        let (pod, node) = (&*template.pod, || cluster.known(node));
+        (self.node_affinity_policy == NodePolicy::Ignore || !template.selective || affinity::is_required(pod, node()))
+            && (self.node_taints_policy == NodePolicy::Ignore || taint::untolerated(pod, node()).is_none())
     }
 }
 
@@ -120,41 +120,55 @@ impl SpreadConstraint {
 #[derive(Clone, Debug)]
 struct Spread<'a> {
     constraint: &'a SpreadConstraint,
-    domains: Rc<Domains<'a>>,
-    /// Whether pods of each template are counted.
-    counted: Rc<[bool]>,
+    domains: &'a Domains,
+    /// The templates whose pods are counted, ascending.
+    counted: Rc<[TemplateId]>,
 }
 
 impl<'a> Spread<'a> {
     fn all(cluster: &'a Cluster, pod: &'a PodTemplate, when: WhenUnsatisfiable) -> Vec<Self> {
         let constraints = pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == when);
-        let spread = |constraint: &'a SpreadConstraint| Self {
-            constraint,
-            domains: Rc::new(Domains::new(cluster, &constraint.topology_key)),
-            counted: cluster
-                .templates()
-                .iter()
-                .map(|other| constraint.counts(pod) && constraint.matches(pod, &other.pod))
-                .collect(),
+        let spread = |constraint: &'a SpreadConstraint| {
+            let selector = constraint.selector.as_ref().filter(|_| constraint.counts(pod));
+            let candidates = selector.map_or(&[][..], |selector| cluster.candidates(selector)).iter().copied();
+            let counted = candidates.filter(|other| constraint.matches(pod, cluster.pod_template(*other))).collect();
+            Self { constraint, domains: cluster.domains(&constraint.topology_key), counted }
         };
         constraints.map(spread).collect()
     }
 
     fn counts(&self, bound: &Bound) -> bool {
-        !bound.terminating && self.counted[bound.template.0 as usize]
+        !bound.terminating && self.counted.binary_search(&bound.template).is_ok()
     }
 
-    fn count_on(&self, cluster: &Cluster, node: NodeId) -> i64 {
-        let pods = cluster.pods_on(node).iter().filter_map(|pod| cluster.pod(*pod));
-        pods.filter(|bound| self.counts(bound)).count() as i64
+    /// The node of each pod that is counted.
+    fn hosts(&self, cluster: &Cluster) -> impl Iterator<Item = NodeId> {
+        let pods = self.counted.iter().flat_map(|template| cluster.pods_of(*template));
+        pods.filter(|bound| !bound.terminating).map(|bound| bound.node)
+    }
+
+    /// The pods in each domain that one of `nodes` is in; `None` for other domains. Only pods on eligible nodes count.
+    fn tally(
+        &self,
+        cluster: &Cluster,
+        nodes: &mut dyn Iterator<Item = NodeId>,
+        is_eligible: &dyn Fn(NodeId) -> bool,
+    ) -> Vec<Option<i64>> {
+        let (mut counts, mut unseen) = (vec![None; self.domains.len()], self.domains.len());
+        for domain in nodes.filter_map(|node| self.domains.of(node)) {
+            unseen -= usize::from(counts[domain].replace(0).is_none());
+            if unseen == 0 {
+                break;
+            }
+        }
+        for domain in self.hosts(cluster).filter(|node| is_eligible(*node)).filter_map(|node| self.domains.of(node)) {
+            counts[domain] = counts[domain].map(|count| count + 1);
+        }
+        counts
     }
 }
 
-/// The nodes that have every topology.
-fn complete<'c>(cluster: &'c Cluster, spreads: &'c [Spread]) -> impl Iterator<Item = (NodeId, &'c Node)> {
-    cluster.nodes().filter(|(id, _)| is_complete(spreads, *id))
-}
-
+/// True when the node has every topology.
 fn is_complete(spreads: &[Spread], node: NodeId) -> bool {
     let may_lack = |constraint: &SpreadConstraint| {
         constraint.optional && constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
@@ -174,6 +188,12 @@ struct Hard<'a> {
 }
 
 impl Hard<'_> {
+    #[inline]
+    fn admits(&self, node: NodeId) -> bool {
+        let skew = |domain: usize| self.counts[domain].unwrap_or(0) + self.own - self.least;
+        self.spread.domains.of(node).is_some_and(|domain| skew(domain) <= i64::from(self.spread.constraint.max_skew))
+    }
+
     fn find_least(&mut self) {
         let counts = self.counts.iter().flatten();
         let enough = counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
@@ -184,7 +204,7 @@ impl Hard<'_> {
 /// The filter for one pod.
 #[derive(Clone, Debug)]
 pub(super) struct SpreadFilter<'a> {
-    pod: &'a PodTemplate,
+    template: &'a Template,
     constraints: Vec<Hard<'a>>,
 }
 
@@ -196,29 +216,23 @@ impl<'a> SpreadFilter<'a> {
         if spreads.is_empty() {
             return None;
         }
-        let mut counts: Vec<_> = spreads.iter().map(|spread| vec![None; spread.domains.len()]).collect();
-        for (id, node) in complete(cluster, &spreads) {
-            for (spread, counts) in spreads.iter().zip(&mut counts) {
-                if let Some(domain) = spread.domains.of(id).filter(|_| spread.constraint.includes(pod, node)) {
-                    *counts[domain].get_or_insert(0) += spread.count_on(cluster, id);
-                }
-            }
-        }
-        let hard = |(spread, counts): (Spread<'a>, _)| {
+        let hard = |spread: &Spread<'a>| {
+            let is_eligible = |node| is_complete(&spreads, node) && spread.constraint.includes(cluster, template, node);
+            let mut eligible = cluster.nodes().map(|(id, _)| id).filter(|id| is_eligible(*id));
+            let counts = spread.tally(cluster, &mut eligible, &is_eligible);
             let own = i64::from(spread.constraint.matches(pod, pod));
-            let mut hard = Hard { spread, counts, own, least: 0 };
+            let mut hard = Hard { spread: spread.clone(), counts, own, least: 0 };
             hard.find_least();
             hard
         };
-        Some(Self { pod, constraints: spreads.into_iter().zip(counts).map(hard).collect() })
+        Some(Self { template, constraints: spreads.iter().map(hard).collect() })
     }
 
     /// Counts a pod in (1) or out (-1), as if it came to or left its node.
     pub(super) fn update(&mut self, cluster: &Cluster, bound: &Bound, sign: i64) {
         let has_all = self.constraints.iter().all(|hard| hard.spread.domains.of(bound.node).is_some());
-        let node = cluster.known(bound.node);
         for hard in self.constraints.iter_mut().filter(|_| has_all) {
-            if hard.spread.counts(bound) && hard.spread.constraint.includes(self.pod, node) {
+            if hard.spread.counts(bound) && hard.spread.constraint.includes(cluster, self.template, bound.node) {
                 let domain = hard.spread.domains.of(bound.node).expect("it has every topology");
                 *hard.counts[domain].get_or_insert(0) += sign;
                 hard.find_least();
@@ -226,22 +240,25 @@ impl<'a> SpreadFilter<'a> {
         }
     }
 
+    /// True when the node breaks no constraint.
+    #[inline]
+    pub(super) fn admits(&self, node: NodeId) -> bool {
+        self.constraints.iter().all(|hard| hard.admits(node))
+    }
+
     /// The first constraint that the node breaks.
     pub(super) fn fault(&self, node: NodeId) -> Option<Reason> {
-        self.constraints.iter().find_map(|hard| {
-            let (constraint, domains) = (hard.spread.constraint, &hard.spread.domains);
-            let Some(domain) = domains.of(node) else {
-                return Some(Reason::NoTopology { key: constraint.topology_key.clone() });
-            };
-            let count = hard.counts[domain].unwrap_or(0);
-            (count + hard.own - hard.least > i64::from(constraint.max_skew)).then(|| Reason::Skew {
-                key: constraint.topology_key.clone(),
-                domain: domains.value(domain).to_owned(),
-                count,
-                own: hard.own,
-                least: hard.least,
-                max_skew: constraint.max_skew,
-            })
+        let hard = self.constraints.iter().find(|hard| !hard.admits(node))?;
+        let Spread { constraint, domains, .. } = hard.spread;
+        let key = constraint.topology_key.clone();
+        let Some(domain) = domains.of(node) else { return Some(Reason::NoTopology { key }) };
+        Some(Reason::Skew {
+            key,
+            domain: domains.value(domain).to_owned(),
+            count: hard.counts[domain].unwrap_or(0),
+            own: hard.own,
+            least: hard.least,
+            max_skew: constraint.max_skew,
         })
     }
 }
@@ -256,44 +273,35 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
     if spreads.is_empty() {
         return false;
     }
-    let candidates: Vec<NodeId> = nodes.iter().copied().filter(|node| is_complete(&spreads, *node)).collect();
-    let mut weights = Vec::new();
-    let mut counts: Vec<Vec<Option<i64>>> = Vec::new();
+    let mut candidates = nodes.to_vec();
+    candidates.retain(|node| is_complete(&spreads, *node));
+    let mut sums = vec![0.0; candidates.len()];
     for spread in &spreads {
-        let mut counts_here = vec![None; spread.domains.len()];
-        let mut size = candidates.len();
-        if spread.domains.key != HOSTNAME {
-            candidates.iter().filter_map(|node| spread.domains.of(*node)).for_each(|at| counts_here[at] = Some(0));
+        let Spread { constraint, domains, .. } = spread;
+        let by_node = domains.key == HOSTNAME;
+        let (counts, size) = if by_node {
+            let mut counts = vec![0; cluster.len()];
+            spread.hosts(cluster).for_each(|node| counts[node.index()] += 1);
+            (counts, candidates.len())
+        } else {
+            let is_eligible = |node| is_complete(&spreads, node) && constraint.includes(cluster, template, node);
+            let counts = spread.tally(cluster, &mut candidates.iter().copied(), &is_eligible);
             // Those without the label make one domain more.
-            let lacks = candidates.iter().any(|node| spread.domains.of(*node).is_none());
-            size = counts_here.iter().flatten().count() + usize::from(lacks);
-        }
-        weights.push(libm::log((size + 2) as f64));
-        counts.push(counts_here);
-    }
-    for (id, node) in complete(cluster, &spreads) {
-        for (spread, counts) in spreads.iter().zip(&mut counts) {
-            let domain = spread.domains.of(id).and_then(|domain| counts[domain].as_mut());
-            if let Some(count) = domain.filter(|_| spread.constraint.includes(pod, node)) {
-                *count += spread.count_on(cluster, id);
+            let lacks = candidates.iter().any(|node| domains.of(*node).is_none());
+            let size = counts.iter().flatten().count() + usize::from(lacks);
+            (counts.iter().map(|count| count.unwrap_or(0)).collect(), size)
+        };
+        let weight = libm::log((size + 2) as f64);
+        for (sum, node) in sums.iter_mut().zip(&candidates) {
+            if let Some(domain) = domains.of(*node) {
+                let count = counts[if by_node { node.index() } else { domain }];
+                *sum += count as f64 * weight + f64::from(constraint.max_skew - 1);
             }
         }
     }
-    let score = |node: NodeId| {
-        let mut sum = 0.0;
-        for ((spread, counts), weight) in spreads.iter().zip(&counts).zip(&weights) {
-            let Some(domain) = spread.domains.of(node) else {
-                if spread.constraint.optional {
-                    continue;
-                }
-                return LACKING;
-            };
-            let count = counts[domain].unwrap_or_else(|| spread.count_on(cluster, node));
-            sum += count as f64 * weight + f64::from(spread.constraint.max_skew - 1);
-        }
-        sum.round() as i64
-    };
-    scores.extend(nodes.iter().map(|node| score(*node)));
+    let mut sums = candidates.iter().zip(sums).peekable();
+    let score = |node| sums.next_if(|(candidate, _)| *candidate == node).map_or(LACKING, |(_, sum)| sum.round() as i64);
+    scores.extend(nodes.iter().map(score));
     true
 }
 

@@ -88,10 +88,9 @@ impl Toleration {
     }
 }
 
-/// True when the node is marked unschedulable and the pod minds.
-pub(super) fn minds_unschedulable(pod: &PodTemplate, node: &Node) -> bool {
-    let taint = || Taint { key: UNSCHEDULABLE.into(), value: String::new(), effect: Effect::NoSchedule };
-    node.unschedulable && !tolerated(&pod.tolerations, &taint())
+/// True when the pod keeps away from nodes that are marked unschedulable.
+pub(super) fn minds_unschedulable(pod: &PodTemplate) -> bool {
+    !tolerated(&pod.tolerations, &Taint { key: UNSCHEDULABLE.into(), value: String::new(), effect: Effect::NoSchedule })
 }
 
 /// The first taint that keeps the pod away.
@@ -150,10 +149,9 @@ mod tests {
 
     #[test]
     fn an_unschedulable_node_takes_only_pods_that_tolerate_it() {
-        let node = Node { unschedulable: true, ..Node::default() };
         let mut pod = PodTemplate::default();
-        assert!(minds_unschedulable(&pod, &node));
+        assert!(minds_unschedulable(&pod));
         pod.tolerations.push(Toleration { operator: TolerationOperator::Exists, ..Toleration::default() });
-        assert!(!minds_unschedulable(&pod, &node));
+        assert!(!minds_unschedulable(&pod));
     }
 }

@@ -8,27 +8,27 @@ pub const HOSTNAME: &str = "kubernetes.io/hostname";
 
 /// The domains of one topology, numbered in the order of the nodes.
 #[derive(Clone, Debug)]
-pub(super) struct Domains<'a> {
-    pub(super) key: &'a str,
+pub(super) struct Domains {
+    pub(super) key: String,
     /// The domain of each node; `NONE` for nodes without the label.
     of: Vec<u32>,
-    values: Vec<&'a str>,
+    values: Vec<String>,
 }
 
 const NONE: u32 = u32::MAX;
 
-impl<'a> Domains<'a> {
-    pub(super) fn new(cluster: &'a Cluster, key: &'a str) -> Self {
+impl Domains {
+    pub(super) fn new(cluster: &Cluster, key: &str) -> Self {
         let (mut of, mut values, mut known) = (vec![NONE; cluster.len()], Vec::new(), BTreeMap::new());
         for (id, node) in cluster.nodes() {
             if let Some(value) = node.labels.get(key) {
                 of[id.index()] = *known.entry(value.as_str()).or_insert_with(|| {
-                    values.push(value.as_str());
+                    values.push(value.clone());
                     values.len() as u32 - 1
                 });
             }
         }
-        Self { key, of, values }
+        Self { key: key.to_owned(), of, values }
     }
 
     /// The domain that a node is in.
@@ -44,7 +44,7 @@ impl<'a> Domains<'a> {
     }
 
     /// What the nodes of a domain have in common.
-    pub(super) fn value(&self, domain: usize) -> &'a str {
-        self.values[domain]
+    pub(super) fn value(&self, domain: usize) -> &str {
+        &self.values[domain]
     }
 }

@@ -43,6 +43,25 @@ proptest! {
     }
 
     #[test]
+    fn filling_places_pods_as_a_series_of_decisions_does(seed in any::<u64>()) {
+        let mut world = World::new(seed, Shape::All);
+        let mut scheduler = scheduler(Search::Scan, Tie::First, Sampling::All);
+        for step in 0..60 {
+            let action = world.step();
+            if let random::Action::Place(pod, _) = &action {
+                let template = scheduler.template(PodTemplate::clone(pod)).expect("it is sound");
+                let (mut filled, mut decided) = (scheduler.clone(), scheduler.clone());
+                filled.fill(template, 12);
+                for _ in 0..12 {
+                    random::Action::Place(pod.clone(), 0).apply(&mut decided);
+                }
+                prop_assert!(filled.cluster().pods().eq(decided.cluster().pods()), "step {}: {:?}", step, pod);
+            }
+            action.apply(&mut scheduler);
+        }
+    }
+
+    #[test]
     fn every_decision_is_that_of_its_reasons_and_stays_so_in_memory(seed in any::<u64>(), percent in 0..120_u8) {
         let sampling = if percent > 100 { Sampling::All } else { Sampling::Percentage(percent) };
         let mut world = World::new(seed, Shape::All);

@@ -141,8 +141,7 @@ fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
     let pod = scheduler.cluster().pod_template(template);
     let is_spread = pod.spread.iter().any(|it| it.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
     if is_spread || !pod.affinity.is_empty() || !pod.anti_affinity.is_empty() {
-        (0..DEPENDENT_MAX).all(|_| place_one(scheduler, template));
-        return;
+        return scheduler.fill(template, DEPENDENT_MAX);
     }
     // A pod on one node changes nothing for the others, so every order of placing ends with each node full.
     let cluster = scheduler.cluster();

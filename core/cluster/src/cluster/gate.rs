@@ -4,6 +4,7 @@ use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
 use super::resource::{CPU, MEMORY, PORT, VOLUME, amount, named};
 use super::sentence::{Phrase, Sentence, listed};
 use crate::kube::{Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId};
+use crate::order::Gather as _;
 use std::collections::BTreeSet;
 
 /// In the scheduler's order, but that a volume comes with what else confines a pod to some nodes.
@@ -158,7 +159,7 @@ fn skewed(
     last: &[(NodeId, &Reason)],
     (key, max_skew): (&str, u32),
 ) -> Sentence {
-    let domain = |id: NodeId| node::get(cluster, id).labels.get(key).map(String::as_str);
+    let domain = cluster.domain_by(key);
     let is_even =
         |verdict: &&Verdict| verdict.rejections.iter().all(|it| !matches!(Gate::of(it), Gate::Spread | Gate::Labels));
     let wanted = distinct(verdicts.iter().filter(is_even).filter_map(|verdict| domain(verdict.node)));
@@ -180,5 +181,5 @@ pub(super) fn topology(key: &str) -> &str {
 }
 
 pub(super) fn distinct<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    listed(&names.collect::<BTreeSet<_>>().into_iter().collect::<Vec<_>>())
+    listed(&names.gather::<BTreeSet<_>>().into_iter().collect::<Vec<_>>())
 }

@@ -1,9 +1,12 @@
 //! Per-node arrays of flags and free resources that decisions scan, and accessors for the rest of the state.
 
-use super::{Bound, Cluster, NodeId, Template, TemplateId};
+use super::{Bound, Cluster, NodeId, PodId, Template, TemplateId};
 use crate::kube::demand::{CPU, MEMORY, ResourceId};
-use crate::kube::label::Labels;
+use crate::kube::label::{Labels, Selector};
 use crate::kube::node::Node;
+use crate::kube::pod::PodTemplate;
+use crate::kube::taint::Effect;
+use crate::kube::topology::Domains;
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -38,8 +41,22 @@ pub(in crate::kube) struct Room {
 pub(in crate::kube) enum Mark {
     Gone,
     Plain,
-    /// Has taints that keep pods away, or is unschedulable.
-    Guarded,
+    /// Has taints that keep pods away.
+    Tainted,
+    /// May have such taints too.
+    Unschedulable,
+}
+
+impl Mark {
+    pub(super) fn of(node: &Node) -> Self {
+        if node.unschedulable {
+            Self::Unschedulable
+        } else if node.taints.iter().any(|taint| taint.effect != Effect::PreferNoSchedule) {
+            Self::Tainted
+        } else {
+            Self::Plain
+        }
+    }
 }
 
 impl Cluster {
@@ -105,15 +122,38 @@ impl Cluster {
         self.resources.iter().position(|known| known == name)
     }
 
-    /// Pods that say anything of other pods.
-    pub(in crate::kube) fn with_terms(&self) -> impl Iterator<Item = &Bound> {
-        self.with_terms.iter().filter_map(|pod| self.pod(*pod))
+    /// The bound pods of a template.
+    pub(in crate::kube) fn pods_of(&self, template: TemplateId) -> impl Iterator<Item = &Bound> {
+        self.bound[template.0 as usize].iter().filter_map(|pod| self.pod(*pod))
     }
 
-    /// Templates of pods that are there and say anything of other pods.
-    pub(in crate::kube) fn templates_with_terms(&self) -> impl Iterator<Item = &Template> {
-        let there = self.templates.iter().zip(&self.bound).filter(|(_, bound)| **bound > 0);
-        there.map(|(template, _)| &**template).filter(|template| template.pod.has_terms())
+    /// The lowest id among them.
+    pub(in crate::kube) fn first_pod_of(&self, template: TemplateId) -> Option<PodId> {
+        self.bound[template.0 as usize].first().copied()
+    }
+
+    /// A superset of the templates that a selector matches, ascending.
+    pub(in crate::kube) fn candidates(&self, selector: &Selector) -> &[TemplateId] {
+        self.by_label.candidates(selector)
+    }
+
+    /// A superset of the templates that select a pod or that it selects, by a term or a hard spread constraint; ascending.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn related(&self, pod: &PodTemplate) -> Vec<TemplateId> {
+        self.by_label.related(pod)
+    }
+
+    /// The domains of a topology that a template names.
+    pub(in crate::kube) fn domains(&self, key: &str) -> &Domains {
+        self.topologies[key].get_or_init(|| Domains::new(self, key))
+    }
+
+    /// Each node's value of such a topology's label.
+    #[doc(hidden)]
+    pub fn domain_by<'a>(&'a self, key: &str) -> impl Fn(NodeId) -> Option<&'a str> {
+        let domains = self.domains(key);
+        move |node| Some(domains.value(domains.of(node)?))
     }
 
     /// The labels of a namespace, when it has any.
@@ -122,9 +162,9 @@ impl Cluster {
         self.namespaces.get(namespace)
     }
 
-    /// On how many nodes an image with its tag is.
-    pub(in crate::kube) fn nodes_with_image(&self, image: &str) -> u32 {
-        self.images.get(image).copied().unwrap_or(0)
+    /// The nodes that have an image with its tag, ascending, with its size there; `None` when none has it.
+    pub(in crate::kube) fn nodes_with_image(&self, image: &str) -> Option<&[(NodeId, i64)]> {
+        self.images.get(image).map(Vec::as_slice)
     }
 
     pub(in crate::kube) fn any_less_welcome(&self) -> bool {

@@ -4,7 +4,7 @@
 use crate::cluster::node;
 use crate::kube::{Cluster, NodeId, PodTemplate, Selector, TemplateId, WhenUnsatisfiable};
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BinaryHeap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, BinaryHeap, VecDeque};
 
 /// Pods of one template fail alike, so they wait in one line.
 #[derive(Default)]
@@ -12,7 +12,7 @@ pub struct Queue {
     lines: BTreeMap<TemplateId, VecDeque<usize>>,
     /// The first pod of each line that is to be tried. Invariant: a line is here, parked, or being tried.
     active: BinaryHeap<(i32, Reverse<usize>, TemplateId)>,
-    parked: Vec<TemplateId>,
+    parked: BTreeSet<TemplateId>,
 }
 
 impl Queue {
@@ -35,7 +35,7 @@ impl Queue {
     }
 
     pub fn park(&mut self, template: TemplateId) {
-        self.parked.push(template);
+        self.parked.insert(template);
     }
 
     pub fn lines(&self) -> impl Iterator<Item = (&TemplateId, &VecDeque<usize>)> {
@@ -46,7 +46,12 @@ impl Queue {
     pub fn on_pod(&mut self, cluster: &Cluster, changed: TemplateId) {
         let changed = cluster.pod_template(changed);
         let selects = |own: &PodTemplate, other: &PodTemplate| selectors(own).any(|it| it.matches(&other.labels));
-        self.wake(cluster, &|_, pod| selects(pod, changed) || selects(changed, pod));
+        for template in cluster.related(changed) {
+            let pod = cluster.pod_template(template);
+            if self.parked.contains(&template) && (selects(pod, changed) || selects(changed, pod)) {
+                self.unpark(cluster, template);
+            }
+        }
     }
 
     /// A node has more room, or takes pods again.
@@ -66,8 +71,14 @@ impl Queue {
     }
 
     fn wake(&mut self, cluster: &Cluster, may_fit: &dyn Fn(TemplateId, &PodTemplate) -> bool) {
-        let woken: Vec<TemplateId> = self.parked.extract_if(.., |it| may_fit(*it, cluster.pod_template(*it))).collect();
-        woken.into_iter().for_each(|template| self.activate(cluster, template));
+        let woken: Vec<TemplateId> =
+            self.parked.iter().copied().filter(|it| may_fit(*it, cluster.pod_template(*it))).collect();
+        woken.into_iter().for_each(|template| self.unpark(cluster, template));
+    }
+
+    fn unpark(&mut self, cluster: &Cluster, template: TemplateId) {
+        self.parked.remove(&template);
+        self.activate(cluster, template);
     }
 
     fn activate(&mut self, cluster: &Cluster, template: TemplateId) {
