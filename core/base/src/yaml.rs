@@ -5,9 +5,11 @@
 //! depth and size, so that a few lines of aliases cannot grow into gigabytes. A scenario has no use for tags, merge
 //! keys and documents after the first, and is told so; files of other programs may have them ([`documents`]).
 
+mod block;
 mod de;
 mod error;
 
+pub use block::block_documents;
 pub use de::Reader;
 pub use error::ReadError;
 
@@ -399,6 +401,10 @@ fn scalar(text: Cow<'_, str>, style: ScalarStyle) -> Value<'_> {
     if !matches!(style, ScalarStyle::Plain { .. }) {
         return Value::Text(text);
     }
+    plain_scalar(text)
+}
+
+fn plain_scalar(text: Cow<'_, str>) -> Value<'_> {
     match text.as_ref() {
         "" | "~" | "null" | "Null" | "NULL" => Value::Null,
         "true" | "True" | "TRUE" => Value::Bool(true),

@@ -172,7 +172,7 @@ fn texts(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
 fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, ScenarioError> {
     let whole = || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
     match pruned {
-        Some(pruned) => yaml::documents(pruned).or_else(|_| whole()),
+        Some(pruned) => yaml::block_documents(pruned).or_else(|| yaml::documents(pruned).ok()).map_or_else(whole, Ok),
         None if text.len() >= LARGE => prune::json(text).map_or_else(whole, Ok),
         // Only the parser of YAML knows lines, and only that of JSON takes documents without `---` between them.
         None => whole().or_else(|error| prune::json(text).ok_or(error)),

@@ -1,0 +1,259 @@
+//! A fast path for the block style that programs write: one `key: value` or `- item` a line.
+//!
+//! Recursive descent over lines gives the same tree as the parser, several times as fast. A text that needs escapes or
+//! several lines is handed to the parser alone. At anything else (anchors, tags, flow style, comments, a mistake, a bound)
+//! this gives up, so it has no errors of its own.
+
+use super::{DEPTH, KEYS, Mark, Node, Pair, VALUES, Value, documents, plain_scalar};
+use std::borrow::Cow;
+
+/// The longest key, as YAML has it.
+const KEY_BYTES_MAX: usize = 1_024;
+
+/// What [`documents`] gives for maps in simple block style; `None` for any other text.
+pub fn block_documents(text: &str) -> Option<Vec<Node<'_>>> {
+    let mut lines = Lines { text, ..Lines::default() };
+    let mut documents = Vec::new();
+    lines.advance();
+    while !lines.unread.is_empty() {
+        if lines.is_at_separator() {
+            lines.advance();
+        } else if lines.mark.column == 1 {
+            documents.push(lines.map(0)?);
+        } else {
+            return None;
+        }
+    }
+    Some(documents)
+}
+
+/// A cursor over the lines that are not blank.
+#[derive(Default)]
+struct Lines<'a> {
+    text: &'a str,
+    /// The offsets of the current line and of the next.
+    start: usize,
+    next: usize,
+    /// What is left of the current line, and its place. At the end of the text it is empty, in column 0.
+    unread: &'a str,
+    mark: Mark,
+    values: u32,
+    /// The entries of all open maps, so that each map is allocated once, in its final size.
+    pairs: Vec<Pair<'a>>,
+}
+
+impl<'a> Lines<'a> {
+    fn map(&mut self, depth: u32) -> Option<Node<'a>> {
+        let (mark, first) = (self.mark, self.pairs.len());
+        while self.mark.column == mark.column && !self.is_at_separator() {
+            let (key, key_mark, earlier) = (key(self.unread)?, self.mark, &self.pairs[first..]);
+            if earlier.len() == KEYS || earlier.iter().any(|pair| pair.key == key) {
+                return None;
+            }
+            let node = self.value(key.len(), depth + 1)?;
+            self.pairs.push(Pair { key: Cow::Borrowed(key), key_mark, node });
+        }
+        let pairs = self.pairs.drain(first..).collect();
+        self.counted(Node { mark, value: Value::Map(pairs) })
+    }
+
+    /// The value of the key of this length that the line goes on with.
+    fn value(&mut self, key: usize, depth: u32) -> Option<Node<'a>> {
+        let (start, key_mark) = (self.start, self.mark);
+        if depth >= DEPTH {
+            return None;
+        }
+        self.skip(key + 1);
+        let (text, mark) = (self.unread, self.mark);
+        self.advance();
+        let is_nested = self.mark.column > key_mark.column;
+        let node = match text {
+            "" if self.mark.column >= key_mark.column && self.is_at_item() => return self.list(key_mark, depth),
+            "" if is_nested => return self.map(depth),
+            "" => Node { mark: Mark { column: key_mark.column + key as u32, ..mark }, value: Value::Null },
+            _ => match simple(text).filter(|_| !is_nested) {
+                Some(value) => Node { mark, value },
+                None => self.parsed_text(start, key_mark)?,
+            },
+        };
+        self.counted(node)
+    }
+
+    fn list(&mut self, parent: Mark, depth: u32) -> Option<Node<'a>> {
+        let (column, mut mark, mut items) = (self.mark.column, self.mark, Vec::new());
+        while self.mark.column == column && self.is_at_item() {
+            self.skip(1);
+            let (text, at) = (self.unread, self.mark);
+            // For the parser, a list in the column of its key begins after its first dash.
+            if items.is_empty() && column == parent.column {
+                mark = at;
+            }
+            if key(text).is_some() {
+                items.push(self.map(depth + 1)?);
+                continue;
+            }
+            self.advance();
+            items.push(match text {
+                "" if self.mark.column > column => self.map(depth + 1)?,
+                "" => self.counted(Node { mark: at, value: Value::Null })?,
+                _ => self.counted(Node { mark: at, value: simple(text)? })?,
+            });
+        }
+        self.counted(Node { mark, value: Value::List(items) })
+    }
+
+    /// The text of the entry whose line begins at `start`. With the lines below its key, an entry is a document of its own.
+    fn parsed_text(&mut self, start: usize, key: Mark) -> Option<Node<'a>> {
+        while self.mark.column > key.column {
+            self.advance();
+        }
+        let entry = &self.text[start..self.start];
+        // The parser ends a line at a carriage return too.
+        if entry.lines().any(|line| line.contains('\r')) {
+            return None;
+        }
+        let mut root = documents(entry).ok()?.pop()?;
+        if let Value::List(items) = &mut root.value {
+            root = items.pop()?;
+        }
+        let Value::Map(mut pairs) = root.value else { return None };
+        let mut node = pairs.pop()?.node;
+        node.mark.line += key.line - 1;
+        matches!(&node.value, Value::Text(text) if !text.trim_ascii().is_empty()).then_some(node)
+    }
+
+    fn counted(&mut self, node: Node<'a>) -> Option<Node<'a>> {
+        self.values += 1;
+        (self.values <= VALUES).then_some(node)
+    }
+
+    fn is_at_item(&self) -> bool {
+        matches!(self.unread.as_bytes(), [b'-'] | [b'-', b' ', ..])
+    }
+
+    fn is_at_separator(&self) -> bool {
+        self.mark.column == 1 && self.unread == "---"
+    }
+
+    /// Moves past so many bytes of ASCII, and the blanks after them.
+    fn skip(&mut self, bytes: usize) {
+        let bytes = bytes + self.unread.as_bytes()[bytes..].iter().take_while(|byte| **byte == b' ').count();
+        self.unread = &self.unread[bytes..];
+        self.mark.column += bytes as u32;
+    }
+
+    /// Moves to the content of the next line that has any.
+    fn advance(&mut self) {
+        self.unread = "";
+        while self.unread.is_empty() {
+            self.start = self.next;
+            let rest = &self.text[self.start..];
+            if rest.is_empty() {
+                self.mark.column = 0;
+                return;
+            }
+            let line = &rest[..rest.bytes().position(|byte| byte == b'\n').unwrap_or(rest.len())];
+            self.next += rest.len().min(line.len() + 1);
+            self.unread = if line.as_bytes().last() == Some(&b'\r') { &line[..line.len() - 1] } else { line };
+            self.mark = Mark { line: self.mark.line + 1, column: 1 };
+            self.skip(0);
+        }
+    }
+}
+
+/// The key that a text begins with, if it is a word.
+fn key(text: &str) -> Option<&str> {
+    let end =
+        text.bytes().position(|byte| !byte.is_ascii_alphanumeric() && !matches!(byte, b'.' | b'/' | b'-' | b'_'))?;
+    let has_colon = matches!(text.as_bytes()[end..], [b':'] | [b':', b' ', ..]);
+    (has_colon && (1..=KEY_BYTES_MAX).contains(&end)).then(|| &text[..end])
+}
+
+/// The value of a word, of a quoted text without escapes, or of an empty collection.
+fn simple(text: &str) -> Option<Value<'_>> {
+    match text.as_bytes() {
+        b"{}" => Some(Value::Map(Vec::new())),
+        b"[]" => Some(Value::List(Vec::new())),
+        [open @ (b'"' | b'\''), inner @ .., close] if open == close => {
+            let is_literal = inner.iter().all(|byte| matches!(byte, b' '..=b'~') && byte != open && *byte != b'\\');
+            is_literal.then(|| Value::Text(Cow::Borrowed(&text[1..=inner.len()])))
+        }
+        [.., b':'] => None,
+        [b'-', first, rest @ ..] | [first, rest @ ..] => {
+            let is_word = first.is_ascii_alphanumeric() && rest.iter().all(u8::is_ascii_graphic);
+            is_word.then(|| plain_scalar(Cow::Borrowed(text)))
+        }
+        [] => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rng::Rng;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    const SAMPLE: &str = "\
+kind: List
+items:
+- name: web:1.0
+  annotations:
+
+  labels:
+    example.org/a: \"true\"
+    b: {}
+  priority: -10
+-
+  names:
+    - one
+    - 'two'
+    -
+  conditions:
+  - message: '0/3 nodes: it''s
+      full'
+    note: |
+      größer
+
+    reason: two
+      lines
+  -
+---
+ready: true
+last:
+";
+
+    /// False when the fast path gives up.
+    fn is_read_alike(text: &str) -> bool {
+        let Some(fast) = block_documents(text) else { return false };
+        assert_eq!(format!("Ok({fast:?})"), format!("{:?}", documents(text)), "{text:?}");
+        true
+    }
+
+    #[test]
+    fn values_and_places_are_those_of_the_parser() {
+        assert!(is_read_alike(SAMPLE) && is_read_alike(&SAMPLE.replace('\n', "\r\n")));
+        let pieces: Vec<_> =
+            "; ;  ;\n;\n  ;\r;\t;-;- ;:;: ;#; #;';\";\\;|;>+;&a ;*a;!!str ;? ;[;];{;,;é;\0;b: 1;---;...;<<"
+                .split(';')
+                .collect();
+        let (mut rng, mut read) = (Rng::stream(1, "block style"), 0);
+        for _ in 0..5_000 {
+            let mut text = SAMPLE.to_owned();
+            for _ in 0..=rng.below(3) {
+                let from = text.floor_char_boundary(rng.below(text.len() as u64) as usize);
+                let to = text.floor_char_boundary(from + (rng.below(3) * rng.below(8)) as usize);
+                text.replace_range(from..to, pieces[rng.below(pieces.len() as u64) as usize]);
+            }
+            read += usize::from(is_read_alike(&text));
+        }
+        assert!(read > 300, "{read}");
+    }
+
+    #[test]
+    fn bounds_are_left_to_the_parser() {
+        let deep: String = (0..=DEPTH as usize).map(|depth| " ".repeat(depth) + "a:\n").collect();
+        let wide: String = (0..=KEYS).map(|key| format!("{key}:\n")).collect();
+        assert!(!is_read_alike(&deep) && !is_read_alike(&wide) && !is_read_alike("a: 1\na: 2"));
+    }
+}
