@@ -15,7 +15,7 @@ enum Role {
 }
 
 /// A container with its name.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Part {
     pub name: String,
     pub amounts: Container,
@@ -23,7 +23,7 @@ pub struct Part {
 }
 
 /// The containers of a pod, and its pod-level resources.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Amounts {
     pub parts: Vec<Part>,
     pub whole: Option<Container>,

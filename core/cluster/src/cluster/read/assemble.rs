@@ -16,6 +16,7 @@ use crate::import::tree::text;
 use crate::kube::{Labels, Profile, Scheduler, Search};
 use crate::yaml::{Node, ReadError};
 use std::collections::BTreeMap;
+use std::mem::take;
 use std::sync::Arc;
 
 /// Four times what Kubernetes supports.
@@ -36,6 +37,8 @@ struct Assembly {
     /// Pods on nodes that are not in the files.
     strays: usize,
     scoped_quotas: usize,
+    /// For each stage, the last spec that was admitted and its pod, without the pod's own name and time to start.
+    admitted: [Option<(Spec, Pod)>; 2],
 }
 
 pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
@@ -59,7 +62,17 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
     };
     let (parents, places, owners) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
     let (families, unbound) = (Vec::new(), Vec::new());
-    let mut assembly = Assembly { snapshot, parents, places, families, owners, unbound, strays: 0, scoped_quotas: 0 };
+    let mut assembly = Assembly {
+        snapshot,
+        parents,
+        places,
+        families,
+        owners,
+        unbound,
+        strays: 0,
+        scoped_quotas: 0,
+        admitted: [None, None],
+    };
     for pass in [Assembly::add_setting, Assembly::add_pod, Assembly::add_podless] {
         items.iter().try_for_each(|item| item.read(|object| pass(&mut assembly, object)))?;
     }
@@ -113,7 +126,7 @@ impl Assembly {
         };
         // What keeps a pod from being ready may do the same to its replacement.
         next.unchecked.extend((pod.phase == Phase::Unready).then(|| format!("Ready=False ({})", next.name)));
-        pod.replacement = Some(Arc::new(self.snapshot.admit_new(&next)?));
+        pod.replacement = Some(Arc::new(self.admit(next, Stage::New)?));
         match on.map(|name| self.snapshot.cluster().node_named(&name)) {
             Some(Some(on)) => {
                 let start = moment(node, &["status", "startTime"]).or(pod.created).unwrap_or(0);
@@ -135,18 +148,37 @@ impl Assembly {
 
     /// A pod as it is, with its status.
     fn existing(&mut self, spec: &Spec, node: &Node) -> Result<Pod, ReadError> {
-        let (Snapshot { admission, scheduler, .. }, mut resized) = (&mut self.snapshot, spec.clone());
+        let mut resized = Spec { node_name: None, ..spec.clone() };
         resized.amounts.resize(node)?;
-        let pod = admission.admit(scheduler, &resized, Stage::Existing)?;
+        let (pod, cluster) = (self.admit(resized, Stage::Existing)?, self.snapshot.cluster());
         let ordinal = spec.name.rsplit_once('-').and_then(|(_, number)| number.parse().ok());
         Ok(Pod {
             ordinal: ordinal.filter(|_| pod.controller == Controller::Stateful),
             phase: phase(node),
             created: moment(node, &["metadata", "creationTimestamp"]),
-            nominated: word(node, &["status", "nominatedNodeName"]).and_then(|it| scheduler.cluster().node_named(it)),
+            nominated: word(node, &["status", "nominatedNodeName"]).and_then(|it| cluster.node_named(it)),
             message: condition(node, "PodScheduled").and_then(|it| word(it, &["message"])).map(str::to_owned),
             ..pod
         })
+    }
+
+    /// Replicas follow each other in a dump, and most are admitted as the one before was.
+    fn admit(&mut self, mut spec: Spec, stage: Stage) -> Result<Pod, ReadError> {
+        let Snapshot { admission, scheduler, .. } = &mut self.snapshot;
+        // What admission knows of claims and runtime classes depends on the pods that came before.
+        if !spec.claims.is_empty() || !spec.runtime_class.is_empty() {
+            return admission.admit(scheduler, &spec, stage);
+        }
+        let (name, startup) =
+            (format!("{}/{}", spec.template.namespace, take(&mut spec.name)), take(&mut spec.startup));
+        let pod = match &mut self.admitted[stage as usize] {
+            Some((last, pod)) if *last == spec => pod,
+            other => {
+                let pod = admission.admit(scheduler, &spec, stage)?;
+                &other.insert((spec, pod)).1
+            }
+        };
+        Ok(Pod { name, startup, ..pod.clone() })
     }
 
     /// A workload without pods. Each template is admitted here once, so that an error has its place.

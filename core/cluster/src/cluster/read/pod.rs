@@ -22,7 +22,7 @@ const STARTUP_MAX: i64 = 900;
 pub const PORT_SHARES: i64 = PLENTY >> 20;
 
 /// A Pod, or the template of a workload.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Spec {
     pub name: String,
     /// The kind of its owner; `Pod` without one.

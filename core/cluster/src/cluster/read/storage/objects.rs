@@ -11,7 +11,7 @@ use crate::kube::{Labels, NodeTerm, Operator, Requirement, Selector};
 use crate::yaml::{Node, ReadError};
 
 /// A claim that a pod mounts.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Wanted {
     pub name: String,
     /// What a controller creates if the claim does not exist.
@@ -33,7 +33,7 @@ impl Wanted {
 }
 
 /// A PersistentVolumeClaim, or the template of one.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Claim {
     pub exists: bool,
     /// Empty when it names none.
