@@ -130,7 +130,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     }
 
     fn entry(&self, index: Index) -> Option<&Entry<C>> {
-        self.state.get(index).map(|instance| &instance.entry)
+        self.state.get(index).map(|instance| instance.entry)
     }
 
     fn has_one_past(&self) -> bool {

@@ -70,8 +70,10 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         self.accept(ballot, first, entries, out);
         out.send_with(from, || Message::Accepted { ballot, first, last });
         let mut index = self.commit.next();
-        while index <= commit && self.confirm(index, ballot) {
-            index = index.next();
+        while index <= commit
+            && let Some(last) = self.confirm(index, commit, ballot)
+        {
+            index = last.next();
         }
         self.execute(out);
     }
@@ -80,10 +82,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     pub(super) fn accept(&mut self, ballot: Ballot, first: Index, entries: Entries<C>, out: &mut Outbox<Self>) {
         // A ballot has one value an instance, so an Accept that comes again needs no write.
         let is_known = |place| self.state.get(first.plus(place)).is_some_and(|instance| instance.ballot == ballot);
-        let writes = out.is_whole() && !(0..entries.len()).all(is_known);
-        self.state.accept(ballot, first, &entries);
-        if writes {
-            out.persist(Write::Accept(ballot, first, entries));
+        if out.is_whole() && !(0..entries.len()).all(is_known) {
+            out.persist(Write::Accept(ballot, first, entries.clone()));
         }
+        self.state.accept(ballot, first, entries);
     }
 }

@@ -5,12 +5,15 @@ use crate::consensus::{Ballot, Checkpoint, Entry, Index, Outbox, Payload, Role, 
 use crate::ids::ReplicaId;
 
 impl<C: Value, S: Value> MultiPaxos<C, S> {
-    /// The leader of `ballot` says that an instance is chosen. A value of another ballot may not be the one it means.
+    /// The leader of `ballot` says that the instances up to `commit` are chosen. A value of another ballot may not be the one
+    /// it means. Returns the end of the run at `index`, if that is chosen now.
     #[inline]
-    pub(super) fn confirm(&mut self, index: Index, ballot: Ballot) -> bool {
-        let Some(instance) = self.state.get_mut(index) else { return self.skips_holes && self.skip_hole(index) };
-        instance.chosen |= instance.ballot == ballot || self.params.mistake == Some(Mistake::CommitAnyBallot);
-        instance.chosen
+    pub(super) fn confirm(&mut self, index: Index, commit: Index, ballot: Ballot) -> Option<Index> {
+        let Some(run) = self.state.run_mut(index, commit) else {
+            return (self.skips_holes && self.skip_hole(index)).then_some(index);
+        };
+        run.chosen |= run.ballot == ballot || self.params.mistake == Some(Mistake::CommitAnyBallot);
+        run.chosen.then_some(run.last)
     }
 
     /// Treats a missing instance as a no-op instead of asking for its value. False at the end of the log, which is no hole.
@@ -28,8 +31,9 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
             return;
         }
         self.leader = Some(from);
-        for index in self.commit.next().0..=commit.min(self.state.last()).0 {
-            self.confirm(Index(index), ballot);
+        let mut index = self.commit.next();
+        while index <= commit.min(self.state.last()) {
+            index = self.confirm(index, commit, ballot).unwrap_or(index).next();
         }
         self.execute(out);
         if self.commit < commit {
@@ -73,8 +77,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     #[inline]
     pub(super) fn execute(&mut self, out: &mut Outbox<Self>) -> bool {
         let first = self.commit.next();
-        while self.state.get(self.commit.next()).is_some_and(|instance| instance.chosen) {
-            self.commit = self.commit.next();
+        while let Some(run) = self.state.run(self.commit.next()).filter(|run| run.chosen) {
+            self.commit = run.last;
         }
         if out.is_whole() && first <= self.commit {
             out.apply(first, self.state.values(first, self.commit));

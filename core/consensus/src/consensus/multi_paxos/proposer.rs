@@ -72,7 +72,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         let adopts = self.params.mistake != Some(Mistake::NoAdoption);
         for (index, ballot, entry) in std::mem::take(&mut self.reported) {
             if self.state.get(index).is_none_or(|own| adopts && !own.chosen && own.ballot < ballot) {
-                self.state.accept(ballot, index, &[entry]);
+                self.state.accept(ballot, index, Entries::one(entry));
             }
         }
         let ballot = self.state.promised;
@@ -120,7 +120,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     fn send_open(&self, from: Index, end: Index, out: &mut Outbox<Self>) {
         let (ballot, commit) = (self.state.promised, self.commit);
         for to in self.group.others().iter() {
-            let is_open = |it: &Instance<C>| it.ballot == ballot && !it.chosen && !it.acceptors.contains(to);
+            let is_open = |it: Instance<C>| it.ballot == ballot && !it.chosen && !it.acceptors.contains(to);
             let mut first = from;
             for index in (from.0..=end.next().0).map(Index) {
                 if index > end || !self.state.get(index).is_some_and(is_open) {
@@ -146,16 +146,17 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if self.role != Role::Leader || ballot != self.state.promised || last <= self.commit {
             return;
         }
-        let mut chosen = None;
-        for index in (first.0..last.next().0).map(Index) {
-            let Some(instance) = self.state.get_mut(index).filter(|it| it.ballot == ballot && !it.chosen) else {
-                continue;
-            };
-            instance.acceptors = instance.acceptors.with(from);
-            if self.group.is_majority(instance.acceptors.with(self.group.id)) {
-                instance.chosen = true;
-                chosen = Some(index);
+        let (mut index, mut chosen) = (first, None);
+        while index <= last {
+            if let Some(run) = self.state.run_mut(index, last) {
+                index = run.last;
+                if run.ballot == ballot && !run.chosen {
+                    run.acceptors = run.acceptors.with(from);
+                    run.chosen = self.group.is_majority(run.acceptors.with(self.group.id));
+                    chosen = run.chosen.then_some(index).or(chosen);
+                }
             }
+            index = index.next();
         }
         let Some(instance) = chosen else { return };
         if !self.execute(out) {

@@ -57,8 +57,8 @@ pub(in crate::solve) fn vector(case: &Given) -> Read<Answer> {
     Ok(answer(&json!({
         "role": word_of(&ROLES, &status.role),
         "promised": servers.shown(disk.promised),
-        "accepted": reader.proposals(disk.from(Index::ZERO).map(|(index, it)| (index, it.ballot, &it.entry))),
-        "chosen": chosen.map(|(index, it)| (index.to_string(), command(&it.entry))).collect::<Value>(),
+        "accepted": reader.proposals(disk.from(Index::ZERO).map(|(index, it)| (index, it.ballot, it.entry))),
+        "chosen": chosen.map(|(index, it)| (index.to_string(), command(it.entry))).collect::<Value>(),
         "commit": status.commit,
         "sends": server.sends(servers, |message| reader.shown(message)),
     })))
