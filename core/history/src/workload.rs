@@ -50,6 +50,7 @@ mod lin_kv;
 mod kafka;
 mod txn;
 
+pub use calls::operations;
 pub use edn::Edn;
 pub use entry::{Entry, Failure, Kind, Process};
 pub use files::{history_edn, history_txt, results_edn};

@@ -12,7 +12,6 @@ mod options;
 mod store;
 mod grade;
 
-#[allow(unused_imports)]
 pub use grade::{Grade, grade};
 pub use options::Options;
 
@@ -120,7 +119,8 @@ impl Session<'_> {
         }
         let mut trial = |script: &Script| self.bench.once(test, script, None).expect("no file is written").run;
         let (small, _) = shrink(played.run, verdict, self.rules, &mut trial);
-        self.print(&format!("Shrunk to {}.", small.script.size()))?;
+        let (size, file) = (small.script.size(), folder.path().join("script.json"));
+        self.print(&format!("Shrunk to {size}. To run it again: --replay {}", file.display()))?;
         let played = self.play((test, &small.script), folder, true)?;
         self.conclude(&played, &began, folder)
     }

@@ -30,6 +30,7 @@ mod store_cli;
 mod store_page;
 mod sweep_cli;
 mod teaching_cli;
+mod test_cli;
 mod undone;
 
 #[cfg(target_arch = "wasm32")]

@@ -30,6 +30,8 @@ const HOSTS: [&str; 4] = ["-p", "switchyard-tests", "--test", "hosts"];
 const TESTED_FEATURES: [&str; 2] = ["cli", "history"];
 /// The tests that count instructions under Valgrind. They take a minute, and run only with the workspace.
 const COUNTED: &str = "growth::no_cost_bends_upwards";
+/// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of its tests.
+const PYTHON: [&str; 3] = ["static/manual/nodes/python", "core/src/cli/test/preload", "core/tests/nodes"];
 /// The long soak: how many seeds, of each protocol or of a soak that draws its own.
 const SOAKS: [(&str, Option<&str>); 3] = [("20000", None), ("20000", Some("resilience")), ("3000", Some("progress"))];
 
@@ -106,6 +108,7 @@ impl Checks<'_> {
             // An error of the compiler comes again when the site is built.
             let wasm = threads.spawn(|| compile(root, Profile::Release, &programs));
             self.check_scripts();
+            self.check_python();
             // The program that writes the books and the one that runs tests in wasm are among what native tests compile.
             let (true, Some(browser)) = (self.lint_and_compile(), &browser) else {
                 self.native_tests();
@@ -131,14 +134,30 @@ impl Checks<'_> {
     }
 
     fn check_scripts(&mut self) {
-        let lints = ["--config", "tests/oxlint.json", "--deny-warnings", "static", "tests", "web"];
+        let lints = ["--config", "tests/oxlint.json", "--deny-warnings", "core", "static", "tests", "web"];
         self.with_node("linting the JavaScript", ("the linter", tools::oxlint), &lints);
         let project = ["--project", "static/header"];
         self.with_node("the types of the site's scripts", ("the type checker", tools::typescript), &project);
         let project = ["--project", "static/teach"];
         self.with_node("the types of the teacher's tools", ("the type checker", tools::typescript), &project);
-        let project = ["--project", "static/manual/nodes/javascript"];
-        self.with_node("the types of the example nodes", ("the type checker", tools::typescript), &project);
+        const NODES: &str = "the types of the nodes in JavaScript";
+        let Some(types) = self.step("Node's types", tools::node_types) else { return };
+        let Some(types) = types else { return self.missing(NODES, "npm") };
+        let project = ["--project", "static/manual/nodes/javascript", "--typeRoots", &types.to_string_lossy()];
+        self.with_node(NODES, ("the type checker", tools::typescript), &project);
+    }
+
+    fn check_python(&mut self) {
+        let Some(checkers) = self.step("the checkers of Python", tools::python_checkers) else { return };
+        let Some(checkers) = checkers else { return self.missing("checking the Python", "pip") };
+        let lints = ["ruff", "check", "--config", "static/manual/nodes/python/ruff.toml"];
+        let types = ["mypy", "--strict", "--python-version", "3.10"];
+        for (what, arguments) in [("linting the Python", lints), ("the types of the Python", types)] {
+            let mut command = Command::new("python3");
+            command.current_dir(self.root).env("PYTHONPATH", &checkers).arg("-m").args(arguments).args(PYTHON);
+            command.arg("--cache-dir").arg(target(self.root).join(arguments[0]));
+            self.check(what, command);
+        }
     }
 
     /// Runs a check whose tool is a script for Node.

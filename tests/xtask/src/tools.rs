@@ -22,6 +22,10 @@ const AXE: &str = "4.14.1";
 const OXLINT: &str = "1.99.0";
 /// The npm package that reads types.
 const TYPESCRIPT: &str = "5.9.3";
+/// The npm package with the types of Node's own modules.
+const NODE_TYPES: &str = "20.19.43";
+/// The PyPI packages that lint the Python, and read its types.
+const PYTHON_CHECKERS: [&str; 2] = ["ruff==0.17.8", "mypy==2.5.0"];
 /// The npm packages that turn Markdown into pages, and the editor of many course systems.
 const CONVERTERS: &[&str] =
     &["@mdx-js/mdx@3.1.1", "markdown-it@15.0.3", "react-dom@19.3.1", "react@19.3.1", "tinymce@8.11.1"];
@@ -141,16 +145,24 @@ pub fn scorm() -> Result<Option<PathBuf>> {
 /// # Errors
 /// When there is no home folder to keep it in.
 pub fn python_markdown() -> Result<Option<PathBuf>> {
-    let home = tools_home()?.join(format!("python-markdown-{PYTHON_MARKDOWN}"));
-    if home.join("markdown").is_dir() {
-        return Ok(Some(home));
-    }
-    if on_path("python3").is_none() {
-        return Ok(None);
-    }
-    let flags = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-deps", "--target"];
-    let package = format!("markdown=={PYTHON_MARKDOWN}");
-    Ok(fetch("Python-Markdown", Command::new("python3").args(flags).arg(&home).arg(package)).then_some(home))
+    pip_packages(&[&format!("markdown=={PYTHON_MARKDOWN}")], "markdown")
+}
+
+/// The same with Ruff and mypy.
+///
+/// # Errors
+/// When there is no home folder to keep them in.
+pub fn python_checkers() -> Result<Option<PathBuf>> {
+    pip_packages(&PYTHON_CHECKERS, "mypy")
+}
+
+/// The folder `@types` with those of Node; `None` where there is no npm to get it with.
+///
+/// # Errors
+/// When there is no home folder to keep it in.
+pub fn node_types() -> Result<Option<PathBuf>> {
+    let file = npm_package("@types/node", NODE_TYPES, "@types/node/package.json")?;
+    Ok(file.and_then(|file| Some(file.ancestors().nth(2)?.to_owned())))
 }
 
 /// The dev server of a bundler, a script for Node; `None` where there is no npm to get it with.
@@ -179,6 +191,19 @@ fn npm_packages(name: &str, packages: &[&str], file: &str) -> Result<Option<Path
     let flags = ["install", "--no-audit", "--no-fund", "--loglevel=error", "--prefix"];
     std::fs::create_dir_all(&home)?;
     Ok(fetch(name, Command::new(npm).args(flags).arg(&home).args(packages)).then_some(file))
+}
+
+/// A folder with PyPI packages that have `module`, which are fetched once; `None` without Python, or when they cannot be fetched.
+fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
+    let name = format!("python-{}", packages.join("-").replace("==", "-"));
+    let home = tools_home()?.join(&name);
+    if on_path("python3").is_none() {
+        return Ok(None);
+    }
+    let flags = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-compile", "--target"];
+    let is_there =
+        home.join(module).is_dir() || fetch(&name, Command::new("python3").args(flags).arg(&home).args(packages));
+    Ok(is_there.then_some(home))
 }
 
 /// A program of a conda-forge package, which is fetched once; `None` without micromamba, or when it cannot be fetched.

@@ -20,18 +20,24 @@ pub(super) struct Call<'h> {
     pub(super) ended: usize,
 }
 
-/// The operations in the order of their invocations.
-pub(super) fn pair(history: &[Entry]) -> Vec<Call<'_>> {
-    let (mut calls, mut open) = (Vec::new(), BTreeMap::new());
+/// For each operation of a client, in order, the index of its invocation and that of its outcome.
+#[must_use]
+pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
+    let (mut operations, mut open) = (Vec::new(), BTreeMap::new());
     for (index, entry) in history.iter().enumerate().filter(|(_, entry)| entry.process != Process::Nemesis) {
         if entry.kind == Kind::Invoke {
-            open.insert(entry.process, calls.len());
-            calls.push(Call { invoke: entry, end: entry, invoked: index, ended: index });
+            open.insert(entry.process, operations.len());
+            operations.push((index, None));
         } else if let Some(place) = open.remove(&entry.process) {
-            (calls[place].end, calls[place].ended) = (entry, index);
+            operations[place].1 = Some(index);
         }
     }
-    calls
+    operations
+}
+
+pub(super) fn pair(history: &[Entry]) -> Vec<Call<'_>> {
+    let call = |invoked: usize, ended: usize| Call { invoke: &history[invoked], end: &history[ended], invoked, ended };
+    operations(history).into_iter().map(|(invoked, ended)| call(invoked, ended.unwrap_or(invoked))).collect()
 }
 
 impl<'h> Call<'h> {

@@ -20,7 +20,7 @@ pub fn history_edn(history: &[Entry]) -> String {
             line += &format!(", :node {}", Edn::from(entry.node.as_str()));
         }
         if let Some(failure) = &entry.error {
-            line += &format!(", :error {}", error(failure));
+            line += &format!(", :error {}", failure.to_edn());
         }
         line + if entry.is_final { ", :final? true}\n" } else { "}\n" }
     };
@@ -31,7 +31,7 @@ pub fn history_edn(history: &[Entry]) -> String {
 #[must_use]
 pub fn history_txt(history: &[Entry]) -> String {
     let line = |entry: &Entry| {
-        let error = entry.error.as_ref().map(|failure| format!("\t{}", error(failure))).unwrap_or_default();
+        let error = entry.error.as_ref().map(|failure| format!("\t{}", failure.to_edn())).unwrap_or_default();
         format!("{}\t:{}\t{}\t{}{error}\n", process(entry), entry.kind.name(), Edn::keyword(entry.f), value(entry))
     };
     history.iter().map(line).collect()
@@ -43,14 +43,18 @@ pub fn results_edn(results: &Edn) -> String {
     indented(results, 0) + "\n"
 }
 
-pub(super) fn error(failure: &Failure) -> Edn {
-    let name = Edn::keyword(failure.name());
-    match failure {
-        Failure::Timeout => name,
-        Failure::Error(code, text) if failure.name() == "unknown" => {
-            Edn::List(vec![name, (*code).into(), text.as_str().into()])
+impl Failure {
+    /// The `:error` of its entry.
+    #[must_use]
+    pub fn to_edn(&self) -> Edn {
+        let name = Edn::keyword(self.name());
+        match self {
+            Self::Timeout => name,
+            Self::Error(code, text) if self.name() == "unknown" => {
+                Edn::List(vec![name, (*code).into(), text.as_str().into()])
+            }
+            Self::Error(_, text) | Self::Malformed(text) => Edn::List(vec![name, text.as_str().into()]),
         }
-        Failure::Error(_, text) | Failure::Malformed(text) => Edn::List(vec![name, text.as_str().into()]),
     }
 }
 

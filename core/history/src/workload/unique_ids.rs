@@ -1,9 +1,8 @@
 //! `unique-ids`: no 2 answers have equal ids. Ids are any JSON, compared by structure.
 
 use super::Edn;
-use super::calls::{Call, comparable, items, shown};
+use super::calls::{Call, comparable, shown};
 use super::report::{Finding, Part};
-use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
 /// The most duplicated ids that are listed.
@@ -15,7 +14,7 @@ pub(super) fn check(calls: &[Call]) -> Part {
         ids.entry(comparable(&call.end.value)).or_default().push(call);
     }
     let mut duplicated: Vec<_> = ids.values().filter(|calls| calls.len() > 1).collect();
-    duplicated.sort_by_key(|calls| (is_rounded(&calls[0].end.value), calls[1].ended));
+    duplicated.sort_by_key(|calls| calls[1].ended);
     let id = |calls: &Vec<&Call>| Edn::from(calls[0].end.value.clone());
     let counts = duplicated.iter().take(DUPLICATED_MAX).map(|calls| (id(calls), calls.len().into()));
     let acknowledged: usize = ids.values().map(Vec::len).sum();
@@ -37,18 +36,5 @@ fn finding(first: &Call, second: &Call) -> Finding {
     let (id, entries) = (&first.end.value, [first.ended, second.ended]);
     let [one, other] = [first, second].map(|call| format!("{} at {}", call.node(), call.time()));
     let sentence = format!("the id {} was given out twice, by {one} and by {other}", shown(id));
-    if is_rounded(id) {
-        let sentence = format!("{sentence}, or only rounds to the same: send numbers beyond 64 bits as strings");
-        return Finding::new("duplicated", sentence, entries).undecided();
-    }
     Finding::new("duplicated", sentence, entries)
-}
-
-/// An integer beyond 64 bits is parsed as a float, which many integers share.
-fn is_rounded(id: &Json) -> bool {
-    match id {
-        Json::Number(number) => number.is_f64() && number.as_f64().is_some_and(|it| it.abs() >= i64::MAX as f64),
-        Json::Object(fields) => fields.values().any(is_rounded),
-        _ => items(id).iter().any(is_rounded),
-    }
 }

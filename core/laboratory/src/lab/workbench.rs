@@ -38,6 +38,8 @@ mod carriers;
 mod verdict;
 mod recording;
 mod shrink;
+#[cfg(test)]
+mod tests;
 
 pub use challenge::{CHALLENGES, Challenge};
 pub use nemesis::Nemesis;

@@ -2,51 +2,16 @@
 
 #![allow(unsafe_code)] // the standard library has no signals
 
+mod children;
+
+pub use children::{Group, kill_groups, supervise};
+
 use std::ffi::{CString, OsStr, c_char, c_int};
 use std::ptr;
-use std::sync::atomic::{AtomicI32, AtomicPtr, Ordering::SeqCst};
+use std::sync::atomic::{AtomicPtr, Ordering::SeqCst};
 
 /// Null, or a path that is never freed: a handler may read it at any moment.
 static FILE: AtomicPtr<c_char> = AtomicPtr::new(ptr::null_mut());
-
-/// The process groups that must not outlive the program; 0 marks a free place. 2 runs of 100 nodes need 200 places.
-static GROUPS: [AtomicI32; 4_096] = [const { AtomicI32::new(0) }; _];
-
-/// A process group, which is killed when this is dropped or the program ends.
-pub struct Group {
-    id: i32,
-    /// None when the table is full: then only dropping kills it.
-    place: Option<&'static AtomicI32>,
-}
-
-impl Group {
-    /// The group that a child process leads.
-    pub fn of(leader: u32) -> Self {
-        handle_signals();
-        let id = leader.cast_signed();
-        Self { id, place: GROUPS.iter().find(|place| place.compare_exchange(0, id, SeqCst, SeqCst).is_ok()) }
-    }
-
-    pub fn signal(&self, signal: c_int) {
-        // SAFETY: the call takes no pointer.
-        unsafe { libc::killpg(self.id, signal) };
-    }
-}
-
-impl Drop for Group {
-    fn drop(&mut self) {
-        self.signal(libc::SIGKILL);
-        self.place.inspect(|place| place.store(0, SeqCst));
-    }
-}
-
-/// Async-signal-safe.
-pub fn kill_groups() {
-    for id in GROUPS.iter().map(|place| place.load(SeqCst)).filter(|id| *id > 0) {
-        // SAFETY: the call takes no pointer.
-        unsafe { libc::kill(-id, libc::SIGKILL) };
-    }
-}
 
 /// It takes the place of the file that was named before.
 pub fn remove_on_signal(file: &OsStr) {

@@ -80,20 +80,21 @@ impl Bench {
         let preloads = (self.clock != Clock::Real).then_some(&self.preloads);
         let logs = test.nodes.iter().map(log).collect::<Result<_>>()?;
         let mut cluster = Cluster::new(&self.program, preloads, test.init_timeout, logs);
-        let run = test.run(script, &mut cluster);
+        let mut run = test.run(script, &mut cluster);
+        run.abort = run.abort.or_else(|| cluster.unnoticed_exit());
         cluster.stop();
-        let clause =
-            |abort: &Abort| abort.node.map_or(String::new(), |node| format!("{} ", test.nodes[node])) + &*abort.what;
+        let clause = |abort: &Abort| format!("{} {}", test.nodes[abort.node], abort.what);
         let crash = run.abort.as_ref().map(|abort| {
-            let mut message = clause(abort);
+            let (mut message, member) = (clause(abort), &cluster.members[abort.node]);
             message.extend(abort.line.iter().map(|line| format!("\n  the line: {line}")));
-            if let Some(member) = abort.node.map(|node| &cluster.members[node]) {
-                message += &format!("\n  its last input: {}{}", member.last_input, member.log.end());
-            }
+            message
+                .extend(member.last_input.iter().map(|line| format!("\n  its last input: {line}{}", member.log.end())));
             message
         });
-        // A node that cannot even be initialised may have a quarrel with the preload.
-        let is_obstacle = |abort: &&Abort| cluster.needs_real_time || run.began.is_none() && abort.node.is_some();
+        // The preload may be why a node that has started cannot be initialised.
+        let is_obstacle = |abort: &&Abort| {
+            cluster.needs_real_time || run.began.is_none() && cluster.members[abort.node].last_input.is_some()
+        };
         let obstacle = run.abort.as_ref().filter(|_| preloads.is_some()).filter(is_obstacle).map(clause);
         let silent = run.silent_nodes().into_iter().take(3).map(|(node, request)| {
             let (name, log) = (&test.nodes[node], cluster.members[node].log.end());

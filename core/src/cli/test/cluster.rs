@@ -10,6 +10,7 @@ use super::program::Program;
 use crate::cli::wall::Stopwatch;
 use serde_json::Value;
 use std::collections::VecDeque;
+use std::process::Command;
 use std::time::Duration;
 use switchyard::clock::{self, Time};
 use switchyard::hint::cut;
@@ -20,7 +21,10 @@ pub struct Cluster<'a> {
     /// None in real time.
     preloads: Option<&'a Preloads>,
     hang_timeout: clock::Duration,
+    cores: usize,
     stopwatch: Stopwatch,
+    /// When the latest input was written.
+    written: Duration,
     pub members: Vec<Member>,
     /// In virtual time, the node that has not become idle after its input, and that input's time. In real time, the nodes that
     /// have lines, and when those were read.
@@ -32,24 +36,28 @@ pub struct Cluster<'a> {
 }
 
 pub struct Member {
+    /// What starts its process, until that is done.
+    command: Option<Command>,
     process: Option<Process>,
     pub log: Log,
     /// The beginning of the latest message that it was given.
-    pub last_input: String,
+    pub last_input: Option<String>,
     has_joined: bool,
 }
 
 impl<'a> Cluster<'a> {
     pub fn new(program: &'a Program, preloads: Option<&'a Preloads>, hang: clock::Duration, logs: Vec<Log>) -> Self {
-        let member = |log| Member { process: None, log, last_input: String::new(), has_joined: false };
+        let member = |log| Member { process: None, log, last_input: None, command: None, has_joined: false };
         Self {
             program,
             preloads,
             hang_timeout: hang,
+            cores: crate::cli::cores(),
             stopwatch: Stopwatch::start(),
             members: logs.into_iter().map(member).collect(),
             speakers: VecDeque::new(),
             polled: None,
+            written: Duration::ZERO,
             needs_real_time: false,
         }
     }
@@ -60,18 +68,34 @@ impl<'a> Cluster<'a> {
         self.members.iter_mut().for_each(Member::stop);
     }
 
-    fn start(&mut self, now: Time, node: usize, seed: u64) -> Result<(), String> {
+    /// The end of a node whose output is kept open by a child of its own.
+    pub fn unnoticed_exit(&mut self) -> Option<Abort> {
+        let mut members = self.members.iter_mut().enumerate();
+        members.find_map(|(node, member)| Some(Abort::by(node, member.process.as_mut()?.exit()?)))
+    }
+
+    fn prepare(&mut self, now: Time, node: usize, seed: u64) {
         let mut command = self.program.command();
         self.preloads.inspect(|preloads| preloads.offer(&mut command, now, seed));
-        let process = Process::start(command).map_err(|error| self.program.why_not_started(&error))?;
-        let member = &mut self.members[node];
-        (member.process, member.has_joined) = (Some(process), false);
+        (self.members[node].command, self.members[node].has_joined) = (Some(command), false);
+    }
+
+    /// Starts a node for its first line, and 1 more for each further core. In virtual time the others would only keep it from
+    /// answering in time, and may turn out not to be needed.
+    fn start_from(&mut self, node: usize) -> Result<(), String> {
+        for member in self.members[node..].iter_mut().take(self.cores) {
+            if let Some(command) = member.command.take() {
+                member.process = Some(Process::start(command).map_err(|error| self.program.why_not_started(&error))?);
+            }
+        }
         Ok(())
     }
 
     fn write(&mut self, now: Time, node: usize, line: Option<&str>) -> Result<(), String> {
+        self.start_from(node)?;
         let member = &mut self.members[node];
-        line.inspect(|line| member.last_input = cut(line, 300));
+        line.inspect(|line| member.last_input = Some(cut(line, 300)));
+        self.written = self.stopwatch.elapsed();
         self.speakers.extend(self.preloads.map(|_| (node, now)));
         let process = member.process.as_mut().expect("the host tells nothing to a node that is down");
         match (line, member.has_joined) {
@@ -104,11 +128,11 @@ impl<'a> Cluster<'a> {
     }
 
     fn listen_in_virtual_time(&mut self) -> Result<Option<(Time, usize, Output)>, Abort> {
-        let (began, hang_timeout) = (Stopwatch::start(), Duration::from_micros(self.hang_timeout.0));
+        let deadline = self.written + Duration::from_micros(self.hang_timeout.0);
         while let Some(&(node, now)) = self.speakers.front() {
             let member = &mut self.members[node];
             let Some(line) = member.next_line(node)? else {
-                let Some(timeout) = hang_timeout.checked_sub(began.elapsed()) else {
+                let Some(timeout) = deadline.checked_sub(self.stopwatch.elapsed()) else {
                     let what = format!("did not become idle within {}", self.hang_timeout);
                     return Err(self.give_up(node, what));
                 };
@@ -149,12 +173,13 @@ impl Nodes for Cluster<'_> {
     fn tell(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
         let process = self.members[node].process.as_ref();
         match input {
-            Input::Start(seed) => self.start(now, node, seed).map_err(|what| Abort { node: None, what, line: None })?,
+            Input::Start(seed) => self.prepare(now, node, seed),
             Input::Line(line) => self.write(now, node, Some(line)).map_err(|what| Abort::by(node, what))?,
             Input::Alarm => self.write(now, node, None).map_err(|what| Abort::by(node, what))?,
             Input::Pause => process.into_iter().for_each(|process| process.signal(libc::SIGSTOP)),
             Input::Resume => process.into_iter().for_each(|process| process.signal(libc::SIGCONT)),
             Input::Kill => self.members[node].stop(),
+            _ => unreachable!("the host has no other input"),
         }
         Ok(())
     }
@@ -185,6 +210,7 @@ impl Member {
     }
 
     fn stop(&mut self) {
+        self.command = None;
         self.process.take().into_iter().for_each(|process| process.stop(&mut self.log));
     }
 }

@@ -3,7 +3,7 @@
 #![allow(unsafe_code)] // the standard library has no `poll`, and no signals
 
 use super::log::Log;
-use crate::cli::output::signal::Group;
+use crate::cli::output::signal::{Group, supervise};
 use std::collections::VecDeque;
 use std::io::{self, Read, Write as _};
 use std::os::fd::AsRawFd;
@@ -19,7 +19,7 @@ const CHUNK: usize = 65_536;
 
 pub struct Process {
     child: Child,
-    group: Option<Group>,
+    group: Group,
     stdin: ChildStdin,
     /// None after its end.
     stdout: Option<ChildStdout>,
@@ -43,8 +43,9 @@ impl Process {
                 Ok(())
             });
         }
+        supervise();
         let mut child = command.spawn()?;
-        let group = Some(Group::of(child.id()));
+        let group = Group::of(child.id());
         let (stdin, stdout, stderr) =
             (child.stdin.take().expect("it is piped"), child.stdout.take(), child.stderr.take());
         let (unwritten, partial, lines) = Default::default();
@@ -117,13 +118,17 @@ impl Process {
         self.stdout.is_none() && self.lines.is_empty()
     }
 
-    /// How it ended, in words. A process closes its output a moment before it can be waited for.
+    /// How it has ended, in words; none while it runs.
+    pub fn exit(&mut self) -> Option<String> {
+        let status = self.child.try_wait().ok()??;
+        Some(status.code().map_or(format!("was ended by {status}"), |code| format!("exited with status {code}")))
+    }
+
+    /// Why its output has ended. A process closes that a moment before it can be waited for.
     pub fn ending(&mut self) -> String {
         for _ in 0..2_000 {
-            if let Ok(Some(status)) = self.child.try_wait() {
-                return status
-                    .code()
-                    .map_or(format!("was ended by {status}"), |code| format!("exited with status {code}"));
+            if let Some(exit) = self.exit() {
+                return exit;
             }
             std::thread::sleep(Duration::from_millis(1));
         }
@@ -131,19 +136,18 @@ impl Process {
     }
 
     pub fn signal(&self, signal: libc::c_int) {
-        self.group.iter().for_each(|group| group.signal(signal));
+        self.group.signal(signal);
     }
 
     /// Kills it, and takes the rest of its log.
     pub fn stop(mut self, log: &mut Log) {
-        self.group = None;
+        self.signal(libc::SIGKILL);
         read(&mut self.stderr, |bytes| log.write(bytes));
     }
 }
 
 impl Drop for Process {
     fn drop(&mut self) {
-        self.group = None;
         // It may have left its group. Neither call fails but for a process that is gone already.
         let _ = (self.child.kill(), self.child.wait());
     }

@@ -25,14 +25,12 @@ impl Program {
     pub fn command(&self) -> Command {
         let mut command = Command::new(&self.path);
         command.args(&self.arguments).current_dir(env::temp_dir()).env_remove("SWITCHYARD_SEED");
-        // Python keeps what it prints to a pipe until a buffer is full, and a node that has not flushed would seem to hang.
-        command.env("PYTHONUNBUFFERED", "1");
         command
     }
 
     pub fn why_not_started(&self, error: &io::Error) -> String {
         let is_script = matches!(error.raw_os_error(), Some(libc::ENOENT | libc::ENOEXEC));
         let hint = if is_script { "; a script must name its interpreter, as in #!/usr/bin/env python3" } else { "" };
-        format!("{} cannot be started: {error}{hint}", self.path.display())
+        format!("cannot be started from {}: {error}{hint}", self.path.display())
     }
 }

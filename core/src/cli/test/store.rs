@@ -56,7 +56,7 @@ impl Folder {
         write("script.json", &run.script.to_json())?;
         write("jepsen.log", console)?;
         write("recording.json", &run.recording(reason).to_json())?;
-        let width = (120 * run.test.nodes.len() as u32).clamp(800, 2_400);
+        let width = (120 * run.test.nodes.len() as u32).clamp(960, 2_400);
         let options = Options { view: View::Messages, theme: Theme::Light, width, ..Options::default() };
         write("messages.svg", &Judged::new(run.excerpt(reason), None)?.draw(&options).svg)?;
         self.link("latest");

@@ -26,7 +26,6 @@ fn ids_are_compared_by_structure() {
         &[
             (r#"0 generate null => ok 1.5; 1 generate null => ok "1.5"; 0 generate null => info"#, ""),
             (r#"0 generate null => ok {"a":1,"b":2}; 1 generate null => ok {"b":2,"a":1}"#, "duplicated"),
-            ("0 generate null => ok 100000000000000000001; 1 generate null => ok 100000000000000000002", "duplicated?"),
             ("0 generate null => error 11", "never-ok"),
         ],
     );

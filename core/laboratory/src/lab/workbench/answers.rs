@@ -55,6 +55,22 @@ pub(super) fn read(workload: Workload, request: &str, mut body: Value) -> Result
     }
 }
 
+/// A line of JSON in which integers beyond 64 bits have become strings. They would be parsed as floats, which many ids share.
+pub(super) fn quote_long_integers(line: &str) -> String {
+    let (mut quoted, mut is_in_string, mut is_escaped) = (String::new(), false, false);
+    let ends_word = |letter: char| !letter.is_ascii_alphanumeric() && !"+-.".contains(letter);
+    for piece in line.split_inclusive(ends_word) {
+        let (word, end) = piece.split_at(piece.trim_end_matches(ends_word).len());
+        let is_integer = !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit() || byte == b'-');
+        let is_long = !is_in_string && is_integer && word.parse::<i64>().is_err() && word.parse::<u64>().is_err();
+        quoted.extend(if is_long { ["\"", word, "\"", end] } else { ["", word, "", end] });
+        let is_plain = is_escaped && word.is_empty();
+        is_in_string ^= end == "\"" && !is_plain;
+        is_escaped = end == "\\" && !is_plain;
+    }
+    quoted
+}
+
 fn is_log(value: &Value) -> bool {
     value.is_null() || is_list_of(value, 2, |entry| entry[0].is_i64())
 }
@@ -74,6 +90,15 @@ mod tests {
     use serde_json::json;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn only_integers_beyond_64_bits_are_quoted() {
+        let long = |line: &str| line.replace('N', "18446744073709551616");
+        assert_eq!(
+            quote_long_integers(&long(r#"["\" N \\",N,-N,0.N,-7,"é\n",N]"#)),
+            long(r#"["\" N \\","N","-N",0.N,-7,"é\n","N"]"#)
+        );
+    }
 
     #[test]
     fn an_answer_has_exactly_its_fields() {

@@ -12,8 +12,10 @@ use std::collections::BTreeSet;
 use switchyard_history::workload::Missing;
 
 /// What became of a value on its way to a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Loss {
-    /// The `id`s of the messages between servers that carried it.
+    pub missing: Missing,
+    /// The `id`s of the messages between servers that carried it to a node that lacked it.
     pub carriers: Vec<usize>,
     /// When it was lost.
     pub at: Time,
@@ -36,9 +38,10 @@ impl Run {
         let mut learned = (origin == node).then_some(since);
         for (id, sent) in later().filter(|(_, sent)| sent.line.as_ref().is_some_and(|line| line.contains(&text))) {
             let may_know = !matches!(sent.from, Address::Node(from) if !informed.contains(&from));
-            if may_know && occurs(value, &sent.body()) {
+            let Address::Node(to) = sent.to else { continue };
+            if may_know && !informed.contains(&to) && occurs(value, &sent.body()) {
                 carriers.push(id);
-                if let (Address::Node(to), Fate::Arrived(at)) = (sent.to, sent.fate) {
+                if let Fate::Arrived(at) = sent.fate {
                     informed.insert(to);
                     learned = learned.or((to == node).then_some(at));
                 }
@@ -51,16 +54,22 @@ impl Run {
                 let (got, killed) = (seconds(learned), seconds(down.start));
                 (down.start, format!("{name} forgot {value}: it got it at {got}, and was killed at {killed}"))
             }
+            // The nodes talk, and spell their values in some other way.
+            None if carriers.is_empty() && later().any(|(_, sent)| sent.to == Address::Node(node)) => return None,
             None => {
                 let is_news = |sent: &&Sent| matches!(sent.to, Address::Node(to) if !informed.contains(&to));
                 let failed: Vec<_> = carriers.iter().map(|id| &messages[*id]).filter(is_news).collect();
                 let direct: Vec<_> = failed.iter().copied().filter(|sent| sent.to == Address::Node(node)).collect();
-                let (failed, whither) = if direct.is_empty() { (failed, "further") } else { (direct, "there") };
-                let why = fates(&failed, whither).unwrap_or_else(|| "no message carried it there".to_owned());
+                let (failed, whither) = match informed.len() {
+                    _ if !direct.is_empty() => (direct, "there".to_owned()),
+                    1 => (failed, format!("beyond {}", call.node)),
+                    count => (failed, format!("beyond the {count} nodes that had it")),
+                };
+                let why = fates(&failed, &whither).unwrap_or_else(|| "no message carried it there".to_owned());
                 (failed.last().map_or(since, |sent| sent.at), format!("{name} never learned {value}: {why}"))
             }
         };
-        Some(Loss { carriers, at, sentence })
+        Some(Loss { missing: missing.clone(), carriers, at, sentence })
     }
 }
 

@@ -6,6 +6,7 @@ use switchyard_history::workload::{Options, Workload};
 
 /// A challenge is passed when all its tests are valid.
 #[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
 pub struct Challenge {
     /// Such as `3c`.
     pub name: &'static str,

@@ -233,11 +233,17 @@ impl Host<'_> {
     }
 }
 
-/// An operation that changes nothing has failed whatever the error. Maelstrom's clients of sets and counters tell no errors apart.
+/// True for a failure that Maelstrom's client does not handle. Those of sets and counters handle none.
+pub(super) fn is_exception(failure: &Failure, workload: Workload) -> bool {
+    matches!(failure, Failure::Malformed(_))
+        || matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter)
+}
+
+/// An operation that changes nothing has failed whatever the error.
 fn kind_of(failure: &Failure, workload: Workload, f: &str) -> Kind {
-    match (failure, workload, f) {
-        (Failure::Malformed(_), ..) | (_, Workload::GSet | Workload::GCounter | Workload::PnCounter, _) => Kind::Info,
-        (_, _, "read" | "assign") => Kind::Fail,
+    match f {
+        _ if is_exception(failure, workload) => Kind::Info,
+        "read" | "assign" => Kind::Fail,
         _ if failure.is_definite() => Kind::Fail,
         _ => Kind::Info,
     }

@@ -58,7 +58,8 @@ impl Host<'_> {
             "list_committed_offsets" => {
                 let keys = || asked.as_array().into_iter().flatten().filter_map(Value::as_str);
                 let positions = &mut self.workers[worker].positions;
-                let position = |key: &str| positions.get(key).copied().or(answer[key].as_i64()).unwrap_or(0);
+                // Many nodes list -1 for a key without a commit.
+                let position = |key: &str| positions.get(key).copied().or(answer[key].as_i64()).unwrap_or(0).max(0);
                 *positions = keys().map(|key| (key.to_owned(), position(key))).collect();
                 Some(Value::Object(keys().map(|key| (key.to_owned(), answer[key].clone())).collect()))
             }

@@ -1,6 +1,7 @@
 //! The life of a node: its start and initialisation, and the faults of the script. A fault that finds nothing to do, such as the
 //! pause of a node that is down, does nothing.
 
+use super::clients::Worker;
 use super::host::{Event, FIRST, Host, Phase};
 use super::journal::{Address, Fate};
 use super::nemesis::Effect;
@@ -51,9 +52,12 @@ impl Host<'_> {
         match failure {
             Some(Failure::Malformed(why)) => Err(refusal(why)),
             Some(Failure::Error(code, _)) => Err(refusal(format!("expected {request}_ok, but found error {code}"))),
-            Some(_) => Err(Abort::by(node, format!("did not answer {request} within {}", self.test.init_timeout))),
+            Some(_) => {
+                let hint = "an answer needs in_reply_to, a line break and a flush";
+                Err(Abort::by(node, format!("did not answer {request} within {} ({hint})", self.test.init_timeout)))
+            }
             None if request == "init" && self.test.workload == Workload::Broadcast => {
-                self.request(node, "topology", json!({"topology": self.topology()}));
+                self.send_topology(node);
                 Ok(())
             }
             None => {
@@ -61,6 +65,17 @@ impl Host<'_> {
                 Ok(())
             }
         }
+    }
+
+    /// At the start it waits for the last `init_ok`: a node may greet its neighbours, which must know their names by then.
+    fn send_topology(&mut self, initialised: usize) {
+        let nodes = match self.phase {
+            Phase::Initialising if !self.workers.iter().all(Worker::is_free) => return,
+            Phase::Initialising => 0..self.members.len(),
+            _ => initialised..initialised + 1,
+        };
+        let body = json!({"topology": self.topology()});
+        nodes.for_each(|node| self.request(node, "topology", body.clone()));
     }
 
     fn topology(&self) -> Map<String, Value> {

@@ -7,6 +7,8 @@ use super::consumer::Logs;
 use super::faults::{Health, Member};
 use super::generator::Call;
 use super::journal::Journal;
+use super::nemesis::Effect;
+use super::network::HOP;
 use super::services::Services;
 use super::{Abort, Input, Nodes, Output, Run, Script, Test};
 use crate::clock::{Duration, Time};
@@ -149,7 +151,7 @@ impl<'a> Host<'a> {
             Output::Alarm(None) => self.agenda.cancel_timer(node, ()),
             Output::Alarm(Some(at)) => {
                 // An alarm that is due at once would keep time from passing.
-                let delay = Duration(at.0.saturating_sub(self.now.0).clamp(1, Duration::LONGEST.0));
+                let delay = Duration(at.0.saturating_sub(self.now.0).clamp(HOP.0, Duration::LONGEST.0));
                 self.agenda.set_timer(self.now, (node, ()), [delay; 2], Rng::at(0, [0; 2]), |(), _| Event::Alarm);
             }
         }
@@ -207,6 +209,9 @@ impl<'a> Host<'a> {
             Phase::Initialising if self.members.iter().all(|member| member.health == Health::Up) => self.operate(),
             Phase::Draining if has_final_reads && are_free() => {
                 self.phase = Phase::Recovering;
+                for fault in self.faults.clone() {
+                    self.schedule(self.now, FIRST, Event::End(fault));
+                }
                 self.schedule(self.now + RECOVERY, LAST, Event::FinalReads);
             }
             Phase::Draining | Phase::Final(_) if are_free() => self.phase = Phase::Over,
@@ -218,7 +223,10 @@ impl<'a> Host<'a> {
         (self.phase, self.run.began) = (Phase::Operating, Some(self.now));
         for (place, fault) in self.script.faults.iter().enumerate() {
             self.schedule(self.scripted(fault.from), FIRST, Event::Begin(place));
-            self.schedule(self.scripted(fault.until), FIRST, Event::End(place));
+            // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its end is not available.
+            if fault.until.0 < self.test.time_limit.0 || !matches!(fault.effect, Effect::Cut(_)) {
+                self.schedule(self.scripted(fault.until), FIRST, Event::End(place));
+            }
         }
         self.schedule_call(0);
         self.schedule(self.now + self.test.time_limit, LAST, Event::TimeLimit);

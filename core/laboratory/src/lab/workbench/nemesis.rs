@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 /// A source of faults. None of them touches clients or services.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Nemesis {
     /// Cuts in both directions, in one of Maelstrom's 4 shapes.
     Partition,

@@ -3,6 +3,7 @@
 //! A message is delivered as it was printed, with an `id` added, so its numbers and the order of its fields stay as they are. A cut
 //! takes the messages that are sent while it lasts.
 
+use super::answers::quote_long_integers;
 use super::faults::Health;
 use super::host::{Event, Host};
 use super::journal::{Address, Fate, MESSAGES_MAX, Sent};
@@ -15,9 +16,10 @@ use crate::lab::timed::USUAL;
 use crate::rng::Rng;
 use serde_json::Value;
 use std::sync::Arc;
+use switchyard_history::workload::Workload;
 
 /// The least time between servers. Without it, a node that asks a service until something changes would stop virtual time.
-const HOP: Duration = Duration(100);
+pub(super) const HOP: Duration = Duration(100);
 /// The most messages of a node within a second.
 const FLOOD: u32 = 50_000;
 /// The most bytes of messages that have not arrived.
@@ -105,6 +107,9 @@ impl Host<'_> {
         for event in [Event::Deliver(id, line)].into_iter().chain(copy) {
             if is_between_servers {
                 arrival = arrival + Duration::from_millis(self.latency.sample(&mut rng).0 / 1_000).max(HOP);
+            } else if !from.is_client() && !to.is_client() {
+                // A request that is forwarded under its client's name may go round in a circle.
+                arrival = arrival + HOP;
             }
             self.in_flight += length;
             self.agenda.push(arrival, USUAL, lane, event);
@@ -129,12 +134,16 @@ impl Host<'_> {
         self.in_flight -= line.len();
         let sent = &mut self.run.journal.messages[id];
         sent.fate = Fate::Arrived(self.now);
-        let parsed = || serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent");
+        let parsed =
+            |line: &str| serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent");
         match sent.to {
             Address::Node(node) if self.members[node].health == Health::Down => sent.fate = Fate::Dropped,
             Address::Node(node) => self.nodes.tell(self.now, node, Input::Line(line))?,
-            Address::Client(client) => self.on_answer(client, parsed()["body"].take(), line)?,
-            Address::Service(service) => self.on_request(service, &parsed()),
+            Address::Client(client) if self.test.workload == Workload::UniqueIds => {
+                self.on_answer(client, parsed(&quote_long_integers(line))["body"].take(), line)?;
+            }
+            Address::Client(client) => self.on_answer(client, parsed(line)["body"].take(), line)?,
+            Address::Service(service) => self.on_request(service, &parsed(line)),
         }
         Ok(())
     }

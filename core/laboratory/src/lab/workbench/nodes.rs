@@ -15,6 +15,7 @@ pub trait Nodes {
 
 /// What happens to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Input<'l> {
     /// It starts without memory. In virtual time, all its random numbers follow from this seed.
     Start(u64),
@@ -32,6 +33,7 @@ pub enum Input<'l> {
 
 /// What a node does.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Output {
     /// It prints a line, which should be a message.
     Line(String),
@@ -41,10 +43,11 @@ pub enum Output {
 
 /// Why a run ends without a verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Abort {
-    /// The node at fault, if it is one.
-    pub node: Option<usize>,
-    /// What it did, without its name; else a whole clause.
+    /// The node at fault.
+    pub node: usize,
+    /// What it did, without its name.
     pub what: String,
     /// The line of its output that shows it.
     pub line: Option<String>,
@@ -53,7 +56,7 @@ pub struct Abort {
 impl Abort {
     /// An abort that no single line shows.
     pub fn by(node: usize, what: impl Into<String>) -> Self {
-        Self { node: Some(node), what: what.into(), line: None }
+        Self { node, what: what.into(), line: None }
     }
 
     /// The same with its line.

@@ -1,5 +1,6 @@
 //! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on the lane of its node.
 
+use super::carriers::Loss;
 use super::journal::{Address, Fate, Sent};
 use super::nemesis::Effect;
 use super::services::SERVICES;
@@ -10,7 +11,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_diagram::{Broken, Language, Mark, Message, Recording, Scale, Span, Text, Tone, text};
 use switchyard_history::Holds;
-use switchyard_history::workload::{Entry, Kind, Process};
+use switchyard_history::workload::{Entry, operations};
 
 /// The most messages of a recording, and the most operations. A longer run keeps those around its violation, or the first.
 const EVENTS_MAX: usize = 50_000;
@@ -19,10 +20,11 @@ impl Run {
     /// All messages between servers, with the operations and the faults.
     #[must_use]
     pub fn recording(&self, reason: Option<&Reason>) -> Recording {
-        let (messages, focus) = (&self.journal.messages, reason.map_or(Time::ZERO, |reason| reason.at));
+        let messages = &self.journal.messages;
+        let focus = reason.map_or(Time::ZERO, |reason| reason.loss.as_ref().map_or(reason.at, |loss| loss.at));
         let ids: Vec<_> = (0..messages.len()).filter(|id| !messages[*id].to.is_client()).collect();
         let ids: Vec<_> = ids.into_iter().filter(|id| !messages[*id].from.is_client()).collect();
-        let operations = self.operations();
+        let operations = operations(&self.history);
         let kept_ids = around(&ids, |id| messages[*id].at <= focus);
         let kept_operations = around(&operations, |(call, _)| self.history[*call].time / 1_000 <= focus.0);
         let mut recording = self.recording_of(kept_ids, kept_operations, reason);
@@ -35,33 +37,21 @@ impl Run {
         recording
     }
 
-    /// For a lost value, only the messages that carried it and the operations that show the loss; else the whole recording.
+    /// For a lost value, only its broadcast, the messages that spread it and the final reads; else the whole recording.
     #[must_use]
     pub fn excerpt(&self, reason: Option<&Reason>) -> Recording {
-        let Some((cited, carriers)) = reason.and_then(|it| Some((&it.entries, it.carriers.as_ref()?))) else {
+        let Some(Loss { missing, carriers, .. }) = reason.and_then(|it| it.loss.as_ref()) else {
             return self.recording(reason);
         };
-        let mut operations = self.operations();
-        operations.retain(|(call, outcome)| cited.contains(call) || outcome.is_some_and(|it| cited.contains(&it)));
-        let mut recording = self.recording_of(around(carriers, |_| false), &operations, reason);
+        let mut operations = operations(&self.history);
+        operations.retain(|(call, _)| *call == missing.invoked || self.history[*call].is_final);
+        let (mut recording, value) =
+            (self.recording_of(around(carriers, |_| false), &operations, reason), &missing.value);
+        recording.facts.push(text!(
+            "Only messages that carried {value} to a node without it are shown.",
+            "图中只画出把 {value} 带给尚无此值的节点的消息。"
+        ));
         recording
-            .facts
-            .push(text!("Only the messages that carried this value are shown.", "图中只画出携带该值的消息。"));
-        recording
-    }
-
-    /// The indexes of each operation's invocation and outcome.
-    pub(super) fn operations(&self) -> Vec<(usize, Option<usize>)> {
-        let (mut operations, mut open) = (Vec::new(), BTreeMap::new());
-        for (index, entry) in self.history.iter().enumerate().filter(|(_, entry)| entry.process != Process::Nemesis) {
-            if entry.kind == Kind::Invoke {
-                open.insert(entry.process, operations.len());
-                operations.push((index, None));
-            } else if let Some(place) = open.remove(&entry.process) {
-                operations[place].1 = Some(index);
-            }
-        }
-        operations
     }
 
     fn recording_of(&self, ids: &[usize], operations: &[(usize, Option<usize>)], reason: Option<&Reason>) -> Recording {
@@ -74,13 +64,7 @@ impl Run {
             let copy = again.get(id).map(|at| Message { arrived: Some(at.0 as i64), ..message.clone() });
             recording.messages.extend([message].into_iter().chain(copy));
         }
-        let is_cited = |index: usize| reason.is_some_and(|reason| reason.entries.contains(&index));
-        for &(call, outcome) in operations {
-            let tone = if is_cited(call) || outcome.is_some_and(is_cited) { Tone::Bad } else { Tone::Plain };
-            let (call, outcome) = (&self.history[call], outcome.map(|index| &self.history[index]));
-            let lane = self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
-            recording.marks.push(Mark { lane, at: (call.time / 1_000) as i64, text: operation(call, outcome), tone });
-        }
+        recording.marks.extend(operations.iter().map(|operation| self.mark(*operation, reason)));
         for (fault, time) in &self.outages {
             self.draw_fault(&self.script.faults[*fault].effect, time, &mut recording);
         }
@@ -91,6 +75,24 @@ impl Run {
             text: Text::same(format!("{}.", reason.sentence)),
         });
         recording
+    }
+
+    fn mark(&self, (call, outcome): (usize, Option<usize>), reason: Option<&Reason>) -> Mark {
+        let is_cited =
+            reason.is_some_and(|it| it.entries.iter().any(|index| *index == call || Some(*index) == outcome));
+        let (call, outcome) = (&self.history[call], outcome.map(|index| &self.history[index]));
+        let lost = reason.and_then(|it| it.loss.as_ref()).map(|loss| &loss.missing.value);
+        let finally_read = outcome.filter(|it| it.is_final).and_then(|it| it.value.as_array());
+        let (text, tone) = match (lost, finally_read) {
+            (Some(value), Some(read)) if read.contains(value) => {
+                (text!("final read has {value}", "最终读取包含 {value}"), Tone::Plain)
+            }
+            (Some(value), Some(_)) => (text!("final read lacks {value}", "最终读取缺少 {value}"), Tone::Bad),
+            (None, _) if is_cited => (operation(call, outcome), Tone::Bad),
+            _ => (operation(call, outcome), Tone::Plain),
+        };
+        let lane = self.test.nodes.iter().position(|name| *name == call.node).unwrap_or_default();
+        Mark { lane, at: (call.time / 1_000) as i64, text, tone }
     }
 
     fn draw_fault(&self, effect: &Effect, time: &Range<Time>, recording: &mut Recording) {
@@ -136,6 +138,8 @@ fn message(sent: &Sent, lanes: &mut Vec<String>) -> Message {
     });
     let arrived = if let Fate::Arrived(at) = sent.fate { Some(at.0 as i64) } else { None };
     let label = short(sent.body()["type"].as_str().unwrap_or_default()).replace(char::is_control, " ");
+    // A message that does not arrive is drawn as a stub, which does not show whom it was for.
+    let label = if arrived.is_some() { label } else { format!("{label} → {}", lanes[to]) };
     Message { from, to, sent: sent.at.0 as i64, arrived, label }
 }
 

@@ -8,6 +8,7 @@ use switchyard_history::workload::Entry;
 
 /// What happened in a run.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Run {
     /// Its settings.
     pub test: Test,

@@ -11,6 +11,7 @@ const VERSION: u32 = 1;
 /// What happens in a run, apart from what the nodes do.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
+#[non_exhaustive]
 pub struct Script {
     version: u32,
     /// Of latencies, losses, services and the nodes' own random numbers.

@@ -18,6 +18,7 @@ const FAULTS_MAX: u64 = 10_000;
 
 /// All that decides a run, besides the seed and the nodes' program.
 #[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
 pub struct Test {
     /// What the clients ask.
     pub workload: Workload,
@@ -57,6 +58,7 @@ pub struct Test {
 
 /// The distribution of latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Latency {
     /// Always the mean.
     Constant,
@@ -68,6 +70,7 @@ pub enum Latency {
 
 /// What the figures of a broadcast must stay below.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Thresholds {
     /// Between servers.
     pub messages_per_operation: u64,

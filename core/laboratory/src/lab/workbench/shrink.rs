@@ -6,7 +6,7 @@
 use super::{Reason, Run, Script, Verdict};
 use crate::lab::shrink::shrink as delta_debug;
 use switchyard_history::Holds;
-use switchyard_history::workload::Rules;
+use switchyard_history::workload::{Rules, operations};
 
 /// The most trials, and the most messages in all of them; then the smallest run so far is the result.
 const TRIALS_MAX: usize = 60;
@@ -42,7 +42,7 @@ impl Shrinker<'_> {
         let is_cited = |(call, outcome): &(usize, Option<usize>)| {
             cited.contains(call) || outcome.is_some_and(|outcome| cited.contains(&outcome))
         };
-        let cited: Vec<_> = self.run.operations().into_iter().filter(is_cited).map(|(call, _)| call).collect();
+        let cited: Vec<_> = operations(&self.run.history).into_iter().filter(is_cited).map(|(call, _)| call).collect();
         let with = |is_kept: &dyn Fn(&usize) -> bool| {
             let (mut script, mut invocations) = (self.run.script.clone(), self.run.invocations.iter());
             script.calls.retain(|_| invocations.next().is_some_and(is_kept));

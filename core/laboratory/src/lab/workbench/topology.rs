@@ -2,6 +2,7 @@
 
 /// A graph over the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub enum Topology {
     /// Rows of ⌈√N⌉, without wrapping.
     Grid,

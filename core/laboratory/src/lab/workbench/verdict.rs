@@ -1,12 +1,16 @@
 //! The verdict on a run: what the checkers found, the thresholds of a challenge, and the reason from the journal.
 
+use super::carriers::Loss;
+use super::clients::is_exception;
 use super::{Run, Thresholds, count};
 use crate::clock::Time;
+use std::collections::BTreeMap;
 use switchyard_history::Holds;
 use switchyard_history::workload::{Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check};
 
 /// Both verdicts on a run, and its figures.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Verdict {
     /// Why it is not valid by Maelstrom's rules, or misses a threshold.
     pub lenient: Option<Reason>,
@@ -16,16 +20,13 @@ pub struct Verdict {
     pub summary: String,
     /// Sentences with the counts of operations and messages, the latencies, and malformed answers.
     pub facts: Vec<String>,
-    /// Between servers.
-    pub messages_per_operation: f64,
-    /// Of `broadcast` and `g-set`.
-    pub stable_latencies: Option<Latencies>,
     /// The map of `results.edn`.
     pub results: Edn,
 }
 
 /// Why a run is not valid.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct Reason {
     /// Its kind, such as `lost`.
     pub name: String,
@@ -35,9 +36,9 @@ pub struct Reason {
     pub sentence: String,
     /// The indexes of the entries that show it.
     pub(super) entries: Vec<usize>,
+    /// When the last of them was made.
     pub(super) at: Time,
-    /// The `id`s of the messages that carried a lost value, where it is one.
-    pub(super) carriers: Option<Vec<usize>>,
+    pub(super) loss: Option<Loss>,
 }
 
 impl Verdict {
@@ -73,27 +74,23 @@ impl Run {
         }
         let missed = missed.map(|sentence| {
             let (name, entries) = ("threshold".to_owned(), Vec::new());
-            Reason { name, holds: Holds::No, sentence, entries, at: self.ended, carriers: None }
+            Reason { name, holds: Holds::No, sentence, entries, at: self.ended, loss: None }
         });
         let [lenient, strict] = [Rules::Maelstrom, Rules::Strict].map(|rules| {
             let found = report.reason(rules).map(|finding| self.explain(finding));
             found.clone().filter(|found| found.holds == Holds::No).or(missed.clone()).or(found)
         });
         let (facts, results) = (self.facts(&report, operations, messages_per_operation), report.results(parts));
-        let Report { summary, stable_latencies, .. } = report;
-        Verdict { lenient, strict, summary, facts, messages_per_operation, stable_latencies, results }
+        Verdict { lenient, strict, summary: report.summary, facts, results }
     }
 
     fn explain(&self, finding: &Finding) -> Reason {
         let Finding { name, holds, sentence, mut entries, missing, .. } = finding.clone();
         let last = entries.iter().filter_map(|index| self.history.get(*index)).map(|entry| entry.time / 1_000).max();
         entries.extend(missing.as_ref().map(|missing| missing.invoked));
-        match missing.and_then(|missing| self.loss(&missing)) {
-            Some(loss) => {
-                Reason { name, holds, sentence: loss.sentence, entries, at: loss.at, carriers: Some(loss.carriers) }
-            }
-            None => Reason { name, holds, sentence, entries, at: last.map_or(self.ended, Time), carriers: None },
-        }
+        let loss = missing.and_then(|missing| self.loss(&missing));
+        let sentence = loss.as_ref().map_or(sentence, |loss| loss.sentence.clone());
+        Reason { name, holds, sentence, entries, at: last.map_or(self.ended, Time), loss }
     }
 
     fn facts(&self, report: &Report, operations: usize, ratio: f64) -> Vec<String> {
@@ -126,13 +123,17 @@ impl Run {
     }
 
     fn exceptions(&self) -> Edn {
-        let unhandled = self.malformed().next().map(|(entry, why)| {
-            let example = Edn::map([("node", entry.node.as_str().into()), ("error", why.into())]);
-            let count = self.malformed().count().into();
-            let class =
-                Edn::map([("class", Edn::keyword("malformed-response")), ("count", count), ("example", example)]);
-            ("exceptions", Edn::List(vec![class]))
+        let mut classes = BTreeMap::new();
+        for entry in self.outcomes() {
+            if let Some(failure) = entry.error.as_ref().filter(|it| is_exception(it, self.test.workload)) {
+                classes.entry(failure.name()).or_insert((0, entry, failure)).0 += 1;
+            }
+        }
+        let classes = classes.into_iter().map(|(class, (count, entry, failure))| {
+            let example = Edn::map([("node", entry.node.as_str().into()), ("error", failure.to_edn())]);
+            Edn::map([("class", Edn::keyword(class)), ("count", count.into()), ("example", example)])
         });
+        let unhandled = (classes.len() > 0).then(|| ("exceptions", Edn::list(classes)));
         Edn::map([("valid?", true.into())].into_iter().chain(unhandled))
     }
 }

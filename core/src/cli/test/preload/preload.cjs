@@ -3,6 +3,7 @@
 // Timers, clocks, random numbers and `process.stdin` are replaced. Whenever the event loop has run dry, the next timer that is
 // due fires. When there is none, the node tells the host that it is idle, and until when, and blocks on its real input.
 
+/* oxlint-disable no-undef -- the type checker knows the globals of Node */
 "use strict";
 
 const crypto = require("node:crypto");
@@ -89,8 +90,7 @@ function step() {
   const active = process.getActiveResourcesInfo();
   setImmediate(step);
   if (active.some((name) => FOREIGN.test(name))) refuse("it starts a process or opens a connection");
-  // This callback is one of the active resources itself.
-  if (active.filter((name) => BUSY.test(name)).length > 1) return;
+  if (active.some((name) => BUSY.test(name))) return;
   /** @type {Timer | undefined} */
   let next;
   for (const timer of pending.values()) if (!next || timer.dueUs < next.dueUs) next = timer;

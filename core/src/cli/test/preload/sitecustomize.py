@@ -1,8 +1,9 @@
-"""Virtual time for a Python node of `switchyard test`. Python imports this file before the program, through PYTHONPATH.
+"""Virtual time for a Python node of `switchyard test`. Python imports this file first, through PYTHONPATH.
 
-Threads take turns: 1 runs at a time, until it waits for a lock, a sleep, a selector or standard input. When none can go on, the
-node tells the host that it is idle, and until when. asyncio, queues and thread pools are built on these few waits, and run as
-they are. A wait that is not known here, such as one in C, keeps the node from becoming idle, and the host falls back to real time.
+Threads take turns: 1 runs at a time, until it waits for a lock, a sleep, `select` or standard input. When none can go
+on, the node tells the host that it is idle, and until when. asyncio, queues and thread pools are built on these few
+waits, and run as they are. A wait that is not known here, such as one in C, keeps the node from becoming idle, and the
+host falls back to real time.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ import queue
 import random
 import select
 import selectors
+import signal
 import sys
 import threading
 import time
@@ -31,7 +33,7 @@ EPOCH_US = 1_800_000_000_000_000
 
 
 class Host:
-    """The link to the host, and the clock. Descriptor 0 becomes a pipe of this process, which gets the messages alone."""
+    """The link to the host, and the clock. Descriptor 0 becomes a pipe of this process, with the messages alone."""
 
     def __init__(self) -> None:
         self.now_us = int(os.environ.get("SWITCHYARD_NOW", "0"))
@@ -45,19 +47,20 @@ class Host:
         return self.now_us
 
     def idle(self, until_us: int | None) -> None:
-        """Waits for the host's next line. The first is `init`, which comes without being asked for."""
-        if not self.unfed:
-            if self.lines is None:
-                self.lines = self.join()
-            else:
-                os.write(1, b'{"idle":%b}\n' % (b"null" if until_us is None else b"%d" % until_us))
+        """Waits for the host's next line, unless the program has yet to get all of the last."""
+        if self.lines and not self.unfed:
+            sys.stdout.flush()
+            os.write(1, b'{"idle":%b}\n' % (b"null" if until_us is None else b"%d" % until_us))
             self.take(self.lines.readline())
+        # A stream of asyncio would keep the rest of a long line for later, and the node would seem idle.
+        os.set_blocking(1, True)
         try:
             self.unfed = self.unfed[os.write(self.feed, self.unfed) :] if self.unfed else b""
         except BlockingIOError:
             self.refuse("it does not read its standard input")
 
-    def join(self) -> io.BufferedReader:
+    def join(self) -> None:
+        """Asks for virtual time, and takes `init`. A launcher that waits for nothing never does."""
         own, is_blocking = os.dup(0), os.get_blocking(0)
         source, self.feed = os.pipe()
         os.dup2(source, 0)
@@ -65,7 +68,8 @@ class Host:
         for descriptor, blocks in (own, True), (0, is_blocking), (self.feed, False):
             os.set_blocking(descriptor, blocks)
         os.write(1, b'{"clock":"virtual"}\n')
-        return open(own, "rb")
+        self.lines = io.BufferedReader(io.FileIO(own))
+        self.take(self.lines.readline())
 
     def take(self, line: bytes) -> None:
         if not line:
@@ -91,11 +95,14 @@ class Turn:
 
 
 host = Host()
+real_select = select.select
 waiting: list[Turn] = []
 
 
 def wait(is_ready: Callable[[], object], timeout: float | None = None) -> None:
     """Lets the other threads run, and time pass."""
+    if not host.lines:
+        host.join()
     is_endless = timeout is None or timeout == math.inf
     turn = Turn(is_ready, None if is_endless else host.now_us + math.ceil((timeout or 0) * 1e6))
     waiting.append(turn)
@@ -144,16 +151,14 @@ class Lock:
         self.release()
 
 
-class Selector(selectors.SelectSelector):
-    def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
-        poll = super().select
-        wait(lambda: poll(0), timeout)
-        return poll(0)
+def select_in_turn(readers: Any, writers: Any, others: Any, timeout: float | None = None) -> Any:
+    wait(lambda: any(real_select(readers, writers, others, 0)), timeout)
+    return real_select(readers, writers, others, 0)
 
 
 class Input(io.FileIO):
     def readinto(self, buffer: Any) -> int:
-        wait(lambda: host.lines and select.select([0], [], [], 0)[0])
+        select_in_turn([0], [], [])
         return super().readinto(buffer) or 0
 
 
@@ -168,7 +173,7 @@ def start(thread: Any) -> None:
         internals._active[thread._ident] = thread
         try:
             thread.run()
-        except BaseException:  # noqa: BLE001 - the hook is where a thread's exceptions go
+        except BaseException:
             threading.excepthook(threading.ExceptHookArgs((*sys.exc_info(), thread)))
         finally:
             del internals._active[thread._ident]
@@ -204,14 +209,22 @@ def take_threads() -> None:
     replace(threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None, _shutdown=shut_down)
     replace(threading.Thread, start=start, join=join, is_alive=lambda it: it in alive or it is threading.main_thread())
     replace(queue, SimpleQueue=vars(queue)["_PySimpleQueue"])
-    replace(selectors, DefaultSelector=Selector)
+    replace(select, select=select_in_turn)
+    replace(selectors.SelectSelector, _select=staticmethod(select_in_turn))
+    replace(selectors, DefaultSelector=selectors.SelectSelector)
     sys.stdin = io.TextIOWrapper(io.BufferedReader(Input(0, closefd=False)), sys.stdin.encoding, sys.stdin.errors)
+
+
+def refuse_the_rest() -> None:
+    """What happens in real time would come too late for a run that does not wait for it."""
+    for name in "alarm", "setitimer":
+        setattr(signal, name, lambda *_: host.refuse("it sets a timer of the operating system"))
     foreign = {"os.fork": "it starts a process", "subprocess.Popen": "it starts a process"}
     foreign["socket.connect"] = "it opens a connection"
     sys.addaudithook(lambda event, _: host.refuse(foreign[event]) if event in foreign else None)
 
 
-def take_clocks() -> None:
+def take_clocks(seed: int) -> None:
     class Datetime(datetime.datetime):
         @classmethod
         def now(cls, tz: datetime.tzinfo | None = None) -> Any:
@@ -221,9 +234,10 @@ def take_clocks() -> None:
         def utcnow(cls) -> Any:
             return cls.now(datetime.timezone.utc).replace(tzinfo=None)
 
+    # No 2 machines agree to the nanosecond, and nodes make ids and seeds of that.
     for name, start_us in ("time", EPOCH_US), ("monotonic", 0), ("perf_counter", 0):
         setattr(time, name, lambda start_us=start_us: (start_us + host.tick()) / 1e6)
-        setattr(time, name + "_ns", lambda start_us=start_us: (start_us + host.tick()) * 1000)
+        setattr(time, name + "_ns", lambda start_us=start_us: (start_us + host.tick()) * 1000 + seed % 1000)
     replace(time, sleep=lambda seconds: wait(lambda: False, seconds))
     replace(threading, _time=time.monotonic)
     replace(queue, time=time.monotonic)
@@ -254,7 +268,9 @@ def import_the_hidden_one() -> None:
 
 
 import_the_hidden_one()
-if "SWITCHYARD_SEED" in os.environ:
+# Python has audit hooks from 3.8 on.
+if "SWITCHYARD_SEED" in os.environ and hasattr(sys, "addaudithook"):
     take_threads()
-    take_clocks()
+    take_clocks(int(os.environ["SWITCHYARD_SEED"]))
     take_chance(int(os.environ["SWITCHYARD_SEED"]))
+    refuse_the_rest()

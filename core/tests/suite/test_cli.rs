@@ -1,0 +1,77 @@
+//! `switchyard test`. Verdicts come from runs in virtual time, and no test measures the wall clock.
+
+#![cfg(all(unix, feature = "cli"))]
+
+mod examples;
+mod clocks;
+mod bad;
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::LazyLock;
+use std::{env, fs, thread};
+
+const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/nodes");
+const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/nodes");
+
+/// With Python's own folder in front: the shim of a version manager costs more than a node's whole run.
+static PATH: LazyLock<String> = LazyLock::new(|| {
+    let asked = Command::new("python3")
+        .args(["-c", "import os, sys; print(os.path.dirname(sys.executable), end=':')"])
+        .output();
+    String::from_utf8(asked.map(|it| it.stdout).unwrap_or_default()).unwrap() + &*env::var("PATH").unwrap()
+});
+
+/// The working folder of a test.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn new() -> Self {
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(thread::current().name().unwrap().replace("::", "/"));
+        let _ = fs::remove_dir_all(&path);
+        fs::create_dir_all(&path).unwrap();
+        Self(path)
+    }
+
+    fn switchyard(&self, words: &str) -> Command {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
+        command.args(words.split_whitespace()).current_dir(&self.0).env("PATH", &*PATH).env("FOLDER", &self.0);
+        command
+    }
+
+    /// A node on a busy machine does not count as hanging.
+    fn test(&self, program: &str, flags: &str) -> Command {
+        let mut command = self.switchyard(&format!("test --hang-timeout 120 {flags} --bin"));
+        command.arg(program);
+        command
+    }
+
+    /// A file of the last run.
+    fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.0.join("store/latest").join(name)).unwrap()
+    }
+}
+
+/// Runs a command, which must end with `code` and print each of `parts`.
+#[track_caller]
+fn expect(command: &mut Command, code: i32, parts: &[&str]) {
+    let output = command.output().unwrap();
+    let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
+    let is_right = output.status.code() == Some(code) && parts.iter().all(|part| text.contains(part));
+    assert!(is_right, "{:?}\nexpected {code} and {parts:?}, but found {}:\n{text}", command.get_args(), output.status);
+}
+
+#[test]
+fn a_wrong_command_line_ends_with_254() {
+    let folder = Folder::new();
+    for (flags, said) in [
+        ("-w gossip", "broadcast"),
+        ("--challenge 7", "3a, 3b"),
+        ("-w lin-kv", "a multiple of 2n"),
+        ("-w echo --rate NaN", "--rate: expected"),
+        ("-w echo --nodes ../a", "--nodes: expected"),
+        ("-w echo --replay nothing.json", "nothing.json"),
+    ] {
+        expect(&mut folder.test("/bin/cat", flags), 254, &[said]);
+    }
+}

@@ -1,0 +1,61 @@
+//! Virtual time for programs that know nothing of it, and the way back to real time.
+
+use super::{FIXTURES, Folder, expect};
+use switchyard_support::scope::{cases, has_program};
+
+/// A node that is taken for idle too early answers at its next input, and the run lasts longer than 11 s.
+fn styles(file: &str, styles: &[&str]) {
+    let folder = Folder::new();
+    for style in styles {
+        let flags = format!("-w g-set --node-count {} --time-limit 1 --strict {style}", cases(1, 3));
+        let mut command = folder.test(&format!("{FIXTURES}/{file}"), &flags);
+        expect(command.arg("--log-net-send"), 0, &["gossip", "Valid: ", "Virtual time, seed 0: 11.0 s"]);
+    }
+}
+
+#[test]
+fn python_runs_in_virtual_time_however_it_reads_and_waits() {
+    if has_program("python3") {
+        styles("styles.py", &["threads", "pool", "mailbox", "polling", "streams"]);
+    }
+}
+
+#[test]
+fn javascript_runs_in_virtual_time_however_it_reads_and_waits() {
+    if has_program("node") {
+        styles("styles.mjs", &["iterator", "chunks"]);
+    }
+}
+
+#[test]
+fn a_seed_gives_the_same_history_under_faults_and_behind_a_shell() {
+    if !has_program("python3") {
+        return;
+    }
+    let folder = Folder::new();
+    let history = |seed: u64| {
+        let faults =
+            "--nemesis partition,pause,one-way,loss,duplicate --nemesis-interval 1 --latency 50 --latency-dist uniform";
+        let mut command =
+            folder.test("/bin/sh", &format!("-w g-set --node-count 2 --time-limit 5 {faults} --seed {seed}"));
+        expect(command.args(["--", "-c", "\"$0/styles.py\" threads; exit", FIXTURES]), 0, &["Virtual time"]);
+        folder.read("history.edn")
+    };
+    let first = history(1);
+    (1..cases(2, 10)).for_each(|_| assert_eq!(history(1), first));
+    assert_ne!(history(2), first);
+}
+
+#[test]
+fn a_fall_back_to_real_time_says_why() {
+    let folder = Folder::new();
+    let answer = r#"echo '{"src":"n0","dest":"c1","body":{"type":"generate_ok","in_reply_to":1,"id":'$$'}}'"#;
+    for (control, why) in [
+        (r#"{"idle":null}"#, "because 2 runs of seed 0 part at message 3: in one, at"),
+        (r#"{"clock":"real","why":"it is late"}"#, "because n0 asks for real time: it is late"),
+    ] {
+        let mut command = folder.test(&format!("{FIXTURES}/bad.sh"), "-w unique-ids --node-count 1 --time-limit 0.1");
+        command.arg(format!("{answer}; [ -z \"$SWITCHYARD_SEED\" ] || echo '{control}'"));
+        expect(&mut command, 0, &[why, "Real time"]);
+    }
+}

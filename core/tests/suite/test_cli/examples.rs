@@ -1,0 +1,104 @@
+//! The manual's example nodes.
+
+use super::{EXAMPLES, Folder, expect};
+use std::fs;
+use std::process::Command;
+use switchyard_support::scope::{cases, has_program, is_all};
+
+fn python(name: &str) -> String {
+    format!("{EXAMPLES}/python/{name}.py")
+}
+
+/// Runs the first rows of the manual's table; without `--all`, for a shorter time.
+fn table(rows: usize, program: impl Fn(&str) -> String) {
+    let (folder, table) = (Folder::new(), fs::read_to_string(format!("{EXAMPLES}/examples.md")).unwrap());
+    for row in table.lines().skip(2).take(rows) {
+        let cells: Vec<_> = row.split('`').skip(1).step_by(2).collect();
+        let [workload, right, wrong, flags, _, words] = cells[..] else { panic!("{row}") };
+        let flags = |limit| format!("-w {workload} {flags} {}", cases(limit, ""));
+        expect(folder.test(&program(right), &flags("--time-limit 1")).arg("--strict"), 0, &["Valid: ", "Virtual time"]);
+        expect(&mut folder.test(&program(wrong), &flags("--time-limit 1.5")), 1, &["Invalid: ", words]);
+        assert!(folder.read("results.edn").ends_with(":valid? false}\n"));
+    }
+}
+
+#[test]
+fn in_python_right_nodes_pass_and_wrong_ones_fail_for_their_reasons() {
+    if has_program("python3") {
+        table(10, python);
+    }
+}
+
+#[test]
+fn in_javascript_right_nodes_pass_and_wrong_ones_fail_for_their_reasons() {
+    if has_program("node") {
+        table(cases(1, 10), |name| format!("{EXAMPLES}/javascript/{name}.mjs"));
+    }
+}
+
+#[test]
+fn a_node_in_rust_falls_back_to_real_time_and_passes() {
+    let folder = Folder::new();
+    expect(
+        Command::new("rustc")
+            .args(["--edition=2021", "-Dwarnings", &format!("{EXAMPLES}/rust/node.rs"), "--out-dir"])
+            .arg(&folder.0),
+        0,
+        &[],
+    );
+    let flags = cases("-w echo --node-count 2 --time-limit 0.5", "--challenge 3c --time-limit 5 --strict");
+    let said = ["because n0 does not ask for virtual time", "Valid: ", "cannot be repeated exactly"];
+    expect(&mut folder.test("./node", flags), 0, &said);
+}
+
+#[test]
+fn a_hunt_shrinks_flooding_to_1_cut_and_1_value_which_can_be_replayed_and_drawn() {
+    if !has_program("python3") {
+        return;
+    }
+    let (folder, flood) = (Folder::new(), python("broadcast_flood"));
+    let flags = cases("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
+    expect(folder.test(&flood, flags).arg("--hunt=20"), 1, &["Shrunk to 1 fault and 1 operation", "never learned"]);
+    let history = folder.read("history.edn");
+    expect(folder.test(&flood, flags).arg("--replay=store/latest/script.json"), 1, &["never learned"]);
+    assert_eq!(folder.read("history.edn"), history);
+    assert!(folder.read("messages.svg").contains("final read lacks"));
+    expect(&mut folder.switchyard("draw store/latest/recording.json"), 0, &["<svg", "never learned"]);
+}
+
+#[test]
+fn the_exit_code_follows_maelstrom_unless_strict_is_given() {
+    if !has_program("python3") {
+        return;
+    }
+    let (folder, flood) = (Folder::new(), python("broadcast_flood"));
+    // n0 starts again without the value, and the read that is invoked last is that of n1.
+    let script = r#"{"version":1,"seed":0,"faults":[{"from":"2s","until":"3s","effect":{"kill":0}}],
+        "calls":[{"at":"1s","worker":1,"operation":{"broadcast":7}}]}"#;
+    fs::write(folder.0.join("kill.json"), script).unwrap();
+    let mut command = folder.test(&flood, "-w broadcast --node-count 2 --replay kill.json");
+    expect(&mut command, 0, &["Valid: ", "Strictly, invalid: n0 forgot 7: it got it at 1 s, and was killed at 2 s."]);
+    expect(command.arg("--strict"), 1, &["Invalid: n0 forgot 7", "By Maelstrom's rules, valid"]);
+    expect(&mut folder.test(&flood, "--challenge 3a --rate 0"), 2, &["Unknown: "]);
+}
+
+#[test]
+fn grade_takes_programs_and_a_challenge() {
+    if !has_program("python3") {
+        return;
+    }
+    let folder = Folder::new();
+    let mut command = folder.switchyard("grade 3a --seed 0");
+    expect(
+        command.args(["broadcast_flood", "echo"].map(python)),
+        3,
+        &["1 of 2 passed", "Crashed: n0 answered topology"],
+    );
+    if is_all() {
+        for (challenge, node) in
+            [("2", "unique_ids"), ("3d", "broadcast"), ("4", "counter"), ("5b", "kafka"), ("6c", "txn_available")]
+        {
+            expect(folder.switchyard("grade --seed 0").args([challenge, &python(node)]), 0, &["1 of 1 passed"]);
+        }
+    }
+}
