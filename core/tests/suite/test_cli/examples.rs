@@ -62,7 +62,7 @@ fn a_hunt_shrinks_flooding_to_1_cut_and_1_value_which_can_be_replayed_and_drawn(
     let history = folder.read("history.edn");
     expect(folder.test(&flood, flags).arg("--replay=store/latest/script.json"), 1, &["never learned"]);
     assert_eq!(folder.read("history.edn"), history);
-    assert!(folder.read("messages.svg").contains("final read lacks"));
+    assert!(folder.read("messages.svg").contains(" lacks 0"));
     expect(&mut folder.switchyard("draw store/latest/recording.json"), 0, &["<svg", "never learned"]);
 }
 

@@ -4,7 +4,7 @@ use super::carriers::Loss;
 use super::journal::{Address, Fate, Sent};
 use super::nemesis::Effect;
 use super::services::SERVICES;
-use super::{Reason, Run};
+use super::{Reason, Run, seconds};
 use crate::clock::Time;
 use crate::hint::{cut, short};
 use std::collections::BTreeMap;
@@ -83,11 +83,12 @@ impl Run {
         let (call, outcome) = (&self.history[call], outcome.map(|index| &self.history[index]));
         let lost = reason.and_then(|it| it.loss.as_ref()).map(|loss| &loss.missing.value);
         let finally_read = outcome.filter(|it| it.is_final).and_then(|it| it.value.as_array());
+        let at = seconds(Time(call.time / 1_000));
         let (text, tone) = match (lost, finally_read) {
             (Some(value), Some(read)) if read.contains(value) => {
-                (text!("final read has {value}", "最终读取包含 {value}"), Tone::Plain)
+                (text!("read at {at} has {value}", "{at} 的读取包含 {value}"), Tone::Plain)
             }
-            (Some(value), Some(_)) => (text!("final read lacks {value}", "最终读取缺少 {value}"), Tone::Bad),
+            (Some(value), Some(_)) => (text!("read at {at} lacks {value}", "{at} 的读取缺少 {value}"), Tone::Bad),
             (None, _) if is_cited => (operation(call, outcome), Tone::Bad),
             _ => (operation(call, outcome), Tone::Plain),
         };
