@@ -52,7 +52,11 @@ pub(super) fn counterexample(
     seed: u64,
 ) -> Result<Option<Counterexample>, String> {
     let under = |faults: &[Step]| Scenario { seed, script: [&scenario.script, faults].concat(), ..scenario.clone() };
-    let Some(mut last) = first_hit(&under(&faults), condition)? else { return Ok(None) };
+    let run = under(&faults);
+    if is_cleared(&run, condition) {
+        return Ok(None);
+    }
+    let Some(mut last) = first_hit(&run, condition)? else { return Ok(None) };
     faults.retain(|step| step.at <= last.at);
     let steps_before = faults.len();
     let mut holds = |run: &Scenario| first_hit(run, condition).ok().flatten().map(|hit| last = hit).is_some();
@@ -163,6 +167,33 @@ impl Sink for Seen {
     }
 }
 
+/// True when a run without a trace, and without a look at every step, shows that the condition never holds. A violation of the
+/// log stays once it is there, and progress is checked at the same steps as in [`run_to_hit`].
+fn is_cleared(scenario: &Scenario, condition: &Condition) -> bool {
+    let names_event = |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
+    let needs_trace = matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Linearizability));
+    if needs_trace || scenario.script.iter().any(names_event) || !scenario.alarms.is_empty() || scenario.has_script() {
+        return false;
+    }
+    let Ok(mut world) = World::new(scenario) else { return false };
+    for _ in 0..STEPS_MAX.div_ceil(PROGRESS_EVERY) {
+        let ended = world.run_some(Time::NEVER, PROGRESS_EVERY, &mut ());
+        if world.broken().is_some() || is_stalled(&world, condition) {
+            return false;
+        }
+        if ended {
+            break;
+        }
+    }
+    true
+}
+
+/// False where the condition does not ask for progress.
+fn is_stalled(world: &World, condition: &Condition) -> bool {
+    matches!(condition, Condition::AnyViolation | Condition::Violation(Guarantee::Progress))
+        && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken)
+}
+
 fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, String> {
     let mut world = World::new(scenario).map_err(|problem| problem.to_string())?;
     let hit = run_to_hit(&mut world, condition, Time::NEVER);
@@ -172,15 +203,12 @@ fn first_hit(scenario: &Scenario, condition: &Condition) -> Result<Option<Hit>, 
 fn run_to_hit(world: &mut World, condition: &Condition, until: Time) -> Option<Hit> {
     let is_costly = matches!(condition, Condition::Sentence(sentence) if sentence.has_figure());
     let wants_reads = matches!(condition, Condition::Violation(Guarantee::Linearizability));
-    let wants_progress = matches!(condition, Condition::AnyViolation | Condition::Violation(Guarantee::Progress));
     for step in 1..=STEPS_MAX {
         let mut seen = Seen::default();
         let ended = world.run_some(until, 1, &mut seen);
         let is_stale = wants_reads && seen.read && world.figure("control.stale_reads") > Some(0.0);
         let broken = world.broken().map(|it| Guarantee::Log(it.invariant));
-        let is_stalled = wants_progress
-            && (ended || step % PROGRESS_EVERY == 0)
-            && world.progress().unfinished.is_some_and(|unfinished| unfinished.broken);
+        let is_stalled = (ended || step % PROGRESS_EVERY == 0) && is_stalled(world, condition);
         let broken =
             is_stale.then_some(Guarantee::Linearizability).or(broken).or(is_stalled.then_some(Guarantee::Progress));
         let is_due = !is_costly || ended || step % FIGURE_EVERY == 0;
