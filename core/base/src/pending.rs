@@ -98,7 +98,7 @@ impl<T: Copy> Pending<T> {
     }
 
     /// Adds something that may be cancelled. At most 16 million such may be pending at once.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
         let slot = self.free.pop().unwrap_or_else(|| {
             self.holders.push(0);
@@ -112,14 +112,14 @@ impl<T: Copy> Pending<T> {
     }
 
     /// Takes something back; true when it was still pending.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn cancel(&mut self, id: TimerId) -> bool {
         if id == TimerId::NONE || !self.is_alive(id.0) {
             return false;
         }
         self.retire(id.0);
         self.dead += 1;
-        if self.dead > 64 && self.dead * 2 > self.heap.len() {
+        if self.dead > 8 && self.dead * 2 > self.heap.len() {
             self.sweep();
         }
         true

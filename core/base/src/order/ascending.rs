@@ -81,10 +81,11 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     /// Where a key stands, or would stand.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn place(&self, key: K) -> Result<usize, usize> {
         match (self.places.front(), self.places.back()) {
             (Some((first, _)), _) if *first == key => Ok(0),
-            (_, Some((last, _))) if *last >= key => self.places.binary_search_by(|(other, _)| other.cmp(&key)),
+            (_, Some((last, _))) if *last >= key => self.search(key),
             _ => Err(self.places.len()),
         }
     }
@@ -92,6 +93,11 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     #[inline(never)]
     fn insert_between(&mut self, place: usize, key: K, value: V) {
         self.places.insert(place, (key, Some(value)));
+    }
+
+    #[inline(never)]
+    fn search(&self, key: K) -> Result<usize, usize> {
+        self.places.binary_search_by(|(other, _)| other.cmp(&key))
     }
 
     #[inline(never)]

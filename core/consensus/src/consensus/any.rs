@@ -123,18 +123,20 @@ impl<P: Member> Hosted<P> {
     }
 
     fn pass_on(&mut self, out: &mut Outbox<P::Any>) {
-        out.take_in(self.out.drain().map(|effect| match effect {
-            Effect::Persist(write) => Effect::Persist(P::any_write(write)),
-            Effect::Send { to, message } => Effect::Send { to, message: P::any_message(message) },
-            Effect::SetTimer { timer, min, max } => Effect::SetTimer { timer: P::any_timer(timer), min, max },
-            Effect::CancelTimer(timer) => Effect::CancelTimer(P::any_timer(timer)),
-            Effect::Apply { first, entries } => Effect::Apply { first, entries },
-            Effect::Lead { term } => Effect::Lead { term },
-            Effect::Restore { index, state } => Effect::Restore { index, state },
-            Effect::TakeSnapshot { index } => Effect::TakeSnapshot { index },
-            Effect::Respond(response) => Effect::Respond(response),
-            Effect::Note(note) => Effect::Note(P::any_note(note)),
-        }));
+        for effect in self.out.drain() {
+            match effect {
+                Effect::Persist(write) => out.persist(P::any_write(write)),
+                Effect::Send { to, message } => out.send_with(to, || P::any_message(message)),
+                Effect::SetTimer { timer, min, max } => out.set_timer(P::any_timer(timer), min, max),
+                Effect::CancelTimer(timer) => out.cancel_timer(P::any_timer(timer)),
+                Effect::Apply { first, entries } => out.apply(first, entries),
+                Effect::Lead { term } => out.lead(term),
+                Effect::Restore { index, state } => out.restore(index, state),
+                Effect::TakeSnapshot { index } => out.take_snapshot(index),
+                Effect::Respond(response) => out.respond(response),
+                Effect::Note(note) => out.note(P::any_note(note)),
+            }
+        }
     }
 }
 
@@ -145,6 +147,7 @@ macro_rules! protocols {
         /// A replica of any protocol.
         #[derive(Clone, Debug, Hash)]
         #[allow(missing_docs)]
+        #[repr(u8)]
         pub enum AnyReplica<C: Value, S: Value> {
             $($Name(any::Hosted<$module::$Name<C, S>>)),+
         }
@@ -152,6 +155,7 @@ macro_rules! protocols {
         /// A message of any protocol.
         #[derive(Debug, PartialEq, Eq, Hash)]
         #[allow(missing_docs)]
+        #[repr(u8)]
         pub enum AnyMessage<C: Value, S: Value> {
             $($Name($module::Message<C, S>)),+
         }

@@ -8,6 +8,7 @@ use std::vec::Drain;
 
 /// Something the host has to do for a replica.
 #[derive(Clone)]
+#[repr(u8)] // a tag of its own is quicker to read than one in a niche
 pub enum Effect<P: Protocol> {
     /// Make this durable, before any other effect of the same handler shows.
     Persist(P::Write),
@@ -109,6 +110,7 @@ impl<P: Protocol> Outbox<P> {
     /// The same outbox, empty, in the allocation of `room`.
     #[must_use]
     #[doc(hidden)]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn with_room(self, mut room: Vec<Effect<P>>) -> Self {
         room.clear();
         Self { effects: room, ..self }
@@ -122,11 +124,6 @@ impl<P: Protocol> Outbox<P> {
     /// Keeps from here on what another one does.
     pub(super) fn be_like<Q: Protocol>(&mut self, other: &Outbox<Q>) {
         (self.notes, self.whole) = (other.notes, other.whole);
-    }
-
-    /// Takes in effects that another outbox kept.
-    pub(super) fn take_in(&mut self, effects: impl Iterator<Item = Effect<P>>) {
-        self.effects.extend(effects);
     }
 
     /// False when only messages and answers are kept, so that nothing else need be made.

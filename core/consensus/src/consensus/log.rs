@@ -1,6 +1,6 @@
 //! The log: runs of entries after a base, with what is asked of it often kept beside it.
 //!
-//! A batch of proposals, or a message with several entries, is one run, and every replica of this process shares it. Single
+//! A batch of proposals, or a message with many entries, is one run, and every replica of this process shares it. Fewer
 //! entries are gathered in runs of the log's own. Terms stand apart as runs too, for they change rarely and are asked for
 //! with every message.
 
@@ -14,6 +14,8 @@ const NEAR: usize = 16;
 /// The most single entries that are gathered in one run. Room is taken for all of them at once, so that a log that grows
 /// copies nothing.
 const GATHERED: usize = 128;
+/// Fewer entries than these are copied, since many short runs are slow to search.
+const SHARED: usize = 8;
 
 /// The room that is taken instead after a shared run: single entries between batches are few.
 const BETWEEN: usize = 4;
@@ -217,7 +219,7 @@ impl<C> Log<C> {
     }
 
     /// The run that holds `index`.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn run_of(&self, index: Index) -> Option<usize> {
         if index <= self.base_index || index > self.last_index {
             return None;
@@ -258,25 +260,32 @@ impl<C: Clone> Log<C> {
         let mut members = previous < self.last_index && self.truncate(previous);
         let first = self.last_index.next();
         match entries.into_single() {
-            Ok(entry) => {
-                members |= self.note(&entry);
-                match self.runs.back_mut() {
-                    Some((_, Run::Own(entries))) if entries.len() < GATHERED => entries.push(entry),
-                    last => {
-                        let room = if matches!(last, Some((_, Run::Shared(_)))) { BETWEEN } else { GATHERED };
-                        let mut entries = Vec::with_capacity(room);
-                        entries.push(entry);
-                        self.runs.push_back((first, Run::Own(entries)));
-                    }
-                }
+            Ok(entry) => members |= self.gather(entry),
+            Err(entries) if entries.len() < SHARED => {
+                entries.iter().for_each(|entry| members |= self.gather(entry.clone()));
             }
-            Err(entries) if entries.is_empty() => {}
             Err(entries) => {
                 members |= match entries.commands_of() {
                     Some(term) => self.note_commands(term, entries.len()),
                     None => entries.iter().fold(false, |members, entry| self.note(entry) | members),
                 };
                 self.runs.push_back((first, Run::Shared(entries)));
+            }
+        }
+        members
+    }
+
+    /// Adds an entry to a run of the log's own; true for a membership.
+    #[inline]
+    fn gather(&mut self, entry: Entry<C>) -> bool {
+        let members = self.note(&entry);
+        match self.runs.back_mut() {
+            Some((_, Run::Own(entries))) if entries.len() < GATHERED => entries.push(entry),
+            last => {
+                let room = if matches!(last, Some((_, Run::Shared(_)))) { BETWEEN } else { GATHERED };
+                let mut entries = Vec::with_capacity(room);
+                entries.push(entry);
+                self.runs.push_back((self.last_index, Run::Own(entries)));
             }
         }
         members

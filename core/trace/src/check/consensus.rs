@@ -26,7 +26,7 @@ struct Known {
 }
 
 /// What was last seen of a replica.
-#[derive(Clone, Copy, Debug, Default, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Hash)]
 struct Seen {
     status: Status,
     /// The term of its last entry.
@@ -60,9 +60,13 @@ impl LogChecker {
         }
         let status = replica.status();
         let last_term = replica.term_at(status.last).unwrap_or_default();
+        let broken = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
+        // Most messages change neither a role nor a log.
+        if self.replicas[place] == (Seen { status, last_term }) {
+            return replica.broken().map_or(Ok(()), |invariant| Err(broken(invariant, Index::ZERO)));
+        }
         let before = std::mem::replace(&mut self.replicas[place], Seen { status, last_term });
         let (was, last) = (before.status, before.status.last);
-        let broken = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
         let matches = |index, term| replica.term_at(index) == Some(term);
         let leads = status.role == Role::Leader;
         let led = was.role == Role::Leader && was.term == status.term;

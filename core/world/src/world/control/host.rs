@@ -338,6 +338,7 @@ impl World {
         replica.timers[place] = Some(SetTimer { timer, id, set: self.now, due, overdue: false });
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn cancel_timer(&mut self, control: ReplicaId, timer: AnyTimer) {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let named = |set: &&mut Option<SetTimer>| set.is_some_and(|set| set.timer == timer);

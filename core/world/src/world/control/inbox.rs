@@ -94,6 +94,22 @@ impl World {
         self.attend(control);
     }
 
+    /// The same for the message of a peer, which is too large to be wrapped only to be unwrapped.
+    #[inline]
+    pub(in crate::world) fn receive_packet(
+        &mut self,
+        control: ReplicaId,
+        from: ReplicaId,
+        message: Message,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        match self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once()) {
+            true => self.with_process(control, cause, sink, |process, out| process.on_message(from, message, out)),
+            false => self.receive(control, Mail::Packet { from, message, cause }, sink),
+        }
+    }
+
     fn read(&mut self, control: ReplicaId, mail: Mail, sink: &mut AnySink<'_>) {
         match mail {
             Mail::Envelope(Envelope { from, ref body, cause, .. }) => self.on_mail(control, from, body, cause, sink),

@@ -31,6 +31,7 @@ pub(in crate::world) enum Content {
 }
 
 impl Content {
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn kind(&self) -> MessageKind {
         match self {
             Self::Protocol(message) => MessageKind::between_replicas(message.name()),
@@ -98,6 +99,7 @@ impl Packets {
     }
 
     /// Puts a packet on its way, with a timer for when it is due.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn put(&mut self, pending: &mut Pending<Timer>, mut packet: Packet) {
         *self.crowd(packet.from, packet.to) += 1;
         let slot = self.free.pop().unwrap_or_else(|| {
@@ -108,6 +110,7 @@ impl Packets {
         self.slots[slot as usize] = Some(packet);
     }
 
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn take(&mut self, slot: u32) -> Option<Packet> {
         let packet = self.slots.get_mut(slot as usize)?.take()?;
         *self.crowd(packet.from, packet.to) -= 1;
@@ -236,7 +239,7 @@ impl World {
         }
         let cause = self.emit(sink, site, sent_as, EventKind::MessageDelivered { message, what });
         match content {
-            Content::Protocol(message) => self.receive(to, Mail::Packet { from, message, cause }, sink),
+            Content::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
             Content::Repair(repair) if self.is_reachable(site) => {
                 self.receive(to, Mail::Repair { from, repair, cause }, sink)
             }

@@ -133,6 +133,7 @@ impl Network {
     }
 
     /// Gives a message its slot.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn put(&mut self, flight: InFlight) -> u32 {
         self.link(flight.way).crowd += 1;
         let slot = self.free.pop().unwrap_or_else(|| {
@@ -157,7 +158,7 @@ impl Network {
     }
 
     /// True when a message arrives the moment it is sent.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn is_instant(&self, from: Site, to: Site) -> bool {
         self.latency.is_none() && (self.is_whole() || self.is_open(from, to))
     }
@@ -229,6 +230,7 @@ impl Network {
     }
 
     /// True when nothing gets through, however often it is tried.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn is_dead(&self, from: Site, to: Site) -> bool {
         self.is_cut(from, to) || self.impairment(from, to).is_some_and(|way| way.loss >= 1.0)
     }

@@ -44,8 +44,10 @@ impl World {
     }
 
     fn send_far(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
-        let Envelope { from, to, body, cause } = *envelope;
-        let distance = self.setup.distance(self.region_of(from, body.task()), self.region_of(to, body.task()));
+        let Envelope { from, to, ref body, cause } = *envelope;
+        let has_regions = self.setup.regions.len() > 1;
+        let region = |site| if has_regions { self.region_of(site, body.task()) } else { self.setup.home };
+        let distance = self.setup.distance(region(from), region(to));
         let replicated = self.plane.is_some();
         let reliable = !body.is_heartbeat();
         let network = &mut self.network;
@@ -156,7 +158,7 @@ impl World {
     pub(in crate::world) fn on_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some(flight) = self.network.flight(slot) else { return };
         let (envelope, lost, fate) = (flight.envelope, flight.losses > 0, flight.fate);
-        let Envelope { from, to, body, cause } = envelope;
+        let Envelope { from, to, ref body, cause } = envelope;
         let what = body.kind();
         let message = cause.unwrap_or_default();
         self.housekeeping -= usize::from(std::mem::take(&mut flight.idle));
