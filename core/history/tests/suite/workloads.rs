@@ -9,6 +9,8 @@
 //!
 //! Entries are 100 ms apart.
 
+#![allow(clippy::unwrap_used)]
+
 mod simple;
 mod kafka;
 mod txn;
