@@ -128,6 +128,7 @@ impl Checks<'_> {
         }
         if *self.scope == Scope::All {
             self.peers()?;
+            self.instructions();
             self.long_soak();
         }
         Ok(())
@@ -252,6 +253,15 @@ impl Checks<'_> {
             self.tests(&format!("tests, {name}"), tests, stopwatch::threads());
         }
         Ok(())
+    }
+
+    fn instructions(&mut self) {
+        let release = self.cargo(&[&["build", "--release", "-p", "switchyard", "--features", "cli"]]);
+        if self.check("compiling the command line", release) {
+            let mut count = Command::new(self.root.join("core/benches/instructions.sh"));
+            count.arg(target(self.root).join("release/switchyard"));
+            self.check("instructions for a task", count);
+        }
     }
 
     fn long_soak(&mut self) {
