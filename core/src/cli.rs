@@ -99,7 +99,7 @@ enum Command {
     /// Check the completion codes of a whole class, and print a table or CSV
     #[command(after_help = manual::CLASS)]
     Class(class::Options),
-    /// Grade scripts with unseen seeds, or completion codes: a table, CSV, JUnit XML or Gradescope's results
+    /// Grade scripts or programs with unseen seeds, or completion codes: a table, CSV, JUnit XML or Gradescope's results
     #[command(after_help = manual::GRADE)]
     Grade(grade::Options),
     /// Make a homework sheet for each student from a table of jobs, with worked answers
