@@ -151,6 +151,10 @@ export class Session {
      */
     readonly now: number;
     /**
+     * The error of a script that has stopped the run, with its line.
+     */
+    readonly scriptError: string | undefined;
+    /**
      * When the run ends; `Infinity` when the scenario sets no end.
      */
     readonly until: number;
@@ -249,3 +253,6 @@ export function initSync(module: { module: SyncInitInput } | SyncInitInput): Ini
  * @returns {Promise<InitOutput>}
  */
 export default function __wbg_init (module_or_path?: { module_or_path: InitInput | Promise<InitInput> } | InitInput | Promise<InitInput>): Promise<InitOutput>;
+
+/** Returns the address or the bytes of `switchyard_script.wasm`, when the first script needs it. It may be replaced. */
+export const interpreter: { source: () => string | Uint8Array };

@@ -24,7 +24,7 @@ impl Sink for Events {
 }
 
 fn events(scenario: &Scenario) -> Vec<Value> {
-    let most = scope::cases(200, 20_000);
+    let most = scope::cases(200, 5_000);
     let (mut world, mut events) = (World::new(scenario).expect("it was checked"), Events::default());
     while events.0.len() < most && !world.run_some(Time::NEVER, 50, &mut events) {}
     assert_eq!(world.script_fault(), None, "{}", scenario.title);

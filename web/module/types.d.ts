@@ -357,6 +357,11 @@ export interface Autoscale {
   services?: Horizontal[];
 }
 
+/** Policy of the `autoscaler` family: its key, or a map from its key to its parameters. */
+export type AutoscalerPolicy =
+  /** Recommends as many replicas as `replicas(metrics)` of a script returns. */
+  | { script: Script };
+
 /** One horizontal autoscaler. */
 export interface AutoscalerView {
   /** How often it changed their number. */
@@ -603,7 +608,9 @@ export type BalancePolicy =
       /** A balancer to try. */
       third?: "none" | "round_robin" | "random" | "weighted_random" | "smooth_weighted_round_robin" | "least_connections" | "greedy" | "geo" | "lvs_weighted_round_robin" | "power_of_d_choices" | "peak_ewma" | "weighted_least_request";
     } | null;
-  };
+  }
+  /** Gives each task to the node that `pick(task, nodes)` of a script returns. */
+  | { script: Script };
 
 /**
  * A round and a replica, compared in this order and written `2.3` for round 2 of n3. The default is
@@ -4048,7 +4055,9 @@ export type PlacePolicy =
       /** How many waiting tasks it packs together: more pack tighter and take longer to decide. */
       window?: number;
     } | null;
-  };
+  }
+  /** Places each task on the node with the highest `score(task, node)` of a script. */
+  | { script: Script };
 
 /** What scores nodes. */
 export type Plugin =
@@ -4134,6 +4143,11 @@ export interface PodTerm {
 export interface Policies {
   /** Server-side admission control: rate limits and load shedding. Default: none. */
   admit?: AdmitPolicies;
+  /**
+   * Script that recommends the replicas of each service in `autoscale.services`. Default: the rule of
+   * its metric.
+   */
+  autoscaler?: AutoscalerPolicy | null;
   /** Load balancer, which picks the node for a task. */
   balance?: BalancePolicy;
   /**
@@ -4654,7 +4668,9 @@ export type QueuePolicy =
       /** Queue length up to which the oldest task runs first. */
       above?: number;
     } | null;
-  };
+  }
+  /** Runs the task with the smallest `key(task, now)` of a script. */
+  | { script: Script };
 
 /** Tasks that wait, in the order in which they would run if nothing changed, at most 64 of them. */
 export interface QueueView {
@@ -5180,7 +5196,9 @@ export type RetryPolicy =
       /** Delay before each further copy is sent. */
       delay?: Duration;
     } | null;
-  };
+  }
+  /** Waits for as long as `delay(attempt)` of a script says, or gives up. */
+  | { script: Script };
 
 /** What a replica is to the others. */
 export type Role =
@@ -5345,6 +5363,14 @@ export interface Scheduled {
   for: Duration;
   /** Minimum number of replicas during the period. */
   min: number;
+}
+
+/** Policy written as a script in Rhai. */
+export interface Script {
+  /** Values of the parameters that the script declares with `param`. Default: the declared defaults. */
+  params?: Record<string, number>;
+  /** Source text, which defines the function of the policy's family. */
+  source: string;
 }
 
 /**

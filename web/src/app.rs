@@ -1,5 +1,6 @@
 //! The page's root: owns the player and the person's choices, turns commands into changes, and changes into one frame.
 
+mod known;
 mod change;
 mod breadcrumb;
 mod cluster;

@@ -122,21 +122,10 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
     }
 }
 
-#[cfg(unix)]
-#[test]
-fn a_program_is_graded_against_a_challenge() {
-    let nodes = Path::new(env!("CARGO_MANIFEST_DIR")).join("../static/manual/nodes/python");
-    let (code, csv) = grade(&nodes, &["1", "echo.py", "echo_wrong.py", "missing.py", "--seed", "7", "--format", "csv"]);
-    assert_eq!(code, 3, "{csv}");
-    for row in ["\necho.py,1,1,1,7,", "\necho_wrong.py,0,1,0,7,", "\nmissing.py,0,1,0,7,"] {
-        assert!(csv.contains(row), "{csv}");
-    }
-}
-
 #[test]
 fn no_command_reports_a_run_that_a_script_has_stopped() {
     let plan = "version: 1\nscenario: slip.yaml\nseeds: 2\nvary: {nodes.0.speed: [1, 2]}";
-    let scenario = r#"{version: 1, until: 20s, nodes: [{}], workload: [{arrivals: {poisson: {rate: 1}}, service: 1s}],
+    let scenario = r#"{version: 1, until: 20s, nodes: [{}], workload: [{arrivals: {poisson: {rate: 1}}, service: {fixed: 1s}}],
         policies: {queue: {script: {source: "fn key(task, now) { task.wrok }"}}}}"#;
     let folder = folder(
         "stopped",

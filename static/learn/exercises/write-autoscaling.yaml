@@ -25,6 +25,7 @@ scenario:
   autoscale:
     services:
       - {service: web, class: requests, max: 24, metric: backlog, target: 1, down: {window: 0}}
+at: 3m
 write: autoscaler
 start: |
   fn replicas(metrics) {

@@ -16,6 +16,7 @@ scenario:
   workload:
     - {class: tasks, limit: 400, arrivals: {poisson: {rate: 5}}, service: {uniform: {low: 500ms, high: 1500ms}}}
   policies: {queue: fcfs, balance: random}
+at: 30s
 write: balance
 start: |
   fn pick(task, nodes) {

@@ -17,6 +17,7 @@ scenario:
     - {class: small, cpu: 1, limit: 160, arrivals: {uniform: {low: 200ms, high: 600ms}}, service: {uniform: {low: 2s, high: 6s}}}
     - {class: whole, cpu: 8, limit: 10, arrivals: {uniform: {low: 5s, high: 8s}}, service: {fixed: 3s}}
   policies: {binding: late, queue: fcfs, place: worst_fit}
+at: 30s
 write: place
 start: |
   fn score(task, node) {

@@ -16,6 +16,7 @@ scenario:
   workload:
     - {class: tasks, limit: 80, arrivals: {poisson: {rate: 1}}, service: {uniform: {low: 500ms, high: 1400ms}}}
   policies: {queue: fcfs}
+at: 50s
 write: queue
 start: |
   fn key(task, now) {

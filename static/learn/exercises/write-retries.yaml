@@ -22,6 +22,7 @@ scenario:
     admit: {queue_length: {limit: 5}}
   script:
     - {at: 2s, submit: {class: requests, count: 60, work: 30ms}}
+at: 3s
 write: retry
 start: |
   fn delay(attempt) {

@@ -18,6 +18,7 @@ scenario:
     - {class: B, weight: 300, limit: 1, arrivals: {deterministic: {every: 1ms}}, service: {uniform: {low: 10s, high: 14s}}}
     - {class: C, weight: 600, limit: 1, arrivals: {deterministic: {every: 1ms}}, service: {uniform: {low: 8s, high: 11s}}}
   policies: {queue: {round_robin: {quantum: 200ms}}}
+at: 8s
 write: queue
 start: |
   fn key(task, now) {

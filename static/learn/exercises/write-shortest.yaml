@@ -19,6 +19,7 @@ scenario:
     - {class: short, limit: 60, arrivals: {poisson: {rate: 0.6}}, service: {uniform: {low: 200ms, high: 1s}}}
     - {class: long, limit: 12, arrivals: {uniform: {low: 2s, high: 14s}}, service: {uniform: {low: 2s, high: 8s}}}
   policies: {queue: fcfs}
+at: 55s
 write: queue
 start: |
   fn key(task, now) {

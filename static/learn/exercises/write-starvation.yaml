@@ -19,6 +19,7 @@ scenario:
     - {class: urgent, priority: 1, limit: 60, arrivals: {uniform: {low: 800ms, high: 1200ms}}, service: {uniform: {low: 800ms, high: 1s}}}
     - {class: patient, priority: 9, limit: 20, arrivals: {uniform: {low: 2s, high: 4s}}, service: {uniform: {low: 800ms, high: 1s}}}
   policies: {queue: priority}
+at: 45s
 write: queue
 start: |
   fn key(task, now) {

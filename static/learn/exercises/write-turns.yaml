@@ -18,6 +18,7 @@ scenario:
   workload:
     - {class: tasks, limit: 8, arrivals: {deterministic: {every: 10ms}}, service: {uniform: {low: 3s, high: 8s}}}
   policies: {queue: fcfs}
+at: 15s
 write: queue
 start: |
   fn key(task, now) {

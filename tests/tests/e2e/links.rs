@@ -64,8 +64,9 @@ impl Site {
     /// Looks at what a link says of the place inside the page.
     fn arrive(&self, said: &Said, to: &Url) -> Result<()> {
         let fragment = percent_encoding::percent_decode_str(to.fragment().unwrap_or_default()).decode_utf8()?;
+        switchyard_script::install();
         match said.program {
-            Some(said::Program::Playground) if matches!(&*fragment, "jobs" | "cluster") => {}
+            Some(said::Program::Playground) if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
             Some(said::Program::Playground) if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
             Some(said::Program::Playground) if link::is_link(&fragment) => drop(link::decode(&fragment)?),
             Some(said::Program::Laboratory) if !fragment.is_empty() => {

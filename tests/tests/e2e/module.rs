@@ -7,6 +7,7 @@ use std::{
     path::{Path, PathBuf},
     process::Command,
 };
+use switchyard::script::{Role, Script};
 use switchyard::{builtin, clock::Time, trace::Fingerprint, world::World};
 use xtask::{module::FOLDER, scope::needed, site, step::on_path, tools};
 
@@ -47,6 +48,34 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
             );
             let theirs = script(page, &told).await?;
             ensure!(theirs == json!([own, own]), "{key}: {own} natively, and {theirs} in the page");
+        }
+        Ok(())
+    })
+    .await
+}
+
+/// The interpreter is another wasm program there, which is fetched for the first script.
+#[tokio::test]
+async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
+    switchyard_script::install();
+    visit_under("module_scripts", "switchyard/", async |page| {
+        page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
+        let shuffle = Role::Queue.examples().find(|example| example.key == "shuffle").context("it is an example")?;
+        for source in [shuffle.source, "fn key(task, now) { key(task, now) }", "fn key(task, now) { loop {} }"] {
+            let scenario =
+                builtin::scenario("convoy-fcfs").context("it is built in")?.scripted(Role::Queue, Script::new(source));
+            let (mut world, mut fingerprint) = (World::new(&scenario)?, Fingerprint::default());
+            world.run(Time::NEVER, &mut fingerprint);
+            let halt = world.script_fault().map(ToString::to_string);
+            let told = format!(
+                "const text = {}, session = new module.Session(text); let thrown = null;
+                 for (const at of [100, 1, 100]) session.seek(at);
+                 try {{ module.run(text); }} catch (error) {{ thrown = error.reason; }}
+                 return [session.fingerprint, session.scriptError ?? null, thrown];",
+                json!(scenario.to_yaml())
+            );
+            let (own, theirs) = (json!([fingerprint.to_string(), halt, halt]), script(page, &told).await?);
+            ensure!(own == theirs, "{own} natively, and {theirs} in the page");
         }
         Ok(())
     })

@@ -234,3 +234,25 @@ async fn a_site_that_is_not_whole_is_not_kept_and_the_next_visit_tries_again() -
     .await
     .context("a host with one wrong file")
 }
+
+#[tokio::test]
+async fn a_link_with_a_script_opens_without_a_network_once_a_script_has_run() -> Result<()> {
+    let host = Host::of_the_site("script")?;
+    visit_at("offline_script", host.address(), async |page| {
+        page.open("#write").await?;
+        page.says("rival-0-0", &["10.3 s"]).await?;
+        page.click("share").await?;
+        let link = page.client.current_url().await?;
+        let is_kept =
+            "const { name } = performance.getEntriesByType('resource').find((it) => it.name.endsWith('_script.wasm'));
+            return caches.match(name).then(Boolean)";
+        page.until("the interpreter", async || Ok(page.ask::<bool>(is_kept, Vec::new()).await?.then_some(()))).await?;
+        kept(page).await?;
+        drop(host);
+        page.chromium("Network.clearBrowserCache", json!({})).await?;
+        page.client.goto("about:blank").await?;
+        page.client.goto(link.as_str()).await?;
+        page.says("rival-0-0", &["10.3 s"]).await.map(drop)
+    })
+    .await
+}

@@ -83,7 +83,8 @@ async fn a_code_exercise_is_made_from_a_script_and_solved_by_its_tests() -> Resu
         page.click("run-tests").await?;
         page.says("goal", &["10.25", "at most 5.625"]).await?;
         page.click("show-seed").await?;
-        page.says("time", &["0:29.000"]).await?;
+        // The maker ends an open run 1 minute after the moment on the screen.
+        page.says("time", &["1:12.000"]).await?;
         page.fill("script", SJF).await?;
         page.click("run-tests").await?;
         page.says("tests-result", &["Solved"]).await.map(drop)

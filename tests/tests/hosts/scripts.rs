@@ -62,9 +62,9 @@ fn error(role: Role, source: &str) -> String {
 
 #[wasm_bindgen_test(unsupported = test)]
 fn state_and_chance_leave_the_same_trace_also_after_rewinding() {
-    let shuffle = Role::Queue.examples().find(|example| example.key == "shuffle").unwrap().source;
-    let mut session =
-        Session::new(scripted(Role::Balance, STATEFUL).scripted(Role::Queue, Script::new(shuffle))).unwrap();
+    let shuffle = Role::Queue.examples().find(|example| example.key == "shuffle").expect("it is an example").source;
+    let mut session = Session::new(scripted(Role::Balance, STATEFUL).scripted(Role::Queue, Script::new(shuffle)))
+        .expect("it is sound");
     session.seek(Time::NEVER);
     assert_eq!((session.world().script_fault(), session.world().tally().completed), (None, 60));
     for seconds in [9, 0, 4] {
@@ -85,7 +85,7 @@ fn a_mistake_stops_the_run_at_the_same_event_and_names_its_line() {
         let said =
             error(role, &format!("let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {sound}; }}\n{line}\n}}"));
         assert!(said.contains("line 4 of"), "{line}: {said}");
-        writeln!(found, "{line}\n    {said}").unwrap();
+        writeln!(found, "{line}\n    {said}").expect("a string takes it");
     }
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("BLESS").is_some() {

@@ -196,12 +196,14 @@ mod tests {
             file("zh/index.html", ""),
             file("play/index.html", "../boot.js ../icon.png"),
             file("switchyard-later.wasm", ""),
+            file("switchyard-worker_script.wasm", ""),
         ];
         let text = lists(&files)?;
         let names: Vec<_> = text.split(['"', ' ', '\n']).filter(|part| part.contains(['.', ':'])).collect();
         let expected =
             "doors: embed/index.html play/index.html en: learn/en/a.html lab: lab/worker.wasm labDoor: lab/index.html
-            module: module/switchyard.js program: boot.js switchyard-later.wasm shared: index.html icon.png zh: zh/index.html";
+            module: module/switchyard.js program: boot.js switchyard-later.wasm script: switchyard-worker_script.wasm
+            shared: index.html icon.png zh: zh/index.html";
         assert_eq!(names, expected.split_whitespace().collect::<Vec<_>>());
         // The digest of nothing.
         assert!(text.contains("[\"boot.js\", \"sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\"]"), "{text}");

@@ -1,6 +1,7 @@
 //! Command handling: each command changes the run through the player, or the user's choices.
 
 use super::breadcrumb::describe;
+use super::known::known;
 use super::{App, Msg, script};
 use crate::state::cluster::Dump;
 use crate::state::exercise::Task;
@@ -456,15 +457,6 @@ impl App {
             }
         }
     }
-}
-
-/// The place of the player's scenario among the built-in ones, and its size where it is the default one.
-pub(super) fn known(player: &Player) -> (Option<usize>, Option<u16>) {
-    let session = player.session().borrow();
-    let (scenario, place) = (session.scenario(), library::place_of(session.scenario()));
-    // The default as it is has been compared once, and a first view does without the code that scales it.
-    let scale = if place == Some(0) { library::workers_of(scenario) } else { library::scale_of(scenario) };
-    (place.or(scale.map(|_| 0)), scale)
 }
 
 /// The first few of some sentences.

@@ -1,6 +1,6 @@
 //! Embedded mode: starts from the URL's parameters, executes the host page's commands, and reports events to it.
 
-use super::change::known;
+use super::known::known;
 use super::{App, Msg};
 use crate::shell::talk;
 use crate::shell::topbar::title;

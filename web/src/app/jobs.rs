@@ -1,6 +1,6 @@
 //! Handling of requests about the table of jobs. The page always runs what the table contains.
 
-use super::{App, change};
+use super::{App, known};
 use crate::browser;
 use crate::modes::jobs::copied;
 use crate::state::Subject;
@@ -46,7 +46,7 @@ impl App {
             self.player.seek(switchyard::clock::Time::NEVER);
         }
         self.open_race(false);
-        let known = change::known(&self.player);
+        let known = known::known(&self.player);
         let ui = self.ui_mut();
         (ui.builtin, ui.scale) = known;
         ui.subject = Subject::System;

@@ -1,7 +1,7 @@
 //! Handling of requests about the reader's script: each version that works runs the scenario again, up to the same moment.
 
 use super::App;
-use super::change::known;
+use super::known::known;
 use crate::shell::talk;
 use crate::state::script::{ScriptRequest, Status, Writing};
 use crate::state::{Banner, Subject, Ui};

@@ -18,7 +18,7 @@ macro_rules! table {
     ($($key:literal),+ $(,)?) => {
         /// Every built-in code exercise, in the order of the lessons: its key, which is `write-` and its lesson's, and its text.
         pub const CODE_EXERCISES: &[(&str, &str)] =
-            &[$((concat!("write-", $key), crate::static_text!("learn/exercises/write-", $key, ".yaml"))),+];
+            &[$((concat!("write-", $key), crate::static_text!("learn/exercises/", "write-", $key, ".yaml"))),+];
     };
 }
 

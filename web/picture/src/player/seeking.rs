@@ -82,7 +82,7 @@ mod tests {
     #[test]
     fn a_link_to_a_slow_script_opens_before_its_moment_and_gets_there_in_parts() {
         switchyard_script::install();
-        let slow = Script::new("fn key(task, now) { for i in 0..2000 {} task.work }");
+        let slow = Script::new("fn key(task, now) { for i in 0..10000 {} task.work }");
         let scenario = builtin::scenario("single-queue").unwrap().scripted(Role::Queue, slow);
         let at = Time(200_000_000);
         let mut player =

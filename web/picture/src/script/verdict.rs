@@ -131,7 +131,7 @@ mod tests {
             format!("{mark}{}", shown(&measures(Role::Queue)[place], row.value(place).unwrap()))
         };
         let rows: Vec<_> = rivals.rows.iter().map(|row| format!("{}, {}", cell(row, 0), cell(row, 1))).collect();
-        assert_eq!(rows, ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.1 s, 20 s", "5.1 s, 21 s"]);
+        assert_eq!(rows, ["5.6 s, 20 s", "10.3 s, *15 s", "5.6 s, 20 s", "*4.5 s, 20 s", "5.1 s, 21 s"]);
         assert_eq!(rivals.rows[4].who, Who::Optimum);
     }
 

@@ -12,7 +12,7 @@ sections! { $ script:
     ScriptKey: "key", "键值";
     ScriptScore: "score", "得分";
     ScriptActive: "unfinished tasks", "未完成的任务数";
-    ScriptNotHere: "The editor needs the whole playground.", "编辑器只能在完整的实验台中使用。";
+    ScriptNotHere: "The editor needs the whole playground.", "编辑器只能在完整的演练场中使用。";
     ScriptAtLine: "Line {0}: {1}", "第 {0} 行：{1}";
     ScriptHalted: "The script stopped the run at {0}. {1}", "脚本出错，运行停在 {0}。{1}";
     ScriptNoRole: "it defines none of the functions key, pick, score, delay and replicas", "其中没有定义 key、pick、score、delay、replicas 中的任何一个函数";
@@ -82,7 +82,7 @@ sections! { $ script:
     CodeAtMost: "at most {0}", "至多 {0}";
     CodeAtLeast: "at least {0}", "至少 {0}";
     CodeBetween: "from {0} to {1}", "在 {0} 到 {1} 之间";
-    CodeValue: "{0}; required: {1}", "实测 {0}，要求{1}";
+    CodeValue: "Measured {0}, required {1}.", "实测 {0}，要求{1}";
     CodeShow: "Show seed {0}", "查看种子 {0} 的运行";
     CodePassed: "{0} of {1} tests pass.", "{1} 项测试通过了 {0} 项。";
     CodeSolved: "Solved: every test passes. Hand in the script or the link.", "已完成：全部测试通过。请提交脚本或链接。";

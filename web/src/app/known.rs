@@ -1,0 +1,13 @@
+//! Recognises a built-in scenario in a run.
+
+use switchyard_picture::library;
+use switchyard_picture::player::Player;
+
+/// The place of the player's scenario among the built-in ones, and its size where it is the default one.
+pub(super) fn known(player: &Player) -> (Option<usize>, Option<u16>) {
+    let session = player.session().borrow();
+    let (scenario, place) = (session.scenario(), library::place_of(session.scenario()));
+    // The default as it is has been compared once, and a first view does without the code that scales it.
+    let scale = if place == Some(0) { library::workers_of(scenario) } else { library::scale_of(scenario) };
+    (place.or(scale.map(|_| 0)), scale)
+}
