@@ -53,6 +53,7 @@ fn lessons(keys: &[String], out: &Path) -> Result<()> {
 }
 
 fn main() -> ExitCode {
+    switchyard::script::install();
     // Clap ends the program by itself for --help, --version and calls that make no sense.
     let Cli { command } = Cli::parse();
     let done = match command {

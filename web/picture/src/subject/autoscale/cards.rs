@@ -6,6 +6,7 @@ use crate::subject::canvas::item;
 use crate::subject::parts::{GAP, arrow, card, heading, inside, label, small, width};
 use crate::text::{Lang, Text};
 use switchyard::scenario::ScaleMetric;
+use switchyard::script::Role;
 use switchyard::trace::{ScaleBasis, ScaleLimit};
 use switchyard::view::{ElasticView, ScalingTurn, ServiceView};
 use switchyard_diagram::svg::{Area, Ink, Look, Pen, Type};
@@ -225,6 +226,17 @@ fn draw_formula(pen: &mut Pen, model: &Model, scaler: Scaler, area: Area, title:
     let (y, title) = (inner.y + (0.22 * inner.height).max(16.0), title.unwrap_or(&alone));
     label(pen, (inner.x, y), heading(), inner.width, title);
     label(pen, (inner.right(), y), small().end(), inner.width - width(heading(), title) - 8.0, &why);
+    if model.frame.session().scenario().policies.script(Role::Autoscaler).is_some() {
+        // The formula is the built-in rule's.
+        let recommended = scaler.turn.map(|turn| turn.recommended()).filter(|(_, basis)| *basis == ScaleBasis::Metric);
+        let said = format!("replicas(metrics) → {}", recommended.map_or(UNKNOWN.to_owned(), |it| it.0.to_string()));
+        let (kind, at) =
+            (Type::new(18.0, Ink::Text).bold().middle(), (inner.middle().0, inner.y + 0.65 * inner.height));
+        item(pen, "formula", (0.0, 0.0), |pen| {
+            label(pen, at, kind, inner.width, &said);
+        });
+        return;
+    }
     let ((value, ink), (result, made)) = (measured(lang, scaler), outcome(lang, scaler));
     let count = scaler.turn.map_or(UNKNOWN.to_owned(), |turn| turn.measured().0.to_string());
     let terms = [

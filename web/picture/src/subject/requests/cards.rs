@@ -9,6 +9,7 @@ use crate::subject::parts::{arrow, heading, inside, label, not_yet, small, width
 use crate::text::Text;
 use crate::wording::incident::circuit_text;
 use switchyard::guard::Circuit;
+use switchyard::script::Role;
 use switchyard_diagram::svg::{Area, Font, Ink, Look, Pen, Type};
 
 /// The card of the family at this place of the layer's gauges.
@@ -44,6 +45,9 @@ fn lines(pen: &mut Pen, area: Area, kind: Type, text: &str) {
 fn attempts(pen: &mut Pen, canvas: &Canvas, layer: &Layer, area: Area) {
     let most = layer.attempts_max.to_string();
     let note = match (layer.hedge, layer.timeout) {
+        _ if canvas.frame.session().scenario().policies.script(Role::Retry).is_some() => {
+            canvas.say(Text::ScriptGivesUp).to_owned()
+        }
         (Some(delay), _) => canvas.fill(Text::RequestsCopyAfter, &[&length(delay)]),
         (None, Some(timeout)) => canvas.fill(Text::RequestsUpToEach, &[&most, &length(timeout)]),
         (None, None) => canvas.fill(Text::RequestsUpTo, &[&most]),

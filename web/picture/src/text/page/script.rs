@@ -10,6 +10,7 @@ sections! { $ script:
     ScriptYours: "Your policy", "你的策略";
     ScriptOrder: "smallest key first", "键值最小的先运行";
     ScriptKey: "key", "键值";
+    ScriptGivesUp: "until the script gives up", "直到脚本放弃为止";
     ScriptScore: "score", "得分";
     ScriptActive: "unfinished tasks", "未完成的任务数";
     ScriptNotHere: "The editor needs the whole playground.", "编辑器只能在完整的演练场中使用。";
