@@ -12,8 +12,11 @@ use crate::harness::{Page, visit};
 
 const SJF: &str = "fn key(task, now) {\n    task.work\n}";
 
-async fn source(page: &Page) -> Result<String> {
-    Ok(page.find("script").await?.prop("value").await?.unwrap_or_default())
+/// The text area gets its text after it is rendered.
+async fn has_source(page: &Page, source: &str) -> Result<()> {
+    page.until(source, async || Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source)))
+        .await
+        .map(drop)
 }
 
 async fn has_fetched_the_interpreter(page: &Page) -> Result<bool> {
@@ -44,7 +47,7 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         }
         page.click("script-fix").await?;
         page.says("rival-0-0", &["5.6 s"]).await?;
-        ensure!(source(page).await? == SJF, "{:?}", source(page).await?);
+        has_source(page, SJF).await?;
         page.press(&[Key::Escape, Key::Tab]).await?;
         ensure!(page.ask::<bool>("return document.activeElement.id != 'script'", Vec::new()).await?, "no way out");
 
@@ -52,7 +55,7 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         let reader = page.another().await?;
         reader.client.goto(page.client.current_url().await?.as_str()).await?;
         reader.says("rivals-verdict", &["same figures", "Shortest job first"]).await?;
-        ensure!(source(&reader).await? == SJF, "{:?}", source(&reader).await?);
+        has_source(&reader, SJF).await?;
         reader.says("time", &["0:12.000"]).await.map(drop)
     })
     .await

@@ -158,8 +158,8 @@ mod tests {
             (judged.value, judged.min, judged.max) = (Some(value), min, max);
             judgement(Lang::En, &judged)
         };
-        assert_eq!(told(10.25, None, Some(5.625)), "10.25; required: at most 5.625");
-        assert_eq!(told(0.99996, Some(1.0), Some(2.0)), "0.99996; required: from 1 to 2");
+        assert_eq!(told(10.25, None, Some(5.625)), "Measured 10.25, required at most 5.625.");
+        assert_eq!(told(0.99996, Some(1.0), Some(2.0)), "Measured 0.99996, required from 1 to 2.");
     }
 
     #[test]

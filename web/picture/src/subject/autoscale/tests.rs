@@ -7,6 +7,7 @@ use crate::subject::check::{self, DESK, Drawn};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::script::{Role, Script};
 use switchyard::subject::Subject;
 use switchyard::trace::{Adjustment, EventKind, Incident};
 
@@ -59,6 +60,16 @@ fn tiles_and_orders_are_those_of_the_trace() {
         ordered += orders;
     });
     assert!(ordered > 0);
+}
+
+#[test]
+fn a_script_takes_the_place_of_the_formula() {
+    switchyard_script::install();
+    let (scenario, moment) = crate::script::sample(Role::Autoscaler);
+    let mut player =
+        Player::new(scenario.scripted(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }"))).unwrap();
+    player.seek(moment);
+    assert_eq!(Drawn::of(&player.frame(), Lang::En, DESK).texts_of("formula"), ["replicas(metrics) → 5"]);
 }
 
 #[test]
