@@ -144,8 +144,8 @@ fn no_page_has_a_script_or_a_handler_of_its_own() {
 fn no_emphasis_is_left_as_it_was_typed() {
     // Markdown takes stars beside Chinese full stops for stars.
     for (file, page) in pages() {
-        // In a block of Python they are an operator.
-        let prose = page.split("<code class=\"language-python").enumerate();
+        // In code they are an operator.
+        let prose = page.split("<code").enumerate();
         let page: String =
             prose.map(|(place, part)| if place == 0 { part } else { part.split_once("</code>").unwrap().1 }).collect();
         assert!(!page.contains("**"), "{}: {:?}", file.display(), page.split("**").nth(1));
