@@ -17,6 +17,8 @@ use yew::{Component, Context, Html, Properties, html};
 
 /// The steps that the tests take between 2 turns of the page.
 const STEPS: u64 = 5_000;
+/// How long they wait for the editor's last text, in milliseconds.
+const SETTLING_MS: u32 = 100;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -51,13 +53,16 @@ impl Component for Tests {
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let (Props { scene, task, script }, link) = (cx.props(), cx.link().clone());
+        if matches!(msg, Msg::Ask) {
+            // Leaving the editor puts what was typed last in force.
+            browser::focus("run-tests");
+            self.asked = Some(Timeout::new(SETTLING_MS, move || link.send_message(Msg::Judge)));
+            return true;
+        }
         let Some((coding, script)) = task.assignment.coding().zip(script.as_ref()) else {
             return self.asked.take().is_some();
         };
         self.asked = Some(Timeout::new(0, move || link.send_message(Msg::Judge)));
-        if matches!(msg, Msg::Ask) {
-            return true;
-        }
         let (judge, judging) =
             self.running.get_or_insert_with(|| (Judge::new(coding, &[]), Judging::new(script.clone())));
         let Some(judged) = judge.advance(judging, STEPS) else { return false };
@@ -84,12 +89,14 @@ impl Component for Tests {
             1 => scene.say(Text::CodeTestsOnce).to_owned(),
             seeds => scene.fill(Text::CodeTests, &[&seeds.to_string()]),
         };
+        // Leaving the editor at the press would clear the results, and move the button from under the click.
+        let onmousedown = |event: yew::MouseEvent| event.prevent_default();
         let label = if self.asked.is_some() { Text::CodeRunning } else { Text::CodeRun };
         html! {
             <section class="desk-result code-tests" data-testid="exercise" aria-label={scene.say(Text::TaskTitle)}>
                 <header>
                     <h3>{ title }</h3>
-                    <button class="plain main" data-testid="run-tests" aria-disabled={script.is_none().to_string()}
+                    <button class="plain main" id="run-tests" data-testid="run-tests" {onmousedown} aria-disabled={script.is_none().to_string()}
                         onclick={cx.link().callback(|_| Msg::Ask)}>{ scene.say(label) }</button>
                 </header>
                 <ol class="goals">{ for file.tests.iter().enumerate().map(|(place, test)| line(scene, test, self.judged.get(place))) }</ol>
