@@ -1,12 +1,14 @@
-//! Sorting, and an ordered map, in little code.
+//! Sorting, an ordered map and a queue, in little code.
 //!
 //! The library's sort is fast and large, and the page carries it once for every type that is sorted and every way to
 //! compare. So nothing here sorts things: it sorts their places, or numbers that are made of a key and a place, and then
 //! moves the things there.
 
 mod ascending;
+mod slice_queue;
 
 pub use ascending::AscendingMap;
+pub use slice_queue::SliceQueue;
 
 use crate::clock::Time;
 use crate::ids::TaskId;

@@ -1,13 +1,19 @@
 //! The event queue (pending event set): all future events, earliest first.
 //!
-//! A heap with four children a node, which has half the depth of a binary one and keeps siblings on neighbouring
-//! cache lines. Entries due at the same moment come out by [`Rank`], then in the order in which they went in, so
-//! ties never depend on the heap's shape. An entry that may be cancelled holds a slot; cancelling takes the slot away,
-//! and entries without their slot are skipped when they surface and swept out when they are the majority.
+//! Entries due at the same moment come out by [`Rank`], then in the order in which they went in, so ties never depend on the shape of
+//! the heap. An entry that may be cancelled holds a slot; cancelling takes the slot away, and entries without their slot are skipped
+//! when they surface and swept out when they are the majority.
 //!
-//! There is no decrease-key: setting a timer anew is a cancel and a push.
+//! Messages are most of the events of a replicated system, and are due nearly in the order in which they are sent. They stand in
+//! sorted queues beside the heap, where adding and removing take constant time. The order of removal is the same.
+//!
+//! There is no decrease-key: setting a timer to an earlier moment is a cancel and a push.
+
+mod heap;
 
 use crate::clock::Time;
+use crate::order::SliceQueue;
+use heap::{Entry, Heap};
 
 /// What comes first among things due at the same moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,6 +37,17 @@ pub enum Rank {
     Timer,
 }
 
+/// A group of entries with similar delays, which share a sorted queue.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub enum Lane {
+    /// Messages in transit.
+    Transit,
+    /// Lost messages that wait for their retransmission.
+    Retransmission,
+}
+
 /// Names an entry that can be cancelled: the order of its push, which no other push has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerId(u64);
@@ -49,43 +66,47 @@ const SLOT_MASK: u64 = (1 << PUSH_SHIFT) - 1;
 /// The slot of entries that will not be cancelled.
 const NO_SLOT: u64 = SLOT_MASK;
 
-#[derive(Clone, Copy, Debug)]
-struct Entry<T> {
+/// An entry that belongs before so many others of its lane costs less in the heap.
+const REACH: usize = 32;
+
+/// The timer that holds a slot.
+#[derive(Clone, Copy, Debug, Default)]
+struct Holder {
+    /// When it is due, and its order; all 0 in a free slot.
     at: u64,
     order: u64,
-    item: T,
+    /// The same of its entry in the heap. Invariant: that is not later, and it is the same unless the timer was reset.
+    queued_at: u64,
+    queued: u64,
 }
 
-impl<T> Entry<T> {
-    #[inline]
-    fn before(&self, other: &Self) -> bool {
-        // One comparison of 128 bits has no branch: which of two siblings is earlier cannot be predicted.
-        let key = |entry: &Self| u128::from(entry.at) << 64 | u128::from(entry.order);
-        key(self) < key(other)
-    }
-}
-
-/// The place of the earlier of two entries.
 #[inline]
-fn earlier<T>(entries: &[Entry<T>], left: usize, right: usize) -> usize {
-    if entries[right].before(&entries[left]) { right } else { left }
+fn slot_of(order: u64) -> usize {
+    (order & SLOT_MASK) as usize
 }
 
 /// A set of things due at moments.
 #[derive(Clone, Debug)]
 pub struct Pending<T> {
-    /// Invariant: no entry is before its parent, which stands at (place − 1) / 4.
-    heap: Vec<Entry<T>>,
+    /// Invariant: its top is alive and was not reset.
+    heap: Heap<T>,
+    /// By [`Lane`]. Invariant: each ascends.
+    lanes: [SliceQueue<Entry<T>>; 2],
+    /// The lane of the entry that [`Pending::peek`] showed last; `None` for the heap.
+    seen: Option<Lane>,
+    /// How many entries are alive.
+    len: usize,
     pushes: u64,
-    /// The order that holds each slot. Invariant: an entry with a slot is alive if and only if it holds it.
-    holders: Vec<u64>,
+    /// By slot. Invariant: an entry with a slot is alive if and only if its holder has queued it.
+    holders: Vec<Holder>,
     free: Vec<u32>,
     dead: usize,
 }
 
 impl<T: Copy> Default for Pending<T> {
     fn default() -> Self {
-        Self { heap: Vec::new(), pushes: 0, holders: Vec::new(), free: Vec::new(), dead: 0 }
+        let (heap, lanes) = (Heap::EMPTY, [SliceQueue::EMPTY; 2]);
+        Self { heap, lanes, seen: None, len: 0, pushes: 0, holders: Vec::new(), free: Vec::new(), dead: 0 }
     }
 }
 
@@ -94,33 +115,84 @@ impl<T: Copy> Pending<T> {
     #[inline]
     pub fn push(&mut self, at: Time, rank: Rank, item: T) {
         let order = self.next_order(rank) | NO_SLOT;
-        self.insert(Entry { at: at.0, order, item });
+        self.heap.insert(Entry { at: at.0, order, item });
+    }
+
+    /// The same as [`Pending::push`], and faster when the entries of a lane come nearly in the order in which they are due.
+    #[doc(hidden)]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub fn push_in(&mut self, lane: Lane, at: Time, rank: Rank, item: T) {
+        let entry = Entry { at: at.0, order: self.next_order(rank) | NO_SLOT, item };
+        let lane = &mut self.lanes[lane as usize];
+        if lane.len() > REACH && entry.before(&lane[lane.len() - REACH]) {
+            return self.heap.insert(entry);
+        }
+        lane.push(entry);
+        let Some((mut free, others)) = lane.split_last_mut() else { return };
+        for later in others.iter_mut().rev().take_while(|other| entry.before(other)) {
+            *free = *later;
+            free = later;
+        }
+        *free = entry;
+    }
+
+    /// Takes back every entry with this item that was pushed, and so has no [`TimerId`]. It looks at all entries.
+    #[doc(hidden)]
+    pub fn withdraw(&mut self, item: T)
+    where
+        T: PartialEq,
+    {
+        let stays = |entry: &Entry<T>| entry.order & SLOT_MASK != NO_SLOT || entry.item != item;
+        self.heap.retain(stays);
+        self.lanes.iter_mut().for_each(|lane| lane.retain(stays));
+        self.sweep();
+        self.len = self.heap.len() + self.lanes.iter().map(SliceQueue::len).sum::<usize>();
     }
 
     /// Adds something that may be cancelled. At most 16 million such may be pending at once.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
         let slot = self.free.pop().unwrap_or_else(|| {
-            self.holders.push(0);
+            self.holders.push(Holder::default());
             (self.holders.len() - 1) as u32
         });
         assert!(u64::from(slot) < NO_SLOT, "too many timers are pending");
         let order = self.next_order(rank) | u64::from(slot);
-        self.holders[slot as usize] = order;
-        self.insert(Entry { at: at.0, order, item });
+        self.holders[slot as usize] = Holder { at: at.0, order, queued_at: at.0, queued: order };
+        self.heap.insert(Entry { at: at.0, order, item });
+        TimerId(order)
+    }
+
+    /// The same as [`Pending::cancel`] and [`Pending::set`] with the rank and item that `id` was set with. A timeout that is put off
+    /// again and again stays where it is in the heap, until it surfaces there.
+    #[doc(hidden)]
+    #[inline]
+    pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
+        let Some(queued) = self.holder(id).filter(|holder| holder.queued_at <= at.0).map(|holder| holder.queued) else {
+            self.cancel(id);
+            return self.set(at, rank, item);
+        };
+        self.len -= 1;
+        let order = self.next_order(rank) | id.0 & SLOT_MASK;
+        let holder = &mut self.holders[slot_of(order)];
+        (holder.at, holder.order) = (at.0, order);
+        if self.heap.top().is_some_and(|top| top.order == queued) {
+            self.settle_top();
+        }
         TimerId(order)
     }
 
     /// Takes something back; true when it was still pending.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn cancel(&mut self, id: TimerId) -> bool {
-        if id == TimerId::NONE || !self.is_alive(id.0) {
-            return false;
-        }
+        let Some(queued) = self.holder(id).map(|holder| holder.queued) else { return false };
         self.retire(id.0);
+        self.len -= 1;
         self.dead += 1;
         if self.dead > 8 && self.dead * 2 > self.heap.len() {
             self.sweep();
+        } else if self.heap.top().is_some_and(|top| top.order == queued) {
+            self.settle_top();
         }
         true
     }
@@ -128,15 +200,16 @@ impl<T: Copy> Pending<T> {
     /// The moment of the earliest.
     #[inline]
     pub fn peek(&mut self) -> Option<Time> {
-        while self.dead > 0 {
-            let top = self.heap.first()?;
-            if self.is_alive(top.order) {
-                break;
+        let mut earliest = self.heap.top();
+        self.seen = None;
+        for lane in [Lane::Transit, Lane::Retransmission] {
+            if let Some(first) = self.lanes[lane as usize].first()
+                && earliest.is_none_or(|earliest| first.before(earliest))
+            {
+                (earliest, self.seen) = (Some(first), Some(lane));
             }
-            self.dead -= 1;
-            self.remove_top();
         }
-        self.heap.first().map(|top| Time(top.at))
+        earliest.map(|entry| Time(entry.at))
     }
 
     /// Takes out the earliest.
@@ -149,17 +222,22 @@ impl<T: Copy> Pending<T> {
     /// Takes out what [`Pending::peek`] just showed; panics when it showed nothing.
     #[inline]
     pub fn pop_seen(&mut self) -> (Time, T) {
-        let top = self.remove_top();
+        self.len -= 1;
+        if let Some(first) = self.seen.and_then(|lane| self.lanes[lane as usize].advance()) {
+            return (Time(first.at), first.item);
+        }
+        let top = self.heap.remove_top();
         if top.order & SLOT_MASK != NO_SLOT {
             self.retire(top.order);
         }
+        self.settle_top();
         (Time(top.at), top.item)
     }
 
     /// How many are pending.
     #[must_use]
     pub fn len(&self) -> usize {
-        self.heap.len() - self.dead
+        self.len
     }
 
     /// True when nothing is pending.
@@ -168,84 +246,51 @@ impl<T: Copy> Pending<T> {
         self.len() == 0
     }
 
+    /// Counts a new entry, and gives its order without a slot.
     #[inline]
     fn next_order(&mut self, rank: Rank) -> u64 {
         self.pushes += 1;
+        self.len += 1;
         assert!(self.pushes < PUSHES_MAX, "a run of more than a hundred thousand million timers");
         (rank as u64) << RANK_SHIFT | self.pushes << PUSH_SHIFT
     }
 
     #[inline]
-    fn is_alive(&self, order: u64) -> bool {
-        self.holders.get((order & SLOT_MASK) as usize).is_none_or(|holder| *holder == order)
+    fn holder(&self, id: TimerId) -> Option<&Holder> {
+        self.holders.get(slot_of(id.0)).filter(|holder| holder.order == id.0)
     }
 
     /// Frees the slot that this order holds.
     #[inline]
     fn retire(&mut self, order: u64) {
-        let slot = (order & SLOT_MASK) as u32;
-        self.holders[slot as usize] = 0;
-        self.free.push(slot);
+        self.holders[slot_of(order)] = Holder::default();
+        self.free.push(slot_of(order) as u32);
     }
 
+    /// Removes cancelled entries from the top of the heap, and moves those that were reset to their places.
     #[inline]
-    fn insert(&mut self, entry: Entry<T>) {
-        self.heap.push(entry);
-        self.sift_up(self.heap.len() - 1, entry);
-    }
-
-    #[inline]
-    fn remove_top(&mut self) -> Entry<T> {
-        let last = self.heap.pop().expect("the heap has a top");
-        let Some(&top) = self.heap.first() else { return last };
-        self.sift_down(0, last);
-        top
-    }
-
-    #[inline]
-    fn sift_up(&mut self, mut place: usize, entry: Entry<T>) {
-        while place > 0 {
-            let parent = (place - 1) / 4;
-            if !entry.before(&self.heap[parent]) {
-                break;
+    fn settle_top(&mut self) {
+        while let Some(&top) = self.heap.top()
+            && let Some(holder) = self.holders.get_mut(slot_of(top.order)).filter(|holder| holder.order != top.order)
+        {
+            if holder.queued == top.order {
+                let Holder { at, order, .. } = *holder;
+                (holder.queued_at, holder.queued) = (at, order);
+                self.heap.replace_top(Entry { at, order, ..top });
+            } else {
+                self.dead -= 1;
+                self.heap.remove_top();
             }
-            self.heap[place] = self.heap[parent];
-            place = parent;
         }
-        self.heap[place] = entry;
     }
 
-    #[inline]
-    fn sift_down(&mut self, mut place: usize, entry: Entry<T>) {
-        loop {
-            let first = place * 4 + 1;
-            let children = self.heap.get(first..).unwrap_or(&[]);
-            let offset = match children {
-                [] => break,
-                [_] => 0,
-                [a, b] => usize::from(b.before(a)),
-                [a, b, _] => earlier(children, usize::from(b.before(a)), 2),
-                [a, b, c, d, ..] => earlier(children, usize::from(b.before(a)), 2 + usize::from(d.before(c))),
-            };
-            let (least, child) = (&children[offset], first + offset);
-            if !least.before(&entry) {
-                break;
-            }
-            self.heap[place] = *least;
-            place = child;
-        }
-        self.heap[place] = entry;
-    }
-
+    /// Removes all cancelled entries.
+    #[inline(never)]
     fn sweep(&mut self) {
         let holders = &self.holders;
-        let alive = |order: u64| holders.get((order & SLOT_MASK) as usize).is_none_or(|holder| *holder == order);
-        self.heap.retain(|entry| alive(entry.order));
+        self.heap.retain(|entry| holders.get(slot_of(entry.order)).is_none_or(|holder| holder.queued == entry.order));
         self.dead = 0;
-        for place in (0..self.heap.len().div_ceil(4)).rev() {
-            let entry = self.heap[place];
-            self.sift_down(place, entry);
-        }
+        self.settle_top();
     }
 }
 
@@ -272,13 +317,35 @@ mod tests {
         assert_eq!(order, "abcde");
     }
 
-    /// Random pushes, cancels and pops agree with a sorted list of what is alive.
+    /// Random pushes, cancels and pops agree with a sorted list of what is alive, in the heap and in the lanes.
     #[test]
     fn agrees_with_a_sorted_list() {
         let mut rng = Rng::stream(1, "pending");
         let (mut pending, mut alive, mut ids) = (Pending::default(), Vec::new(), Vec::new());
         for item in 0..20_000_u32 {
-            match rng.below(5) {
+            // The queue fills and runs empty in turns.
+            match rng.below(if item % 4_000 < 2_000 { 10 } else { 30 }) {
+                4..=6 => {
+                    let lane = [Lane::Transit, Lane::Retransmission][rng.below(2) as usize];
+                    let spread = [1, 10, 1_000][rng.below(3) as usize];
+                    let at = 500 - spread / 2 + rng.below(spread) + u64::from(item) / 10;
+                    pending.push_in(lane, Time(at), Rank::Timer, item);
+                    alive.push((at, item));
+                }
+                8 if !ids.is_empty() => {
+                    let place = ids.len() - 1 - rng.below(ids.len().min(20) as u64) as usize;
+                    let (earlier, id) = ids[place];
+                    let at = rng.below(1_000) + u64::from(item) / 10;
+                    ids[place].1 = pending.reset(id, Time(at), Rank::Timer, earlier);
+                    assert!(!pending.cancel(id), "a timer that is reset has a new id");
+                    alive.retain(|entry| entry.1 != earlier);
+                    alive.push((at, earlier));
+                }
+                7 => {
+                    let earlier = item.saturating_sub(rng.below(50) as u32);
+                    pending.withdraw(earlier);
+                    alive.retain(|entry| entry.1 != earlier || ids.iter().any(|(item, _)| *item == earlier));
+                }
                 0..=2 => {
                     let at = rng.below(1_000) + u64::from(item) / 10;
                     ids.push((item, pending.set(Time(at), Rank::Timer, item)));
@@ -291,7 +358,7 @@ mod tests {
                     assert!(!pending.cancel(id), "a timer is cancelled once");
                 }
                 _ => {
-                    let earliest = alive.iter().min().copied();
+                    let earliest = alive.iter().min_by_key(|(at, _)| *at).copied();
                     assert_eq!(pending.pop().map(|(at, item)| (at.0, item)), earliest);
                     alive.retain(|entry| Some(*entry) != earliest);
                 }

@@ -1,22 +1,22 @@
 //! A map for keys that mostly come in ascending order and leave soon: numbers of requests, places in a log.
 //!
 //! It is a sorted queue. An entry that leaves from the middle leaves a gap, which is closed when it reaches an end or when
-//! most places are gaps. A key below the greatest costs a move of the entries on its shorter side. For such keys this is several
+//! most places are gaps. A key below the greatest costs a move of the entries behind it. For such keys this is several
 //! times faster than a B-tree, and a small part of its code, which a page has to fetch for each type of entry.
 
-use std::collections::VecDeque;
+use super::SliceQueue;
 use std::hash::{Hash, Hasher};
 
 #[derive(Clone, Debug)]
 pub struct AscendingMap<K, V> {
     /// Invariant: keys ascend, and neither end is a gap.
-    places: VecDeque<(K, Option<V>)>,
+    places: SliceQueue<(K, Option<V>)>,
     len: usize,
 }
 
 impl<K, V> Default for AscendingMap<K, V> {
     fn default() -> Self {
-        Self { places: VecDeque::new(), len: 0 }
+        Self { places: SliceQueue::EMPTY, len: 0 }
     }
 }
 
@@ -30,16 +30,16 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     pub fn first_key(&self) -> Option<K> {
-        self.places.front().map(|(key, _)| *key)
+        self.places.first().map(|(key, _)| *key)
     }
 
     pub fn get(&self, key: K) -> Option<&V> {
-        self.places[self.place(key).ok()?].1.as_ref()
+        self.places.get(self.place(key).ok()?)?.1.as_ref()
     }
 
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
         let place = self.place(key).ok()?;
-        self.places[place].1.as_mut()
+        self.places.get_mut(place)?.1.as_mut()
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (K, &V)> {
@@ -47,45 +47,63 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     /// The entries from `key` on.
+    #[inline]
     pub fn iter_from(&self, key: K) -> impl Iterator<Item = (K, &V)> {
         let (Ok(first) | Err(first)) = self.place(key);
-        self.places.range(first..).filter_map(entry)
+        self.places[first..].iter().filter_map(entry)
     }
 
     pub fn insert(&mut self, key: K, value: V) {
         self.len += 1;
         match self.place(key) {
             Ok(place) => self.len -= usize::from(self.places[place].1.replace(value).is_some()),
-            Err(place) if place == self.places.len() => self.places.push_back((key, Some(value))),
+            Err(place) if place == self.places.len() => self.places.push((key, Some(value))),
             Err(place) => self.insert_between(place, key, value),
         }
     }
 
     pub fn remove(&mut self, key: K) -> Option<V> {
         let place = self.place(key).ok()?;
-        let value = self.places[place].1.take()?;
+        let value = self.places.get_mut(place)?.1.take()?;
         self.len -= 1;
-        while self.places.pop_front_if(|(_, value)| value.is_none()).is_some() {}
-        while self.places.pop_back_if(|(_, value)| value.is_none()).is_some() {}
+        self.skip_gaps();
+        while self.places.last().is_some_and(|(_, value)| value.is_none()) {
+            self.places.truncate(self.places.len() - 1);
+        }
         if self.places.len() > 2 * self.len + 16 {
             self.close_gaps();
         }
         Some(value)
     }
 
+    /// Removes the first entry, if its key is so.
+    #[inline]
+    pub fn pop_first_if(&mut self, is: impl FnOnce(K) -> bool) -> Option<(K, V)> {
+        let key = self.first_key().filter(|key| is(*key))?;
+        let value = self.places.advance()?.1.take()?;
+        self.len -= 1;
+        self.skip_gaps();
+        Some((key, value))
+    }
+
     /// Removes entries from the first on, as long as their keys are so.
     pub fn remove_while(&mut self, is: impl Fn(K) -> bool) {
-        while let Some((_, value)) = self.places.pop_front_if(|(key, value)| value.is_none() || is(*key)) {
-            self.len -= usize::from(value.is_some());
+        while self.pop_first_if(&is).is_some() {}
+    }
+
+    #[inline]
+    fn skip_gaps(&mut self) {
+        while self.places.first().is_some_and(|(_, value)| value.is_none()) {
+            self.places.advance();
         }
     }
 
     /// Where a key stands, or would stand.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn place(&self, key: K) -> Result<usize, usize> {
-        match (self.places.front(), self.places.back()) {
-            (Some((first, _)), _) if *first == key => Ok(0),
-            (_, Some((last, _))) if *last >= key => self.search(key),
+        match &self.places[..] {
+            [(first, _), ..] if *first == key => Ok(0),
+            [.., (last, _)] if *last >= key => self.search(key),
             _ => Err(self.places.len()),
         }
     }

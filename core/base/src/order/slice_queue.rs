@@ -1,0 +1,196 @@
+//! A queue whose items are one slice.
+//!
+//! A ring buffer has to wrap every index, which doubles the cost of an access. Here the front moves through a vector, and the items are
+//! moved back once most of it lies behind: on average, less than 1 move for each item.
+
+use std::fmt;
+use std::hash::{Hash, Hasher};
+use std::ops::{Deref, DerefMut};
+
+/// Fewer items than these that have left are not worth a move.
+const SLACK: usize = 32;
+
+/// An item that has left is dropped later, so it should own nothing large.
+pub struct SliceQueue<T> {
+    items: Vec<T>,
+    /// How many of `items` have left. Invariant: at most all.
+    left: usize,
+}
+
+impl<T> SliceQueue<T> {
+    pub const EMPTY: Self = Self { items: Vec::new(), left: 0 };
+
+    #[inline]
+    pub fn len(&self) -> usize {
+        self.items.len() - self.left
+    }
+
+    #[inline]
+    pub fn is_empty(&self) -> bool {
+        self.items.len() == self.left
+    }
+
+    /// As that of a slice, with 1 comparison for its 2.
+    #[inline]
+    pub fn get(&self, place: usize) -> Option<&T> {
+        self.items.get(self.left.checked_add(place)?)
+    }
+
+    #[inline]
+    pub fn get_mut(&mut self, place: usize) -> Option<&mut T> {
+        self.items.get_mut(self.left.checked_add(place)?)
+    }
+
+    #[inline]
+    pub fn first(&self) -> Option<&T> {
+        self.items.get(self.left)
+    }
+
+    #[inline]
+    pub fn push(&mut self, item: T) {
+        self.reserve();
+        self.items.push(item);
+    }
+
+    pub fn insert(&mut self, place: usize, item: T) {
+        self.reserve();
+        self.items.insert(self.left + place, item);
+    }
+
+    /// Removes the first item, and lends it; `None` when there is none.
+    #[inline]
+    pub fn advance(&mut self) -> Option<&mut T> {
+        let first = self.items.get_mut(self.left)?;
+        self.left += 1;
+        Some(first)
+    }
+
+    /// Keeps the first `count`.
+    #[inline]
+    pub fn truncate(&mut self, count: usize) {
+        self.items.truncate(self.left.saturating_add(count));
+    }
+
+    pub fn retain(&mut self, is_wanted: impl FnMut(&T) -> bool) {
+        self.move_back();
+        self.items.retain(is_wanted);
+    }
+
+    #[inline]
+    fn reserve(&mut self) {
+        if self.items.len() == self.items.capacity() {
+            self.make_room();
+        }
+    }
+
+    #[cold]
+    fn make_room(&mut self) {
+        match self.left >= SLACK.max(self.len()) {
+            true => self.move_back(),
+            false => self.items.reserve(1),
+        }
+    }
+
+    fn move_back(&mut self) {
+        self.items.drain(..std::mem::take(&mut self.left));
+    }
+}
+
+impl<T> Default for SliceQueue<T> {
+    fn default() -> Self {
+        Self::EMPTY
+    }
+}
+
+impl<T> Deref for SliceQueue<T> {
+    type Target = [T];
+
+    #[inline]
+    fn deref(&self) -> &[T] {
+        &self.items[self.left..]
+    }
+}
+
+impl<T> DerefMut for SliceQueue<T> {
+    #[inline]
+    fn deref_mut(&mut self) -> &mut [T] {
+        &mut self.items[self.left..]
+    }
+}
+
+impl<T: Clone> Clone for SliceQueue<T> {
+    fn clone(&self) -> Self {
+        Self { items: self.to_vec(), left: 0 }
+    }
+}
+
+impl<T: PartialEq> PartialEq for SliceQueue<T> {
+    fn eq(&self, other: &Self) -> bool {
+        self[..] == other[..]
+    }
+}
+
+impl<T: Eq> Eq for SliceQueue<T> {}
+
+impl<T: Hash> Hash for SliceQueue<T> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self[..].hash(state);
+    }
+}
+
+impl<T: fmt::Debug> fmt::Debug for SliceQueue<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self[..].fmt(f)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::rng::Rng;
+    use std::collections::VecDeque;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn it_is_the_queue_of_the_library() {
+        let mut rng = Rng::stream(1, "slice queue");
+        let (mut queue, mut plain) = (SliceQueue::EMPTY, VecDeque::new());
+        for item in 0..5_000 {
+            let place = rng.below(plain.len() as u64 + 1) as usize;
+            match rng.below(if item % 1_000 < 500 { 300 } else { 600 }) {
+                0 => {
+                    queue.truncate(place);
+                    plain.truncate(place);
+                }
+                1 => {
+                    queue.retain(|item| item % 3 > 0);
+                    plain.retain(|item| item % 3 > 0);
+                }
+                2..20 => {
+                    queue.insert(place, item);
+                    plain.insert(place, item);
+                }
+                20..200 => {
+                    queue.push(item);
+                    plain.push_back(item);
+                }
+                _ => assert_eq!(queue.advance().copied(), plain.pop_front()),
+            }
+            assert!(queue.iter().eq(&plain) && queue.clone() == queue);
+            assert_eq!((queue.len(), queue.first(), queue.get(place)), (plain.len(), plain.front(), plain.get(place)));
+        }
+    }
+
+    #[test]
+    fn its_memory_is_bounded_by_its_length() {
+        let mut queue = SliceQueue::EMPTY;
+        for item in 0..100_000 {
+            queue.push(item);
+            if queue.len() > 100 {
+                queue.advance();
+            }
+        }
+        assert!(queue.items.capacity() <= 4 * 100, "{}", queue.items.capacity());
+    }
+}

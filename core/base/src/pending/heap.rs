@@ -1,0 +1,105 @@
+//! A heap with four children a node, which has half the depth of a binary one and keeps siblings on neighbouring cache lines.
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Entry<T> {
+    pub at: u64,
+    pub order: u64,
+    pub item: T,
+}
+
+impl<T> Entry<T> {
+    #[inline]
+    pub fn before(&self, other: &Self) -> bool {
+        // One comparison of 128 bits has no branch: which of two siblings is earlier cannot be predicted.
+        let key = |entry: &Self| u128::from(entry.at) << 64 | u128::from(entry.order);
+        key(self) < key(other)
+    }
+}
+
+/// Invariant: no entry is before its parent, which stands at (place − 1) / 4.
+#[derive(Clone, Debug)]
+pub(super) struct Heap<T>(Vec<Entry<T>>);
+
+impl<T: Copy> Heap<T> {
+    pub const EMPTY: Self = Self(Vec::new());
+
+    #[inline]
+    pub fn len(&self) -> usize {
+        self.0.len()
+    }
+
+    #[inline]
+    pub fn top(&self) -> Option<&Entry<T>> {
+        self.0.first()
+    }
+
+    #[inline]
+    pub fn insert(&mut self, entry: Entry<T>) {
+        self.0.push(entry);
+        self.sift_up(self.0.len() - 1, entry);
+    }
+
+    /// Panics when it is empty.
+    #[inline]
+    pub fn remove_top(&mut self) -> Entry<T> {
+        let last = self.0.pop().expect("the heap has a top");
+        let Some(&top) = self.0.first() else { return last };
+        self.replace_top(last);
+        top
+    }
+
+    /// Panics when it is empty.
+    #[inline]
+    pub fn replace_top(&mut self, entry: Entry<T>) {
+        self.sift_down(0, entry);
+    }
+
+    pub fn retain(&mut self, is_wanted: impl FnMut(&Entry<T>) -> bool) {
+        self.0.retain(is_wanted);
+        for place in (0..self.0.len().div_ceil(4)).rev() {
+            self.sift_down(place, self.0[place]);
+        }
+    }
+
+    #[inline]
+    fn sift_up(&mut self, mut place: usize, entry: Entry<T>) {
+        while place > 0 {
+            let parent = (place - 1) / 4;
+            if !entry.before(&self.0[parent]) {
+                break;
+            }
+            self.0[place] = self.0[parent];
+            place = parent;
+        }
+        self.0[place] = entry;
+    }
+
+    #[inline]
+    fn sift_down(&mut self, mut place: usize, entry: Entry<T>) {
+        let heap = &mut self.0[..];
+        loop {
+            let first = place * 4 + 1;
+            let (child, least) = match heap.get(first..first + 4) {
+                Some([a, b, c, d]) => {
+                    earlier(earlier((first, a), (first + 1, b)), earlier((first + 2, c), (first + 3, d)))
+                }
+                _ => match (first..).zip(heap.get(first..).unwrap_or_default()).reduce(earlier) {
+                    Some(earliest) => earliest,
+                    None => break,
+                },
+            };
+            if !least.before(&entry) {
+                break;
+            }
+            heap[place] = *least;
+            place = child;
+        }
+        self.0[place] = entry;
+    }
+}
+
+/// The earlier of two entries with their places.
+#[inline]
+fn earlier<'a, T>(left: (usize, &'a Entry<T>), right: (usize, &'a Entry<T>)) -> (usize, &'a Entry<T>) {
+    std::hint::select_unpredictable(right.1.before(left.1), right, left)
+}
