@@ -18,7 +18,7 @@ pub(super) struct Alone<'a> {
     allocated: (i64, Allocated<'a>),
     /// `None` when it says nothing.
     balanced: Option<(i64, Balanced)>,
-    /// `None` when no node has an image of the pod.
+    /// `None` when it gives 0 to every node.
     images: Option<(i64, Locality<'a>)>,
     /// The first two where they are what they mostly are.
     even: Option<Even>,

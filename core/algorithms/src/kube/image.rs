@@ -27,23 +27,31 @@ pub(super) struct Locality<'a> {
 }
 
 impl<'a> Locality<'a> {
-    /// `None` when no node has any of the pod's images, so that all score 0.
+    /// `None` when the pod's images are too rare or too small to count on any node, so that all score 0.
     pub(super) fn new(cluster: &'a Cluster, template: &Template) -> Option<Self> {
         let holders: Vec<_> = template.images.iter().filter_map(|image| cluster.nodes_with_image(image)).collect();
         let most = BYTES_MAX * template.images.len() as i64;
-        (!holders.is_empty()).then(|| Self { holders, nodes: cluster.there(), most })
+        let locality = Self { holders, nodes: cluster.there(), most };
+        // Most images that count at all do so on the first node that has them.
+        let may_count = |holders: &&[(NodeId, i64)]| holders.iter().any(|(node, _)| locality.bytes(*node) > BYTES_MIN);
+        locality.holders.iter().any(may_count).then_some(locality)
     }
 
     /// From 0 to 100.
     pub(super) fn score(&self, node: NodeId) -> i64 {
+        match self.bytes(node) {
+            ..=BYTES_MIN => 0,
+            sum => SCORE_MAX * (sum.min(self.most) - BYTES_MIN) / (self.most - BYTES_MIN),
+        }
+    }
+
+    /// The sizes of the images that a node has, each times the share of nodes that have it.
+    fn bytes(&self, node: NodeId) -> i64 {
         let bytes = |holders: &&[(NodeId, i64)]| {
             let (_, size) = holders[holders.binary_search_by_key(&node, |(id, _)| *id).ok()?];
             Some((size as f64 * (holders.len() as f64 / self.nodes as f64)) as i64)
         };
-        match self.holders.iter().filter_map(bytes).sum::<i64>() {
-            ..=BYTES_MIN => 0,
-            sum => SCORE_MAX * (sum.min(self.most) - BYTES_MIN) / (self.most - BYTES_MIN),
-        }
+        self.holders.iter().filter_map(bytes).sum()
     }
 }
 

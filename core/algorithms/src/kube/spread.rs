@@ -137,6 +137,11 @@ impl<'a> Spread<'a> {
         constraints.map(spread).collect()
     }
 
+    /// True when a node without its topology is scored all the same.
+    fn may_lack(&self) -> bool {
+        self.constraint.optional && self.constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
+    }
+
     fn counts(&self, bound: &Bound) -> bool {
         !bound.terminating && self.counted.binary_search(&bound.template).is_ok()
     }
@@ -170,10 +175,7 @@ impl<'a> Spread<'a> {
 
 /// True when the node has every topology.
 fn is_complete(spreads: &[Spread], node: NodeId) -> bool {
-    let may_lack = |constraint: &SpreadConstraint| {
-        constraint.optional && constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
-    };
-    spreads.iter().all(|spread| may_lack(spread.constraint) || spread.domains.of(node).is_some())
+    spreads.iter().all(|spread| spread.may_lack() || spread.domains.of(node).is_some())
 }
 
 /// What the filter knows of one constraint.
@@ -274,7 +276,9 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
         return false;
     }
     let mut candidates = nodes.to_vec();
-    candidates.retain(|node| is_complete(&spreads, *node));
+    if !spreads.iter().all(Spread::may_lack) {
+        candidates.retain(|node| is_complete(&spreads, *node));
+    }
     let mut sums = vec![0.0; candidates.len()];
     for spread in &spreads {
         let Spread { constraint, domains, .. } = spread;
@@ -299,10 +303,19 @@ pub(super) fn raw_scores(cluster: &Cluster, template: &Template, nodes: &[NodeId
             }
         }
     }
-    let mut sums = candidates.iter().zip(sums).peekable();
-    let score = |node| sums.next_if(|(candidate, _)| *candidate == node).map_or(LACKING, |(_, sum)| sum.round() as i64);
-    scores.extend(nodes.iter().map(score));
+    let mut scored = 0;
+    scores.extend(nodes.iter().map(|node| {
+        let sum = sums.get(scored).filter(|_| candidates[scored] == *node);
+        scored += usize::from(sum.is_some());
+        sum.map_or(LACKING, |sum| rounded(*sum))
+    }));
     true
+}
+
+/// [`f64::round`] for a number from 0 up, without its call of the C library.
+fn rounded(number: f64) -> i64 {
+    let whole = number as i64;
+    whole + i64::from(number - whole as f64 >= 0.5)
 }
 
 /// 100 for the emptiest, less in proportion for others.
@@ -315,5 +328,17 @@ pub(super) fn normalize(scores: &mut [i64]) {
             _ if most == 0 => SCORE_MAX,
             score => SCORE_MAX * (most + least - score) / most,
         };
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::rounded;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn halves_are_rounded_up_and_nothing_below_them() {
+        assert_eq!([0.0, 0.5_f64.next_down(), 0.5, 2.5_f64.next_down(), 2.5, 7.0].map(rounded), [0, 0, 1, 2, 3, 7]);
     }
 }

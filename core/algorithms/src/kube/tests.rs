@@ -147,6 +147,23 @@ fn an_image_draws_pods_the_more_the_more_nodes_have_it() {
 }
 
 #[test]
+fn images_that_are_too_small_alone_count_together() {
+    let mut scheduler = Scheduler::default();
+    // On 1 node of 2 each counts for 20 MiB, and 23 MiB are worth 0.
+    let images = ["a:1", "b:1", "c:1"].map(str::to_owned);
+    scheduler.add_node(node("empty", 1_000)).unwrap();
+    let holder = Node { images: images.clone().map(|image| (image, 40 << 20)).into(), ..node("holder", 1_000) };
+    let holder = scheduler.add_node(holder).unwrap();
+    let mut score = |count: usize| {
+        let container = |image: &String| Container { image: image.clone(), ..Container::default() };
+        let pod = PodTemplate { containers: images[..count].iter().map(container).collect(), ..PodTemplate::default() };
+        let template = scheduler.template(pod).unwrap();
+        scheduler.scores(template, Plugin::ImageLocality, &[holder]).unwrap()[0].raw
+    };
+    assert_eq!([score(1), score(3)], [0, 1]);
+}
+
+#[test]
 fn budgets_decide_who_stays() {
     let mut scheduler = Scheduler::default();
     let selector = |app: &str| Some([Requirement::equals("app", app)].into_iter().collect::<Selector>());

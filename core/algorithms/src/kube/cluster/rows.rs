@@ -156,6 +156,13 @@ impl Cluster {
         move |node| Some(domains.value(domains.of(node)?))
     }
 
+    /// True when pods of a template go to cordoned nodes too.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn tolerates_cordon(&self, template: TemplateId) -> bool {
+        !self.template(template).minds_unschedulable
+    }
+
     /// The labels of a namespace, when it has any.
     #[must_use]
     pub fn namespace(&self, namespace: &str) -> Option<&Labels> {

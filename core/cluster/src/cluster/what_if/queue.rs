@@ -13,6 +13,8 @@ pub struct Queue {
     /// The first pod of each line that is to be tried. Invariant: a line is here, parked, or being tried.
     active: BinaryHeap<(i32, Reverse<usize>, TemplateId)>,
     parked: BTreeSet<TemplateId>,
+    /// True once a pod was parked that tolerates a cordon. Until then, the room that a drain makes wakes no pod.
+    awaits_cordoned: bool,
 }
 
 impl Queue {
@@ -34,7 +36,8 @@ impl Queue {
         self.activate(cluster, template);
     }
 
-    pub fn park(&mut self, template: TemplateId) {
+    pub fn park(&mut self, cluster: &Cluster, template: TemplateId) {
+        self.awaits_cordoned |= cluster.tolerates_cordon(template);
         self.parked.insert(template);
     }
 
@@ -56,6 +59,9 @@ impl Queue {
 
     /// A node has more room, or takes pods again.
     pub fn on_room(&mut self, cluster: &Cluster, id: NodeId) {
+        if node::get(cluster, id).unschedulable && !self.awaits_cordoned {
+            return;
+        }
         let there = cluster.pods_on(id).iter().filter_map(|pod| cluster.pod(*pod));
         let lowest = there.map(|bound| cluster.pod_template(bound.template).priority).min().unwrap_or(i32::MAX);
         self.wake(cluster, &|template, pod| {

@@ -262,7 +262,7 @@ impl<'a> Run<'a> {
             }
             let free = self.scheduler.schedule(template).node.map(|node| (node, self.now));
             let Some((node, at)) = free.or_else(|| self.preempt(place)) else {
-                self.queue.park(template);
+                self.queue.park(self.scheduler.cluster(), template);
                 continue;
             };
             self.queue.done(self.scheduler.cluster(), template);

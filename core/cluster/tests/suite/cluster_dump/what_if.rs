@@ -40,6 +40,15 @@ fn a_budget_lets_one_go_when_the_last_is_ready() {
 }
 
 #[test]
+fn a_pod_that_tolerates_the_cordon_gets_the_room_that_a_drain_makes() {
+    let full = [pod("db-1", "n2", 1_000, 64), pod("db-2", "n3", 1_000, 64)];
+    let tolerant = pod("big-1", "", 3_500, 64).spec("tolerations", json!([{"operator": "Exists"}]));
+    let result = three(&[&full[..], &[tolerant]].concat(), &drain("n1"));
+    let last = result.moves.last().unwrap();
+    assert_eq!((last.pod.as_str(), last.to.as_str(), last.bound), ("default/big-1", "n1", 30));
+}
+
+#[test]
 fn percentages_of_budgets_are_rounded_up() {
     let at_once =
         |rule| moves(&three(&[budget("web", rule, json!("34%"))], &drain("n1"))).iter().filter(|it| it.1 == 0).count();
