@@ -57,6 +57,8 @@ mod journal;
 mod serve;
 
 pub use any::MessageName;
+#[doc(hidden)]
+pub use any::{Host, Hosted, IntoAny, Member};
 pub use ballot::Ballot;
 pub use common::Common;
 pub use effect::{Effect, Outbox};

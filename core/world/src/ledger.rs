@@ -31,10 +31,10 @@ pub use shards::ShardMap;
 use crate::clock::Duration;
 use crate::consensus::{Admission, Index, SessionId, Sessions, Stamp};
 use crate::ids::{NodeId, TaskId};
+use crate::order::SliceQueue;
 use crate::trace::{PolicyFamily, RequeueReason};
 use crate::view::TaskStatus;
 use command::UNKNOWN;
-use std::collections::VecDeque;
 
 /// How many of the newest tasks stay known after they ended.
 pub const RETAINED: usize = 1_024;
@@ -43,7 +43,7 @@ pub const RETAINED: usize = 1_024;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Ledger {
     /// Records of the newest tasks. Invariant: `records[i]` is of the task numbered `forgotten + i`.
-    records: VecDeque<Record>,
+    records: SliceQueue<Record>,
     forgotten: u32,
     /// By node.
     nodes: Vec<NodeRecord>,
@@ -263,7 +263,7 @@ impl Ledger {
     /// Every task that is known and not done, oldest first.
     pub fn open(&self) -> impl Iterator<Item = (TaskId, &Record)> {
         let open = |record: &Record| matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned));
-        (self.forgotten..).map(TaskId).zip(&self.records).filter(move |(_, record)| open(record))
+        (self.forgotten..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| open(record))
     }
 
     fn node_change(&mut self, node: NodeId, change: impl FnOnce(&mut NodeRecord) -> bool) -> Outcome {
@@ -286,7 +286,7 @@ impl Ledger {
     /// The tasks that are given to `node` and not done, oldest first.
     pub fn assigned_to(&self, node: NodeId) -> impl Iterator<Item = (TaskId, &Record)> {
         let held = move |record: &Record| record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
-        (self.forgotten..).map(TaskId).zip(&self.records).filter(move |(_, record)| held(record))
+        (self.forgotten..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| held(record))
     }
 
     #[inline]
@@ -297,7 +297,7 @@ impl Ledger {
         let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
         if (task.0 - self.forgotten) as usize == self.records.len() {
             self.forget();
-            self.records.push_back(new);
+            self.records.push(new);
             return Outcome::Applied { attempt: 0 };
         }
         let record = self.entry(task);
@@ -376,7 +376,7 @@ impl Ledger {
     fn entry(&mut self, task: TaskId) -> &mut Record {
         let place = (task.0 - self.forgotten) as usize;
         while self.records.len() <= place {
-            self.records.push_back(UNKNOWN);
+            self.records.push(UNKNOWN);
         }
         &mut self.records[place]
     }
@@ -386,7 +386,7 @@ impl Ledger {
         while self.records.len() > RETAINED
             && matches!(self.records[0].status, Some(TaskStatus::Completed | TaskStatus::Rejected))
         {
-            self.records.pop_front();
+            self.records.advance();
             self.forgotten += 1;
         }
     }

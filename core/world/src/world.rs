@@ -27,7 +27,7 @@
 //! | `view` | read models for the page and for reports |
 //!
 //! With the control plane `none`, a proposed command is applied at once (`control::propose`). With a replicated one it goes
-//! through the log first: `control::host` performs the protocol's effects, `control::apply` leads from a committed entry to
+//! through the log first: `control::effects` performs the protocol's effects, `control::apply` leads from a committed entry to
 //! the ledger, and what follows from a command happens where it is applied.
 
 mod setup;
@@ -53,7 +53,7 @@ pub use resilience::{Clients, UnitState};
 pub use view::log::ReplicaLog;
 
 use crate::clock::Time;
-use crate::consensus::Term;
+use crate::consensus::{AnyNote, Term};
 use crate::graph::Graph;
 use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::pending::{Pending, Rank};
@@ -414,15 +414,15 @@ impl World {
         if self.scripts.is_some() {
             return self.go_metered(until, most, sink);
         }
-        let start = self.steps;
-        while self.steps - start < most && self.step_until(until, sink) {}
+        let (start, end) = (self.steps, self.steps.saturating_add(most));
+        while self.steps < end && self.step_until(until, sink) {}
         self.steps - start
     }
 
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn step_until(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
         let next = self.pending.peek();
-        if self.must_decide() && next != Some(self.now) {
+        if next != Some(self.now) && self.must_decide() {
             self.steps += 1;
             self.decide(sink);
             return true;
@@ -501,14 +501,27 @@ impl World {
         if !sink.on {
             return None;
         }
+        sink.emit(Event { seq: self.next, at: self.now, site, cause, kind }, &self.why);
+        Some(self.count_event())
+    }
+
+    /// The same for the decision of a protocol, which makes notes only for a sink that is on.
+    #[inline]
+    fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: AnyNote) -> Seq {
+        sink.emit_note(note, |kind| Event { seq: self.next, at: self.now, site, cause, kind }, &self.why);
+        self.count_event()
+    }
+
+    /// An event was emitted; returns its number.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn count_event(&mut self) -> Seq {
         let seq = self.next;
         self.next.0 += 1;
-        sink.emit(Event { seq, at: self.now, site, cause, kind }, &self.why);
         self.why.clear();
         if self.attempt.is_some() {
             self.keep_funnel(seq);
         }
-        Some(seq)
+        seq
     }
 
     #[cold]

@@ -1,8 +1,8 @@
 //! A replica of any protocol, as one type: what a world holds.
 //!
-//! The world is written against [`Protocol`], and compiled once: for [`AnyReplica`], which passes everything on. Messages,
-//! timers, writes and reasons are sum types, too, so that all of them stay typed and can be compared. `protocols!` makes these
-//! types out of the list of protocols.
+//! The world is written against [`Protocol`], and compiled once: for [`AnyReplica`], which passes everything on. Only its [`Host`]
+//! is compiled for each protocol. Messages, timers, writes and reasons are sum types, too, so that all of them stay typed and can
+//! be compared. `protocols!` makes these types out of the list of protocols.
 //!
 //! A trace is hashed event by event, and places in the list count: it is only appended to.
 
@@ -68,8 +68,9 @@ impl schemars::JsonSchema for MessageName {
     }
 }
 
-/// A protocol of the list: how what it wants done becomes an effect of the sum.
-pub trait Member: Protocol {
+/// A protocol whose effects become those of the sum: one of the list, or the sum itself.
+#[allow(missing_docs)]
+pub trait IntoAny: Protocol {
     /// The sum of all protocols over the same commands.
     type Any: Protocol<Command = Self::Command, Snapshot = Self::Snapshot>;
 
@@ -77,13 +78,48 @@ pub trait Member: Protocol {
     fn any_timer(timer: Self::Timer) -> <Self::Any as Protocol>::Timer;
     fn any_write(write: Self::Write) -> <Self::Any as Protocol>::Write;
     fn any_note(note: Self::Note) -> <Self::Any as Protocol>::Note;
+
+    /// Moves all effects into an outbox of the sum.
+    fn pass_on(own: &mut Outbox<Self>, out: &mut Outbox<Self::Any>) {
+        for effect in own.drain() {
+            match effect {
+                Effect::Persist(write) => out.persist(Self::any_write(write)),
+                Effect::Send { to, message } => out.send_with(to, || Self::any_message(message)),
+                Effect::SetTimer { timer, min, max } => out.set_timer(Self::any_timer(timer), min, max),
+                Effect::CancelTimer(timer) => out.cancel_timer(Self::any_timer(timer)),
+                Effect::Apply { first, entries } => out.apply(first, entries),
+                Effect::Lead { term } => out.lead(term),
+                Effect::Restore { index, state } => out.restore(index, state),
+                Effect::TakeSnapshot { index } => out.take_snapshot(index),
+                Effect::Respond(response) => out.respond(response),
+                Effect::Note(note) => out.note(Self::any_note(note)),
+            }
+        }
+    }
+}
+
+/// A protocol of the list.
+pub trait Member: IntoAny {
+    /// The replica inside the sum; `None` when it runs another protocol.
+    fn hosted(any: &mut Self::Any) -> Option<&mut Hosted<Self>>;
+}
+
+/// A host that is compiled for each protocol of the sum `A`. It gets effects in the protocol's own types, without a copy, and asks
+/// the replica without a `match` on the protocol.
+pub trait Host<A: Protocol> {
+    /// Calls `handler` on the replica, if it runs `P`, and performs the effects.
+    fn step<P>(self, handler: impl FnOnce(&mut P, &mut Outbox<P>))
+    where
+        P: Member<Any = A, Command = A::Command, Snapshot = A::Snapshot>;
 }
 
 /// A replica, and the outbox that its handlers fill, whose room is used again.
 #[derive(Debug)]
 pub struct Hosted<P: Protocol> {
-    pub(super) replica: P,
-    out: Outbox<P>,
+    /// The state machine.
+    pub replica: P,
+    /// Invariant: empty between steps.
+    pub out: Outbox<P>,
 }
 
 impl<P: Protocol> Clone for Hosted<P> {
@@ -109,9 +145,8 @@ impl<P: Member> Hosted<P> {
     pub(super) fn start(start: impl FnOnce(&mut Outbox<P>) -> P, out: &mut Outbox<P::Any>) -> Self {
         let mut own = Outbox::like(out);
         let replica = start(&mut own);
-        let mut hosted = Self { replica, out: own };
-        hosted.pass_on(out);
-        hosted
+        P::pass_on(&mut own, out);
+        Self { replica, out: own }
     }
 
     /// Calls a handler. Out of line, like [`apart`].
@@ -119,24 +154,7 @@ impl<P: Member> Hosted<P> {
     pub(super) fn call(&mut self, out: &mut Outbox<P::Any>, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
         self.out.be_like(out);
         handler(&mut self.replica, &mut self.out);
-        self.pass_on(out);
-    }
-
-    fn pass_on(&mut self, out: &mut Outbox<P::Any>) {
-        for effect in self.out.drain() {
-            match effect {
-                Effect::Persist(write) => out.persist(P::any_write(write)),
-                Effect::Send { to, message } => out.send_with(to, || P::any_message(message)),
-                Effect::SetTimer { timer, min, max } => out.set_timer(P::any_timer(timer), min, max),
-                Effect::CancelTimer(timer) => out.cancel_timer(P::any_timer(timer)),
-                Effect::Apply { first, entries } => out.apply(first, entries),
-                Effect::Lead { term } => out.lead(term),
-                Effect::Restore { index, state } => out.restore(index, state),
-                Effect::TakeSnapshot { index } => out.take_snapshot(index),
-                Effect::Respond(response) => out.respond(response),
-                Effect::Note(note) => out.note(P::any_note(note)),
-            }
-        }
+        P::pass_on(&mut self.out, out);
     }
 }
 
@@ -256,6 +274,13 @@ macro_rules! protocols {
         }
 
         $(impl<C: Value, S: Value> any::Member for $module::$Name<C, S> {
+            #[inline]
+            fn hosted(any: &mut AnyReplica<C, S>) -> Option<&mut any::Hosted<Self>> {
+                if let AnyReplica::$Name(hosted) = any { Some(hosted) } else { None }
+            }
+        })+
+
+        $(impl<C: Value, S: Value> any::IntoAny for $module::$Name<C, S> {
             type Any = AnyReplica<C, S>;
             fn any_message(message: Self::Message) -> AnyMessage<C, S> {
                 AnyMessage::$Name(message)
@@ -271,8 +296,55 @@ macro_rules! protocols {
             }
         })+
 
+        impl<C: Value, S: Value> any::IntoAny for AnyReplica<C, S> {
+            type Any = Self;
+            fn any_message(message: AnyMessage<C, S>) -> AnyMessage<C, S> {
+                message
+            }
+            fn any_timer(timer: AnyTimer) -> AnyTimer {
+                timer
+            }
+            fn any_write(write: AnyWrite<C, S>) -> AnyWrite<C, S> {
+                write
+            }
+            fn any_note(note: AnyNote) -> AnyNote {
+                note
+            }
+        }
+
+        /// The handlers of [`Protocol`], for a [`Host`].
+        #[doc(hidden)]
+        impl<C: Value, S: Value> AnyReplica<C, S> {
+            #[inline]
+            pub fn host_message(host: impl Host<Self>, from: ReplicaId, message: AnyMessage<C, S>) {
+                match message {
+                    $(AnyMessage::$Name(message) => {
+                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_message(from, message, out));
+                    }),+
+                }
+            }
+
+            pub fn host_timer(host: impl Host<Self>, timer: AnyTimer) {
+                match timer {
+                    $(AnyTimer::$Name(timer) => {
+                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_timer(timer, out));
+                    }),+
+                }
+            }
+
+            /// `params` names the protocol.
+            pub fn host_request(host: impl Host<Self>, params: &AnyParams, request: Request<C, S>) {
+                match params {
+                    $(AnyParams::$Name(_) => {
+                        host.step(|replica: &mut $module::$Name<C, S>, out| replica.on_request(request, out));
+                    }),+
+                }
+            }
+        }
+
         impl<C: Value, S: Value> AnyMessage<C, S> {
             /// What kind of message it is.
+            #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
             #[must_use]
             pub fn name(&self) -> MessageName {
                 match self {

@@ -107,13 +107,10 @@ impl<P: Protocol> Outbox<P> {
         Self { notes: false, whole: false, ..Self::default() }
     }
 
-    /// The same outbox, empty, in the allocation of `room`.
-    #[must_use]
+    /// Says whether notes are kept from here on.
     #[doc(hidden)]
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn with_room(self, mut room: Vec<Effect<P>>) -> Self {
-        room.clear();
-        Self { effects: room, ..self }
+    pub fn keep_notes(&mut self, notes: bool) {
+        self.notes = notes;
     }
 
     /// An empty outbox that keeps what another one does.

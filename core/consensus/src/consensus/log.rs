@@ -1,11 +1,10 @@
 //! The log: runs of entries after a base, with what is asked of it often kept beside it.
 //!
-//! A batch of proposals, or a message with many entries, is one run, and every replica of this process shares it. Fewer
+//! A batch of proposals, or a message with very many entries, is one run, and every replica of this process shares it. Fewer
 //! entries are gathered in runs of the log's own. Terms stand apart as runs too, for they change rarely and are asked for
 //! with every message.
 
 use crate::consensus::{Entries, Entry, Index, Membership, Payload, Term};
-use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
 /// So many of the last runs are looked at one by one.
@@ -14,7 +13,8 @@ const NEAR: usize = 16;
 /// The most single entries that are gathered in one run. Room is taken for all of them at once, so that a log that grows
 /// copies nothing.
 const GATHERED: usize = 128;
-/// Fewer entries than these are copied, since many short runs are slow to search.
+/// A batch of fewer entries is copied, since many short runs are slow to search. So are other entries below [`GATHERED`]: each of them
+/// has to be looked at anyway.
 const SHARED: usize = 8;
 
 /// The room that is taken instead after a shared run: single entries between batches are few.
@@ -72,7 +72,7 @@ pub struct Log<C> {
     base_index: Index,
     base_term: Term,
     last_index: Index,
-    runs: VecDeque<(Index, Run<C>)>,
+    runs: Vec<(Index, Run<C>)>,
     terms: Vec<(Index, Term)>,
     memberships: Vec<(Index, Membership)>,
 }
@@ -91,7 +91,7 @@ impl<C> Log<C> {
             base_index,
             base_term,
             last_index: base_index,
-            runs: VecDeque::new(),
+            runs: Vec::new(),
             terms: Vec::new(),
             memberships: Vec::new(),
         }
@@ -132,6 +132,7 @@ impl<C> Log<C> {
     }
 
     /// The entry at `index`.
+    #[inline]
     #[must_use]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
         let (first, run) = self.runs.get(self.run_of(index)?)?;
@@ -177,12 +178,12 @@ impl<C> Log<C> {
             return false;
         }
         let index = index.max(self.base_index);
-        while let Some((first, run)) = self.runs.back_mut() {
+        while let Some((first, run)) = self.runs.last_mut() {
             if *first <= index {
                 run.truncate(index.next().since(*first) as usize);
                 break;
             }
-            self.runs.pop_back();
+            self.runs.pop();
         }
         self.terms.truncate(self.terms.partition_point(|(first, _)| *first <= index));
         let before = self.memberships.len();
@@ -194,16 +195,10 @@ impl<C> Log<C> {
     /// Forgets the entries up to `index`, which becomes the base.
     pub fn compact(&mut self, index: Index) {
         let Some(term) = self.term_at(index) else { return };
-        while let Some((first, run)) = self.runs.front_mut() {
-            if *first > index {
-                break;
-            }
-            if first.plus(run.entries().len()) > index.next() {
-                run.advance(index.next().since(*first) as usize);
-                *first = index.next();
-                break;
-            }
-            self.runs.pop_front();
+        self.runs.drain(..self.run_of(index.next()).unwrap_or(self.runs.len()));
+        if let Some((first, run)) = self.runs.first_mut() {
+            run.advance(index.next().since(*first) as usize);
+            *first = index.next();
         }
         // The run of terms that the base is in the middle of begins after the base from here on.
         let kept = self.terms.partition_point(|(first, _)| *first <= index.next());
@@ -225,12 +220,13 @@ impl<C> Log<C> {
             return None;
         }
         // Most questions are about the end of the log.
-        if self.runs.back()?.0 <= index {
-            return Some(self.runs.len() - 1);
-        }
-        let behind = self.runs.iter().rev().take(NEAR).position(|(first, _)| *first <= index);
-        let near = behind.map(|behind| self.runs.len() - behind);
-        Some(near.unwrap_or_else(|| self.runs.partition_point(|(first, _)| *first <= index)) - 1)
+        Some(if self.runs.last()?.0 <= index { self.runs.len() - 1 } else { self.search(index) })
+    }
+
+    fn search(&self, index: Index) -> usize {
+        let far = self.runs.len().saturating_sub(NEAR);
+        let near = self.runs[far..].iter().rposition(|(first, _)| *first <= index);
+        near.map_or_else(|| self.runs.partition_point(|(first, _)| *first <= index) - 1, |near| far + near)
     }
 }
 
@@ -243,7 +239,7 @@ impl<C: Clone> Log<C> {
         if previous == self.last_index
             && let Some(Entry { term, payload: Payload::Command { .. } }) = entries.as_single()
             && self.terms.last().is_some_and(|(_, last)| last == term)
-            && let Some((_, Run::Own(run))) = self.runs.back_mut()
+            && let Some((_, Run::Own(run))) = self.runs.last_mut()
             && run.len() < GATHERED
         {
             if let Ok(entry) = entries.into_single() {
@@ -259,36 +255,30 @@ impl<C: Clone> Log<C> {
     fn append_any(&mut self, previous: Index, entries: Entries<C>) -> bool {
         let mut members = previous < self.last_index && self.truncate(previous);
         let first = self.last_index.next();
-        match entries.into_single() {
-            Ok(entry) => members |= self.gather(entry),
-            Err(entries) if entries.len() < SHARED => {
-                entries.iter().for_each(|entry| members |= self.gather(entry.clone()));
-            }
-            Err(entries) => {
-                members |= match entries.commands_of() {
-                    Some(term) => self.note_commands(term, entries.len()),
-                    None => entries.iter().fold(false, |members, entry| self.note(entry) | members),
-                };
-                self.runs.push_back((first, Run::Shared(entries)));
-            }
+        members |= match entries.commands_of() {
+            Some(term) => self.note_commands(term, entries.len()),
+            None => entries.iter().fold(false, |members, entry| self.note(entry) | members),
+        };
+        match entries.len() < entries.commands_of().map_or(GATHERED, |_| SHARED) {
+            true => self.gather(first, &entries),
+            false => self.runs.push((first, Run::Shared(entries))),
         }
         members
     }
 
-    /// Adds an entry to a run of the log's own; true for a membership.
+    /// Copies entries, the first of which has the index `first`, to a run of the log's own.
     #[inline]
-    fn gather(&mut self, entry: Entry<C>) -> bool {
-        let members = self.note(&entry);
-        match self.runs.back_mut() {
-            Some((_, Run::Own(entries))) if entries.len() < GATHERED => entries.push(entry),
+    fn gather(&mut self, first: Index, entries: &[Entry<C>]) {
+        match self.runs.last_mut() {
+            _ if entries.is_empty() => {}
+            Some((_, Run::Own(run))) if run.len() + entries.len() <= GATHERED => run.extend_from_slice(entries),
             last => {
                 let room = if matches!(last, Some((_, Run::Shared(_)))) { BETWEEN } else { GATHERED };
-                let mut entries = Vec::with_capacity(room);
-                entries.push(entry);
-                self.runs.push_back((self.last_index, Run::Own(entries)));
+                let mut run = Vec::with_capacity(room);
+                run.extend_from_slice(entries);
+                self.runs.push((first, Run::Own(run)));
             }
         }
-        members
     }
 
     /// Keeps beside the log what the entry that comes next is asked for often; true when it changes the members.

@@ -114,11 +114,13 @@ impl<R> Sessions<R> {
     }
 
     /// Whether a command with this stamp may be applied. Serial 0 is not tracked.
+    #[inline]
     #[must_use]
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, R> {
-        if stamp.serial == 0 {
-            return Admission::Fresh;
-        }
+        if stamp.serial == 0 { Admission::Fresh } else { self.admit_tracked(stamp) }
+    }
+
+    fn admit_tracked(&self, stamp: Stamp) -> Admission<'_, R> {
         let Some(session) = self.open.get(stamp.session) else { return Admission::Unknown };
         match session.replies.get(stamp.serial) {
             Some(reply) => Admission::Duplicate(reply),
@@ -131,7 +133,10 @@ impl<R> Sessions<R> {
     /// Keeps the reply of a command that was [`Admission::Fresh`] and has been applied, and forgets what is answered.
     pub fn record(&mut self, stamp: Stamp, reply: R) {
         self.uses += 1;
-        let Some(session) = self.open.get_mut(stamp.session).filter(|_| stamp.serial > 0) else { return };
+        if stamp.serial == 0 {
+            return;
+        }
+        let Some(session) = self.open.get_mut(stamp.session) else { return };
         session.used = self.uses;
         // Nothing is answered before it is applied.
         session.unanswered = session.unanswered.max(stamp.unanswered.min(stamp.serial));

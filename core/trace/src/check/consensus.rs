@@ -9,8 +9,9 @@
 
 use crate::consensus::{Index, Protocol, Role, Status, Term};
 use crate::ids::ReplicaId;
-use crate::trace::{Fingerprint, Invariant, Violation};
-use std::collections::VecDeque;
+use crate::order::SliceQueue;
+use crate::trace::{Invariant, Violation};
+use rustc_hash::FxHasher;
 use std::hash::{Hash, Hasher};
 
 /// How many of the last entries are remembered: far more than replicas are ever apart between two snapshots.
@@ -38,11 +39,11 @@ struct Seen {
 pub struct LogChecker {
     replicas: Vec<Seen>,
     /// Who was elected in which term, ascending.
-    leaders: VecDeque<(Term, ReplicaId)>,
+    leaders: SliceQueue<(Term, ReplicaId)>,
     /// Every entry that was seen in any log, by index and then by term, ascending.
-    entries: VecDeque<(Index, Known)>,
+    entries: SliceQueue<(Index, Known)>,
     /// What was committed, from `committed_first` on.
-    committed: VecDeque<Known>,
+    committed: SliceQueue<Known>,
     committed_first: Index,
     /// The term of the leader under which the last entry was committed first.
     committed_in: Term,
@@ -53,19 +54,26 @@ impl LogChecker {
     ///
     /// # Errors
     /// The invariant that the step violated.
+    #[inline]
     pub fn look<P: Protocol>(&mut self, id: ReplicaId, replica: &P) -> Result<(), Violation> {
-        let place = usize::from(id.0);
+        let status = replica.status();
+        let seen = Seen { status, last_term: replica.term_at(status.last).unwrap_or_default() };
+        // Most messages change neither a role nor a log.
+        if self.replicas.get(usize::from(id.0)) != Some(&seen) {
+            return self.look_at_change(id, replica, seen);
+        }
+        let broken = |invariant| Violation { invariant, replica: id, term: status.term, index: Index::ZERO };
+        replica.broken().map_or(Ok(()), |invariant| Err(broken(invariant)))
+    }
+
+    #[inline(never)]
+    fn look_at_change(&mut self, id: ReplicaId, replica: &impl Protocol, seen: Seen) -> Result<(), Violation> {
+        let (place, status) = (usize::from(id.0), seen.status);
         if self.replicas.len() <= place {
             self.replicas.resize(place + 1, Seen::default());
         }
-        let status = replica.status();
-        let last_term = replica.term_at(status.last).unwrap_or_default();
         let broken = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
-        // Most messages change neither a role nor a log.
-        if self.replicas[place] == (Seen { status, last_term }) {
-            return replica.broken().map_or(Ok(()), |invariant| Err(broken(invariant, Index::ZERO)));
-        }
-        let before = std::mem::replace(&mut self.replicas[place], Seen { status, last_term });
+        let before = std::mem::replace(&mut self.replicas[place], seen);
         let (was, last) = (before.status, before.status.last);
         let matches = |index, term| replica.term_at(index) == Some(term);
         let leads = status.role == Role::Leader;
@@ -116,14 +124,14 @@ impl LogChecker {
             _ => self.leaders.insert(place, (term, id)),
         }
         if self.leaders.len() > LEADERS {
-            self.leaders.pop_front();
+            self.leaders.advance();
         }
         Ok(())
     }
 
     /// True when the log of the leader of `term` has the last entry that was committed in an earlier term.
     fn is_complete(&self, replica: &impl Protocol, status: &Status) -> bool {
-        let Some(last) = self.committed.back() else { return true };
+        let Some(last) = self.committed.last() else { return true };
         let index = self.committed_first.plus(self.committed.len() - 1);
         self.committed_in >= status.term || index <= status.base || replica.term_at(index) == Some(last.term)
     }
@@ -144,20 +152,22 @@ impl LogChecker {
                         return Err(index);
                     }
                 }
-                _ => self.entries.insert(place, (index, known)),
+                Some(_) => self.entries.insert(place, (index, known)),
+                None => self.entries.push((index, known)),
             }
         }
         while self.entries.len() > 2 * REMEMBERED {
-            self.entries.pop_front();
+            self.entries.advance();
         }
         Ok(())
     }
 
     /// Where an entry stands or belongs in `entries`. While no index has two terms, its distance from the last one tells.
+    #[inline]
     fn place_of(&self, index: Index, term: Term) -> usize {
         let key = |(at, known): &(Index, Known)| (*at, known.term);
         let count = self.entries.len();
-        let Some((last, _)) = self.entries.back().filter(|last| key(last) >= (index, term)) else { return count };
+        let Some((last, _)) = self.entries.last().filter(|last| key(last) >= (index, term)) else { return count };
         let guess = (count - 1).saturating_sub(last.since(index) as usize);
         if key(&self.entries[guess]) == (index, term) {
             return guess;
@@ -181,13 +191,13 @@ impl LogChecker {
                     }
                 }
                 place if place == self.committed.len() => {
-                    self.committed.push_back(known);
+                    self.committed.push(known);
                     self.committed_in = now.term;
                 }
                 // A snapshot brought this replica further than any log that was seen: begin anew from here.
                 _ => {
-                    self.committed.clear();
-                    self.committed.push_back(known);
+                    self.committed.truncate(0);
+                    self.committed.push(known);
                     self.committed_first = index;
                     self.committed_in = now.term;
                 }
@@ -195,15 +205,16 @@ impl LogChecker {
             index = index.next();
         }
         while self.committed.len() > REMEMBERED {
-            self.committed.pop_front();
+            self.committed.advance();
             self.committed_first = self.committed_first.next();
         }
         Ok(())
     }
 }
 
+#[inline]
 fn hash_of(what: &impl Hash) -> u64 {
-    let mut hasher = Fingerprint::default();
+    let mut hasher = FxHasher::default();
     what.hash(&mut hasher);
     hasher.finish()
 }

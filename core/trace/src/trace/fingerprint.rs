@@ -111,11 +111,21 @@ impl<S: Sink> Sink for Fingerprinted<'_, '_, S> {
         self.0.take(&event, candidates);
         self.1.emit(event, candidates);
     }
+
+    fn lend(&mut self, event: &mut Option<Event>, candidates: &[Candidate]) {
+        self.0.lend(event, candidates);
+        self.1.lend(event, candidates);
+    }
 }
 
 impl Sink for Fingerprint {
     #[inline]
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.take(&event, candidates);
+    }
+
+    #[inline]
+    fn lend(&mut self, event: &mut Option<Event>, candidates: &[Candidate]) {
+        event.iter().for_each(|event| self.take(event, candidates));
     }
 }

@@ -7,7 +7,8 @@
 //! | `corruption` | entries that a disk corrupts, and the reactions to them |
 //! | `repair` | the reaction that fetches them from peers |
 //! | `inbox` | what it received and has not read, and the timers of its protocol |
-//! | `host` | performs what the protocol wants done |
+//! | `host` | the state of a replicated control plane, and the start of its replicas |
+//! | `effects` | performs what the protocol wants done |
 //! | `propose` | proposals, and what follows from them |
 //! | `apply` | committed entries become commands of the ledger |
 //! | `congestion` | group commit and the suppression of repeated commands, under overload |
@@ -21,6 +22,7 @@ pub(super) mod corruption;
 pub(super) mod repair;
 pub(super) mod inbox;
 pub(super) mod host;
+mod effects;
 pub(super) mod propose;
 pub(super) mod apply;
 mod congestion;

@@ -32,7 +32,7 @@ pub(in crate::world) struct Setup {
     /// The region of the control plane.
     pub home: RegionId,
     /// Latency added between two regions: `distances[a * regions.len() + b]`.
-    distances: Vec<Duration>,
+    pub distances: Vec<Duration>,
     /// By region: latitude and longitude.
     places: Vec<Option<[f64; 2]>>,
     pub sources: Vec<SourceSetup>,

@@ -94,7 +94,6 @@ impl World {
     }
 
     /// A task is done: whatever waited for it alone may run.
-    #[inline]
     pub(in crate::world) fn release_dependents(
         &mut self,
         control: ReplicaId,
@@ -102,9 +101,6 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.depend.is_empty() {
-            return;
-        }
         for dependent in self.dependents(control, task) {
             if self.waits_for(control, dependent) == 0 {
                 let kind = EventKind::TaskReleased { task: dependent };

@@ -87,17 +87,20 @@ pub(in crate::world) struct Tasks {
     /// Invariant: `known[i]` is numbered `forgotten + i`.
     known: VecDeque<Task>,
     forgotten: u32,
+    /// So many of the first in `known` have ended. Each is looked at soon after its end, since it has left the processor's cache by
+    /// the time that it is forgotten.
+    settled: usize,
 }
 
 impl Tasks {
     #[inline]
     pub fn get(&self, task: TaskId) -> Option<&Task> {
-        self.known.get(task.0.checked_sub(self.forgotten)? as usize)
+        self.known.get(task.0.wrapping_sub(self.forgotten) as usize)
     }
 
     #[inline]
     pub fn get_mut(&mut self, task: TaskId) -> Option<&mut Task> {
-        self.known.get_mut(task.0.checked_sub(self.forgotten)? as usize)
+        self.known.get_mut(task.0.wrapping_sub(self.forgotten) as usize)
     }
 
     /// Another discipline is in force: what the one before remembered of tasks means nothing to it.
@@ -129,9 +132,12 @@ impl Tasks {
 
     #[inline]
     fn add(&mut self, task: Task) -> TaskId {
-        while self.known.len() > RETAINED && self.known[0].ended.is_some() {
+        while self.known.get(self.settled).is_some_and(|task| task.ended.is_some()) {
+            self.settled += 1;
+        }
+        while self.known.len() > RETAINED && self.settled > 0 {
             self.known.pop_front();
-            self.forgotten += 1;
+            (self.forgotten, self.settled) = (self.forgotten + 1, self.settled - 1);
         }
         self.known.push_back(task);
         TaskId(self.forgotten + (self.known.len() - 1) as u32)

@@ -5,20 +5,37 @@
 //! of the record has its reason and its cause, whichever node led by then.
 
 use crate::clock::Duration;
-use crate::consensus::{Entries, Index, Payload, Proposal, Protocol, Request, RequestId, Response, Stamp, Term};
+use crate::consensus::{Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term};
 use crate::ids::{ReplicaId, Seq};
-use crate::ledger::{Command, Outcome};
+use crate::ledger::{Command, Ledger, Outcome};
 use crate::pending::Rank;
-use crate::trace::{AnySink, CANDIDATES, EventKind, Rule, Site, Why};
-use crate::world::control::node::{Draft, Reason};
+use crate::trace::{AnySink, EventKind, Rule, Site, Why};
+use crate::world::control::node::{Draft, Reason, Replica};
 use crate::world::control::propose::Grounds;
 use crate::world::faults::inject::READS;
 use crate::world::{Timer, World};
+use std::sync::Arc;
 
 /// How long drafts wait before they are offered again to a leader that would not take them.
 const REFUSED_RETRY: Duration = Duration::from_millis(20);
 
+impl Replica {
+    /// The request for the drafts that the protocol has not been given, and the cause of the first.
+    fn proposals(&self) -> (Request<Command, Arc<Ledger>>, Option<Seq>) {
+        let proposal =
+            |(id, draft): (_, &Draft)| Proposal { id, stamp: draft.reason.grounds.stamp, command: draft.command };
+        let mut drafts = self.drafts.iter_from(RequestId(self.given));
+        let first = drafts.next();
+        let request = match first.filter(|(id, _)| id.0 + 1 == self.next_draft) {
+            Some(only) => Request::Propose(proposal(only)),
+            None => Request::ProposeAll(first.into_iter().chain(drafts).map(proposal).collect()),
+        };
+        (request, first.and_then(|(_, draft)| draft.reason.grounds.cause))
+    }
+}
+
 impl World {
+    #[inline(never)]
     pub(in crate::world) fn apply_entries(
         &mut self,
         control: ReplicaId,
@@ -29,12 +46,20 @@ impl World {
     ) {
         for (place, entry) in entries.iter().enumerate() {
             let index = first.plus(place);
-            if let Some(replica) = &mut self.controls[control.index()].replica {
+            let node = &mut self.controls[control.index()];
+            if let Some(replica) = &mut node.replica {
                 replica.applied = index;
             }
             match entry.payload {
-                Payload::Command { command, stamp } => {
-                    self.apply_command(control, (index, entry.term), stamp, &command, cause, sink);
+                Payload::Command { ref command, stamp } => {
+                    let is_report = matches!(command, Command::Finish { .. } | Command::Return { .. });
+                    let outcome = match is_report && node.ledger.knows(command) {
+                        true => Outcome::Ignored,
+                        false => node.ledger.record(stamp, index, command),
+                    };
+                    if node.serving || self.is_news(index) {
+                        self.on_applied(control, (index, entry.term, stamp), command, outcome, cause, sink);
+                    }
                 }
                 Payload::Noop => drop(self.observe(index, entry.term)),
                 Payload::Membership(_) => {
@@ -45,40 +70,40 @@ impl World {
         }
     }
 
-    /// Whether an entry is applied for the first time anywhere, and then why it was proposed.
+    /// Whether an entry is applied for the first time anywhere.
+    #[inline]
+    fn is_news(&self, index: Index) -> bool {
+        self.plane.as_ref().is_some_and(|plane| index > plane.observed)
+    }
+
+    /// If an entry is applied for the first time anywhere: why it was proposed.
     fn observe(&mut self, index: Index, term: Term) -> Option<Reason> {
-        let plane = self.plane.as_mut()?;
-        if index <= plane.observed {
-            return None;
-        }
+        let plane = self.plane.as_mut().filter(|plane| index > plane.observed)?;
         plane.observed = index;
-        let reason = plane.reasons.remove((index, term));
         // Other proposals for this place are lost.
-        plane.reasons.remove_while(|(place, _)| place <= index);
+        let mut reason = None;
+        while let Some(((place, of), proposed)) = plane.reasons.pop_first_if(|(place, _)| place <= index) {
+            if (place, of) == (index, term) {
+                reason = Some(proposed);
+            }
+        }
         Some(reason.unwrap_or_default())
     }
 
-    fn apply_command(
+    /// Acts on a command that a node has applied, where it is the first to do so or serves.
+    #[inline(never)]
+    fn on_applied(
         &mut self,
         control: ReplicaId,
-        (index, term): (Index, Term),
-        stamp: Stamp,
+        (index, term, stamp): (Index, Term, Stamp),
         command: &Command,
-        applied: Option<Seq>,
+        outcome: Outcome,
+        mut cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let node = &mut self.controls[control.index()];
-        let serving = node.serving;
-        let is_report = matches!(command, Command::Finish { .. } | Command::Return { .. });
-        let outcome = match is_report && node.ledger.knows(command) {
-            true => Outcome::Ignored,
-            false => node.ledger.record(stamp, index, command),
-        };
-        let reason = self.observe(index, term);
-        let is_news = reason.is_some();
-        let Reason { mut grounds, compared, attempt } = reason.unwrap_or_default();
-        let mut cause = grounds.cause.or(applied);
-        if is_news {
+        let serving = self.controls[control.index()].serving;
+        let mut grounds = Grounds::default();
+        if let Some(reason) = self.observe(index, term) {
             let mut outcome = outcome;
             if let Some(plane) = &mut self.plane {
                 if let Some(probe) = &mut plane.probe {
@@ -92,11 +117,12 @@ impl World {
                     plane.books.record(stamp, index, command);
                 }
             }
-            (grounds.cause, grounds.stamp) = (cause, stamp);
+            cause = reason.grounds.cause.or(cause);
+            grounds = Grounds { cause, stamp, ..reason.grounds };
             if sink.on {
                 grounds.why = grounds.why.or(Some(Why { rule: Rule::Inherited, among: 0 }));
-                self.why = compared;
-                self.attempt = attempt;
+                self.why.clone_from(&reason.compared);
+                self.attempt = reason.attempt;
             }
             cause = self.note(control, command, outcome, grounds, sink).or(cause);
         }
@@ -119,8 +145,8 @@ impl World {
     /// Something is to be recorded: it waits until everything of this instant has happened.
     #[inline(never)]
     pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, grounds: Grounds) {
-        let (mut compared, attempt) = (std::mem::take(&mut self.why), self.attempt.take());
-        compared.shrink_to(2 * CANDIDATES); // a balancer may have noted every node
+        let (compared, attempt) = (self.why.clone(), self.attempt.take());
+        self.why.clear();
         let node = &mut self.controls[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);
@@ -136,17 +162,10 @@ impl World {
         if !replica.is_ready() || replica.given == replica.next_draft {
             return;
         }
-        let first = replica.drafts.iter_from(RequestId(replica.given)).next();
-        let cause = first.and_then(|(_, draft)| draft.reason.grounds.cause);
-        let proposals = replica.drafts.iter_from(RequestId(replica.given)).map(|(id, draft)| Proposal {
-            id,
-            stamp: draft.reason.grounds.stamp,
-            command: draft.command,
-        });
-        let batch: Vec<_> = proposals.collect();
+        let (request, cause) = replica.proposals();
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         replica.given = replica.next_draft;
-        self.with_process(control, cause, sink, |process, out| process.on_request(Request::ProposeAll(batch), out));
+        self.step_on_request(control, request, cause, sink);
         // What was refused, as during a transfer, is offered again later.
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         if replica.given < replica.next_draft {

@@ -8,7 +8,7 @@
 //! is sent again later, like any that is lost.
 
 use crate::clock::Duration;
-use crate::consensus::{Alarm, Named as _, Protocol as _};
+use crate::consensus::{Alarm, Named as _};
 use crate::ids::{ReplicaId, Seq};
 use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, EventKind, Site};
@@ -73,6 +73,7 @@ impl Replica {
 
 impl World {
     /// True when nothing more gets into the inbox there.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(in crate::world) fn is_full(&self, site: Site) -> bool {
         match site {
             Site::Control(control) => {
@@ -94,8 +95,27 @@ impl World {
         self.attend(control);
     }
 
-    /// The same for the message of a peer, which is too large to be wrapped only to be unwrapped.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn reads_at_once(&self, control: ReplicaId) -> bool {
+        self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once())
+    }
+
+    /// [`World::receive`] for the message of a worker or the gateway. Messages are too large to be wrapped only to be unwrapped.
     #[inline]
+    pub(in crate::world) fn receive_envelope(
+        &mut self,
+        control: ReplicaId,
+        envelope: &Envelope,
+        sink: &mut AnySink<'_>,
+    ) {
+        match self.reads_at_once(control) {
+            true => self.on_mail(control, envelope.from, &envelope.body, envelope.cause, sink),
+            false => self.receive(control, Mail::Envelope(*envelope), sink),
+        }
+    }
+
+    /// The same for the message of a peer.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(in crate::world) fn receive_packet(
         &mut self,
         control: ReplicaId,
@@ -104,8 +124,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        match self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once()) {
-            true => self.with_process(control, cause, sink, |process, out| process.on_message(from, message, out)),
+        match self.reads_at_once(control) {
+            true => self.step_on_message([from, control], message, cause, sink),
             false => self.receive(control, Mail::Packet { from, message, cause }, sink),
         }
     }
@@ -114,7 +134,7 @@ impl World {
         match mail {
             Mail::Envelope(Envelope { from, ref body, cause, .. }) => self.on_mail(control, from, body, cause, sink),
             Mail::Packet { from, message, cause } => {
-                self.with_process(control, cause, sink, |process, out| process.on_message(from, message, out));
+                self.step_on_message([from, control], message, cause, sink);
             }
             Mail::Repair { from, repair, cause } => self.on_repair(control, from, *repair, cause, sink),
             Mail::Timer { place, id } => {
@@ -194,7 +214,7 @@ impl World {
         let Some(replica) = &mut self.controls[control.index()].replica else { return };
         let Some(set) = replica.timers.get_mut(place as usize).and_then(Option::take) else { return };
         replica.timeouts += u64::from(set.timer.alarm() == Alarm::Election && set.due > set.set);
-        self.with_process(control, None, sink, |process, out| process.on_timer(set.timer, out));
+        self.step_on_timer(control, set.timer, sink);
     }
 
     /// A node goes on that was frozen: it reads what waits, and then the timers fire that were due meanwhile and still

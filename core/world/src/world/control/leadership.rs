@@ -61,6 +61,7 @@ impl World {
     }
 
     /// A node that serves and does not lead any more, or leads in another term, stops serving.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(in crate::world) fn check_office(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let node = &mut self.controls[control.index()];
         let Some(replica) = &mut node.replica else { return };
@@ -72,6 +73,7 @@ impl World {
     }
 
     /// The dispatcher stops, and what it wanted recorded is dropped.
+    #[cold]
     pub(in crate::world) fn leave_office(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if !std::mem::take(&mut self.controls[control.index()].serving) {
             return;
@@ -93,6 +95,7 @@ impl World {
     }
 
     /// A leader has applied everything that leaders before it may have recorded.
+    #[cold]
     pub(in crate::world) fn take_office(
         &mut self,
         control: ReplicaId,

@@ -68,7 +68,7 @@ impl World {
             plane.goal = None;
         }
         let request = Request::Change(RequestId(0), change);
-        self.with_process(leader, None, sink, |process, out| process.on_request(request, out));
+        self.step_on_request(leader, request, None, sink);
         true
     }
 
@@ -123,7 +123,7 @@ impl World {
             }
             if let Some(change) = next_step(goal, way, &members) {
                 let request = Request::Change(RequestId(0), change);
-                self.with_process(leader, None, sink, |process, out| process.on_request(request, out));
+                self.step_on_request(leader, request, None, sink);
             }
         }
         self.pending.push(self.now + OPERATOR, Rank::Timer, Timer::Operator);

@@ -5,7 +5,7 @@
 //! held back, in order, and a crash forgets it together with the write: what was never durable, no other node has seen.
 
 use crate::clock::{Duration, Time};
-use crate::consensus::{AnyTimer, Index, Protocol as _, RequestId, Role, Term};
+use crate::consensus::{AnyTimer, Index, Outbox, Protocol as _, Request, RequestId, Role, Term};
 use crate::ids::{RegionId, Seq};
 use crate::ledger::{Command, Ledger};
 use crate::order::AscendingMap;
@@ -77,8 +77,14 @@ pub(in crate::world) struct Replica {
 #[derive(Clone)]
 pub(in crate::world) struct Held {
     pub due: Time,
-    pub effects: Vec<Effect>,
+    pub effects: Outbox<Process>,
     pub cause: Option<Seq>,
+}
+
+impl Held {
+    pub fn writes(&self) -> usize {
+        self.effects.effects().iter().filter(|effect| matches!(effect, Effect::Persist(_))).count()
+    }
 }
 
 /// A timer of the protocol.
@@ -142,6 +148,21 @@ impl ControlNode {
         };
         Self { ledger: Ledger::default(), dispatcher, serving: false, replica: Some(Box::new(replica)) }
     }
+
+    /// The request that gives its protocol a snapshot of the ledger, which has everything up to `index`.
+    #[cold]
+    pub fn snapshot(&self, index: Index) -> Request<Command, Arc<Ledger>> {
+        Request::Snapshot { index, state: Arc::new(self.ledger.clone()), bytes: self.ledger.bytes() }
+    }
+
+    /// Replaces the ledger by such a snapshot.
+    #[cold]
+    pub fn restore(&mut self, index: Index, state: &Ledger) {
+        self.ledger = state.clone();
+        if let Some(replica) = &mut self.replica {
+            replica.applied = index;
+        }
+    }
 }
 
 impl Replica {
@@ -179,7 +200,6 @@ impl Replica {
 
     /// How many writes are not yet durable.
     pub fn unsynced(&self) -> u32 {
-        let writes = |held: &Held| held.effects.iter().filter(|effect| matches!(effect, Effect::Persist(_))).count();
-        self.held.iter().map(writes).sum::<usize>() as u32
+        self.held.iter().map(Held::writes).sum::<usize>() as u32
     }
 }

@@ -184,7 +184,9 @@ impl World {
                 self.forget_central_boost(control);
                 self.learn(control, task);
                 self.reply(task, cause, sink);
-                self.release_dependents(control, task, cause, sink);
+                if !self.depend.is_empty() {
+                    self.release_dependents(control, task, cause, sink);
+                }
             }
             Command::Return { task, node, .. } => {
                 self.release(control, node, task, None);
@@ -200,7 +202,7 @@ impl World {
     }
 
     /// The gateway received a task: have it recorded.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(in crate::world) fn on_submit(
         &mut self,
         control: ReplicaId,
@@ -300,7 +302,7 @@ impl World {
     }
 
     /// Tells the client that its task is done.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.plane.is_none()
             && !(self.resilience.is_some() && self.pass_reply(task, cause, sink))

@@ -1,7 +1,7 @@
 //! Faults of the control plane and the network: crashes, pauses, partitions and forced timeouts.
 
 use crate::clock::Duration;
-use crate::consensus::{Protocol as _, Request, RequestId};
+use crate::consensus::{Request, RequestId};
 use crate::ids::{ReplicaId, Seq};
 use crate::pending::TimerId;
 use crate::scenario::{FOLLOWER, Input, LEADER, OTHERS, Slow, Way};
@@ -50,7 +50,7 @@ impl World {
                     .try_for_each(|name| self.site(name).map(drop)),
             ),
             Input::Cut(Way { from, to }) => Some(self.site(from).and_then(|_| self.site(to)).map(drop)),
-            Input::Heal(_) => Some(match self.network.cuts().is_empty() && self.network.impaired.is_empty() {
+            Input::Heal(_) => Some(match self.network.is_whole() {
                 true => Err("nothing is cut".to_owned()),
                 false => Ok(()),
             }),
@@ -76,12 +76,12 @@ impl World {
                 world.slow_control(node, delay.unwrap_or_default(), sink);
             }),
             Input::Timeout(name) => self.with_control(name, |world, node| {
-                world.with_process(node, None, sink, |process, out| process.on_request(Request::Campaign, out));
+                world.step_on_request(node, Request::Campaign, None, sink);
             }),
             Input::Transfer(name) => self.with_control(name, |world, to| {
                 let Some(leader) = world.leader() else { return };
                 let request = Request::Transfer { id: RequestId(0), to };
-                world.with_process(leader, None, sink, |process, out| process.on_request(request, out));
+                world.step_on_request(leader, request, None, sink);
             }),
             Input::Partition(groups) => self.partition(groups, sink),
             Input::Cut(Way { from, to }) => {

@@ -2,7 +2,7 @@
 //! control plane.
 
 use crate::clock::{Duration, Time};
-use crate::consensus::{Alarm, Named as _, Protocol as _, Reads, Request, RequestId, Settings as _};
+use crate::consensus::{Alarm, Named as _, Reads, Request, RequestId, Settings as _};
 use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Ledger};
 use crate::pending::Rank;
@@ -80,9 +80,7 @@ impl World {
             }
             Input::Impair(Impair { from, to, loss, duplicate, delay }) => {
                 for (from, to) in self.ways(from, to).unwrap_or_default() {
-                    let (loss, duplicate, delay) = (*loss, *duplicate, *delay);
-                    self.network.impaired.retain(|way| (way.from, way.to) != (from, to));
-                    self.network.impaired.push(Impaired { from, to, loss, duplicate, delay });
+                    self.network.impair(Impaired { from, to, loss: *loss, duplicate: *duplicate, delay: *delay });
                     self.emit(sink, from, None, EventKind::LinkImpaired { to });
                 }
                 true
@@ -118,7 +116,7 @@ impl World {
                 let Some(index) = control.replica.as_ref().map(|replica| replica.applied) else { return };
                 let (state, bytes) = (Arc::new(control.ledger.clone()), control.ledger.bytes());
                 let request = Request::Snapshot { index, state, bytes };
-                world.with_process(node, None, sink, |process, out| process.on_request(request, out));
+                world.step_on_request(node, request, None, sink);
             }),
             Input::Read(name) => self.with_control(name, |world, node| world.read_at(node, Request::Read, sink)),
             Input::ReadAs { node, way } => self.with_control(node, |world, node| {
@@ -167,7 +165,7 @@ impl World {
         let Some(plane) = &mut self.plane else { return };
         let id = RequestId(READS + plane.reads.len() as u64);
         plane.reads.push(plane.observed);
-        self.with_process(node, None, sink, |process, out| process.on_request(request(id), out));
+        self.step_on_request(node, request(id), None, sink);
     }
 
     fn check_lie(&self, name: &str, writes: u32) -> Result<(), String> {

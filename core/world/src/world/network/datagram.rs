@@ -8,9 +8,8 @@
 //! arrives [`RESEND`] later. A cut or a crash still loses messages, as a connection that breaks does.
 
 use crate::clock::{Duration, Time};
-use crate::consensus::REPLICAS_MAX;
 use crate::ids::{ReplicaId, Seq};
-use crate::pending::{Pending, Rank, TimerId};
+use crate::pending::{Lane, Rank};
 use crate::rng::Rng;
 use crate::scenario::Input;
 use crate::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
@@ -18,6 +17,7 @@ use crate::world::control::host::Message;
 use crate::world::control::inbox::Mail;
 use crate::world::control::repair::Repair;
 use crate::world::network::link::{InFlight, WAY};
+use crate::world::network::slots::Slots;
 use crate::world::{Timer, World};
 
 /// How much later a lost message arrives on an ordered link.
@@ -32,7 +32,7 @@ pub(in crate::world) enum Content {
 
 impl Content {
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn kind(&self) -> MessageKind {
+    fn kind(&self) -> MessageKind {
         match self {
             Self::Protocol(message) => MessageKind::between_replicas(message.name()),
             Self::Repair(repair) => MessageKind::Repair(repair.kind()),
@@ -49,12 +49,14 @@ impl Content {
 pub(in crate::world) struct Packet {
     pub from: ReplicaId,
     pub to: ReplicaId,
+    /// Its way, as [`super::link::Network::way`] numbers it.
+    way: u32,
     pub content: Content,
+    pub kind: MessageKind,
     /// The event that sent it.
     pub sent_as: Option<Seq>,
     pub sent: Time,
     pub due: Time,
-    pub timer: TimerId,
     /// Why it will not arrive, when that is known already.
     pub lost: Option<DropReason>,
 }
@@ -62,69 +64,34 @@ pub(in crate::world) struct Packet {
 #[derive(Clone)]
 pub(in crate::world) struct Packets {
     pub rng: Rng,
-    /// By slot; free slots are `None`.
-    slots: Vec<Option<Packet>>,
-    free: Vec<u32>,
-    /// How many are on each way, by sender and receiver.
-    crowds: Vec<u16>,
-    /// When the last message on each way arrives; empty unless links are ordered.
-    arrivals: Vec<Time>,
+    slots: Slots<Packet>,
+    /// True when links are connections.
+    is_ordered: bool,
 }
 
 impl Packets {
-    pub fn new(seed: u64, ordered: bool) -> Self {
-        Self {
-            rng: Rng::stream(seed, "control network"),
-            slots: Vec::new(),
-            free: Vec::new(),
-            crowds: vec![0; REPLICAS_MAX * REPLICAS_MAX],
-            arrivals: vec![Time::ZERO; if ordered { REPLICAS_MAX * REPLICAS_MAX } else { 0 }],
-        }
+    pub fn new(seed: u64, is_ordered: bool) -> Self {
+        Self { rng: Rng::stream(seed, "control network"), slots: Slots::EMPTY, is_ordered }
     }
 
     /// Those on their way, in no particular order.
     pub fn iter(&self) -> impl Iterator<Item = &Packet> {
-        self.slots.iter().flatten()
-    }
-
-    /// The one sent as this event, with its slot.
-    pub fn find(&mut self, sent_as: Seq) -> Option<(u32, &mut Packet)> {
-        let slots = self.slots.iter_mut().zip(0..);
-        let mut known = slots.filter_map(|(slot, place)| Some((place, slot.as_mut()?)));
-        known.find(|(_, packet)| packet.sent_as == Some(sent_as))
-    }
-
-    fn crowd(&mut self, from: ReplicaId, to: ReplicaId) -> &mut u16 {
-        &mut self.crowds[way(from, to)]
-    }
-
-    /// Puts a packet on its way, with a timer for when it is due.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn put(&mut self, pending: &mut Pending<Timer>, mut packet: Packet) {
-        *self.crowd(packet.from, packet.to) += 1;
-        let slot = self.free.pop().unwrap_or_else(|| {
-            self.slots.push(None);
-            (self.slots.len() - 1) as u32
-        });
-        packet.timer = pending.set(packet.due, Rank::Arrival, Timer::Packet(slot));
-        self.slots[slot as usize] = Some(packet);
-    }
-
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn take(&mut self, slot: u32) -> Option<Packet> {
-        let packet = self.slots.get_mut(slot as usize)?.take()?;
-        *self.crowd(packet.from, packet.to) -= 1;
-        self.free.push(slot);
-        Some(packet)
+        self.slots.iter()
     }
 }
 
-/// The place of one direction of a link in the tables of [`Packets`].
-fn way(from: ReplicaId, to: ReplicaId) -> usize {
-    from.index() * REPLICAS_MAX + to.index()
+/// What the network will do to a packet.
+struct Route {
+    way: u32,
+    due: Time,
+    lost: Option<DropReason>,
+    /// When a duplicate is due.
+    twin: Option<Time>,
 }
 
 impl World {
+    /// Callers know the protocol, so that little is left of [`Content::kind`] when this is inlined.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(in crate::world) fn send_packet(
         &mut self,
         from: ReplicaId,
@@ -133,52 +100,76 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let Some(plane) = &mut self.plane else { return };
-        let region = |id: ReplicaId| self.controls.get(id.index())?.replica.as_ref().map(|replica| replica.region);
-        let (Some(near), Some(far)) = (region(from), region(to)) else { return };
-        if let Some(rng) = self.network.common_chance(Site::Control(from), Site::Control(to), self.now) {
-            plane.packets.rng = rng;
+        self.route_and_put([from, to], content.kind(), content, cause, sink);
+    }
+
+    fn route_and_put(
+        &mut self,
+        [from, to]: [ReplicaId; 2],
+        what: MessageKind,
+        content: Content,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(Route { way, due, lost, twin }) = self.route(from, to) else { return };
+        let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
+        let sent_as = self.emit(sink, Site::Control(from), cause, kind);
+        if self.network.link(way).crowd >= WAY {
+            let (message, reason) = (sent_as.unwrap_or_default(), DropReason::Full);
+            self.emit(sink, Site::Control(from), sent_as, EventKind::MessageDropped { message, what, reason });
+            return;
         }
-        let Some(transit) = self.network.transit(&mut plane.packets.rng) else { return };
-        let mut due = self.now + transit + self.setup.distance(near, far);
+        let sent = self.now;
+        let packet = |content, due| Packet { from, to, way, content, kind: what, sent_as, sent, due, lost };
+        if let Some(due) = twin {
+            self.put_packet(way, due, || packet(content.clone(), due));
+        }
+        self.put_packet(way, due, || packet(content, due));
+    }
+
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn put_packet(&mut self, way: u32, due: Time, packet: impl FnOnce() -> Packet) {
+        let Some(plane) = &mut self.plane else { return };
+        self.network.link(way).crowd += 1;
+        let slot = plane.packets.slots.insert_with(packet);
+        self.pending.push_in(Lane::Transit, due, Rank::Arrival, Timer::Packet(slot));
+    }
+
+    /// Draws latency, loss and duplication; `None` when there is no such receiver.
+    #[inline]
+    fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
+        self.controls.get(to.index())?;
+        let (from, to) = (Site::Control(from), Site::Control(to));
+        let distance = self.distance(from, to, || None);
+        let plane = self.plane.as_mut()?;
+        let rng = &mut plane.packets.rng;
+        if let Some(common) = self.network.common_chance(from, to, self.now) {
+            *rng = common;
+        }
+        let mut due = self.now + self.network.transit(rng)? + distance;
         if let Some(probe) = &mut plane.probe {
             probe.costs.messages += 1;
             probe.costs.transit += due.since(self.now);
         }
-        let mut lost = self.network.loses(&mut plane.packets.rng).then_some(DropReason::Lost);
+        let mut lost = self.network.loses(rng).then_some(DropReason::Lost);
         let mut twin = None;
-        let rng = &mut plane.packets.rng;
-        if let Some(impaired) = self.network.impairment(Site::Control(from), Site::Control(to)) {
+        let way = self.network.way(from, to);
+        let link = self.network.link(way);
+        if let Some(impaired) = &link.impaired {
             lost = lost.or((rng.unit() < impaired.loss).then_some(DropReason::Lost));
             let on_time = due;
             due = on_time + Duration(rng.below(impaired.delay.0 + 1));
             let again = on_time + Duration(rng.below(impaired.delay.0 + 1));
             twin = (rng.unit() < impaired.duplicate).then_some(again);
         }
-        if let Some(last) = plane.packets.arrivals.get_mut(way(from, to)) {
-            if !self.network.is_dead(Site::Control(from), Site::Control(to)) && lost.take().is_some() {
+        if plane.packets.is_ordered {
+            if !link.is_dead && lost.take().is_some() {
                 due = due + RESEND;
             }
-            (due, twin) = (due.max(*last), None);
-            *last = due;
+            (due, twin) = (due.max(link.due), None);
+            link.due = due;
         }
-        let cut = self.network.is_cut(Site::Control(from), Site::Control(to)).then_some(DropReason::Cut);
-        let what = content.kind();
-        let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
-        let sent_as = self.emit(sink, Site::Control(from), cause, kind);
-        let Some(plane) = &mut self.plane else { return };
-        let timer = TimerId::NONE;
-        let packet = Packet { from, to, content, sent_as, sent: self.now, due, timer, lost: cut.or(lost) };
-        let crowded = u32::from(*plane.packets.crowd(from, to)) >= WAY;
-        if crowded {
-            let (message, reason) = (sent_as.unwrap_or_default(), DropReason::Full);
-            self.emit(sink, Site::Control(from), sent_as, EventKind::MessageDropped { message, what, reason });
-            return;
-        }
-        if let Some(due) = twin {
-            plane.packets.put(&mut self.pending, Packet { due, ..packet.clone() });
-        }
-        plane.packets.put(&mut self.pending, packet);
+        Some(Route { way, due, lost: link.is_cut.then_some(DropReason::Cut).or(lost), twin })
     }
 
     /// Whether a message of any kind that was sent as this event is on its way.
@@ -191,26 +182,26 @@ impl World {
 
     /// A person takes a packet out, holds it, or lets it arrive now.
     pub(in crate::world) fn catch_packet(&mut self, sent_as: Seq, input: &Input) {
-        let now = self.now;
         let Some(plane) = &mut self.plane else { return };
-        let Some((slot, packet)) = plane.packets.find(sent_as) else { return };
-        match input {
-            Input::Drop(_) => packet.lost = Some(DropReason::Taken),
-            Input::Hold(_) => {
-                self.pending.cancel(packet.timer);
-                (packet.timer, packet.due) = (TimerId::NONE, Time::NEVER);
-            }
-            _ => {
-                self.pending.cancel(packet.timer);
-                packet.due = now;
-                // Random loss does not apply to a message that the user delivers.
-                packet.lost = packet.lost.filter(|reason| *reason != DropReason::Lost);
-                packet.timer = self.pending.set(now, Rank::Arrival, Timer::Packet(slot));
-            }
+        let Some((slot, packet)) = plane.packets.slots.iter_mut().find(|(_, it)| it.sent_as == Some(sent_as)) else {
+            return;
+        };
+        if let Input::Drop(_) = input {
+            packet.lost = Some(DropReason::Taken);
+            return;
+        }
+        packet.due = Time::NEVER;
+        self.pending.withdraw(Timer::Packet(slot));
+        if let Input::Deliver(_) = input {
+            packet.due = self.now;
+            // Random loss does not apply to a message that the user delivers.
+            packet.lost = packet.lost.filter(|reason| *reason != DropReason::Lost);
+            self.pending.push(self.now, Rank::Arrival, Timer::Packet(slot));
         }
     }
 
     /// Whether a node would take this in: one under repair hears nothing of the protocol.
+    #[inline]
     pub(in crate::world) fn hears(&self, control: ReplicaId, content: &Content) -> bool {
         let replica = self.controls[control.index()].replica.as_ref();
         replica.is_some_and(|it| it.is_up() || (it.repairing.is_some() && matches!(content, Content::Repair(_))))
@@ -219,16 +210,17 @@ impl World {
     /// A packet is due.
     #[inline(never)]
     pub(in crate::world) fn on_packet(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(Packet { from, to, content, sent_as, lost, .. }) =
-            self.plane.as_mut().and_then(|plane| plane.packets.take(slot))
+        let Some(Packet { from, to, way, content, kind: what, sent_as, lost, .. }) =
+            self.plane.as_mut().and_then(|plane| plane.packets.slots.remove(slot))
         else {
             return;
         };
-        let (site, what) = (Site::Control(to), content.kind());
-        let message = sent_as.unwrap_or_default();
+        let (site, message) = (Site::Control(to), sent_as.unwrap_or_default());
+        let link = self.network.link(way);
+        link.crowd -= 1;
         let reason = match () {
             () if lost.is_some() => lost,
-            () if self.network.is_cut(Site::Control(from), site) => Some(DropReason::Cut),
+            () if link.is_cut => Some(DropReason::Cut),
             () if !self.hears(to, &content) => Some(DropReason::ReceiverDown),
             () if self.is_full(site) => Some(DropReason::Full),
             () => None,

@@ -6,11 +6,12 @@
 use crate::clock::{Duration, Time};
 use crate::dist::Sampler;
 use crate::ids::Seq;
-use crate::pending::TimerId;
 use crate::rng::Rng;
 use crate::scenario;
 use crate::trace::{DropReason, Site};
 use crate::world::network::message::Body;
+use crate::world::network::slots::Slots;
+use crate::world::network::ways::{Ways, ends};
 
 /// How long a message takes between several control nodes and all other sites, when the scenario does not say.
 pub const LATENCY: Duration = Duration::from_millis(1);
@@ -47,19 +48,21 @@ pub(in crate::world) struct InFlight {
     pub fate: Option<DropReason>,
     /// True while it is lost and not yet sent again.
     pub waiting: bool,
-    /// When it is due, or sent again; none while it is held.
-    pub timer: TimerId,
-    /// True when `timer` counts as housekeeping: nothing comes of it by itself.
+    /// True when its entry in the event queue counts as housekeeping: nothing comes of it by itself.
     pub idle: bool,
 }
 
 /// From one site to another.
 #[derive(Clone, Debug)]
 pub(in crate::world) struct Link {
-    /// When the last message arrives: none sent later arrives earlier.
+    /// When the last message arrives: on a connection, none sent later arrives earlier.
     pub due: Time,
     /// How many are on their way.
     pub crowd: u32,
+    /// What [`Network::is_cut`], [`Network::is_dead`] and [`Network::impairment`] say of it, kept here since every message asks.
+    pub is_cut: bool,
+    pub is_dead: bool,
+    pub impaired: Option<Impaired>,
 }
 
 /// What a way does to messages beyond what the network does to all.
@@ -82,16 +85,14 @@ pub(in crate::world) struct Network {
     pub common_seed: Option<u64>,
     /// What impaired ways draw from, so that no other draw is another because of them.
     pub bad_luck: Rng,
-    /// By slot; free slots are `None`.
-    in_flight: Vec<Option<InFlight>>,
-    free: Vec<u32>,
+    in_flight: Slots<InFlight>,
     /// In the order in which they were first used.
     links: Vec<Link>,
-    /// The ends of each link with its place. Invariant: ascending.
-    ways: Vec<(u64, u32)>,
+    /// The places of `links`.
+    ways: Ways,
     /// Ways that are cut, from one site to another. Invariant: ascending.
     cuts: Vec<(Site, Site)>,
-    pub impaired: Vec<Impaired>,
+    impaired: Vec<Impaired>,
 }
 
 impl Network {
@@ -106,10 +107,9 @@ impl Network {
             rng: Rng::stream(seed, "network"),
             common_seed: None,
             bad_luck: Rng::stream(seed, "impaired"),
-            in_flight: Vec::new(),
-            free: Vec::new(),
+            in_flight: Slots::EMPTY,
             links: Vec::new(),
-            ways: Vec::new(),
+            ways: Ways::new(),
             cuts: Vec::new(),
             impaired: Vec::new(),
         })
@@ -117,38 +117,35 @@ impl Network {
 
     /// Messages on their way, in no particular order.
     pub fn in_flight(&self) -> impl Iterator<Item = &InFlight> {
-        self.in_flight.iter().flatten()
+        self.in_flight.iter()
     }
 
     /// The one that was sent as this event, with its slot.
     pub fn find(&mut self, sent_as: Seq) -> Option<(u32, &mut InFlight)> {
-        let slots = self.in_flight.iter_mut().zip(0..);
-        let mut known = slots.filter_map(|(slot, place)| Some((place, slot.as_mut()?)));
-        known.find(|(_, flight)| flight.envelope.cause == Some(sent_as) && !flight.waiting)
+        self.in_flight.iter_mut().find(|(_, flight)| flight.envelope.cause == Some(sent_as) && !flight.waiting)
     }
 
+    /// The message in a slot, with its link.
     #[inline]
-    pub fn flight(&mut self, slot: u32) -> Option<&mut InFlight> {
-        self.in_flight[slot as usize].as_mut()
+    pub fn flight(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
+        let flight = self.in_flight.get(slot)?;
+        let link = &mut self.links[flight.way as usize];
+        Some((flight, link))
     }
 
-    /// Gives a message its slot.
+    /// Gives a message on `way` its slot.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    pub fn put(&mut self, flight: InFlight) -> u32 {
-        self.link(flight.way).crowd += 1;
-        let slot = self.free.pop().unwrap_or_else(|| {
-            self.in_flight.push(None);
-            (self.in_flight.len() - 1) as u32
-        });
-        self.in_flight[slot as usize] = Some(flight);
-        slot
+    pub fn put(&mut self, way: u32, flight: impl FnOnce() -> InFlight) -> u32 {
+        self.link(way).crowd += 1;
+        self.in_flight.insert_with(flight)
     }
 
     /// A message is on its way no more.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn take(&mut self, slot: u32) {
-        if let Some(flight) = self.in_flight[slot as usize].take() {
-            self.link(flight.way).crowd -= 1;
-            self.free.push(slot);
+        if let Some((_, link)) = self.flight(slot) {
+            link.crowd -= 1;
+            self.in_flight.free(slot);
         }
     }
 
@@ -160,29 +157,33 @@ impl Network {
     /// True when a message arrives the moment it is sent.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn is_instant(&self, from: Site, to: Site) -> bool {
-        self.latency.is_none() && (self.is_whole() || self.is_open(from, to))
+        self.latency.is_none() && (self.links.is_empty() && self.is_whole() || self.is_open(from, to))
     }
 
+    /// True when no way is cut or impaired.
     #[inline]
-    fn is_whole(&self) -> bool {
-        self.links.is_empty() && self.cuts.is_empty() && self.impaired.is_empty()
+    pub fn is_whole(&self) -> bool {
+        self.cuts.is_empty() && self.impaired.is_empty()
     }
 
     /// Nothing is the matter on this way, and nothing is on it.
     fn is_open(&self, from: Site, to: Site) -> bool {
-        let way = self.ways.binary_search_by_key(&ends(from, to), |way| way.0);
-        let idle = way.ok().is_none_or(|place| self.links[self.ways[place].1 as usize].crowd == 0);
+        let idle = self.ways.get(ends(from, to)).is_none_or(|way| self.links[way as usize].crowd == 0);
         idle && !self.is_cut(from, to) && self.impairment(from, to).is_none()
     }
 
     /// The number of the way from `from` to `to`.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn way(&mut self, from: Site, to: Site) -> u32 {
-        let place = self.ways.binary_search_by_key(&ends(from, to), |way| way.0).unwrap_or_else(|place| {
-            self.ways.insert(place, (ends(from, to), self.links.len() as u32));
-            self.links.push(Link { due: Time::ZERO, crowd: 0 });
-            place
-        });
-        self.ways[place].1
+        self.ways.get(ends(from, to)).unwrap_or_else(|| self.add_way(from, to))
+    }
+
+    #[cold]
+    fn add_way(&mut self, from: Site, to: Site) -> u32 {
+        let way = self.ways.add(ends(from, to));
+        self.links.push(Link { due: Time::ZERO, crowd: 0, is_cut: false, is_dead: false, impaired: None });
+        self.refresh(from, to);
+        way
     }
 
     #[inline]
@@ -197,6 +198,7 @@ impl Network {
     }
 
     /// How long a message takes: the first draw for it from the network's random stream.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn draw_transit(&mut self, from: Site, to: Site, now: Time) -> Duration {
         if let Some(mut rng) = self.common_chance(from, to, now) {
             self.bad_luck = Rng::stream(rng.bits(), "impaired");
@@ -206,6 +208,7 @@ impl Network {
     }
 
     /// The latency of a message, drawn from the caller's random stream; `None` when messages take no time.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn transit(&self, rng: &mut Rng) -> Option<Duration> {
         self.latency.as_ref().map(|latency| latency.sample(rng))
     }
@@ -230,7 +233,6 @@ impl Network {
     }
 
     /// True when nothing gets through, however often it is tried.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn is_dead(&self, from: Site, to: Site) -> bool {
         self.is_cut(from, to) || self.impairment(from, to).is_some_and(|way| way.loss >= 1.0)
     }
@@ -245,27 +247,33 @@ impl Network {
         let place = self.cuts.binary_search(&(from, to));
         if let Err(place) = place {
             self.cuts.insert(place, (from, to));
+            self.refresh(from, to);
         }
         place.is_err()
+    }
+
+    /// Impairs a way, in place of how it was impaired before.
+    pub fn impair(&mut self, impaired: Impaired) {
+        let Impaired { from, to, .. } = impaired;
+        self.impaired.retain(|way| (way.from, way.to) != (from, to));
+        self.impaired.push(impaired);
+        self.refresh(from, to);
+    }
+
+    /// Copies the faults of a way to its link, if it has one.
+    fn refresh(&mut self, from: Site, to: Site) {
+        let Some(way) = self.ways.get(ends(from, to)) else { return };
+        let faults = (self.is_cut(from, to), self.is_dead(from, to), self.impairment(from, to));
+        let link = self.link(way);
+        (link.is_cut, link.is_dead, link.impaired) = faults;
     }
 
     /// Mends every way. How many timers were housekeeping and are not any more.
     pub fn heal(&mut self) -> usize {
         self.cuts.clear();
         self.impaired.clear();
-        let idle = self.in_flight.iter_mut().flatten().filter(|flight| !flight.envelope.body.is_heartbeat());
-        idle.map(|flight| usize::from(std::mem::take(&mut flight.idle))).sum()
+        self.links.iter_mut().for_each(|link| (link.is_cut, link.is_dead, link.impaired) = (false, false, None));
+        let idle = self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());
+        idle.map(|(_, flight)| usize::from(std::mem::take(&mut flight.idle))).sum()
     }
-}
-
-/// Sender and receiver as one number, which is compared in one step.
-#[inline]
-fn ends(from: Site, to: Site) -> u64 {
-    let number = |site| match site {
-        Site::Client(class) => u32::from(class.0),
-        Site::Gateway => 1 << 16,
-        Site::Control(control) => 2 << 16 | u32::from(control.0),
-        Site::Worker(node) => 3 << 16 | u32::from(node.0),
-    };
-    u64::from(number(from)) << 32 | u64::from(number(to))
 }

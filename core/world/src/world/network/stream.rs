@@ -10,12 +10,11 @@
 
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
-use crate::pending::{Rank, TimerId};
+use crate::pending::{Lane, Rank};
 use crate::scenario::Input;
 use crate::trace::{AnySink, DropReason, EventKind, Site};
 use crate::world::clients::gateway::WINDOW;
-use crate::world::control::inbox::Mail;
-use crate::world::network::link::{Envelope, InFlight, WAY};
+use crate::world::network::link::{Envelope, InFlight, Link, WAY};
 use crate::world::network::message::Body;
 use crate::world::{Timer, World};
 
@@ -44,11 +43,8 @@ impl World {
     }
 
     fn send_far(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
-        let Envelope { from, to, ref body, cause } = *envelope;
-        let has_regions = self.setup.regions.len() > 1;
-        let region = |site| if has_regions { self.region_of(site, body.task()) } else { self.setup.home };
-        let distance = self.setup.distance(region(from), region(to));
-        let replicated = self.plane.is_some();
+        let Envelope { from, to, ref body, .. } = *envelope;
+        let distance = self.distance(from, to, || body.task());
         let reliable = !body.is_heartbeat();
         let network = &mut self.network;
         let mut transit = network.draw_transit(from, to, self.now) + distance;
@@ -59,8 +55,10 @@ impl World {
                 break;
             }
         }
+        let way = network.way(from, to);
+        let &mut Link { due, crowd, impaired, .. } = network.link(way);
         let mut again = None;
-        if let Some(way) = network.impairment(from, to) {
+        if let Some(way) = impaired {
             let rng = &mut network.bad_luck;
             transit += Duration(rng.below(way.delay.0 + 1));
             // Where everything is lost, each try is, until the way is healed.
@@ -70,21 +68,15 @@ impl World {
             let later = Duration(rng.below(way.delay.0 + 1));
             again = (rng.unit() < way.duplicate).then_some(later);
         }
-        let way = network.way(from, to);
-        let link = network.link(way);
-        let crowded = link.crowd >= WAY && body.is_said_again(replicated);
-        let crowd = link.crowd;
         // Lost tries delay the one that arrives; it also waits for what was sent before it on this connection.
         let tries = if reliable { u64::from(losses) } else { 0 };
-        let arrives = (self.now + transit + Duration((transit + RETRY).0 * tries)).max(link.due);
-        if crowded && !self.carries_window(envelope, crowd) {
+        let arrives = (self.now + transit + Duration((transit + RETRY).0 * tries)).max(due);
+        if crowd >= WAY && body.is_said_again(self.plane.is_some()) && !self.carries_window(envelope, crowd) {
             return self.crowd_out(envelope, arrives, sink);
         }
-        let network = &mut self.network;
-        let link = network.link(way);
         // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
-        link.due = arrives + Duration(u64::from(tries > 0));
-        let flight = InFlight {
+        self.network.link(way).due = arrives + Duration(u64::from(tries > 0));
+        let slot = self.network.put(way, || InFlight {
             envelope: *envelope,
             way,
             sent: self.now,
@@ -94,11 +86,9 @@ impl World {
             losses,
             fate: None,
             waiting: false,
-            timer: TimerId::NONE,
             idle: false,
-        };
-        let slot = network.put(flight);
-        self.transmit(slot, cause, sink);
+        });
+        self.transmit(slot, sink);
         if let Some(later) = again {
             self.double(slot, later);
         }
@@ -114,16 +104,13 @@ impl World {
 
     /// The same message arrives again so much later. A connection drops it then; a heartbeat is heard twice.
     fn double(&mut self, slot: u32, later: Duration) {
-        let Some(flight) = self.network.flight(slot) else { return };
+        let Some((flight, _)) = self.network.flight(slot) else { return };
         let due = flight.arrives + later;
         let fate = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
         let twin = InFlight { due, fate, idle: true, losses: 0, ..flight.clone() };
-        let slot = self.network.put(twin);
+        let slot = self.network.put(twin.way, || twin);
         self.housekeeping += 1;
-        let timer = self.pending.set(due, Rank::Arrival, Timer::Deliver(slot));
-        if let Some(flight) = self.network.flight(slot) {
-            flight.timer = timer;
-        }
+        self.pending.push(due, Rank::Arrival, Timer::Deliver(slot));
     }
 
     /// There is too much on the way already.
@@ -136,100 +123,91 @@ impl World {
     }
 
     /// Puts a message that has its slot on the wire.
-    fn transmit(&mut self, slot: u32, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let now = self.now;
-        let Some(flight) = self.network.flight(slot) else { return };
-        let soonest = now + flight.transit;
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn transmit(&mut self, slot: u32, sink: &mut AnySink<'_>) {
+        let Some((flight, link)) = self.network.flight(slot) else { return };
+        let soonest = self.now + flight.transit;
         let due = if flight.losses > 0 { soonest } else { flight.arrives.max(soonest) };
-        let Envelope { from, to, body, .. } = flight.envelope;
-        (flight.sent, flight.due, flight.fate, flight.waiting) = (now, due, None, false);
+        (flight.sent, flight.due, flight.fate, flight.waiting) = (self.now, due, None, false);
+        let Envelope { from, to, ref body, cause } = flight.envelope;
+        flight.idle = body.is_heartbeat() || link.is_dead;
+        self.housekeeping += usize::from(flight.idle);
+        self.pending.push_in(Lane::Transit, due, Rank::Arrival, Timer::Deliver(slot));
         let kind = EventKind::MessageSent { to, due, what: body.kind(), task: body.task() };
         let sent = self.emit(sink, from, cause, kind);
-        let idle = body.is_heartbeat() || self.network.is_dead(from, to);
-        self.housekeeping += usize::from(idle);
-        let timer = self.pending.set(due, Rank::Arrival, Timer::Deliver(slot));
-        if let Some(flight) = self.network.flight(slot) {
+        if let Some((flight, _)) = self.network.flight(slot) {
             flight.envelope.cause = sent;
-            (flight.timer, flight.idle) = (timer, idle);
         }
     }
 
     /// A message is due: it arrives, or it turns out to be lost.
+    #[inline(never)]
     pub(in crate::world) fn on_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(flight) = self.network.flight(slot) else { return };
-        let (envelope, lost, fate) = (flight.envelope, flight.losses > 0, flight.fate);
-        let Envelope { from, to, ref body, cause } = envelope;
-        let what = body.kind();
-        let message = cause.unwrap_or_default();
+        let Some((flight, link)) = self.network.flight(slot) else { return };
+        let Envelope { to, ref body, cause, .. } = flight.envelope;
+        let (what, message, is_reliable) = (body.kind(), cause.unwrap_or_default(), !body.is_heartbeat());
         self.housekeeping -= usize::from(std::mem::take(&mut flight.idle));
         let reason = match () {
-            () if fate.is_some() => fate,
-            () if lost => Some(DropReason::Lost),
-            () if self.network.is_cut(from, to) => Some(DropReason::Cut),
-            () if self.network.is_dead(from, to) => Some(DropReason::Lost),
+            () if flight.fate.is_some() => flight.fate,
+            () if flight.losses > 0 => Some(DropReason::Lost),
+            () if link.is_cut => Some(DropReason::Cut),
+            () if link.is_dead => Some(DropReason::Lost),
             () if !self.is_reachable(to) => Some(DropReason::ReceiverDown),
             () if self.is_full(to) => Some(DropReason::Full),
             () => None,
         };
-        let again = reason.is_some_and(|reason| !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate));
-        match again && !body.is_heartbeat() {
-            true => self.wait(slot),
-            false => self.network.take(slot),
-        }
         if let Some(reason) = reason {
+            match is_reliable && !matches!(reason, DropReason::ReceiverDown | DropReason::Duplicate) {
+                true => self.wait(slot),
+                false => self.network.take(slot),
+            }
             self.emit(sink, to, cause, EventKind::MessageDropped { message, what, reason });
             return;
         }
         let cause = self.emit(sink, to, cause, EventKind::MessageDelivered { message, what });
-        self.deliver(&Envelope { cause, ..envelope }, sink);
+        let Some((flight, _)) = self.network.flight(slot) else { return };
+        flight.envelope.cause = cause;
+        let envelope = flight.envelope;
+        self.network.take(slot);
+        self.deliver(&envelope, sink);
     }
 
     /// A try was lost: the sender waits, and sends it again.
     fn wait(&mut self, slot: u32) {
-        let Some(flight) = self.network.flight(slot) else { return };
-        let Envelope { from, to, .. } = flight.envelope;
-        flight.losses = flight.losses.saturating_sub(1);
-        flight.waiting = true;
-        let idle = self.network.is_dead(from, to);
-        self.housekeeping += usize::from(idle);
-        let timer = self.pending.set(self.now + RETRY, Rank::Timer, Timer::Resend(slot));
-        if let Some(flight) = self.network.flight(slot) {
-            (flight.timer, flight.idle) = (timer, idle);
-        }
+        let Some((flight, link)) = self.network.flight(slot) else { return };
+        (flight.losses, flight.waiting, flight.idle) = (flight.losses.saturating_sub(1), true, link.is_dead);
+        self.housekeeping += usize::from(flight.idle);
+        self.pending.push_in(Lane::Retransmission, self.now + RETRY, Rank::Timer, Timer::Resend(slot));
     }
 
+    #[inline(never)]
     pub(in crate::world) fn on_resend(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some(flight) = self.network.flight(slot) else { return };
+        let Some((flight, _)) = self.network.flight(slot) else { return };
         self.housekeeping -= usize::from(std::mem::take(&mut flight.idle));
-        let Envelope { from, cause, .. } = flight.envelope;
+        let from = flight.envelope.from;
         // A control node that is down sends nothing again: what still matters is said by the next leader.
         if matches!(from, Site::Control(_)) && !self.is_reachable(from) {
             self.network.take(slot);
             return;
         }
-        self.transmit(slot, cause, sink);
+        self.transmit(slot, sink);
     }
 
     /// A person takes a message out, holds it, or lets it arrive now; false when it is not on this kind of way.
     pub(in crate::world) fn catch_message(&mut self, sent_as: Seq, input: &Input) -> bool {
-        let now = self.now;
         let Some((slot, flight)) = self.network.find(sent_as) else { return false };
         if let Input::Drop(_) = input {
             flight.fate = Some(DropReason::Taken);
             return true;
         }
-        let timer = flight.timer;
-        let idle = std::mem::take(&mut flight.idle);
-        (flight.timer, flight.due) = (TimerId::NONE, Time::NEVER);
-        self.housekeeping -= usize::from(idle);
-        self.pending.cancel(timer);
-        if let Input::Deliver(_) = input
-            && let Some(flight) = self.network.flight(slot)
-        {
+        flight.due = Time::NEVER;
+        self.housekeeping -= usize::from(std::mem::take(&mut flight.idle));
+        self.pending.withdraw(Timer::Deliver(slot));
+        if let Input::Deliver(_) = input {
             flight.losses = 0;
             flight.fate = flight.fate.filter(|fate| *fate == DropReason::Taken);
-            flight.due = now;
-            flight.timer = self.pending.set(now, Rank::Arrival, Timer::Deliver(slot));
+            flight.due = self.now;
+            self.pending.push(self.now, Rank::Arrival, Timer::Deliver(slot));
         }
         true
     }
@@ -270,10 +248,19 @@ impl World {
                     self.on_submit(ReplicaId(0), task, cause, sink);
                 }
             }
-            (Site::Control(control), _) => self.receive(control, Mail::Envelope(*envelope), sink),
+            (Site::Control(control), _) => self.receive_envelope(control, envelope, sink),
             (Site::Worker(node), _) => self.on_control_message(node, envelope, sink),
             (Site::Client(_), _) if self.resilience.is_some() => self.on_client_message(body, cause),
             (Site::Client(_), _) => {}
+        }
+    }
+
+    /// The part of a message's latency that the regions of its ends add.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(super) fn distance(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
+        match self.setup.distances[..] {
+            [within] => within,
+            _ => self.setup.distance(self.region_of(from, task()), self.region_of(to, task())),
         }
     }
 
@@ -293,6 +280,7 @@ impl World {
         }
     }
 
+    #[inline]
     pub(in crate::world) fn is_reachable(&self, site: Site) -> bool {
         match site {
             Site::Control(control) => {

@@ -60,7 +60,7 @@ impl World {
 
     /// A fault that has not ended, or a setting under which the protocol promises no progress.
     pub(super) fn lasting_fault(&self) -> Option<Cause> {
-        let is_cut = !self.network.cuts().is_empty() || !self.network.impaired.is_empty();
+        let is_cut = !self.network.is_whole();
         let Some(plane) = &self.plane else { return is_cut.then_some(Cause::Partition) };
         let any = |is: &dyn Fn(&Replica) -> bool| !self.replicas_that(&|_, replica| is(replica)).is_empty();
         let can_commit = self.counts.available.is_on();

@@ -150,7 +150,7 @@ impl<'a> Survey<'a> {
                 self.for_commit(task, Wait::Due(Cause::Unnoticed, worker.metered.max(task.arrival)))
             }
             Place::Worker if worker.advances() => Wait::Turn,
-            Place::Network if world.network.cuts().is_empty() && world.network.impaired.is_empty() => Wait::Turn,
+            Place::Network if world.network.is_whole() => Wait::Turn,
             Place::Worker | Place::Network => Wait::Due(Cause::Idle, since),
             Place::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
             Place::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.given_at)),

@@ -88,14 +88,14 @@ impl World {
                 to,
                 sent: packet.sent,
                 due: packet.due,
-                what: packet.content.kind(),
+                what: packet.kind,
                 task: None,
                 lost,
                 granted: packet.content.grants(),
             }
         };
         let packets = self.plane.iter().flat_map(|plane| plane.packets.iter());
-        packets.filter(|packet| packet.content.kind().purpose() != Some(Purpose::Read)).map(view)
+        packets.filter(|packet| packet.kind.purpose() != Some(Purpose::Read)).map(view)
     }
 }
 

@@ -161,11 +161,14 @@ impl Worker {
         self.share.as_ref().and_then(shared).or_else(own)
     }
 
-    /// Takes out a task that stops. One that came to its goal has been served a little too much.
+    /// Takes out a task that stops.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn take_out(&mut self, place: usize, now: Time) -> Running {
-        if self.share.is_none() {
-            return self.running.swap_remove(place);
-        }
+        if self.share.is_none() { self.running.swap_remove(place) } else { self.take_out_shared(place, now) }
+    }
+
+    /// One that came to its goal has been served a little too much.
+    fn take_out_shared(&mut self, place: usize, now: Time) -> Running {
         self.serve(now);
         let (part, whole) = self.part();
         let running = self.running.swap_remove(place);
@@ -212,10 +215,14 @@ impl Worker {
 
 impl World {
     /// Sets the one timer of a worker that shares: to when the next of its tasks stops.
+    #[inline]
     pub(in crate::world) fn arm_shared(&mut self, node: NodeId) {
-        if self.workers[node.index()].share.is_none() {
-            return;
+        if self.workers[node.index()].share.is_some() {
+            self.arm_next_stop(node);
         }
+    }
+
+    fn arm_next_stop(&mut self, node: NodeId) {
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         let next = worker.next_stop(now).filter(|_| worker.is_well());

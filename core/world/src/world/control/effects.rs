@@ -1,0 +1,275 @@
+//! Effects: calls a replica's handlers, and performs what they request.
+//!
+//! Effects are performed in order. Committed entries change the node's ledger; the first time that an entry is applied anywhere,
+//! the world takes note of it, and a node that serves sees to what follows.
+//!
+//! Nothing here calls the protocol while effects are being performed: commands that come of applied entries wait as
+//! drafts until everything of this instant has happened, and then enter the log as one batch.
+//!
+//! The generic functions are compiled for each protocol. They are kept out of line, so that a page fetches only those of its own.
+
+use crate::clock::Duration;
+use crate::consensus::{
+    Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol, Reason as _, Request,
+};
+use crate::ids::{ReplicaId, Seq};
+use crate::ledger::{Command, Ledger};
+use crate::pending::{Rank, TimerId};
+use crate::rng::Rng;
+use crate::trace::{AnySink, Site};
+use crate::world::control::host::{Message, Process};
+use crate::world::control::node::{ControlNode, Held, Replica, SetTimer};
+use crate::world::network::datagram::Content;
+use crate::world::{Timer, World};
+use std::sync::Arc;
+
+/// A protocol over the ledger.
+pub(in crate::world) trait OfLedger:
+    IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>
+{
+}
+
+impl<P: IntoAny<Any = Process, Command = Command, Snapshot = Arc<Ledger>>> OfLedger for P {}
+
+/// One step of the replica of a control node.
+struct Step<'a, 'b> {
+    world: &'a mut World,
+    control: ReplicaId,
+    cause: Option<Seq>,
+    sink: &'a mut AnySink<'b>,
+}
+
+impl Host<Process> for Step<'_, '_> {
+    #[inline(never)]
+    fn step<P>(self, handler: impl FnOnce(&mut P, &mut Outbox<P>))
+    where
+        P: Member<Any = Process, Command = Command, Snapshot = Arc<Ledger>>,
+    {
+        let Self { world, control, cause, sink } = self;
+        let Some(Hosted { replica, out }) = world.controls[control.index()].hosted() else { return };
+        out.keep_notes(sink.on);
+        handler(replica, out);
+        world.finish_step::<P>(control, cause, sink);
+    }
+}
+
+impl ControlNode {
+    /// Its replica, while it is up.
+    #[inline]
+    fn hosted<P: Member<Any = Process>>(&mut self) -> Option<&mut Hosted<P>> {
+        P::hosted(self.replica.as_mut()?.process.as_mut()?)
+    }
+}
+
+impl Replica {
+    /// Forgets the timer of this name: its place, and its entry in the event queue.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    fn take_timer(&mut self, timer: AnyTimer) -> Option<(usize, TimerId)> {
+        let place = self.timers.iter().position(|set| set.as_ref().is_some_and(|set| set.timer == timer))?;
+        Some((place, self.timers[place].take()?.id))
+    }
+}
+
+impl World {
+    /// A replica handles the message of a peer.
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    pub(super) fn step_on_message(
+        &mut self,
+        [from, control]: [ReplicaId; 2],
+        message: Message,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        Process::host_message(Step { world: self, control, cause, sink }, from, message);
+    }
+
+    /// A replica handles a timer that has fired.
+    pub(super) fn step_on_timer(&mut self, control: ReplicaId, timer: AnyTimer, sink: &mut AnySink<'_>) {
+        Process::host_timer(Step { world: self, control, cause: None, sink }, timer);
+    }
+
+    /// A replica handles a request.
+    pub(in crate::world) fn step_on_request(
+        &mut self,
+        control: ReplicaId,
+        request: Request<Command, Arc<Ledger>>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(params) = self.plane.as_ref().map(|plane| plane.params) else { return };
+        Process::host_request(Step { world: self, control, cause, sink }, &params, request);
+    }
+
+    /// Performs the effects that a handler has left, and checks the invariants.
+    #[inline(never)]
+    fn finish_step<P: Member + OfLedger>(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let Some(hosted) = self.controls[control.index()].hosted::<P>() else { return };
+        let mut out = std::mem::take(&mut hosted.out);
+        self.perform(control, &mut out, cause, sink);
+        let Some((plane, hosted)) = self.plane.as_mut().zip(self.controls[control.index()].hosted()) else { return };
+        hosted.out = out;
+        let replica = &hosted.replica;
+        if let Some(probe) = &mut plane.probe {
+            probe.on_role(control, replica.status(), self.now);
+        }
+        let has_recovered = plane.recovering.contains(control) && !replica.is_recovering();
+        if let Err(violation) = plane.checker.look(control, replica) {
+            self.report(violation, cause, sink);
+        }
+        if has_recovered {
+            self.count_led_time();
+        }
+    }
+
+    /// Empties an outbox: notes and timers at once; the rest now, or once what was written before it is durable.
+    #[inline]
+    pub(super) fn perform<P: OfLedger>(
+        &mut self,
+        control: ReplicaId,
+        out: &mut Outbox<P>,
+        mut cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let (mut writes, mut responds, mut has_rest) = (false, false, false);
+        for effect in out.effects() {
+            match *effect {
+                Effect::Note(note) if !note.is_news() => {}
+                Effect::Note(note) => {
+                    let noted = self.emit_note(sink, Site::Control(control), cause, P::any_note(note));
+                    if note.leads_on() {
+                        cause = Some(noted);
+                    }
+                }
+                Effect::SetTimer { timer, min, max } => self.set_timer(control, P::any_timer(timer), min, max),
+                Effect::CancelTimer(timer) => self.cancel_timer(control, P::any_timer(timer)),
+                Effect::Persist(_) => (writes, has_rest) = (true, true),
+                Effect::Respond(_) => (responds, has_rest) = (true, true),
+                _ => has_rest = true,
+            }
+        }
+        self.check_office(control, cause, sink);
+        let Some(replica) = self.controls[control.index()].replica.as_ref().filter(|_| has_rest) else {
+            return drop(out.drain());
+        };
+        if writes && let Some(probe) = self.plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
+            probe.costs.disk_writes += 1;
+        }
+        if !replica.held.is_empty() || writes && (!replica.disk.sync.is_zero() || replica.disk.full) {
+            let mut held = Held { due: self.now, effects: Outbox::without_notes(), cause };
+            P::pass_on(out, &mut held.effects);
+            return self.hold_for_disk(control, held);
+        }
+        if responds {
+            self.respond(control, out, cause, sink);
+        }
+        self.carry_out(control, out, cause, sink);
+    }
+
+    /// One write comes after the other, and what comes after a write waits for it.
+    #[inline(never)]
+    fn hold_for_disk(&mut self, control: ReplicaId, mut held: Held) {
+        let Some(replica) = &self.controls[control.index()].replica else { return };
+        held.due = replica.held.back().map_or(held.due, |last| last.due);
+        if held.writes() > 0 {
+            held.due = self.durable_at(held.due, replica.held.len(), replica.disk.sync);
+        }
+        let due = held.due.max(self.now);
+        self.change(control, |replica| replica.held.push_back(held));
+        self.pending.push(due, Rank::Timer, Timer::Synced(control));
+    }
+
+    /// A disk has made something durable.
+    #[inline(never)]
+    pub(in crate::world) fn on_synced(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        let is_ready =
+            |world: &Self| world.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.is_ready());
+        let was_ready = is_ready(self);
+        while let Some(replica) = &mut self.controls[control.index()].replica {
+            let writes = !replica.paused && !replica.disk.full;
+            let Some(mut held) = replica.held.pop_front_if(|held| writes && held.due <= self.now) else { break };
+            self.respond(control, &held.effects, held.cause, sink);
+            self.carry_out(control, &mut held.effects, held.cause, sink);
+        }
+        if !was_ready && is_ready(self) {
+            self.unblock(control, sink);
+        }
+    }
+
+    /// Responses come before [`World::carry_out`]: where proposals stand is known before what stands there is applied.
+    fn respond<P: Protocol>(
+        &mut self,
+        control: ReplicaId,
+        out: &Outbox<P>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        for effect in out.effects() {
+            if let Effect::Respond(response) = effect {
+                self.on_response(control, response, cause, sink);
+            }
+        }
+    }
+
+    /// Empties an outbox. Passes over notes, timers and responses, which are done before.
+    #[inline]
+    fn carry_out<P: OfLedger>(
+        &mut self,
+        control: ReplicaId,
+        out: &mut Outbox<P>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let mut snapshot = None;
+        for effect in out.drain() {
+            match effect {
+                Effect::Persist(write) => {
+                    if let Some(replica) = &mut self.controls[control.index()].replica {
+                        replica.disk.write(P::any_write(write));
+                    }
+                }
+                Effect::Send { to, message } => {
+                    self.send_packet(control, to, Content::Protocol(P::any_message(message)), cause, sink);
+                }
+                Effect::Apply { first, entries } => self.apply_entries(control, first, &entries, cause, sink),
+                Effect::Lead { term } => self.take_office(control, term, cause, sink),
+                Effect::Restore { index, state } => self.controls[control.index()].restore(index, &state),
+                Effect::TakeSnapshot { index } => snapshot = Some(self.controls[control.index()].snapshot(index)),
+                Effect::Respond(_) | Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
+            }
+        }
+        if let Some(request) = snapshot {
+            self.step_on_request(control, request, cause, sink);
+        }
+    }
+
+    /// Sets a timer, in place of a pending one of its name.
+    pub(super) fn set_timer(&mut self, control: ReplicaId, timer: AnyTimer, min: Duration, max: Duration) {
+        let Some(replica) = self.controls[control.index()].replica.as_deref_mut() else { return };
+        let before = replica.take_timer(timer);
+        // Protocols set their timers anew at different rates, so only a timeout that ran out moves a common draw on.
+        let common = self.network.common_seed.filter(|_| timer.alarm() == Alarm::Election);
+        let mut common = common.map(|seed| Rng::at(seed, [u64::MAX - u64::from(control.0), replica.timeouts]));
+        let drawn = min.0 + common.as_mut().unwrap_or(&mut replica.rng).below(max.0.saturating_sub(min.0) + 1);
+        let after = Self::on_clock(Duration(drawn), replica.clock_rate);
+        let place = replica.timers.iter().position(Option::is_none).unwrap_or_else(|| {
+            replica.timers.push(None);
+            replica.timers.len() - 1
+        });
+        let due = self.now + after;
+        let item = Timer::Replica { control, place: place as u16 };
+        let id = match before {
+            Some((was_at, id)) if was_at == place => self.pending.reset(id, due, Rank::Timer, item),
+            _ => {
+                self.pending.cancel(before.map_or(TimerId::NONE, |(_, id)| id));
+                self.pending.set(due, Rank::Timer, item)
+            }
+        };
+        replica.timers[place] = Some(SetTimer { timer, id, set: self.now, due, overdue: false });
+    }
+
+    fn cancel_timer(&mut self, control: ReplicaId, timer: AnyTimer) {
+        if let Some((_, id)) = self.controls[control.index()].replica.as_mut().and_then(|it| it.take_timer(timer)) {
+            self.pending.cancel(id);
+        }
+    }
+}
