@@ -127,10 +127,10 @@ impl Run {
     /// At most so many steps; true when nothing was left to do until `to`.
     fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
         backlog::check(&self.world)?;
-        let mut sinks = self.fingerprint.before(sink);
-        let Some(keeper) = &mut self.keeper else { return Ok(self.world.run_some(to, steps, &mut sinks)) };
-        let arrived = self.world.run_some(to, steps, &mut (&mut sinks, &mut *keeper));
-        drop(sinks);
+        let Some(keeper) = &mut self.keeper else {
+            return Ok(self.world.run_some(to, steps, &mut self.fingerprint.before(sink)));
+        };
+        let arrived = self.world.run_some(to, steps, &mut self.fingerprint.before(&mut (sink, &mut *keeper)));
         keeper.pause(&self.world, self.fingerprint)?;
         Ok(arrived)
     }

@@ -60,8 +60,10 @@ impl Rows<'_> {
     fn insert(&self, db: &Connection, run: i64, at_once: usize) -> Result<()> {
         let (first, width) = (self.rows.start, self.table.width());
         let cell = |row: usize, column: usize| self.batch.cell(self.table, row * width + column);
-        let varies =
-            |column: &usize| at_once == 1 || self.rows.clone().any(|row| cell(row, *column) != cell(first, *column));
+        let varies = |column: &usize| {
+            let first = cell(first, *column);
+            at_once == 1 || self.rows.clone().any(|row| cell(row, *column) != first)
+        };
         let (varying, equal): (Vec<_>, Vec<_>) = (0..width).partition(varies);
         let parameter = |place: usize, column: usize| 1 + place * width + column;
         let row = |place: usize| {

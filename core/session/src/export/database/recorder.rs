@@ -195,6 +195,9 @@ impl Recorder {
 impl Sink for Recorder {
     fn emit(&mut self, event: Event, candidates: &[Candidate]) {
         self.lives.follow(&event, candidates);
+        if !self.all_events && is_routine(&event.kind) {
+            return;
+        }
         self.outages.follow(&event);
         if let (Some(Milestone::Became(role, term)), Site::Control(replica)) = (event.kind.milestone(), event.site) {
             let role = match role {
@@ -205,14 +208,12 @@ impl Sink for Recorder {
             };
             self.roles.push((event.seq, event.at, replica, role, term.0));
         }
-        if self.all_events || !is_routine(&event.kind) {
-            let json = Line { event: &event, candidates }.json();
-            self.batch.add(Table::Events, &row![event.seq.0, event.at, event.kind.task().map(|task| task.0), &json]);
-        }
+        let json = Line { event: &event, candidates }.json();
+        self.batch.add(Table::Events, &row![event.seq.0, event.at, event.kind.task().map(|task| task.0), &json]);
     }
 }
 
-/// True for what happens with every task, request or message.
+/// True for what happens with every task, request or message. No outage and no change of role is among it.
 fn is_routine(kind: &EventKind) -> bool {
     match kind {
         EventKind::TaskArrived { .. }
