@@ -7,28 +7,15 @@ folder=$(mktemp -d)
 trap 'rm -r "$folder"' EXIT
 status=0
 
-# NAME TASKS BOUND, with the scenario on standard input.
+# NAME TASKS BOUND SCENARIO [ARGUMENTS]
 count() {
   valgrind --quiet --tool=callgrind --callgrind-out-file="$folder/counts" \
-    "$program" run - --set "workload.0.limit=$2" >/dev/null
+    "$program" run "$(dirname "$0")/$4" --set "workload.0.limit=$2" "${@:5}" >/dev/null
   local each=$(($(sed -n 's/^totals: //p' "$folder/counts") / $2))
   echo "$1: $each instructions for a task, of at most $3"
   [[ $(uname -m) != x86_64 ]] || ((each <= $3)) || status=1
 }
 
-count "one server" 100000 5950 <<END
-version: 1
-seed: 1
-nodes: [{count: 1}]
-workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}}]
-END
-count "Raft on 3 nodes" 20000 66000 <<END
-version: 1
-seed: 1
-until: 30s
-control: {raft: {nodes: 3}}
-nodes: [{count: 16}]
-network: {latency: {uniform: {low: 1ms, high: 2ms}}}
-workload: [{arrivals: {poisson: {rate: 1000}}, service: {exponential: {mean: 10ms}}}]
-END
+count "one server" 100000 5600 mm1.yaml
+count "Raft on 3 nodes" 20000 48500 raft.yaml --set until=30s
 exit "$status"

@@ -5,21 +5,11 @@ set -euo pipefail
 program=$(realpath "${1:?usage: kept.sh BIN}")
 folder=$(mktemp -d)
 trap 'rm -r "$folder"' EXIT
+for name in mm1 raft; do
+  sed -e 's/limit: 1000000/limit: 100000/' -e 's/1010s/105s/' "$(dirname "$0")/$name.yaml" >"$folder/$name.yaml"
+done
 cd "$folder"
 
-cat >mm1.yaml <<END
-version: 1
-nodes: [{count: 1}]
-workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}, limit: 100000}]
-END
-cat >raft.yaml <<END
-version: 1
-until: 105s
-control: {raft: {nodes: 3}}
-nodes: [{count: 16}]
-network: {latency: {uniform: {low: 1ms, high: 2ms}}}
-workload: [{arrivals: {poisson: {rate: 1000}}, service: {exponential: {mean: 10ms}}, limit: 100000}]
-END
 cat >plan.yaml <<END
 version: 1
 scenario: mm1.yaml

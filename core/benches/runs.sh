@@ -6,21 +6,7 @@ programs=("${1:?usage: runs.sh BIN [OTHER_BIN]}" "${@:2}")
 folder=$(mktemp -d)
 trap 'rm -r "$folder"' EXIT
 
-cat >"$folder/mm1.yaml" <<END
-version: 1
-seed: 1
-nodes: [{count: 1}]
-workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}, limit: 1000000}]
-END
-cat >"$folder/raft.yaml" <<END
-version: 1
-seed: 1
-until: 1010s
-control: {raft: {nodes: 3}}
-nodes: [{count: 16}]
-network: {latency: {uniform: {low: 1ms, high: 2ms}}}
-workload: [{arrivals: {poisson: {rate: 1000}}, service: {exponential: {mean: 10ms}}, limit: 1000000}]
-END
+cp "$(dirname "$0")"/{mm1,raft}.yaml "$folder"
 sed -e 's/count: 16/count: 2/' -e 's/limit: 1000000/limit: 100000/' "$folder/raft.yaml" >"$folder/raft-backlog.yaml"
 # COUNT workers at COUNT tasks a second, for 60 s.
 for count in 1000 10000; do

@@ -12,7 +12,7 @@ use anyhow::{Context, Result};
 use crate::{lab, page::attribute, pages::PLAIN, playground, programs::SCRIPT, site::SHOTS};
 
 /// The most that a first view of the playground may weigh, in gzip: page, styles, scripts and the first part of the program.
-const PLAYGROUND: usize = 324_500;
+const PLAYGROUND: usize = 321_500;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
 const MODULE: usize = 1_700_000;
@@ -296,7 +296,7 @@ switchyard-later-0a1b.wasm       900.0      300.0      250.0
 switchyard-web-0a1b.js            40.0       10.0        9.0
 switchyard-web-0a1b_bg.wasm      900.0      250.0      200.0
 all files                       1842.0      560.9      459.8
-playground, first view           940.0      260.0      209.0  of 324.5
+playground, first view           940.0      260.0      209.0  of 321.5
 module wasm and js                 0.0        0.0        0.0  of 1700.0
 interpreter of scripts             0.0        0.0        0.0  of 300.0
 embed script                       0.0        0.0        0.0  of 6.0
@@ -305,10 +305,10 @@ laboratory, worker                 0.0        0.0        0.0  of 1800.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
         assert!(sizes.excess().is_empty());
-        sizes.rows.push(row("switchyard-web-0a1b_start.js", 1, 64_501, 1));
+        sizes.rows.push(row("switchyard-web-0a1b_start.js", 1, 61_501, 1));
         sizes.paints[0].gzip = 60_001;
         assert_eq!(sizes.excess().len(), 2, "{:?}", sizes.excess());
-        assert!(sizes.excess()[0].starts_with("playground, first view: 324.5 kB in gzip"), "{:?}", sizes.excess());
+        assert!(sizes.excess()[0].starts_with("playground, first view: 321.5 kB in gzip"), "{:?}", sizes.excess());
     }
 
     #[test]

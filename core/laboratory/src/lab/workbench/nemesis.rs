@@ -80,7 +80,7 @@ impl Nemesis {
             (Self::Partition, 0) => split(1),
             (Self::Partition, 1) => split(((count - 1) / 3).max(1)),
             (Self::Partition, 2) => split(count / 2),
-            // On a ring, a node that reaches so far in both directions has a majority. Up to 3 nodes that is everybody.
+            // On a ring, a node that reaches so far in both directions has a majority. Up to 3 nodes that is every node.
             (Self::Partition, _) if count > 3 => {
                 cut(&|from, to| from.abs_diff(to).min(count - from.abs_diff(to)) > (count / 2).div_ceil(2))
             }
