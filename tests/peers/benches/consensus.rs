@@ -1,7 +1,7 @@
 //! Entries committed per second on 3 and 5 replicas in one thread, 16-byte entries, pipelined in batches of 1, 16 and
 //! 256, and elections per second: our six protocols, OmniPaxos, TiKV's Raft. Ratios hold on other machines, times do not.
 //!
-//! `cargo bench -p switchyard-peers`
+//! `cargo bench --manifest-path tests/peers/Cargo.toml`
 
 #![allow(missing_docs)]
 
