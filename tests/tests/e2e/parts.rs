@@ -48,6 +48,9 @@ async fn a_first_view_runs_nothing_of_later_parts() -> Result<()> {
         page.click("lead-do").await?;
         page.pass(500).await?;
         page.says("lead", &["Who leads next?"]).await?;
+        // The autosave comes by a timer of real time, so only a slow test would see what it runs.
+        let is_saved = "return localStorage.getItem('switchyard.left')";
+        page.until("the autosave", async || page.ask::<Option<String>>(is_saved, vec![]).await).await?;
         let clicked = called(page).await?;
         ensure!(
             clicked.first() == Some(&CLICK) && !clicked.contains(&LATER),

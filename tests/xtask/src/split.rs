@@ -72,6 +72,20 @@ impl Program {
         self.module.funcs.get(self.functions[place]).kind.unwrap_local()
     }
 
+    /// The slots in the table of each function that is in it.
+    fn slots(&self) -> Result<BTreeMap<usize, Vec<u32>>> {
+        let mut slots: BTreeMap<usize, Vec<u32>> = BTreeMap::new();
+        for element in self.module.elements.iter() {
+            let (start, items) = filled(element, self.table)?;
+            for (slot, id) in (start..).zip(items) {
+                if let Some(place) = self.place.get(id) {
+                    slots.entry(*place).or_default().push(slot);
+                }
+            }
+        }
+        Ok(slots)
+    }
+
     /// The places of its own functions that one calls.
     fn calls(&self, place: usize) -> impl Iterator<Item = usize> {
         let (function, mut calls) = (self.function(place), Calls::default());
@@ -86,17 +100,26 @@ fn ran(views: &[Vec<usize>]) -> HashMap<usize, usize> {
 }
 
 /// Moves the small functions that earlier parts call from the last part to the one before it. Which of them a visit runs is
-/// chance (a vector grows, a tree is balanced, a frame is late), and none is worth waiting for the last part.
-fn bring_helpers_forward(program: &Program, of: &mut [usize]) {
-    let mut open: Vec<usize> = (0..of.len()).filter(|place| of[*place] <= NEXT).collect();
-    while let Some(place) = open.pop() {
-        for called in program.calls(place) {
-            if of[called] > NEXT && program.function(called).size() <= HELPER {
-                of[called] = NEXT;
-                open.push(called);
-            }
+/// chance (a vector grows, a number is padded, a frame is late), and none is worth waiting for the last part. `indirect` are the
+/// functions that earlier parts may call through the table, such as the methods of their trait objects.
+fn bring_helpers_forward(program: &Program, of: &mut [usize], indirect: Vec<usize>) {
+    let mut open = indirect;
+    open.extend((0..of.len()).filter(|place| of[*place] <= NEXT).flat_map(|place| program.calls(place)));
+    while let Some(called) = open.pop() {
+        if of[called] > NEXT && program.function(called).size() <= HELPER {
+            of[called] = NEXT;
+            open.extend(program.calls(called));
         }
     }
+}
+
+/// The functions to which those at `places` hold pointers.
+fn pointed_to(program: &Program, references: &References, places: impl Iterator<Item = usize>) -> Result<Vec<usize>> {
+    let names: BTreeSet<_> =
+        places.filter_map(|place| program.module.funcs.get(program.functions[place]).name.as_deref()).collect();
+    let reached = references.reached(|name| names.contains(name), false).slots;
+    let slots = program.slots()?.into_iter();
+    Ok(slots.filter(|(_, slots)| slots.iter().any(|slot| reached.contains(slot))).map(|(place, _)| place).collect())
 }
 
 /// The program in one part.
@@ -132,7 +155,8 @@ pub fn split(wasm: &[u8], linked: &[u8], views: &[Vec<usize>]) -> Result<Vec<Vec
     ensure!(views.len() == NEXT + 1, "the last visit is the one with clicks");
     let (program, ran) = (Program::read(wasm)?, ran(views));
     let mut of: Vec<_> = (0..program.functions.len()).map(|place| *ran.get(&place).unwrap_or(&views.len())).collect();
-    bring_helpers_forward(&program, &mut of);
+    let references = References::read(linked)?;
+    bring_helpers_forward(&program, &mut of, pointed_to(&program, &references, ran.into_keys())?);
     for export in program.module.exports.iter() {
         if let ExportItem::Function(id) = export.item
             && let Some(place) = program.place.get(&id)
@@ -140,7 +164,7 @@ pub fn split(wasm: &[u8], linked: &[u8], views: &[Vec<usize>]) -> Result<Vec<Vec
             of[*place] = 0;
         }
     }
-    let data = Data::shared(&program, &References::read(linked)?, &of)?;
+    let data = Data::shared(&program, &references, &of)?;
     let seams = Seams::between(&program, of)?;
     let mut parts = vec![modules::first(program, &seams, &data)?];
     for part in 1..=views.len() {
@@ -206,15 +230,7 @@ struct Seams {
 
 impl Seams {
     fn between(program: &Program, of: Vec<usize>) -> Result<Self> {
-        let mut slots: BTreeMap<usize, Vec<u32>> = BTreeMap::new();
-        for element in program.module.elements.iter() {
-            let (start, items) = filled(element, program.table)?;
-            for (slot, id) in (start..).zip(items) {
-                if let Some(place) = program.place.get(id) {
-                    slots.entry(*place).or_default().push(slot);
-                }
-            }
-        }
+        let mut slots = program.slots()?;
         let mut stand_ins: BTreeSet<_> = slots.keys().copied().filter(|place| of[*place] > 0).collect();
         let mut shared = BTreeSet::new();
         for (place, part) in of.iter().enumerate() {
@@ -270,6 +286,27 @@ mod tests {
     #[test]
     fn a_function_is_in_the_part_of_the_first_language_that_runs_it() {
         assert_eq!(ran(&[vec![0, 3], vec![0, 1]]), [(0, 0), (1, 1), (3, 0)].into());
+    }
+
+    #[test]
+    fn a_small_method_of_a_trait_object_does_not_wait_for_the_last_part() -> Result<()> {
+        let mut module = Module::default();
+        module.tables.add_local(false, 0, None, walrus::RefType::FUNCREF);
+        let mut add = |name: &str, calls: &[FunctionId]| {
+            let mut function = walrus::FunctionBuilder::new(&mut module.types, &[], &[]);
+            function.name(name.to_owned());
+            calls.iter().for_each(|called| _ = function.func_body().call(*called));
+            function.finish(Vec::new(), &mut module.funcs)
+        };
+        let (helper, other) = (add("helper", &[]), add("other", &[]));
+        add("small", &[helper]);
+        add("large", &[other; HELPER as usize + 1]);
+        let program = Program::read(&module.emit_wasm())?;
+        let place = |name| program.place[&program.module.funcs.by_name(name).expect("it was added")];
+        let mut of = [NEXT + 1; 4];
+        bring_helpers_forward(&program, &mut of, vec![place("small"), place("large")]);
+        assert_eq!(["small", "helper", "large", "other"].map(|name| of[place(name)]), [NEXT, NEXT, NEXT + 1, NEXT + 1]);
+        Ok(())
     }
 
     #[test]
