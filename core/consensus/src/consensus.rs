@@ -38,6 +38,7 @@ pub mod primary_backup;
 
 mod shared;
 mod any;
+mod host;
 mod effect;
 mod entry;
 mod member;
@@ -57,12 +58,12 @@ mod journal;
 mod serve;
 
 pub use any::MessageName;
-#[doc(hidden)]
-pub use any::{Host, Hosted, IntoAny, Member};
 pub use ballot::Ballot;
 pub use common::Common;
 pub use effect::{Effect, Outbox};
 pub use entry::{Batch, Entries, Entry, Payload, Stamp};
+#[doc(hidden)]
+pub use host::{Host, Hosted, IntoAny, Member};
 pub use journal::{Checkpoint, Edit, Journal, Suffix};
 pub use log::Log;
 pub use member::{Membership, REPLICAS_MAX, ReplicaSet};

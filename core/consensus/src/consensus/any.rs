@@ -1,14 +1,13 @@
 //! A replica of any protocol, as one type: what a world holds.
 //!
-//! The world is written against [`Protocol`], and compiled once: for [`AnyReplica`], which passes everything on. Only its [`Host`]
+//! The world is written against `Protocol`, and compiled once: for [`AnyReplica`], which passes everything on. Only its `Host`
 //! is compiled for each protocol. Messages, timers, writes and reasons are sum types, too, so that all of them stay typed and can
 //! be compared. `protocols!` makes these types out of the list of protocols.
 //!
 //! A trace is hashed event by event, and places in the list count: it is only appended to.
 
-use super::{Effect, Outbox, Protocol, Purpose};
+use super::Purpose;
 use serde::{Serialize, Serializer};
-use std::hash::{Hash, Hasher};
 
 /// The kind of a message between replicas: whose, and which.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -68,96 +67,6 @@ impl schemars::JsonSchema for MessageName {
     }
 }
 
-/// A protocol whose effects become those of the sum: one of the list, or the sum itself.
-#[allow(missing_docs)]
-pub trait IntoAny: Protocol {
-    /// The sum of all protocols over the same commands.
-    type Any: Protocol<Command = Self::Command, Snapshot = Self::Snapshot>;
-
-    fn any_message(message: Self::Message) -> <Self::Any as Protocol>::Message;
-    fn any_timer(timer: Self::Timer) -> <Self::Any as Protocol>::Timer;
-    fn any_write(write: Self::Write) -> <Self::Any as Protocol>::Write;
-    fn any_note(note: Self::Note) -> <Self::Any as Protocol>::Note;
-
-    /// Moves all effects into an outbox of the sum.
-    fn pass_on(own: &mut Outbox<Self>, out: &mut Outbox<Self::Any>) {
-        for effect in own.drain() {
-            match effect {
-                Effect::Persist(write) => out.persist(Self::any_write(write)),
-                Effect::Send { to, message } => out.send_with(to, || Self::any_message(message)),
-                Effect::SetTimer { timer, min, max } => out.set_timer(Self::any_timer(timer), min, max),
-                Effect::CancelTimer(timer) => out.cancel_timer(Self::any_timer(timer)),
-                Effect::Apply { first, entries } => out.apply(first, entries),
-                Effect::Lead { term } => out.lead(term),
-                Effect::Restore { index, state } => out.restore(index, state),
-                Effect::TakeSnapshot { index } => out.take_snapshot(index),
-                Effect::Respond(response) => out.respond(response),
-                Effect::Note(note) => out.note(Self::any_note(note)),
-            }
-        }
-    }
-}
-
-/// A protocol of the list.
-pub trait Member: IntoAny {
-    /// The replica inside the sum; `None` when it runs another protocol.
-    fn hosted(any: &mut Self::Any) -> Option<&mut Hosted<Self>>;
-}
-
-/// A host that is compiled for each protocol of the sum `A`. It gets effects in the protocol's own types, without a copy, and asks
-/// the replica without a `match` on the protocol.
-pub trait Host<A: Protocol> {
-    /// Calls `handler` on the replica, if it runs `P`, and performs the effects.
-    fn step<P>(self, handler: impl FnOnce(&mut P, &mut Outbox<P>))
-    where
-        P: Member<Any = A, Command = A::Command, Snapshot = A::Snapshot>;
-}
-
-/// A replica, and the outbox that its handlers fill, whose room is used again.
-#[derive(Debug)]
-pub struct Hosted<P: Protocol> {
-    /// The state machine.
-    pub replica: P,
-    /// Invariant: empty between steps.
-    pub out: Outbox<P>,
-}
-
-impl<P: Protocol> Clone for Hosted<P> {
-    fn clone(&self) -> Self {
-        apart(|| Self { replica: self.replica.clone(), out: Outbox::like(&self.out) })
-    }
-}
-
-impl<P: Protocol + Hash> Hash for Hosted<P> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.replica.hash(state);
-    }
-}
-
-/// Does `work` out of line: a page that shows one protocol does not fetch the others.
-#[inline(never)]
-pub(super) fn apart<T>(work: impl FnOnce() -> T) -> T {
-    work()
-}
-
-impl<P: Member> Hosted<P> {
-    #[inline(never)]
-    pub(super) fn start(start: impl FnOnce(&mut Outbox<P>) -> P, out: &mut Outbox<P::Any>) -> Self {
-        let mut own = Outbox::like(out);
-        let replica = start(&mut own);
-        P::pass_on(&mut own, out);
-        Self { replica, out: own }
-    }
-
-    /// Calls a handler. Out of line, like [`apart`].
-    #[inline(never)]
-    pub(super) fn call(&mut self, out: &mut Outbox<P::Any>, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
-        self.out.be_like(out);
-        handler(&mut self.replica, &mut self.out);
-        P::pass_on(&mut self.out, out);
-    }
-}
-
 /// Makes the sum types. Each name is that of the replica's type in its module, which also has `Params`, `Timer`, `Why`,
 /// `Message`, `ENTRY` and `PROFILE`.
 macro_rules! protocols {
@@ -167,7 +76,7 @@ macro_rules! protocols {
         #[allow(missing_docs)]
         #[repr(u8)]
         pub enum AnyReplica<C: Value, S: Value> {
-            $($Name(any::Hosted<$module::$Name<C, S>>)),+
+            $($Name(host::Hosted<$module::$Name<C, S>>)),+
         }
 
         /// A message of any protocol.
@@ -223,7 +132,7 @@ macro_rules! protocols {
             fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
                 std::mem::discriminant(self).hash(state);
                 match self {
-                    $(Self::$Name(why) => any::apart(|| why.hash(state))),+
+                    $(Self::$Name(why) => host::apart(|| why.hash(state))),+
                 }
             }
         }
@@ -231,7 +140,7 @@ macro_rules! protocols {
         impl<C: Value, S: Value> Clone for AnyMessage<C, S> {
             fn clone(&self) -> Self {
                 match self {
-                    $(Self::$Name(message) => any::apart(|| Self::$Name(message.clone()))),+
+                    $(Self::$Name(message) => host::apart(|| Self::$Name(message.clone()))),+
                 }
             }
         }
@@ -240,7 +149,7 @@ macro_rules! protocols {
             fn clone(&self) -> Self {
                 match self {
                     Self::Blank => Self::Blank,
-                    $(Self::$Name(storage) => any::apart(|| Self::$Name(storage.clone()))),+
+                    $(Self::$Name(storage) => host::apart(|| Self::$Name(storage.clone()))),+
                 }
             }
         }
@@ -273,14 +182,14 @@ macro_rules! protocols {
             }
         }
 
-        $(impl<C: Value, S: Value> any::Member for $module::$Name<C, S> {
+        $(impl<C: Value, S: Value> host::Member for $module::$Name<C, S> {
             #[inline]
-            fn hosted(any: &mut AnyReplica<C, S>) -> Option<&mut any::Hosted<Self>> {
+            fn hosted(any: &mut AnyReplica<C, S>) -> Option<&mut host::Hosted<Self>> {
                 if let AnyReplica::$Name(hosted) = any { Some(hosted) } else { None }
             }
         })+
 
-        $(impl<C: Value, S: Value> any::IntoAny for $module::$Name<C, S> {
+        $(impl<C: Value, S: Value> host::IntoAny for $module::$Name<C, S> {
             type Any = AnyReplica<C, S>;
             fn any_message(message: Self::Message) -> AnyMessage<C, S> {
                 AnyMessage::$Name(message)
@@ -296,7 +205,7 @@ macro_rules! protocols {
             }
         })+
 
-        impl<C: Value, S: Value> any::IntoAny for AnyReplica<C, S> {
+        impl<C: Value, S: Value> host::IntoAny for AnyReplica<C, S> {
             type Any = Self;
             fn any_message(message: AnyMessage<C, S>) -> AnyMessage<C, S> {
                 message
@@ -434,13 +343,13 @@ macro_rules! protocols {
             fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
                 let Boot { id, params, membership, storage } = boot;
                 match params {
-                    $(AnyParams::$Name(params) => any::apart(|| {
+                    $(AnyParams::$Name(params) => host::apart(|| {
                         let storage = match storage {
                             AnyStorage::$Name(storage) => storage,
                             _ => Default::default(),
                         };
                         let boot = Boot { id, params, membership, storage };
-                        Self::$Name(any::Hosted::start(|out| $module::$Name::start(boot, out), out))
+                        Self::$Name(host::Hosted::start(|out| $module::$Name::start(boot, out), out))
                     })),+
                 }
             }
@@ -501,7 +410,7 @@ macro_rules! protocols {
 
             fn broken(&self) -> Option<Invariant> {
                 match self {
-                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.broken())),+
+                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.broken())),+
                 }
             }
 
@@ -519,13 +428,13 @@ macro_rules! protocols {
 
             fn details(&self) -> Option<Details> {
                 match self {
-                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.details())),+
+                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.details())),+
                 }
             }
 
             fn view(&self) -> ReplicaView {
                 match self {
-                    $(Self::$Name(hosted) => any::apart(|| hosted.replica.view())),+
+                    $(Self::$Name(hosted) => host::apart(|| hosted.replica.view())),+
                 }
             }
 
@@ -533,10 +442,10 @@ macro_rules! protocols {
                 match write {
                     $(AnyWrite::$Name(write) => {
                         if !matches!(storage, AnyStorage::$Name(_)) {
-                            any::apart(|| *storage = AnyStorage::$Name(Default::default()));
+                            host::apart(|| *storage = AnyStorage::$Name(Default::default()));
                         }
                         if let AnyStorage::$Name(storage) = storage {
-                            any::apart(|| <$module::$Name<C, S> as Protocol>::write(storage, write));
+                            host::apart(|| <$module::$Name<C, S> as Protocol>::write(storage, write));
                         }
                     }),+
                 }
