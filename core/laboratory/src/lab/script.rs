@@ -168,7 +168,8 @@ impl Sink for Seen {
 }
 
 /// True when a run without a trace, and without a look at every step, shows that the condition never holds. A violation of the
-/// log stays once it is there, and progress is checked at the same steps as in [`run_to_hit`].
+/// log stays once it is there, and progress is checked at the same steps as in [`run_to_hit`]. The steps differ only once
+/// a link is dead for good, and progress is not promised then.
 fn is_cleared(scenario: &Scenario, condition: &Condition) -> bool {
     let names_event = |step: &Step| matches!(step.input, Input::Drop(_) | Input::Hold(_) | Input::Deliver(_));
     let needs_trace = matches!(condition, Condition::Sentence(_) | Condition::Violation(Guarantee::Linearizability));
@@ -176,6 +177,7 @@ fn is_cleared(scenario: &Scenario, condition: &Condition) -> bool {
         return false;
     }
     let Ok(mut world) = World::new(scenario) else { return false };
+    world.skip_futile_retransmissions();
     for _ in 0..STEPS_MAX.div_ceil(PROGRESS_EVERY) {
         let ended = world.run_some(Time::NEVER, PROGRESS_EVERY, &mut ());
         if world.broken().is_some() || is_stalled(&world, condition) {
@@ -254,4 +256,34 @@ pub(super) fn futures(scenario: &Scenario, condition: &str, samples: u32) -> Res
         Ok(Chance { at: at.0 as i64, hits, samples, causes })
     };
     moments.into_iter().map(chance).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::builtin;
+    use crate::view::View;
+    #[cfg(target_arch = "wasm32")]
+    use wasm_bindgen_test::wasm_bindgen_test as test;
+
+    #[test]
+    fn a_run_without_futile_retransmissions_has_fewer_steps_and_the_same_outcome() {
+        let mut shorter = 0;
+        for key in ["leader-crash", "partition", "rolling-update", "crash-and-recovery"] {
+            let scenario = builtin::scenario(key).unwrap();
+            for seed in 0..24 {
+                let script = [scenario.script.clone(), storm(&scenario, seed)].concat();
+                let mut whole = World::new(&Scenario { seed, script, ..scenario.clone() }).unwrap();
+                let mut short = whole.clone();
+                short.skip_futile_retransmissions();
+                let outcome = |world: &mut World| {
+                    world.run(Time::NEVER, &mut ());
+                    (View { messages: Vec::new(), ..world.view() }, world.progress())
+                };
+                assert!(outcome(&mut whole) == outcome(&mut short), "{key}, seed {seed}");
+                shorter += u32::from(short.steps() < whole.steps());
+            }
+        }
+        assert!(shorter >= 5, "{shorter}");
+    }
 }

@@ -93,6 +93,8 @@ pub(in crate::world) struct Network {
     /// Ways that are cut, from one site to another. Invariant: ascending.
     cuts: Vec<(Site, Site)>,
     impaired: Vec<Impaired>,
+    /// After this moment a dead link stays dead; [`Time::NEVER`] where that is not known.
+    pub mended_until: Time,
 }
 
 impl Network {
@@ -112,6 +114,7 @@ impl Network {
             ways: Ways::new(),
             cuts: Vec::new(),
             impaired: Vec::new(),
+            mended_until: Time::NEVER,
         })
     }
 
@@ -126,7 +129,7 @@ impl Network {
     }
 
     /// The message in a slot, with its link.
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn flight(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
         let flight = self.in_flight.get(slot)?;
         let link = &mut self.links[flight.way as usize];
@@ -145,7 +148,7 @@ impl Network {
     pub fn take(&mut self, slot: u32) {
         if let Some((_, link)) = self.flight(slot) {
             link.crowd -= 1;
-            self.in_flight.free(slot);
+            self.in_flight.remove(slot);
         }
     }
 

@@ -31,14 +31,7 @@ impl<T> Slots<T> {
         self.values[slot as usize].as_mut()
     }
 
-    /// Frees a slot that has a value, and drops that where it is.
-    #[inline]
-    pub fn free(&mut self, slot: u32) {
-        self.free.push(slot);
-        self.values[slot as usize] = None;
-    }
-
-    /// The same, but returns the value.
+    /// Frees a slot that has a value, and returns that.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn remove(&mut self, slot: u32) -> Option<T> {
         self.free.push(slot);

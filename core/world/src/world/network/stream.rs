@@ -174,10 +174,24 @@ impl World {
 
     /// A try was lost: the sender waits, and sends it again.
     fn wait(&mut self, slot: u32) {
+        let is_final = self.now > self.network.mended_until;
         let Some((flight, link)) = self.network.flight(slot) else { return };
         (flight.losses, flight.waiting, flight.idle) = (flight.losses.saturating_sub(1), true, link.is_dead);
+        // The message of a control node goes on, since a retransmission is where it ends once its sender is down.
+        if link.is_dead && is_final && !matches!(flight.envelope.from, Site::Control(_)) {
+            flight.idle = false;
+            return;
+        }
         self.housekeeping += usize::from(flight.idle);
         self.pending.push_in(Lane::Retransmission, self.now + RETRY, Rank::Timer, Timer::Resend(slot));
+    }
+
+    /// Leaves out retransmissions over links that deliver nothing and that no later step of the script changes. The run has fewer
+    /// steps and events, and the same outcome, as long as no alarm and no caller heals the network.
+    #[doc(hidden)]
+    pub fn skip_futile_retransmissions(&mut self) {
+        let mends = self.script.iter().filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
+        self.network.mended_until = mends.map(|step| step.at).max().unwrap_or(Time::ZERO);
     }
 
     #[inline(never)]
