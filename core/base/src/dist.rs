@@ -37,21 +37,15 @@ enum Shape {
         low: u64,
         span: u64,
     },
-    Lognormal {
-        mu: f64,
-        sigma: f64,
-    },
-    Pareto {
-        scale: f64,
-        inverse_shape: f64,
-        tables: &'static Ziggurat,
-    },
-    Hyperexponential {
-        p: f64,
-        mean1: f64,
-        mean2: f64,
-        tables: &'static Ziggurat,
-    },
+    Skewed(Skewed),
+}
+
+/// The shapes with long tails. Their draws are too much code to be inlined with the others.
+#[derive(Clone, Debug)]
+enum Skewed {
+    Lognormal { mu: f64, sigma: f64 },
+    Pareto { scale: f64, inverse_shape: f64, tables: &'static Ziggurat },
+    Hyperexponential { p: f64, mean1: f64, mean2: f64, tables: &'static Ziggurat },
 }
 
 impl Sampler {
@@ -67,30 +61,39 @@ impl Sampler {
             Distribution::Exponential { mean } => Shape::Exponential { mean: mean.0 as f64, tables },
             Distribution::Uniform { low, high } => Shape::Uniform { low: low.0, span: high.0 - low.0 + 1 },
             Distribution::Lognormal { mean, sigma } => {
-                Shape::Lognormal { mu: libm::log(mean.0 as f64) - sigma * sigma / 2.0, sigma }
+                Shape::Skewed(Skewed::Lognormal { mu: libm::log(mean.0 as f64) - sigma * sigma / 2.0, sigma })
             }
             Distribution::Pareto { scale, shape } => {
-                Shape::Pareto { scale: scale.0 as f64, inverse_shape: 1.0 / shape, tables }
+                Shape::Skewed(Skewed::Pareto { scale: scale.0 as f64, inverse_shape: 1.0 / shape, tables })
             }
             Distribution::Hyperexponential { p, mean1, mean2 } => {
-                Shape::Hyperexponential { p, mean1: mean1.0 as f64, mean2: mean2.0 as f64, tables }
+                Shape::Skewed(Skewed::Hyperexponential { p, mean1: mean1.0 as f64, mean2: mean2.0 as f64, tables })
             }
         }))
     }
 
     /// One draw: the nearest microsecond, at most [`LONGEST`].
-    #[inline]
+    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub fn sample(&self, rng: &mut Rng) -> Duration {
         match self.0 {
             Shape::Fixed(length) => length,
             Shape::Exponential { mean, tables } => micros(mean * tables.exponential(rng)),
             Shape::Uniform { low, span } => Duration(low + rng.below(span)),
-            Shape::Lognormal { mu, sigma } => micros(libm::exp(mu + sigma * normal(rng))),
+            Shape::Skewed(ref skewed) => skewed.sample(rng),
+        }
+    }
+}
+
+impl Skewed {
+    #[inline(never)]
+    fn sample(&self, rng: &mut Rng) -> Duration {
+        match *self {
+            Self::Lognormal { mu, sigma } => micros(libm::exp(mu + sigma * normal(rng))),
             // The logarithm of a Pareto variable, less that of its scale, is exponential with mean 1 / shape.
-            Shape::Pareto { scale, inverse_shape, tables } => {
+            Self::Pareto { scale, inverse_shape, tables } => {
                 micros(scale * libm::exp(inverse_shape * tables.exponential(rng)))
             }
-            Shape::Hyperexponential { p, mean1, mean2, tables } => {
+            Self::Hyperexponential { p, mean1, mean2, tables } => {
                 let mean = if rng.unit() < p { mean1 } else { mean2 };
                 micros(mean * tables.exponential(rng))
             }

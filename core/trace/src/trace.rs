@@ -504,6 +504,11 @@ impl<'a> AnySink<'a> {
                 *room = why;
                 EventKind::Consensus { note: room }
             }
+            // A world runs one protocol.
+            (Some(EventKind::Protocol { note: mut room }), _) => {
+                *room = note;
+                EventKind::Protocol { note: room }
+            }
             _ => note.into(),
         };
         self.noted = Some(event(kind));

@@ -135,7 +135,8 @@ impl<C> Log<C> {
     #[inline]
     #[must_use]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
-        let (first, run) = self.runs.get(self.run_of(index)?)?;
+        let last = self.runs.last().filter(|(first, _)| *first <= index);
+        let (first, run) = last.or_else(|| self.runs.get(self.run_of(index)?))?;
         run.entries().get(index.since(*first) as usize)
     }
 
@@ -312,16 +313,9 @@ impl<C: Clone> Log<C> {
             return run.cut(from, count);
         }
         let count = count.min(self.last_index.next().since(index) as usize);
-        let mut gathered = Vec::with_capacity(count);
-        gathered.extend_from_slice(&run.entries()[from..]);
-        for (_, run) in self.runs.iter().skip(place + 1) {
-            let wanted = count - gathered.len();
-            gathered.extend_from_slice(&run.entries()[..wanted.min(run.entries().len())]);
-            if gathered.len() == count {
-                break;
-            }
-        }
-        gathered.into_iter().collect()
+        let mut entries = self.runs[place..].iter().flat_map(|(_, run)| run.entries()).skip(from);
+        // A range has a known length, so each entry is copied once.
+        (0..count).map(|_| entries.next().expect("the runs reach the last index").clone()).collect()
     }
 
     /// The entries of one run from `index` on, up to and including `last`.

@@ -18,7 +18,7 @@ use crate::pending::{Rank, TimerId};
 use crate::rng::Rng;
 use crate::trace::{AnySink, Site};
 use crate::world::control::host::{Message, Process};
-use crate::world::control::node::{ControlNode, Held, Replica, SetTimer};
+use crate::world::control::node::{ControlNode, Held, SetTimer};
 use crate::world::network::datagram::Content;
 use crate::world::{Timer, World};
 use std::sync::Arc;
@@ -58,15 +58,6 @@ impl ControlNode {
     #[inline]
     fn hosted<P: Member<Any = Process>>(&mut self) -> Option<&mut Hosted<P>> {
         P::hosted(self.replica.as_mut()?.process.as_mut()?)
-    }
-}
-
-impl Replica {
-    /// Forgets the timer of this name: its place, and its entry in the event queue.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
-    fn take_timer(&mut self, timer: AnyTimer) -> Option<(usize, TimerId)> {
-        let place = self.timers.iter().position(|set| set.as_ref().is_some_and(|set| set.timer == timer))?;
-        Some((place, self.timers[place].take()?.id))
     }
 }
 
@@ -245,31 +236,37 @@ impl World {
     /// Sets a timer, in place of a pending one of its name.
     pub(super) fn set_timer(&mut self, control: ReplicaId, timer: AnyTimer, min: Duration, max: Duration) {
         let Some(replica) = self.controls[control.index()].replica.as_deref_mut() else { return };
-        let before = replica.take_timer(timer);
         // Protocols set their timers anew at different rates, so only a timeout that ran out moves a common draw on.
         let common = self.network.common_seed.filter(|_| timer.alarm() == Alarm::Election);
         let mut common = common.map(|seed| Rng::at(seed, [u64::MAX - u64::from(control.0), replica.timeouts]));
         let drawn = min.0 + common.as_mut().unwrap_or(&mut replica.rng).below(max.0.saturating_sub(min.0) + 1);
         let after = Self::on_clock(Duration(drawn), replica.clock_rate);
-        let place = replica.timers.iter().position(Option::is_none).unwrap_or_else(|| {
-            replica.timers.push(None);
-            replica.timers.len() - 1
-        });
         let due = self.now + after;
+        let timers = &mut replica.timers;
+        let place =
+            timers.iter().position(|set| set.as_ref().is_none_or(|set| set.timer == timer)).unwrap_or_else(|| {
+                timers.push(None);
+                timers.len() - 1
+            });
         let item = Timer::Replica { control, place: place as u16 };
-        let id = match before {
-            Some((was_at, id)) if was_at == place => self.pending.reset(id, due, Rank::Timer, item),
-            _ => {
-                self.pending.cancel(before.map_or(TimerId::NONE, |(_, id)| id));
+        let id = match &timers[place] {
+            Some(before) => self.pending.reset(before.id, due, Rank::Timer, item),
+            None => {
+                self.pending.cancel(take_timer(&mut timers[place..], timer));
                 self.pending.set(due, Rank::Timer, item)
             }
         };
-        replica.timers[place] = Some(SetTimer { timer, id, set: self.now, due, overdue: false });
+        timers[place] = Some(SetTimer { timer, id, set: self.now, due, overdue: false });
     }
 
     fn cancel_timer(&mut self, control: ReplicaId, timer: AnyTimer) {
-        if let Some((_, id)) = self.controls[control.index()].replica.as_mut().and_then(|it| it.take_timer(timer)) {
-            self.pending.cancel(id);
+        if let Some(replica) = &mut self.controls[control.index()].replica {
+            self.pending.cancel(take_timer(&mut replica.timers, timer));
         }
     }
+}
+
+/// Forgets the timer of this name, and returns its entry in the event queue.
+fn take_timer(timers: &mut [Option<SetTimer>], timer: AnyTimer) -> TimerId {
+    timers.iter_mut().find_map(|set| set.take_if(|set| set.timer == timer)).map_or(TimerId::NONE, |set| set.id)
 }
