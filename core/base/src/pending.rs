@@ -120,7 +120,7 @@ impl<T: Copy> Pending<T> {
 
     /// The same as [`Pending::push`], and faster when the entries of a lane come nearly in the order in which they are due.
     #[doc(hidden)]
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn push_in(&mut self, lane: Lane, at: Time, rank: Rank, item: T) {
         let entry = Entry { at: at.0, order: self.next_order(rank) | NO_SLOT, item };
         let lane = &mut self.lanes[lane as usize];
@@ -150,7 +150,7 @@ impl<T: Copy> Pending<T> {
     }
 
     /// Adds something that may be cancelled. At most 16 million such may be pending at once.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn set(&mut self, at: Time, rank: Rank, item: T) -> TimerId {
         let slot = self.free.pop().unwrap_or_else(|| {
             self.holders.push(Holder::default());
@@ -183,7 +183,7 @@ impl<T: Copy> Pending<T> {
     }
 
     /// Takes something back; true when it was still pending.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn cancel(&mut self, id: TimerId) -> bool {
         let Some(queued) = self.holder(id).map(|holder| holder.queued) else { return false };
         self.retire(id.0);

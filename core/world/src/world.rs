@@ -419,7 +419,7 @@ impl World {
         self.steps - start
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn step_until(&mut self, until: Time, sink: &mut AnySink<'_>) -> bool {
         let next = self.pending.peek();
         if next != Some(self.now) && self.must_decide() {
@@ -494,9 +494,9 @@ impl World {
     }
 
     /// Tells what happened, and returns the event's number as the cause of what follows. A call would copy the event twice, which is
-    /// 5 % of a plain run; in wasm, size matters more.
-    #[cfg_attr(target_arch = "wasm32", inline)]
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    /// 5 % of a plain run; on a page, size matters more.
+    #[cfg_attr(all(target_arch = "wasm32", not(fast_wasm)), inline)]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn emit(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Option<Seq> {
         if !sink.on {
             return None;
@@ -513,7 +513,7 @@ impl World {
     }
 
     /// An event was emitted; returns its number.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn count_event(&mut self) -> Seq {
         let seq = self.next;
         self.next.0 += 1;

@@ -66,26 +66,64 @@ const SEPARATOR: &str = "\u{1f}";
 const INLINING: [&str; 4] =
     ["inline-instr-cost=200", "inline-call-penalty=1000", "inline-threshold=800", "inlinehint-threshold=3000"];
 
-/// Compiles packages to wasm. Those of one call get the features of their common dependencies together, and these are
-/// compiled once for all.
+/// The package of [`Program::Module`].
+const MODULE: &str = "switchyard-module";
+
+/// What a call of cargo optimises for.
+#[derive(Clone, Copy, PartialEq)]
+enum Aim {
+    Size,
+    Speed,
+    BuildTime,
+}
+
+impl Aim {
+    /// `name` is that of a package or of its linked file.
+    fn of(profile: Profile, name: &str) -> Self {
+        match profile {
+            Profile::Quick => Self::BuildTime,
+            Profile::Release if name.replace('_', "-") == MODULE => Self::Speed,
+            Profile::Release => Self::Size,
+        }
+    }
+
+    /// Cargo's folder, which has the name of its profile unless that is the default.
+    fn folder(self) -> &'static str {
+        match self {
+            Self::Size => "wasm-release",
+            Self::Speed => "wasm-fast",
+            Self::BuildTime => "debug",
+        }
+    }
+}
+
+/// Compiles packages to wasm. Those of one call and one aim get the features of their common dependencies together, and these
+/// are compiled once for all.
 ///
 /// # Errors
 /// When they do not compile.
 pub fn compile(root: &Path, profile: Profile, packages: &[&str]) -> Result<()> {
-    let (what, time) = match profile {
-        Profile::Release => ("compiling to wasm, for size", "3 to 6 minutes the first time"),
-        Profile::Quick => ("compiling to wasm, quickly", "2 to 3 minutes the first time, then seconds"),
-    };
-    let mut command = Command::new("cargo");
-    command.current_dir(root).args(["build", "--quiet", "--target", WASM]);
-    command.args(packages.iter().flat_map(|package| ["--package", package]));
-    match profile {
-        // With a target given, cargo uses the flags for the wasm alone.
-        Profile::Release => command.args(["--profile", "wasm-release"]).env("CARGO_ENCODED_RUSTFLAGS", flags(root)?),
-        // Lines of the source would be three quarters of what is linked and read again.
-        Profile::Quick => command.env("CARGO_PROFILE_DEV_DEBUG", "none"),
-    };
-    step(&format!("{what}: {time}"), || run(&mut command))
+    for (aim, what) in [
+        (Aim::Size, "for size: 3 to 6 minutes the first time"),
+        (Aim::Speed, "for speed: 2 to 4 minutes the first time"),
+        (Aim::BuildTime, "quickly: 2 to 3 minutes the first time, then seconds"),
+    ] {
+        let packages: Vec<_> = packages.iter().filter(|package| Aim::of(profile, package) == aim).collect();
+        if packages.is_empty() {
+            continue;
+        }
+        let mut command = Command::new("cargo");
+        command.current_dir(root).args(["build", "--quiet", "--target", WASM]);
+        command.args(packages.iter().flat_map(|package| ["--package", package]));
+        match aim {
+            // Lines of the source would be three quarters of what is linked and read again.
+            Aim::BuildTime => command.env("CARGO_PROFILE_DEV_DEBUG", "none"),
+            // With a target given, cargo uses the flags for the wasm alone.
+            _ => command.args(["--profile", aim.folder()]).env("CARGO_ENCODED_RUSTFLAGS", flags(root, aim)?),
+        };
+        step(&format!("compiling to wasm, {what}"), || run(&mut command))?;
+    }
+    Ok(())
 }
 
 /// What the linker made of a program.
@@ -106,8 +144,7 @@ pub fn interpreter(root: &Path, profile: Profile) -> Result<Vec<u8>> {
 }
 
 fn linked_as(root: &Path, profile: Profile, name: &str) -> PathBuf {
-    let folder = if profile == Profile::Release { "wasm-release" } else { "debug" };
-    target(root).join(WASM).join(folder).join(format!("{name}.wasm"))
+    target(root).join(WASM).join(Aim::of(profile, name).folder()).join(format!("{name}.wasm"))
 }
 
 /// Where cargo leaves what it builds.
@@ -195,14 +232,17 @@ pub fn renamed(root: &Path) -> Result<Vec<(String, &'static str)>> {
     Ok(folders.into_iter().map(|(folder, name)| (folder.to_string_lossy().into_owned(), name)).collect())
 }
 
-/// The flags that are set already, those that keep this machine's folders out of the wasm, and [`INLINING`].
-fn flags(root: &Path) -> Result<String> {
+/// The flags that are set already, those that keep this machine's folders out of the wasm, and those for inlining.
+fn flags(root: &Path, aim: Aim) -> Result<String> {
     let set = std::env::var("CARGO_ENCODED_RUSTFLAGS").or_else(|_| {
         let spaced = std::env::var("RUSTFLAGS").unwrap_or_default();
         Ok::<_, anyhow::Error>(spaced.split_whitespace().collect::<Vec<_>>().join(SEPARATOR))
     })?;
     let renamed = renamed(root)?.into_iter().map(|(folder, name)| format!("--remap-path-prefix={folder}={name}"));
-    let inlining = INLINING.map(|option| format!("-Cllvm-args=-{option}"));
+    let inlining = match aim {
+        Aim::Speed => vec!["--cfg=fast_wasm".to_owned()],
+        _ => INLINING.map(|option| format!("-Cllvm-args=-{option}")).into(),
+    };
     let all: Vec<_> = (!set.is_empty()).then_some(set).into_iter().chain(renamed).chain(inlining).collect();
     Ok(all.join(SEPARATOR))
 }

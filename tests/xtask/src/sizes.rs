@@ -15,7 +15,7 @@ use crate::{lab, page::attribute, pages::PLAIN, playground, programs::SCRIPT, si
 const PLAYGROUND: usize = 321_500;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
-const MODULE: usize = 1_700_000;
+const MODULE: usize = 2_050_000;
 /// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
 const LAB_PAGE: usize = 190_000;
 /// The same for the program of its workers: the simulation, the checkers, the explorer and the pictures.
@@ -297,7 +297,7 @@ switchyard-web-0a1b.js            40.0       10.0        9.0
 switchyard-web-0a1b_bg.wasm      900.0      250.0      200.0
 all files                       1842.0      560.9      459.8
 playground, first view           940.0      260.0      209.0  of 321.5
-module wasm and js                 0.0        0.0        0.0  of 1700.0
+module wasm and js                 0.0        0.0        0.0  of 2050.0
 interpreter of scripts             0.0        0.0        0.0  of 300.0
 embed script                       0.0        0.0        0.0  of 6.0
 laboratory, page                   0.0        0.0        0.0  of 190.0

@@ -99,7 +99,7 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     /// Where a key stands, or would stand.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn place(&self, key: K) -> Result<usize, usize> {
         match &self.places[..] {
             [(first, _), ..] if *first == key => Ok(0),

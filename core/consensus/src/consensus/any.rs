@@ -253,7 +253,7 @@ macro_rules! protocols {
 
         impl<C: Value, S: Value> AnyMessage<C, S> {
             /// What kind of message it is.
-            #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
             #[must_use]
             pub fn name(&self) -> MessageName {
                 match self {

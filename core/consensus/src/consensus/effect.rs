@@ -162,7 +162,7 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Sends a message that is made in its place in the outbox: cheaper than one that is moved there.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn send_with(&mut self, to: ReplicaId, message: impl FnOnce() -> P::Message) {
         self.put(|| Effect::Send { to, message: message() });
     }
@@ -226,7 +226,7 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Makes room first, so that the effect is built in its place and not copied there.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn put(&mut self, effect: impl FnOnce() -> Effect<P>) {
         // After a loop the compiler knows that there is room, and drops the check in `push`.
         while self.effects.len() == self.effects.capacity() {

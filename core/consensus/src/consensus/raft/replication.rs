@@ -99,7 +99,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Appends entries of its own term, and sends them on.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(super) fn append_as_leader(&mut self, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
         let previous = self.last_entry();
         self.persist_entries(previous.index, entries.clone(), out);
@@ -117,7 +117,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Sends what was just appended after `previous` to all peers as it is, when that is what every one of them lacks and
     /// all of it may be sent; false when some peer needs something else.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn send_fresh(&mut self, previous: LastEntry, entries: &Entries<C>, out: &mut RaftOutbox<C, S>) -> bool {
         let params = &self.params;
         let (count, first) = (entries.len() as u64, previous.index.next());

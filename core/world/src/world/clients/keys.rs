@@ -72,7 +72,7 @@ impl KeyBook {
     }
 
     /// A task of this key is given to `node`; true when the one before was given to another.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn moves(&mut self, key: TaskKey, node: NodeId) -> bool {
         let (nodes, place) = match key {
             TaskKey::Own => return false,

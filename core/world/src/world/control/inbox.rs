@@ -73,7 +73,7 @@ impl Replica {
 
 impl World {
     /// True when nothing more gets into the inbox there.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn is_full(&self, site: Site) -> bool {
         match site {
             Site::Control(control) => {
@@ -95,7 +95,7 @@ impl World {
         self.attend(control);
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn reads_at_once(&self, control: ReplicaId) -> bool {
         self.controls[control.index()].replica.as_ref().is_some_and(|replica| replica.reads_at_once())
     }
@@ -115,7 +115,7 @@ impl World {
     }
 
     /// The same for the message of a peer.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn receive_packet(
         &mut self,
         control: ReplicaId,

@@ -61,7 +61,7 @@ impl World {
     }
 
     /// A node that serves and does not lead any more, or leads in another term, stops serving.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn check_office(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let node = &mut self.controls[control.index()];
         let Some(replica) = &mut node.replica else { return };

@@ -202,7 +202,7 @@ impl World {
     }
 
     /// The gateway received a task: have it recorded.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn on_submit(
         &mut self,
         control: ReplicaId,
@@ -302,7 +302,7 @@ impl World {
     }
 
     /// Tells the client that its task is done.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.plane.is_none()
             && !(self.resilience.is_some() && self.pass_reply(task, cause, sink))

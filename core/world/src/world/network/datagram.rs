@@ -31,7 +31,7 @@ pub(in crate::world) enum Content {
 }
 
 impl Content {
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn kind(&self) -> MessageKind {
         match self {
             Self::Protocol(message) => MessageKind::between_replicas(message.name()),
@@ -91,7 +91,7 @@ struct Route {
 
 impl World {
     /// Callers know the protocol, so that little is left of [`Content::kind`] when this is inlined.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn send_packet(
         &mut self,
         from: ReplicaId,
@@ -127,7 +127,7 @@ impl World {
         self.put_packet(way, due, || packet(content, due));
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn put_packet(&mut self, way: u32, due: Time, packet: impl FnOnce() -> Packet) {
         let Some(plane) = &mut self.plane else { return };
         self.network.link(way).crowd += 1;

@@ -129,7 +129,7 @@ impl Network {
     }
 
     /// The message in a slot, with its link.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn flight(&mut self, slot: u32) -> Option<(&mut InFlight, &mut Link)> {
         let flight = self.in_flight.get(slot)?;
         let link = &mut self.links[flight.way as usize];
@@ -137,14 +137,14 @@ impl Network {
     }
 
     /// Gives a message on `way` its slot.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn put(&mut self, way: u32, flight: impl FnOnce() -> InFlight) -> u32 {
         self.link(way).crowd += 1;
         self.in_flight.insert_with(flight)
     }
 
     /// A message is on its way no more.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn take(&mut self, slot: u32) {
         if let Some((_, link)) = self.flight(slot) {
             link.crowd -= 1;
@@ -158,7 +158,7 @@ impl Network {
     }
 
     /// True when a message arrives the moment it is sent.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn is_instant(&self, from: Site, to: Site) -> bool {
         self.latency.is_none() && (self.links.is_empty() && self.is_whole() || self.is_open(from, to))
     }
@@ -176,7 +176,7 @@ impl Network {
     }
 
     /// The number of the way from `from` to `to`.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn way(&mut self, from: Site, to: Site) -> u32 {
         self.ways.get(ends(from, to)).unwrap_or_else(|| self.add_way(from, to))
     }
@@ -201,7 +201,7 @@ impl Network {
     }
 
     /// How long a message takes: the first draw for it from the network's random stream.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn draw_transit(&mut self, from: Site, to: Site, now: Time) -> Duration {
         if let Some(mut rng) = self.common_chance(from, to, now) {
             self.bad_luck = Rng::stream(rng.bits(), "impaired");
@@ -211,7 +211,7 @@ impl Network {
     }
 
     /// The latency of a message, drawn from the caller's random stream; `None` when messages take no time.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn transit(&self, rng: &mut Rng) -> Option<Duration> {
         self.latency.as_ref().map(|latency| latency.sample(rng))
     }

@@ -13,7 +13,7 @@ impl<T> Slots<T> {
     pub const EMPTY: Self = Self { values: Vec::new(), free: Vec::new() };
 
     /// Stores a value, and returns its slot.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn insert_with(&mut self, value: impl FnOnce() -> T) -> u32 {
         let slot = self.free.pop().unwrap_or_else(|| self.grow());
         self.values[slot as usize].get_or_insert_with(value);
@@ -32,7 +32,7 @@ impl<T> Slots<T> {
     }
 
     /// Frees a slot that has a value, and returns that.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn remove(&mut self, slot: u32) -> Option<T> {
         self.free.push(slot);
         self.values[slot as usize].take()

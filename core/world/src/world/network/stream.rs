@@ -26,7 +26,7 @@ const LOSSES_MAX: u8 = 16;
 
 impl World {
     /// Sends a message. Callers know its receiver, so that of the way there little is left when it is inlined.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn send(
         &mut self,
         from: Site,
@@ -123,7 +123,7 @@ impl World {
     }
 
     /// Puts a message that has its slot on the wire.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn transmit(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some((flight, link)) = self.network.flight(slot) else { return };
         let soonest = self.now + flight.transit;
@@ -227,7 +227,7 @@ impl World {
     }
 
     /// Hands a message to its receiver.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn deliver(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let cause = envelope.cause;
         if self.plane.is_some() {
@@ -270,7 +270,7 @@ impl World {
     }
 
     /// The part of a message's latency that the regions of its ends add.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(super) fn distance(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
         match self.setup.distances[..] {
             [within] => within,

@@ -54,7 +54,7 @@ impl Ways {
 }
 
 /// Sender and receiver as one number.
-#[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+#[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
 pub(super) fn ends(from: Site, to: Site) -> u64 {
     let number = |site| match site {
         Site::Client(class) => u32::from(class.0),

@@ -10,7 +10,7 @@ use crate::world::{Timer, World};
 
 impl World {
     /// A task came to a worker: the next boost of its queue will touch it.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn expect_boost(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
         if worker.boost == TimerId::NONE
@@ -22,7 +22,7 @@ impl World {
     }
 
     /// A task left a worker: when it was the last, its boost is cancelled.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn forget_boost(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
         if worker.boost != TimerId::NONE && !worker.has_tasks() {
@@ -31,7 +31,7 @@ impl World {
     }
 
     /// A task is done: when it was the last, the central queue's boost is cancelled.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn forget_central_boost(&mut self, control: ReplicaId) {
         let node = &mut self.controls[control.index()];
         if node.dispatcher.boost != TimerId::NONE && node.ledger.open().next().is_none() {

@@ -164,7 +164,7 @@ impl Dispatcher {
     }
 
     /// Marks the nodes that can be chosen for a task; true when there is one.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn mark_eligible(&mut self, demand: &Resources) -> bool {
         let rule = self.rule(demand);
         if self.no_room_for.is_some_and(|less| rule.need.fits(&less)) {
@@ -215,7 +215,7 @@ impl Dispatcher {
     }
 
     /// Counts a task among those given to a node; returns what it takes of it.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn reserve(&mut self, item: &Item, node: NodeId, now: Time) -> Resources {
         let need = self.need(&item.demand);
         let state = self.nodes.load(node);
@@ -234,7 +234,7 @@ impl Dispatcher {
 
 impl World {
     /// A task was recorded.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn dispatch_submitted(
         &mut self,
         control: ReplicaId,
@@ -252,7 +252,7 @@ impl World {
     }
 
     /// A task that is recorded may run.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn dispatch_ready(
         &mut self,
         control: ReplicaId,
@@ -337,7 +337,7 @@ impl World {
     }
 
     /// Says what the work of a task is taken for, when it is dispatched for the first time.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn predict(&mut self, control: ReplicaId, task: TaskId) {
         let Some(task) = self.tasks.get_mut(task).filter(|task| !task.forecast) else { return };
         task.forecast = true;
@@ -345,14 +345,14 @@ impl World {
     }
 
     /// A task is done, and how much work it was is known.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn learn(&mut self, control: ReplicaId, task: TaskId) {
         let Some(task) = self.tasks.get(task) else { return };
         self.controls[control.index()].dispatcher.predictor.learn(&task.traits.features(task.class), task.work);
     }
 
     /// A task as the ledger and its client know it.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn item(&self, control: ReplicaId, id: TaskId) -> Option<Item> {
         let task = self.tasks.get(id)?;
         let record = self.controls[control.index()].ledger.get(id)?;
@@ -463,7 +463,7 @@ impl World {
         self.order(control, item, node, cause, sink);
     }
 
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn order(&mut self, control: ReplicaId, item: Item, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let term = self.office_term(control);
         self.send(Site::Control(control), Site::Worker(node), Body::Order { term, item }, cause, sink);
@@ -505,7 +505,7 @@ impl World {
     }
 
     /// How long ago a task was given to its node, as far as the dispatcher knows.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn response(&self, task: TaskId) -> Option<Duration> {
         self.tasks.get(task).map(|task| self.now.since(task.given_at))
     }

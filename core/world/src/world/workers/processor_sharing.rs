@@ -162,7 +162,7 @@ impl Worker {
     }
 
     /// Takes out a task that stops.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn take_out(&mut self, place: usize, now: Time) -> Running {
         if self.share.is_none() { self.running.swap_remove(place) } else { self.take_out_shared(place, now) }
     }

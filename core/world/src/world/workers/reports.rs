@@ -124,7 +124,7 @@ fn about(body: &Body) -> Option<(TaskId, u32)> {
 
 impl World {
     /// A worker has something to say that must not be lost.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn tell(&mut self, node: NodeId, body: Body, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         match self.plane.is_some() {
             true => self.tell_replicated(node, body, cause, sink),

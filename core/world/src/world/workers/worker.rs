@@ -235,7 +235,7 @@ impl Worker {
     }
 
     /// What is really left of a running task now.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn left(&self, running: &Running, now: Time) -> Duration {
         match &self.share {
             Some(share) if running.shares() => self.shared_left(share, running, now),
@@ -261,7 +261,7 @@ impl Worker {
     }
 
     /// What a running task looks like now.
-    #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn progress(&self, running: &Running, now: Time) -> Item {
         let left = self.left(running, now);
         let did = running.item.left.get().saturating_sub(left);
