@@ -20,6 +20,7 @@ pub struct Stamp {
 
 /// What an entry says.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[repr(u32)] // the fields of all variants begin at one offset, and are copied as aligned words
 pub enum Payload<C> {
     /// Nothing: a new leader's first entry, which lets it commit what came before.
     Noop,

@@ -179,15 +179,14 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     fn send_append(&self, place: usize, previous: Index, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
         let prev_log_term = self.storage.log.term_at(previous).expect("what is sent follows an entry of the log");
-        let message = Message::AppendEntries {
+        out.send_with(self.lead.peers[place].id, || Message::AppendEntries {
             term: self.storage.current_term,
             prev_log_index: previous,
             prev_log_term,
             entries,
             leader_commit: self.commit_index,
             round: self.lead.round,
-        };
-        out.send(self.lead.peers[place].id, message);
+        });
     }
 
     /// Makes itself heard by a peer, in the form that gets the peer on if an earlier message was lost.
