@@ -267,6 +267,16 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     #[test]
+    fn a_storm_over_members_that_change_is_a_valid_script() {
+        let scenario = builtin::scenario("growing").unwrap();
+        assert_eq!(scenario.names().control, ["n1", "n2", "n3", "n4", "n5"]);
+        for seed in 0..200 {
+            let script = [scenario.script.clone(), storm(&scenario, seed)].concat();
+            assert_eq!(Scenario { script, ..scenario.clone() }.check(), Ok(()), "seed {seed}");
+        }
+    }
+
+    #[test]
     fn a_run_without_futile_retransmissions_has_fewer_steps_and_the_same_outcome() {
         let mut shorter = 0;
         for key in ["leader-crash", "partition", "rolling-update", "crash-and-recovery"] {

@@ -23,11 +23,16 @@ impl Scenario {
         let mut workers = self.node_names();
         let nodes = self.control.as_ref().map_or(0, |control| control.build().nodes());
         let mut control: Vec<_> = (1..=nodes).map(|number| format!("n{number}")).collect();
+        let mut join = |name: &String| {
+            if !control.contains(name) {
+                control.push(name.clone());
+            }
+        };
         for step in &self.script {
             match &step.input {
                 Input::AddNode(spec) => spec.name_into(&mut workers),
-                Input::SetReplicas { voters, .. } => control.extend_from_slice(voters),
-                Input::AddLearner(name) => control.push(name.clone()),
+                Input::SetReplicas { voters, .. } => voters.iter().for_each(&mut join),
+                Input::AddLearner(name) => join(name),
                 _ => {}
             }
         }
