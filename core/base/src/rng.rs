@@ -45,13 +45,17 @@ impl Rng {
     #[inline]
     pub fn below(&mut self, n: u64) -> u64 {
         assert!(n > 0, "a choice among nothing");
-        loop {
-            let product = u128::from(self.bits()) * u128::from(n);
-            let low = product as u64;
-            if low >= n || low >= n.wrapping_neg() % n {
-                return (product >> 64) as u64;
-            }
+        let product = u128::from(self.bits()) * u128::from(n);
+        if product as u64 >= n { (product >> 64) as u64 } else { self.reject_biased(product, n) }
+    }
+
+    /// Draws again while a product is among the 2⁶⁴ mod `n` that would favour some numbers.
+    #[cold]
+    fn reject_biased(&mut self, mut product: u128, n: u64) -> u64 {
+        while (product as u64) < n.wrapping_neg() % n {
+            product = u128::from(self.bits()) * u128::from(n);
         }
+        (product >> 64) as u64
     }
 }
 

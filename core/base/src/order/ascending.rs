@@ -34,12 +34,12 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     pub fn get(&self, key: K) -> Option<&V> {
-        self.places.get(self.place(key).ok()?)?.1.as_ref()
+        self.places[self.place(key).ok()?].1.as_ref()
     }
 
     pub fn get_mut(&mut self, key: K) -> Option<&mut V> {
         let place = self.place(key).ok()?;
-        self.places.get_mut(place)?.1.as_mut()
+        self.places[place].1.as_mut()
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (K, &V)> {
@@ -53,20 +53,34 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
         self.places[first..].iter().filter_map(entry)
     }
 
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn insert(&mut self, key: K, value: V) {
+        self.insert_with(key, || value);
+    }
+
+    /// Inserts a value that is built in its place, unless its key is out of order.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub fn insert_with(&mut self, key: K, value: impl FnOnce() -> V) {
         self.len += 1;
-        match self.place(key) {
-            Ok(place) => self.len -= usize::from(self.places[place].1.replace(value).is_some()),
-            Err(place) if place == self.places.len() => self.places.push((key, Some(value))),
-            Err(place) => self.insert_between(place, key, value),
+        match self.places.last() {
+            Some((last, _)) if *last >= key => self.insert_earlier(key, value()),
+            _ => self.places.push_with(|| (key, Some(value()))),
         }
     }
 
+    #[inline]
     pub fn remove(&mut self, key: K) -> Option<V> {
-        let place = self.place(key).ok()?;
+        match self.first_key() == Some(key) {
+            true => self.pop_first_if(|_| true).map(|(_, value)| value),
+            false => self.remove_later(key),
+        }
+    }
+
+    #[inline(never)]
+    fn remove_later(&mut self, key: K) -> Option<V> {
+        let place = self.search(key).ok()?;
         let value = self.places.get_mut(place)?.1.take()?;
         self.len -= 1;
-        self.skip_gaps();
         while self.places.last().is_some_and(|(_, value)| value.is_none()) {
             self.places.truncate(self.places.len() - 1);
         }
@@ -109,8 +123,11 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     }
 
     #[inline(never)]
-    fn insert_between(&mut self, place: usize, key: K, value: V) {
-        self.places.insert(place, (key, Some(value)));
+    fn insert_earlier(&mut self, key: K, value: V) {
+        match self.search(key) {
+            Ok(place) => self.len -= usize::from(self.places[place].1.replace(value).is_some()),
+            Err(place) => self.places.insert(place, (key, Some(value))),
+        }
     }
 
     #[inline(never)]
