@@ -82,7 +82,7 @@ macro_rules! protocols {
         /// A message of any protocol.
         #[derive(Debug, PartialEq, Eq, Hash)]
         #[allow(missing_docs)]
-        #[repr(u8)]
+        #[repr(u64)] // without padding after its tag, it is moved as whole words
         pub enum AnyMessage<C: Value, S: Value> {
             $($Name($module::Message<C, S>)),+
         }
@@ -224,7 +224,7 @@ macro_rules! protocols {
         /// The handlers of [`Protocol`], for a [`Host`].
         #[doc(hidden)]
         impl<C: Value, S: Value> AnyReplica<C, S> {
-            #[inline]
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
             pub fn host_message(host: impl Host<Self>, from: ReplicaId, message: AnyMessage<C, S>) {
                 match message {
                     $(AnyMessage::$Name(message) => {
@@ -242,6 +242,7 @@ macro_rules! protocols {
             }
 
             /// `params` names the protocol.
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
             pub fn host_request(host: impl Host<Self>, params: &AnyParams, request: Request<C, S>) {
                 match params {
                     $(AnyParams::$Name(_) => {
@@ -384,6 +385,7 @@ macro_rules! protocols {
                 }
             }
 
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
             fn status(&self) -> Status {
                 match self {
                     $(Self::$Name(hosted) => hosted.replica.status()),+
@@ -438,6 +440,7 @@ macro_rules! protocols {
                 }
             }
 
+            #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
             fn write(storage: &mut AnyStorage<C, S>, write: AnyWrite<C, S>) {
                 match write {
                     $(AnyWrite::$Name(write) => {

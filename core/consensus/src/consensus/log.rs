@@ -132,11 +132,17 @@ impl<C> Log<C> {
     }
 
     /// The entry at `index`.
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     #[must_use]
     pub fn get(&self, index: Index) -> Option<&Entry<C>> {
-        let last = self.runs.last().filter(|(first, _)| *first <= index);
-        let (first, run) = last.or_else(|| self.runs.get(self.run_of(index)?))?;
+        match self.runs.last() {
+            Some((first, Run::Own(entries))) if *first <= index => entries.get((index.0 - first.0) as usize),
+            _ => self.find(index),
+        }
+    }
+
+    fn find(&self, index: Index) -> Option<&Entry<C>> {
+        let (first, run) = &self.runs[self.run_of(index)?];
         run.entries().get(index.since(*first) as usize)
     }
 
@@ -256,7 +262,9 @@ impl<C: Clone> Log<C> {
     fn append_any(&mut self, previous: Index, entries: Entries<C>) -> bool {
         let mut members = previous < self.last_index && self.truncate(previous);
         let first = self.last_index.next();
-        members |= match entries.commands_of() {
+        // Looking at each entry costs less than noting it.
+        let continues = |term: &Term| entries.iter().all(|entry| entry.term == *term && entry.command().is_some());
+        members |= match entries.commands_of().or_else(|| self.terms.last().map(|(_, term)| *term).filter(continues)) {
             Some(term) => self.note_commands(term, entries.len()),
             None => entries.iter().fold(false, |members, entry| self.note(entry) | members),
         };

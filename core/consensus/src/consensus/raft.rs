@@ -235,6 +235,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         self.storage.log.term_at(index)
     }
 
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn entry(&self, index: Index) -> Option<&Entry<C>> {
         self.storage.log.get(index)
     }

@@ -120,6 +120,7 @@ impl<R> Sessions<R> {
         if stamp.serial == 0 { Admission::Fresh } else { self.admit_tracked(stamp) }
     }
 
+    #[inline]
     fn admit_tracked(&self, stamp: Stamp) -> Admission<'_, R> {
         let Some(session) = self.open.get(stamp.session) else { return Admission::Unknown };
         match session.replies.get(stamp.serial) {
@@ -131,11 +132,16 @@ impl<R> Sessions<R> {
     }
 
     /// Keeps the reply of a command that was [`Admission::Fresh`] and has been applied, and forgets what is answered.
+    #[inline]
     pub fn record(&mut self, stamp: Stamp, reply: R) {
         self.uses += 1;
-        if stamp.serial == 0 {
-            return;
+        if stamp.serial > 0 {
+            self.record_tracked(stamp, reply);
         }
+    }
+
+    #[inline(never)]
+    fn record_tracked(&mut self, stamp: Stamp, reply: R) {
         let Some(session) = self.open.get_mut(stamp.session) else { return };
         session.used = self.uses;
         // Nothing is answered before it is applied.
