@@ -75,11 +75,11 @@ impl LogChecker {
         let broken = |invariant, index| Violation { invariant, replica: id, term: status.term, index };
         let before = std::mem::replace(&mut self.replicas[place], seen);
         let (was, last) = (before.status, before.status.last);
-        let matches = |index, term| replica.term_at(index) == Some(term);
+        let has_grown = replica.term_at(last) == Some(before.last_term);
         let leads = status.role == Role::Leader;
         let led = was.role == Role::Leader && was.term == status.term;
         // Compaction takes entries away at the front only.
-        if leads && led && last > status.base && !matches(last, before.last_term) {
+        if leads && led && last > status.base && !has_grown {
             return Err(broken(Invariant::LeaderAppendOnly, last));
         }
         if leads && !led {
@@ -94,7 +94,7 @@ impl LogChecker {
             }
         }
         if replica.has_one_past() {
-            let from = if matches(last, before.last_term) { last } else { status.base };
+            let from = if has_grown { last } else { status.base };
             self.remember(replica, from, status.last).map_err(|index| broken(Invariant::LogMatching, index))?;
         }
         if let Some(invariant) = replica.broken() {
@@ -139,21 +139,18 @@ impl LogChecker {
     /// Takes in the entries after `from`, and compares those that are known.
     fn remember(&mut self, replica: &impl Protocol, from: Index, last: Index) -> Result<(), Index> {
         let mut index = from.max(Index(last.0.saturating_sub(REMEMBERED as u64)));
+        let mut previous = replica.term_at(index);
         while index < last {
-            let previous = replica.term_at(index);
             index = index.next();
-            let Some(entry) = replica.entry(index) else { continue };
+            let Some(entry) = replica.entry(index) else {
+                previous = replica.term_at(index);
+                continue;
+            };
             // The entry before is part of what two logs must share; after a cut it may not be known any more.
-            let known = Known { term: entry.term, hash: hash_of(&(entry, previous)) };
-            let place = self.place_of(index, entry.term);
-            match self.entries.get(place) {
-                Some((at, other)) if *at == index && other.term == entry.term => {
-                    if other.hash != known.hash {
-                        return Err(index);
-                    }
-                }
-                Some(_) => self.entries.insert(place, (index, known)),
-                None => self.entries.push((index, known)),
+            let known = Known { term: entry.term, hash: hash_of(&(&entry.payload, previous.replace(entry.term))) };
+            match self.entries.last() {
+                Some(&(last, _)) if last >= index => self.compare(index, known, last.since(index) as usize)?,
+                _ => self.entries.push((index, known)),
             }
         }
         while self.entries.len() > 2 * REMEMBERED {
@@ -162,17 +159,24 @@ impl LogChecker {
         Ok(())
     }
 
-    /// Where an entry stands or belongs in `entries`. While no index has two terms, its distance from the last one tells.
+    /// Compares an entry with the known one of its index and term, or takes it in. While no index has two terms, that one stands
+    /// `back` places before the last.
     #[inline]
-    fn place_of(&self, index: Index, term: Term) -> usize {
-        let key = |(at, known): &(Index, Known)| (*at, known.term);
-        let count = self.entries.len();
-        let Some((last, _)) = self.entries.last().filter(|last| key(last) >= (index, term)) else { return count };
-        let guess = (count - 1).saturating_sub(last.since(index) as usize);
-        if key(&self.entries[guess]) == (index, term) {
-            return guess;
+    fn compare(&mut self, index: Index, known: Known, back: usize) -> Result<(), Index> {
+        match self.entries.iter().nth_back(back) == Some(&(index, known)) {
+            true => Ok(()),
+            false => self.search_and_compare(index, known),
         }
-        self.entries.partition_point(|entry| key(entry) < (index, term))
+    }
+
+    #[cold]
+    fn search_and_compare(&mut self, index: Index, known: Known) -> Result<(), Index> {
+        match self.entries.binary_search_by_key(&(index, known.term), |(at, other)| (*at, other.term)) {
+            Ok(place) if self.entries[place].1 != known => return Err(index),
+            Ok(_) => {}
+            Err(place) => self.entries.insert(place, (index, known)),
+        }
+        Ok(())
     }
 
     /// Takes in what a replica has committed since it had committed `before`, and compares what others have too.
@@ -180,25 +184,18 @@ impl LogChecker {
         let mut index = self.committed_first.max(now.base.next()).max(before.next());
         while index <= now.commit {
             let Some(entry) = replica.entry(index) else { break };
-            let known = Known { term: entry.term, hash: hash_of(entry) };
-            if self.committed.is_empty() {
-                self.committed_first = index;
-            }
-            match index.since(self.committed_first) as usize {
-                place if place < self.committed.len() => {
-                    if self.committed[place] != known {
-                        return Err(index);
+            let known = Known { term: entry.term, hash: hash_of(&entry.payload) };
+            let place = index.since(self.committed_first) as usize;
+            match self.committed.get(place) {
+                Some(other) if *other != known => return Err(index),
+                Some(_) => {}
+                None => {
+                    // A snapshot brought this replica further than any log that was seen: begin anew from here.
+                    if place > self.committed.len() {
+                        self.committed.truncate(0);
+                        self.committed_first = index;
                     }
-                }
-                place if place == self.committed.len() => {
                     self.committed.push(known);
-                    self.committed_in = now.term;
-                }
-                // A snapshot brought this replica further than any log that was seen: begin anew from here.
-                _ => {
-                    self.committed.truncate(0);
-                    self.committed.push(known);
-                    self.committed_first = index;
                     self.committed_in = now.term;
                 }
             }
