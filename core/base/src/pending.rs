@@ -48,6 +48,16 @@ pub enum Lane {
     Retransmission,
 }
 
+impl Lane {
+    /// The rank of all its entries.
+    const fn rank(self) -> Rank {
+        match self {
+            Self::Transit => Rank::Arrival,
+            Self::Retransmission => Rank::Timer,
+        }
+    }
+}
+
 /// Names an entry that can be cancelled: the order of its push, which no other push has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimerId(u64);
@@ -60,7 +70,6 @@ impl TimerId {
 /// An order is the rank, the number of the push, and the slot: ranks and numbers decide, the slot rides along.
 const RANK_SHIFT: u32 = 61;
 const PUSH_SHIFT: u32 = 24;
-const PUSHES_MAX: u64 = 1 << (RANK_SHIFT - PUSH_SHIFT);
 const SLOT_MASK: u64 = (1 << PUSH_SHIFT) - 1;
 
 /// The slot of entries that will not be cancelled.
@@ -96,6 +105,7 @@ pub struct Pending<T> {
     seen: Option<Lane>,
     /// How many entries are alive.
     len: usize,
+    /// How many there were, at their place in an order.
     pushes: u64,
     /// By slot. Invariant: an entry with a slot is alive if and only if its holder has queued it.
     holders: Vec<Holder>,
@@ -121,15 +131,17 @@ impl<T: Copy> Pending<T> {
     /// The same as [`Pending::push`], and faster when the entries of a lane come nearly in the order in which they are due.
     #[doc(hidden)]
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn push_in(&mut self, lane: Lane, at: Time, rank: Rank, item: T) {
-        let entry = Entry { at: at.0, order: self.next_order(rank) | NO_SLOT, item };
+    pub fn push_in(&mut self, lane: Lane, at: Time, item: T) {
+        let entry = Entry { at: at.0, order: self.next_order(lane.rank()) | NO_SLOT, item };
+        // It has the rank of the others and is newer, so times alone decide.
+        let is_later = |other: &Entry<T>| other.at > at.0;
         let lane = &mut self.lanes[lane as usize];
-        if lane.len() > REACH && entry.before(&lane[lane.len() - REACH]) {
+        if lane.len() > REACH && lane.get(lane.len() - REACH).is_some_and(is_later) {
             return self.heap.insert(entry);
         }
         lane.push(entry);
         let Some((mut free, others)) = lane.split_last_mut() else { return };
-        for later in others.iter_mut().rev().take_while(|other| entry.before(other)) {
+        for later in others.iter_mut().rev().take_while(|other| is_later(other)) {
             *free = *later;
             free = later;
         }
@@ -166,7 +178,7 @@ impl<T: Copy> Pending<T> {
     /// The same as [`Pending::cancel`] and [`Pending::set`] with the rank and item that `id` was set with. A timeout that is put off
     /// again and again stays where it is in the heap, until it surfaces there.
     #[doc(hidden)]
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn reset(&mut self, id: TimerId, at: Time, rank: Rank, item: T) -> TimerId {
         let Some(queued) = self.holder(id).filter(|holder| holder.queued_at <= at.0).map(|holder| holder.queued) else {
             self.cancel(id);
@@ -249,10 +261,10 @@ impl<T: Copy> Pending<T> {
     /// Counts a new entry, and gives its order without a slot.
     #[inline]
     fn next_order(&mut self, rank: Rank) -> u64 {
-        self.pushes += 1;
+        self.pushes += 1 << PUSH_SHIFT;
         self.len += 1;
-        assert!(self.pushes < PUSHES_MAX, "a run of more than a hundred thousand million timers");
-        (rank as u64) << RANK_SHIFT | self.pushes << PUSH_SHIFT
+        assert!(self.pushes >> RANK_SHIFT == 0, "a run of more than a hundred thousand million timers");
+        (rank as u64) << RANK_SHIFT | self.pushes
     }
 
     #[inline]
@@ -322,6 +334,7 @@ mod tests {
     fn agrees_with_a_sorted_list() {
         let mut rng = Rng::stream(1, "pending");
         let (mut pending, mut alive, mut ids) = (Pending::default(), Vec::new(), Vec::new());
+        let rank_of = |item: u32| [Rank::Arrival, Rank::Timer][item as usize % 2];
         for item in 0..20_000_u32 {
             // The queue fills and runs empty in turns.
             match rng.below(if item % 4_000 < 2_000 { 10 } else { 30 }) {
@@ -329,17 +342,17 @@ mod tests {
                     let lane = [Lane::Transit, Lane::Retransmission][rng.below(2) as usize];
                     let spread = [1, 10, 1_000][rng.below(3) as usize];
                     let at = 500 - spread / 2 + rng.below(spread) + u64::from(item) / 10;
-                    pending.push_in(lane, Time(at), Rank::Timer, item);
-                    alive.push((at, item));
+                    pending.push_in(lane, Time(at), item);
+                    alive.push(((at, lane.rank()), item));
                 }
                 8 if !ids.is_empty() => {
                     let place = ids.len() - 1 - rng.below(ids.len().min(20) as u64) as usize;
                     let (earlier, id) = ids[place];
                     let at = rng.below(1_000) + u64::from(item) / 10;
-                    ids[place].1 = pending.reset(id, Time(at), Rank::Timer, earlier);
+                    ids[place].1 = pending.reset(id, Time(at), rank_of(earlier), earlier);
                     assert!(!pending.cancel(id), "a timer that is reset has a new id");
                     alive.retain(|entry| entry.1 != earlier);
-                    alive.push((at, earlier));
+                    alive.push(((at, rank_of(earlier)), earlier));
                 }
                 7 => {
                     let earlier = item.saturating_sub(rng.below(50) as u32);
@@ -348,8 +361,9 @@ mod tests {
                 }
                 0..=2 => {
                     let at = rng.below(1_000) + u64::from(item) / 10;
-                    ids.push((item, pending.set(Time(at), Rank::Timer, item)));
-                    alive.push((at, item));
+                    let rank = rank_of(item);
+                    ids.push((item, pending.set(Time(at), rank, item)));
+                    alive.push(((at, rank), item));
                 }
                 3 if !ids.is_empty() => {
                     let (item, id) = ids.swap_remove(rng.below(ids.len() as u64) as usize);
@@ -358,8 +372,8 @@ mod tests {
                     assert!(!pending.cancel(id), "a timer is cancelled once");
                 }
                 _ => {
-                    let earliest = alive.iter().min_by_key(|(at, _)| *at).copied();
-                    assert_eq!(pending.pop().map(|(at, item)| (at.0, item)), earliest);
+                    let earliest = alive.iter().min_by_key(|(due, _)| *due).copied();
+                    assert_eq!(pending.pop(), earliest.map(|((at, _), item)| (Time(at), item)));
                     alive.retain(|entry| Some(*entry) != earliest);
                 }
             }

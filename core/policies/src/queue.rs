@@ -47,6 +47,7 @@ mod one_worker;
 
 pub use levels::level_of;
 
+use crate::candidate::{CANDIDATES, Candidate, Verdict};
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
 use crate::policy::script::Scripted;
@@ -215,6 +216,19 @@ pub trait QueueDiscipline: Send {
     /// What the order compares: the smallest runs first. A running task is shown as `dequeue` gave it, its `mark`
     /// included, except that `item.remaining` and `item.done` are as of `now` and `item.queued` is when it was last put to run.
     fn key(&self, now: Time, item: &Item) -> i64;
+
+    /// Notes the candidates of a decision for `head`: that task, then the first others. It is a method so that each discipline
+    /// compiles it with its own `any` and `key`.
+    #[doc(hidden)]
+    fn explain(&self, now: Time, head: &Item, why: &mut Vec<Candidate>) {
+        why.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, self.key(now, head)) });
+        self.any(&mut |item| {
+            if item.task != head.task && why.len() < CANDIDATES {
+                why.push(Candidate::task(item.task, self.key(now, item)));
+            }
+            why.len() >= CANDIDATES
+        });
+    }
 
     /// Gives it chance of its own, before anything waits in it.
     fn set_chance(&mut self, _chance: Rng) {}

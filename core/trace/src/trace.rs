@@ -12,6 +12,7 @@ mod fingerprint;
 mod incident;
 mod job;
 mod record;
+mod sink;
 
 pub use crate::candidate::{CANDIDATES, Candidate, Verdict, Who};
 pub use crate::consensus::{Invariant, Violation};
@@ -22,6 +23,7 @@ pub use fingerprint::Fingerprint;
 pub use incident::{Incident, Part, ResilienceMessage};
 pub use job::JobEvent;
 pub use record::Trace;
+pub use sink::{AnySink, Discard, Sink};
 
 use crate::clock::{Duration, Time};
 use crate::consensus::raft::Why as RaftWhy;
@@ -431,111 +433,4 @@ pub enum DropReason {
     Full,
     /// It arrived already: a connection drops what comes twice.
     Duplicate,
-}
-
-/// Where events go.
-pub trait Sink {
-    /// False when events are ignored: then the world does not even make them.
-    const ON: bool = true;
-
-    /// Takes an event and what was compared for its decision.
-    fn emit(&mut self, event: Event, candidates: &[Candidate]);
-
-    /// [`Sink::emit`] for an event with a box. A sink that only reads leaves it in place, and the box serves the next event.
-    #[doc(hidden)]
-    fn lend(&mut self, event: &mut Option<Event>, candidates: &[Candidate]) {
-        if let Some(event) = event.take() {
-            self.emit(event, candidates);
-        }
-    }
-}
-
-impl Sink for () {
-    const ON: bool = false;
-
-    #[inline]
-    fn emit(&mut self, _event: Event, _candidates: &[Candidate]) {}
-
-    #[inline]
-    fn lend(&mut self, _event: &mut Option<Event>, _candidates: &[Candidate]) {}
-}
-
-impl<A: Sink, B: Sink> Sink for (&mut A, &mut B) {
-    const ON: bool = A::ON || B::ON;
-
-    #[inline]
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        match (A::ON, B::ON) {
-            (true, true) => {
-                self.0.emit(event.clone(), candidates);
-                self.1.emit(event, candidates);
-            }
-            (true, false) => self.0.emit(event, candidates),
-            (false, _) => self.1.emit(event, candidates),
-        }
-    }
-}
-
-/// A sink of any kind behind one type, so that the world is compiled once, and not for each of them.
-#[doc(hidden)]
-pub struct AnySink<'a> {
-    /// False when events are ignored.
-    pub on: bool,
-    sink: &'a mut dyn Emit,
-    /// The last event with a protocol's note, unless the sink took it.
-    noted: Option<Event>,
-}
-
-impl<'a> AnySink<'a> {
-    pub fn new<S: Sink>(sink: &'a mut S) -> Self {
-        Self { on: S::ON, sink, noted: None }
-    }
-
-    #[inline]
-    pub fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.sink.emit(event, candidates);
-    }
-
-    /// Emits the event that `event` makes of a protocol's note.
-    #[inline]
-    pub fn emit_note(&mut self, note: AnyNote, event: impl FnOnce(EventKind) -> Event, candidates: &[Candidate]) {
-        let kind = match (self.noted.take().map(|event| event.kind), note) {
-            (Some(EventKind::Consensus { note: mut room }), AnyNote::Raft(why)) => {
-                *room = why;
-                EventKind::Consensus { note: room }
-            }
-            // A world runs one protocol.
-            (Some(EventKind::Protocol { note: mut room }), _) => {
-                *room = note;
-                EventKind::Protocol { note: room }
-            }
-            _ => note.into(),
-        };
-        self.noted = Some(event(kind));
-        self.sink.lend(&mut self.noted, candidates);
-    }
-}
-
-/// What a sink does with an event, without the constant that keeps [`Sink`] from being a trait object.
-trait Emit {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]);
-    fn lend(&mut self, event: &mut Option<Event>, candidates: &[Candidate]);
-}
-
-impl<S: Sink> Emit for S {
-    fn lend(&mut self, event: &mut Option<Event>, candidates: &[Candidate]) {
-        Sink::lend(self, event, candidates);
-    }
-
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        Sink::emit(self, event, candidates);
-    }
-}
-
-/// Takes events and keeps none: for replaying to a moment whose past is already known.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Discard;
-
-impl Sink for Discard {
-    fn emit(&mut self, _event: Event, _candidates: &[Candidate]) {}
 }

@@ -74,6 +74,7 @@ impl Ledger {
     }
 
     /// Applies the command of a client that stands at `index` in the log, unless it was applied before.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn record(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
         match self.sessions.admit(stamp) {
             Admission::Fresh => {}
@@ -204,8 +205,9 @@ impl Ledger {
     #[must_use]
     pub fn repeats(&self, command: &Command) -> bool {
         let stands = |task, node, attempt, status| {
-            let same =
-                |record: &Record| (record.node, record.attempt, record.status) == (Some(node), attempt, Some(status));
+            let same = |record: &Record| {
+                record.status == Some(status) && record.attempt == attempt && record.node == Some(node)
+            };
             self.get(task).is_some_and(same)
         };
         match *command {
@@ -289,7 +291,7 @@ impl Ledger {
         (self.forgotten..).map(TaskId).zip(self.records.iter()).filter(move |(_, record)| held(record))
     }
 
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn submit(&mut self, task: TaskId, work: Duration) -> Outcome {
         if task.0 < self.forgotten {
             return Outcome::Ignored;
@@ -381,7 +383,7 @@ impl Ledger {
         &mut self.records[place]
     }
 
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn forget(&mut self) {
         while self.records.len() > RETAINED
             && matches!(self.records[0].status, Some(TaskStatus::Completed | TaskStatus::Rejected))

@@ -11,6 +11,7 @@
 //! | --- | --- |
 //! | `setup` | the immutable configuration of a run, shared by all clones |
 //! | `timer` | the kinds of entries in the event queue, and their dispatch to handlers |
+//! | `events` | the emission of events to the sink |
 //! | `clients` | task sources, and the gateway, which routes clients to the leader |
 //! | `network` | links, reliable streams, datagrams |
 //! | `control` | control nodes, the host of their consensus protocol, proposing and applying commands |
@@ -32,6 +33,7 @@
 
 mod setup;
 mod timer;
+mod events;
 mod clients;
 mod network;
 mod control;
@@ -53,7 +55,7 @@ pub use resilience::{Clients, UnitState};
 pub use view::log::ReplicaLog;
 
 use crate::clock::Time;
-use crate::consensus::{AnyNote, Term};
+use crate::consensus::Term;
 use crate::graph::Graph;
 use crate::ids::{NodeId, ReplicaId, Seq};
 use crate::pending::{Pending, Rank};
@@ -61,7 +63,7 @@ use crate::rng::Rng;
 use crate::scenario::{Input, Problem, Scenario, Step};
 use crate::stats::{ClassStats, Flow, Mean, Stopwatch, Tails, Usage};
 use crate::swarm;
-use crate::trace::{AnySink, Candidate, Event, EventKind, Sink, Site, Violation};
+use crate::trace::{AnySink, Candidate, Sink, Violation};
 use clients::dependencies::Vertex;
 use clients::keys::KeyBook;
 use clients::source::{SourceState, Tasks};
@@ -407,7 +409,7 @@ impl World {
 
     /// How many steps it took, at most `most`.
     fn take_steps<S: Sink>(&mut self, until: Time, most: u64, sink: &mut S) -> u64 {
-        self.go(until, most, &mut AnySink::new(sink))
+        self.go(until, most, &mut sink.as_any_sink())
     }
 
     fn go(&mut self, until: Time, most: u64, sink: &mut AnySink<'_>) -> u64 {
@@ -477,9 +479,8 @@ impl World {
         if self.controls[0].dispatcher.undecided {
             return Some(ReplicaId(0));
         }
-        self.plane.as_ref()?;
-        let place = self.controls.iter().position(|control| control.dispatcher.undecided);
-        place.map(|place| ReplicaId(place as u8))
+        let place = self.controls[1..].iter().position(|control| control.dispatcher.undecided);
+        place.map(|place| ReplicaId(place as u8 + 1))
     }
 
     #[inline]
@@ -491,44 +492,6 @@ impl World {
     #[inline]
     fn rests(&self) -> bool {
         self.pending.len() == self.housekeeping && (self.housekeeping == 0 || self.detector_is_accurate())
-    }
-
-    /// Tells what happened, and returns the event's number as the cause of what follows. A call would copy the event twice, which is
-    /// 5 % of a plain run; on a page, size matters more.
-    #[cfg_attr(all(target_arch = "wasm32", not(fast_wasm)), inline)]
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn emit(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Option<Seq> {
-        if !sink.on {
-            return None;
-        }
-        sink.emit(Event { seq: self.next, at: self.now, site, cause, kind }, &self.why);
-        Some(self.count_event())
-    }
-
-    /// The same for the decision of a protocol, which makes notes only for a sink that is on.
-    #[inline]
-    fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: AnyNote) -> Seq {
-        sink.emit_note(note, |kind| Event { seq: self.next, at: self.now, site, cause, kind }, &self.why);
-        self.count_event()
-    }
-
-    /// An event was emitted; returns its number.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn count_event(&mut self) -> Seq {
-        let seq = self.next;
-        self.next.0 += 1;
-        self.why.clear();
-        if self.attempt.is_some() {
-            self.keep_funnel(seq);
-        }
-        seq
-    }
-
-    #[cold]
-    fn keep_funnel(&mut self, seq: Seq) {
-        if let Some(attempt) = self.attempt.take() {
-            self.funnels.keep(seq, attempt);
-        }
     }
 
     /// Whether an input would be taken now.

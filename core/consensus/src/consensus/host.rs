@@ -53,13 +53,13 @@ pub trait Host<A: Protocol> {
 pub struct Hosted<P: Protocol> {
     /// The state machine.
     pub replica: P,
-    /// Invariant: empty between steps.
-    pub out: Outbox<P>,
+    /// `None` before the first step, and while a host holds it. Invariant: empty between steps.
+    pub out: Option<Box<Outbox<P>>>,
 }
 
 impl<P: Protocol> Clone for Hosted<P> {
     fn clone(&self) -> Self {
-        apart(|| Self { replica: self.replica.clone(), out: Outbox::like(&self.out) })
+        apart(|| Self { replica: self.replica.clone(), out: None })
     }
 }
 
@@ -81,14 +81,15 @@ impl<P: Member> Hosted<P> {
         let mut own = Outbox::like(out);
         let replica = start(&mut own);
         P::pass_on(&mut own, out);
-        Self { replica, out: own }
+        Self { replica, out: None }
     }
 
     /// Calls a handler. Out of line, like [`apart`].
     #[inline(never)]
     pub(super) fn call(&mut self, out: &mut Outbox<P::Any>, handler: impl FnOnce(&mut P, &mut Outbox<P>)) {
-        self.out.be_like(out);
-        handler(&mut self.replica, &mut self.out);
-        P::pass_on(&mut self.out, out);
+        let own = self.out.get_or_insert_default();
+        own.be_like(out);
+        handler(&mut self.replica, own);
+        P::pass_on(own, out);
     }
 }

@@ -1,6 +1,8 @@
 //! The fingerprint: a hash of a whole trace.
 
-use super::{Candidate, Event, Sink};
+mod parts;
+
+use super::{AnySink, Candidate, Event, Sink};
 use std::hash::{Hash, Hasher};
 
 /// A hash of a whole trace: equal on every host for equal runs, and different with near certainty for others.
@@ -112,9 +114,8 @@ impl<S: Sink> Sink for Fingerprinted<'_, '_, S> {
         self.1.emit(event, candidates);
     }
 
-    fn lend(&mut self, event: &mut Option<Event>, candidates: &[Candidate]) {
-        self.0.lend(event, candidates);
-        self.1.lend(event, candidates);
+    fn as_any_sink(&mut self) -> AnySink<'_> {
+        if S::ON { AnySink::new(self) } else { AnySink::hashing(self.0) }
     }
 }
 
@@ -124,8 +125,7 @@ impl Sink for Fingerprint {
         self.take(&event, candidates);
     }
 
-    #[inline]
-    fn lend(&mut self, event: &mut Option<Event>, candidates: &[Candidate]) {
-        event.iter().for_each(|event| self.take(event, candidates));
+    fn as_any_sink(&mut self) -> AnySink<'_> {
+        AnySink::hashing(self)
     }
 }

@@ -281,7 +281,7 @@ impl World {
         self.first_arrival.get_or_insert(arrival);
         self.flow.wait(arrival);
         let kind = EventKind::TaskArrived { task, class, work, priority: traits.priority };
-        let cause = self.emit(sink, Site::Client(class), cause, kind);
+        let cause = self.emit_routine(sink, Site::Client(class), cause, kind);
         self.send(Site::Client(class), Site::Gateway, Body::Submit { task }, cause, sink);
     }
 

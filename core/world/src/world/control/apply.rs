@@ -61,9 +61,9 @@ impl World {
                         self.on_applied(control, (index, entry.term, stamp), command, outcome, cause, sink);
                     }
                 }
-                Payload::Noop => drop(self.observe(index, entry.term)),
+                Payload::Noop => self.pass_over(index),
                 Payload::Membership(_) => {
-                    self.observe(index, entry.term);
+                    self.pass_over(index);
                     self.count_led_time();
                 }
             }
@@ -76,18 +76,21 @@ impl World {
         self.plane.as_ref().is_some_and(|plane| index > plane.observed)
     }
 
+    /// An entry that holds no command is applied.
+    fn pass_over(&mut self, index: Index) {
+        if let Some(plane) = &mut self.plane {
+            plane.observed = plane.observed.max(index);
+        }
+    }
+
     /// If an entry is applied for the first time anywhere: why it was proposed.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn observe(&mut self, index: Index, term: Term) -> Option<Reason> {
         let plane = self.plane.as_mut().filter(|plane| index > plane.observed)?;
         plane.observed = index;
-        // Other proposals for this place are lost.
-        let mut reason = None;
-        while let Some(((place, of), proposed)) = plane.reasons.pop_first_if(|(place, _)| place <= index) {
-            if (place, of) == (index, term) {
-                reason = Some(proposed);
-            }
-        }
-        Some(reason.unwrap_or_default())
+        // Other proposals for this place are lost. Those of later terms go with the next entry.
+        plane.reasons.remove_while(|place| place < (index, term));
+        Some(plane.reasons.pop_first_if(|place| place == (index, term)).map(|(_, reason)| reason).unwrap_or_default())
     }
 
     /// Acts on a command that a node has applied, where it is the first to do so or serves.
@@ -151,7 +154,7 @@ impl World {
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);
         replica.next_draft += 1;
-        replica.drafts.insert(id, Draft { command, reason: Reason { grounds, compared, attempt } });
+        replica.drafts.insert_with(id, || Draft { command, reason: Reason { grounds, compared, attempt } });
         node.dispatcher.undecided = true;
     }
 
@@ -200,7 +203,7 @@ impl World {
         match *response {
             Response::Proposed { id, term, index } => {
                 if let Some(draft) = replica.drafts.remove(id) {
-                    plane.reasons.insert((index, term), draft.reason);
+                    plane.reasons.insert_with((index, term), || draft.reason);
                 }
             }
             Response::Refused { id, .. } if replica.drafts.get(id).is_some() => {

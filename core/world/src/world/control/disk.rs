@@ -56,10 +56,10 @@ impl Disk {
     }
 
     /// Takes a write, and says that it is durable.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn write(&mut self, write: Write) {
         if let Some(lie) = &mut self.lie {
-            lie.claimed.push_back(write.clone());
-            lie.settle();
+            lie.claim(&write);
         }
         Process::write(&mut self.storage, write);
         if !self.damaged.is_empty() {
@@ -124,6 +124,12 @@ impl Disk {
 }
 
 impl Lie {
+    #[cold]
+    fn claim(&mut self, write: &Write) {
+        self.claimed.push_back(write.clone());
+        self.settle();
+    }
+
     /// Makes the oldest durable, down to as many as it may owe.
     fn settle(&mut self) {
         while self.claimed.len() > self.most {

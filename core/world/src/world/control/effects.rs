@@ -47,9 +47,10 @@ impl Host<Process> for Step<'_, '_> {
     {
         let Self { world, control, cause, sink } = self;
         let Some(Hosted { replica, out }) = world.controls[control.index()].hosted() else { return };
+        let mut out = out.take().unwrap_or_default();
         out.keep_notes(sink.on);
-        handler(replica, out);
-        world.finish_step::<P>(control, cause, sink);
+        handler(replica, &mut out);
+        world.finish_step(control, out, cause, sink);
     }
 }
 
@@ -93,12 +94,16 @@ impl World {
 
     /// Performs the effects that a handler has left, and checks the invariants.
     #[inline(never)]
-    fn finish_step<P: Member + OfLedger>(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let Some(hosted) = self.controls[control.index()].hosted::<P>() else { return };
-        let mut out = std::mem::take(&mut hosted.out);
+    fn finish_step<P: Member + OfLedger>(
+        &mut self,
+        control: ReplicaId,
+        mut out: Box<Outbox<P>>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
         self.perform(control, &mut out, cause, sink);
         let Some((plane, hosted)) = self.plane.as_mut().zip(self.controls[control.index()].hosted()) else { return };
-        hosted.out = out;
+        hosted.out = Some(out);
         let replica = &hosted.replica;
         if let Some(probe) = &mut plane.probe {
             probe.on_role(control, replica.status(), self.now);
@@ -126,12 +131,12 @@ impl World {
             match *effect {
                 Effect::Note(note) if !note.is_news() => {}
                 Effect::Note(note) => {
-                    let noted = self.emit_note(sink, Site::Control(control), cause, P::any_note(note));
+                    let noted = self.emit_note(sink, Site::Control(control), cause, &P::any_note(note));
                     if note.leads_on() {
                         cause = Some(noted);
                     }
                 }
-                Effect::SetTimer { timer, min, max } => self.set_timer(control, P::any_timer(timer), min, max),
+                Effect::SetTimer { timer, min, max } => self.set_timer::<P>(control, timer, min, max),
                 Effect::CancelTimer(timer) => self.cancel_timer(control, P::any_timer(timer)),
                 Effect::Persist(_) => (writes, has_rest) = (true, true),
                 Effect::Respond(_) => (responds, has_rest) = (true, true),
@@ -210,8 +215,8 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let mut snapshot = None;
-        for effect in out.drain() {
+        let (mut snapshot, mut effects) = (None, out.drain());
+        for effect in &mut effects {
             match effect {
                 Effect::Persist(write) => {
                     if let Some(replica) = &mut self.controls[control.index()].replica {
@@ -228,19 +233,27 @@ impl World {
                 Effect::Respond(_) | Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
             }
         }
+        // Nothing is left to drop or to move, and finding that out costs as much as an effect.
+        std::mem::forget(effects);
         if let Some(request) = snapshot {
             self.step_on_request(control, request, cause, sink);
         }
     }
 
     /// Sets a timer, in place of a pending one of its name.
-    pub(super) fn set_timer(&mut self, control: ReplicaId, timer: AnyTimer, min: Duration, max: Duration) {
+    #[inline(never)]
+    pub(super) fn set_timer<P: OfLedger>(&mut self, control: ReplicaId, timer: P::Timer, min: Duration, max: Duration) {
+        let timer = P::any_timer(timer);
         let Some(replica) = self.controls[control.index()].replica.as_deref_mut() else { return };
         // Protocols set their timers anew at different rates, so only a timeout that ran out moves a common draw on.
-        let common = self.network.common_seed.filter(|_| timer.alarm() == Alarm::Election);
-        let mut common = common.map(|seed| Rng::at(seed, [u64::MAX - u64::from(control.0), replica.timeouts]));
-        let drawn = min.0 + common.as_mut().unwrap_or(&mut replica.rng).below(max.0.saturating_sub(min.0) + 1);
-        let after = Self::on_clock(Duration(drawn), replica.clock_rate);
+        let span = max.0.saturating_sub(min.0) + 1;
+        let drawn = match self.network.common_seed {
+            Some(seed) if timer.alarm() == Alarm::Election => {
+                Rng::at(seed, [u64::MAX - u64::from(control.0), replica.timeouts]).below(span)
+            }
+            _ => replica.rng.below(span),
+        };
+        let after = Self::on_clock(Duration(min.0 + drawn), replica.clock_rate);
         let due = self.now + after;
         let timers = &mut replica.timers;
         let place =

@@ -112,7 +112,7 @@ impl World {
             self.load(control, &mut out);
             for effect in out.drain() {
                 match effect {
-                    Effect::SetTimer { timer, min, max } => self.set_timer(control, timer, min, max),
+                    Effect::SetTimer { timer, min, max } => self.set_timer::<Process>(control, timer, min, max),
                     Effect::Persist(write) => self.change(control, |replica| replica.disk.write(write)),
                     _ => {}
                 }

@@ -172,6 +172,7 @@ impl Replica {
     }
 
     /// True while it leads in this term, as far as it knows.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn leads_in(&self, term: Term) -> bool {
         self.process.as_ref().is_some_and(|process| {
             let status = process.status();

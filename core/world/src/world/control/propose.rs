@@ -99,7 +99,7 @@ impl World {
                 if let Some(task) = self.plane.as_ref().and_then(|_| self.tasks.get_mut(task)) {
                     task.given_at = self.now;
                 }
-                self.emit(sink, site, cause, EventKind::TaskSubmitted { task })
+                self.emit_routine(sink, site, cause, EventKind::TaskSubmitted { task })
             }
             Command::Reject { task } => self.note_rejected(control, task, grounds, sink),
             Command::Assign { task, node } => {
@@ -108,7 +108,9 @@ impl World {
                     self.counts.moved += u64::from(self.keys.moves(task.traits.key, node));
                 }
                 match grounds.why {
-                    Some(why) => self.emit(sink, site, cause, EventKind::TaskAssigned { task, node, attempt, why }),
+                    Some(why) => {
+                        self.emit_routine(sink, site, cause, EventKind::TaskAssigned { task, node, attempt, why })
+                    }
                     None => cause,
                 }
             }
@@ -298,7 +300,7 @@ impl World {
         self.flow.complete(now);
         self.tails.record(now, turnaround);
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
-        self.emit(sink, Site::Control(control), cause, kind)
+        self.emit_routine(sink, Site::Control(control), cause, kind)
     }
 
     /// Tells the client that its task is done.

@@ -18,6 +18,7 @@ use crate::world::control::inbox::Mail;
 use crate::world::control::repair::Repair;
 use crate::world::network::link::{InFlight, WAY};
 use crate::world::network::slots::Slots;
+use crate::world::network::ways::Ends;
 use crate::world::{Timer, World};
 
 /// How much later a lost message arrives on an ordered link.
@@ -113,26 +114,34 @@ impl World {
     ) {
         let Some(Route { way, due, lost, twin }) = self.route(from, to) else { return };
         let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
-        let sent_as = self.emit(sink, Site::Control(from), cause, kind);
+        let sent_as = self.emit_routine(sink, Site::Control(from), cause, kind);
         if self.network.link(way).crowd >= WAY {
             let (message, reason) = (sent_as.unwrap_or_default(), DropReason::Full);
             self.emit(sink, Site::Control(from), sent_as, EventKind::MessageDropped { message, what, reason });
             return;
         }
-        let sent = self.now;
-        let packet = |content, due| Packet { from, to, way, content, kind: what, sent_as, sent, due, lost };
-        if let Some(due) = twin {
-            self.put_packet(way, due, || packet(content.clone(), due));
+        // A duplicate is put on its way first.
+        let (sent, first) = (self.now, twin.unwrap_or(due));
+        let packet = || Packet { from, to, way, content, kind: what, sent_as, sent, due: first, lost };
+        if let (Some(slot), Some(_)) = (self.put_packet(way, first, packet), twin) {
+            self.repeat_packet(slot, due);
         }
-        self.put_packet(way, due, || packet(content, due));
     }
 
+    #[cold]
+    fn repeat_packet(&mut self, slot: u32, due: Time) {
+        if let Some(packet) = self.plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned() {
+            self.put_packet(packet.way, due, || Packet { due, ..packet });
+        }
+    }
+
+    /// Returns its slot.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn put_packet(&mut self, way: u32, due: Time, packet: impl FnOnce() -> Packet) {
-        let Some(plane) = &mut self.plane else { return };
+    fn put_packet(&mut self, way: u32, due: Time, packet: impl FnOnce() -> Packet) -> Option<u32> {
+        let slot = self.plane.as_mut()?.packets.slots.insert_with(packet);
         self.network.link(way).crowd += 1;
-        let slot = plane.packets.slots.insert_with(packet);
-        self.pending.push_in(Lane::Transit, due, Rank::Arrival, Timer::Packet(slot));
+        self.pending.push_in(Lane::Transit, due, Timer::Packet(slot));
+        Some(slot)
     }
 
     /// Draws latency, loss and duplication; `None` when there is no such receiver.
@@ -140,10 +149,11 @@ impl World {
     fn route(&mut self, from: ReplicaId, to: ReplicaId) -> Option<Route> {
         self.controls.get(to.index())?;
         let (from, to) = (Site::Control(from), Site::Control(to));
+        let ends = Ends::of(from, to);
         let distance = self.distance(from, to, || None);
         let plane = self.plane.as_mut()?;
         let rng = &mut plane.packets.rng;
-        if let Some(common) = self.network.common_chance(from, to, self.now) {
+        if let Some(common) = self.network.common_chance(ends, self.now) {
             *rng = common;
         }
         let mut due = self.now + self.network.transit(rng)? + distance;
@@ -153,7 +163,7 @@ impl World {
         }
         let mut lost = self.network.loses(rng).then_some(DropReason::Lost);
         let mut twin = None;
-        let way = self.network.way(from, to);
+        let way = self.network.way(ends);
         let link = self.network.link(way);
         if let Some(impaired) = &link.impaired {
             lost = lost.or((rng.unit() < impaired.loss).then_some(DropReason::Lost));
@@ -229,7 +239,7 @@ impl World {
             self.emit(sink, site, sent_as, EventKind::MessageDropped { message, what, reason });
             return;
         }
-        let cause = self.emit(sink, site, sent_as, EventKind::MessageDelivered { message, what });
+        let cause = self.emit_routine(sink, site, sent_as, EventKind::MessageDelivered { message, what });
         match content {
             Content::Protocol(message) => self.receive_packet(to, from, message, cause, sink),
             Content::Repair(repair) if self.is_reachable(site) => {

@@ -11,7 +11,7 @@ use crate::scenario;
 use crate::trace::{DropReason, Site};
 use crate::world::network::message::Body;
 use crate::world::network::slots::Slots;
-use crate::world::network::ways::{Ways, ends};
+use crate::world::network::ways::{Ends, Ways};
 
 /// How long a message takes between several control nodes and all other sites, when the scenario does not say.
 pub const LATENCY: Duration = Duration::from_millis(1);
@@ -171,19 +171,19 @@ impl Network {
 
     /// Nothing is the matter on this way, and nothing is on it.
     fn is_open(&self, from: Site, to: Site) -> bool {
-        let idle = self.ways.get(ends(from, to)).is_none_or(|way| self.links[way as usize].crowd == 0);
+        let idle = self.ways.get(Ends::of(from, to)).is_none_or(|way| self.links[way as usize].crowd == 0);
         idle && !self.is_cut(from, to) && self.impairment(from, to).is_none()
     }
 
-    /// The number of the way from `from` to `to`.
+    /// The number of the way between these ends.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn way(&mut self, from: Site, to: Site) -> u32 {
-        self.ways.get(ends(from, to)).unwrap_or_else(|| self.add_way(from, to))
+    pub fn way(&mut self, ends: Ends) -> u32 {
+        self.ways.get(ends).unwrap_or_else(|| self.add_way(ends))
     }
 
     #[cold]
-    fn add_way(&mut self, from: Site, to: Site) -> u32 {
-        let way = self.ways.add(ends(from, to));
+    fn add_way(&mut self, ends: Ends) -> u32 {
+        let (way, [from, to]) = (self.ways.add(ends), ends.sites());
         self.links.push(Link { due: Time::ZERO, crowd: 0, is_cut: false, is_dead: false, impaired: None });
         self.refresh(from, to);
         way
@@ -196,14 +196,14 @@ impl Network {
 
     /// The random stream of a message that leaves now, where runs are compared.
     #[inline]
-    pub fn common_chance(&self, from: Site, to: Site, now: Time) -> Option<Rng> {
-        self.common_seed.map(|seed| Rng::at(seed, [ends(from, to), now.0 / 1_000]))
+    pub fn common_chance(&self, ends: Ends, now: Time) -> Option<Rng> {
+        self.common_seed.map(|seed| Rng::at(seed, [ends.0, now.0 / 1_000]))
     }
 
     /// How long a message takes: the first draw for it from the network's random stream.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn draw_transit(&mut self, from: Site, to: Site, now: Time) -> Duration {
-        if let Some(mut rng) = self.common_chance(from, to, now) {
+    pub fn draw_transit(&mut self, ends: Ends, now: Time) -> Duration {
+        if let Some(mut rng) = self.common_chance(ends, now) {
             self.bad_luck = Rng::stream(rng.bits(), "impaired");
             self.rng = rng;
         }
@@ -216,13 +216,18 @@ impl Network {
         self.latency.as_ref().map(|latency| latency.sample(rng))
     }
 
+    /// True when any message may be lost.
+    pub fn is_lossy(&self) -> bool {
+        self.loss > 0.0
+    }
+
     /// Whether such a message is lost.
     pub fn loses(&self, rng: &mut Rng) -> bool {
-        self.loss > 0.0 && rng.unit() < self.loss
+        self.is_lossy() && rng.unit() < self.loss
     }
 
     pub fn lose(&mut self) -> bool {
-        self.loss > 0.0 && self.rng.unit() < self.loss
+        self.is_lossy() && self.rng.unit() < self.loss
     }
 
     #[inline]
@@ -265,7 +270,7 @@ impl Network {
 
     /// Copies the faults of a way to its link, if it has one.
     fn refresh(&mut self, from: Site, to: Site) {
-        let Some(way) = self.ways.get(ends(from, to)) else { return };
+        let Some(way) = self.ways.get(Ends::of(from, to)) else { return };
         let faults = (self.is_cut(from, to), self.is_dead(from, to), self.impairment(from, to));
         let link = self.link(way);
         (link.is_cut, link.is_dead, link.impaired) = faults;

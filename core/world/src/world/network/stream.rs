@@ -16,6 +16,7 @@ use crate::trace::{AnySink, DropReason, EventKind, Site};
 use crate::world::clients::gateway::WINDOW;
 use crate::world::network::link::{Envelope, InFlight, Link, WAY};
 use crate::world::network::message::Body;
+use crate::world::network::ways::Ends;
 use crate::world::{Timer, World};
 
 /// How long a sender waits before it sends a lost message again.
@@ -23,6 +24,16 @@ pub const RETRY: Duration = Duration::from_millis(200);
 
 /// The most times in a row that a message is lost.
 const LOSSES_MAX: u8 = 16;
+
+/// What the network does to one message.
+struct Luck {
+    transit: Duration,
+    /// How many tries are lost, and by how much they delay the one that arrives.
+    losses: u8,
+    retries: Duration,
+    /// How much later it arrives a second time.
+    again: Option<Duration>,
+}
 
 impl World {
     /// Sends a message. Callers know its receiver, so that of the way there little is left when it is inlined.
@@ -38,60 +49,68 @@ impl World {
         let envelope = Envelope { from, to, body, cause };
         match self.network.is_instant(from, to) {
             true => self.deliver(&envelope, sink),
-            false => self.send_far(&envelope, sink),
+            false => self.send_far(&envelope, Ends::of(from, to), sink),
         }
     }
 
-    fn send_far(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
+    fn send_far(&mut self, envelope: &Envelope, ends: Ends, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, .. } = *envelope;
-        let distance = self.distance(from, to, || body.task());
-        let reliable = !body.is_heartbeat();
-        let network = &mut self.network;
-        let mut transit = network.draw_transit(from, to, self.now) + distance;
-        let mut losses = 0;
-        while losses < LOSSES_MAX && network.lose() {
-            losses += 1;
-            if !reliable {
-                break;
-            }
-        }
-        let way = network.way(from, to);
-        let &mut Link { due, crowd, impaired, .. } = network.link(way);
-        let mut again = None;
-        if let Some(way) = impaired {
-            let rng = &mut network.bad_luck;
-            transit += Duration(rng.below(way.delay.0 + 1));
-            // Where everything is lost, each try is, until the way is healed.
-            while way.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < way.loss && (reliable || losses == 0) {
-                losses += 1;
-            }
-            let later = Duration(rng.below(way.delay.0 + 1));
-            again = (rng.unit() < way.duplicate).then_some(later);
-        }
-        // Lost tries delay the one that arrives; it also waits for what was sent before it on this connection.
-        let tries = if reliable { u64::from(losses) } else { 0 };
-        let arrives = (self.now + transit + Duration((transit + RETRY).0 * tries)).max(due);
+        let transit = self.network.draw_transit(ends, self.now) + self.distance(from, to, || body.task());
+        let way = self.network.way(ends);
+        let &mut Link { due, crowd, is_dead, ref impaired, .. } = self.network.link(way);
+        let Luck { transit, losses, retries, again } = match impaired.is_some() || self.network.is_lossy() {
+            true => self.draw_luck(way, transit, !body.is_heartbeat()),
+            false => Luck { transit, losses: 0, retries: Duration::ZERO, again: None },
+        };
+        // It also waits for what was sent before it on this connection.
+        let soonest = self.now + transit;
+        let arrives = (soonest + retries).max(due);
         if crowd >= WAY && body.is_said_again(self.plane.is_some()) && !self.carries_window(envelope, crowd) {
             return self.crowd_out(envelope, arrives, sink);
         }
         // Of two that are due at one moment the one that was put on the wire first arrives first: not the one sent again.
-        self.network.link(way).due = arrives + Duration(u64::from(tries > 0));
+        self.network.link(way).due = arrives + Duration(u64::from(!retries.is_zero()));
+        let (due, idle) = (due_of(soonest, arrives, losses), body.is_heartbeat() || is_dead);
+        let cause = self.tell_sent(envelope, due, sink);
         let slot = self.network.put(way, || InFlight {
-            envelope: *envelope,
+            envelope: Envelope { cause, ..*envelope },
             way,
             sent: self.now,
-            due: self.now,
+            due,
             transit,
             arrives,
             losses,
             fate: None,
             waiting: false,
-            idle: false,
+            idle,
         });
-        self.transmit(slot, sink);
+        self.expect_message(slot, due, idle);
         if let Some(later) = again {
             self.double(slot, later);
         }
+    }
+
+    /// Draws what a lossy network or an impaired way does to a message.
+    #[inline(never)]
+    fn draw_luck(&mut self, way: u32, mut transit: Duration, is_reliable: bool) -> Luck {
+        let network = &mut self.network;
+        let most = if is_reliable { LOSSES_MAX } else { 1 };
+        let (mut losses, mut again) = (0, None);
+        while losses < most && network.lose() {
+            losses += 1;
+        }
+        if let Some(way) = network.link(way).impaired {
+            let rng = &mut network.bad_luck;
+            transit += Duration(rng.below(way.delay.0 + 1));
+            // Where everything is lost, each try is, until the way is healed.
+            while way.loss < 1.0 && losses < LOSSES_MAX && rng.unit() < way.loss && losses < most {
+                losses += 1;
+            }
+            let later = Duration(rng.below(way.delay.0 + 1));
+            again = (rng.unit() < way.duplicate).then_some(later);
+        }
+        let tries = if is_reliable { u64::from(losses) } else { 0 };
+        Luck { transit, losses, retries: Duration((transit + RETRY).0 * tries), again }
     }
 
     /// True when a way with `crowd` messages on it takes one more of the gateway's, or for it. While it delivers, it holds a
@@ -103,6 +122,7 @@ impl World {
     }
 
     /// The same message arrives again so much later. A connection drops it then; a heartbeat is heard twice.
+    #[cold]
     fn double(&mut self, slot: u32, later: Duration) {
         let Some((flight, _)) = self.network.flight(slot) else { return };
         let due = flight.arrives + later;
@@ -114,30 +134,23 @@ impl World {
     }
 
     /// There is too much on the way already.
+    #[cold]
     fn crowd_out(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) {
-        let Envelope { from, to, body, cause } = *envelope;
-        let what = body.kind();
-        let sent = self.emit(sink, from, cause, EventKind::MessageSent { to, due, what, task: body.task() });
-        let message = sent.unwrap_or_default();
-        self.emit(sink, from, sent, EventKind::MessageDropped { message, what, reason: DropReason::Full });
+        let sent = self.tell_sent(envelope, due, sink);
+        let (message, what) = (sent.unwrap_or_default(), envelope.body.kind());
+        self.emit(sink, envelope.from, sent, EventKind::MessageDropped { message, what, reason: DropReason::Full });
     }
 
-    /// Puts a message that has its slot on the wire.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn transmit(&mut self, slot: u32, sink: &mut AnySink<'_>) {
-        let Some((flight, link)) = self.network.flight(slot) else { return };
-        let soonest = self.now + flight.transit;
-        let due = if flight.losses > 0 { soonest } else { flight.arrives.max(soonest) };
-        (flight.sent, flight.due, flight.fate, flight.waiting) = (self.now, due, None, false);
-        let Envelope { from, to, ref body, cause } = flight.envelope;
-        flight.idle = body.is_heartbeat() || link.is_dead;
-        self.housekeeping += usize::from(flight.idle);
-        self.pending.push_in(Lane::Transit, due, Rank::Arrival, Timer::Deliver(slot));
-        let kind = EventKind::MessageSent { to, due, what: body.kind(), task: body.task() };
-        let sent = self.emit(sink, from, cause, kind);
-        if let Some((flight, _)) = self.network.flight(slot) {
-            flight.envelope.cause = sent;
-        }
+    fn tell_sent(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) -> Option<Seq> {
+        let Envelope { from, to, ref body, cause } = *envelope;
+        self.emit_routine(sink, from, cause, EventKind::MessageSent { to, due, what: body.kind(), task: body.task() })
+    }
+
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    fn expect_message(&mut self, slot: u32, due: Time, is_idle: bool) {
+        self.housekeeping += usize::from(is_idle);
+        self.pending.push_in(Lane::Transit, due, Timer::Deliver(slot));
     }
 
     /// A message is due: it arrives, or it turns out to be lost.
@@ -164,12 +177,14 @@ impl World {
             self.emit(sink, to, cause, EventKind::MessageDropped { message, what, reason });
             return;
         }
-        let cause = self.emit(sink, to, cause, EventKind::MessageDelivered { message, what });
         let Some((flight, _)) = self.network.flight(slot) else { return };
-        flight.envelope.cause = cause;
-        let envelope = flight.envelope;
+        let mut envelope = Envelope { cause: None, ..flight.envelope };
         self.network.take(slot);
-        self.deliver(&envelope, sink);
+        envelope.cause = self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what });
+        match self.plane.is_some() {
+            true => self.deliver_replicated(&envelope, sink),
+            false => self.deliver(&envelope, sink),
+        }
     }
 
     /// A try was lost: the sender waits, and sends it again.
@@ -183,7 +198,7 @@ impl World {
             return;
         }
         self.housekeeping += usize::from(flight.idle);
-        self.pending.push_in(Lane::Retransmission, self.now + RETRY, Rank::Timer, Timer::Resend(slot));
+        self.pending.push_in(Lane::Retransmission, self.now + RETRY, Timer::Resend(slot));
     }
 
     /// Leaves out retransmissions over links that deliver nothing and that no later step of the script changes. The run has fewer
@@ -204,7 +219,13 @@ impl World {
             self.network.take(slot);
             return;
         }
-        self.transmit(slot, sink);
+        let Some((flight, link)) = self.network.flight(slot) else { return };
+        let due = due_of(self.now + flight.transit, flight.arrives, flight.losses);
+        let (envelope, idle) = (flight.envelope, flight.envelope.body.is_heartbeat() || link.is_dead);
+        (flight.sent, flight.due, flight.fate, flight.waiting, flight.idle) = (self.now, due, None, false, idle);
+        flight.envelope.cause = sink.on.then_some(self.next);
+        self.tell_sent(&envelope, due, sink);
+        self.expect_message(slot, due, idle);
     }
 
     /// A person takes a message out, holds it, or lets it arrive now; false when it is not on this kind of way.
@@ -226,13 +247,10 @@ impl World {
         true
     }
 
-    /// Hands a message to its receiver.
+    /// Hands a message to its receiver, under the control plane `none`. Only there can it arrive at once.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn deliver(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let cause = envelope.cause;
-        if self.plane.is_some() {
-            return self.deliver_replicated(envelope, sink);
-        }
         match envelope.to {
             Site::Gateway if self.resilience.is_some() => self.on_gateway_message(&envelope.body, cause, sink),
             Site::Gateway => {
@@ -251,7 +269,7 @@ impl World {
         }
     }
 
-    #[inline(never)]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn deliver_replicated(&mut self, envelope: &Envelope, sink: &mut AnySink<'_>) {
         let Envelope { from, to, ref body, cause } = *envelope;
         match (to, from) {
@@ -304,4 +322,9 @@ impl World {
             _ => true,
         }
     }
+}
+
+/// When a try is due: one that will be lost does not wait for the messages before it.
+fn due_of(soonest: Time, arrives: Time, losses: u8) -> Time {
+    if losses > 0 { soonest } else { arrives.max(soonest) }
 }

@@ -2,35 +2,65 @@
 //!
 //! It has open addressing and never removes a key. The library's table is 4 times the code, which a page has to fetch.
 
+use crate::ids::{ClassId, NodeId, ReplicaId};
 use crate::trace::Site;
 
 /// No pair of sites has this key.
 const VACANT: u64 = u64::MAX;
+
+/// Sender and receiver as one number. It is made where their kinds are known, and costs a match on each elsewhere.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::world) struct Ends(pub u64);
+
+impl Ends {
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub fn of(from: Site, to: Site) -> Self {
+        let number = |site| match site {
+            Site::Client(class) => u32::from(class.0),
+            Site::Gateway => 1 << 16,
+            Site::Control(control) => 2 << 16 | u32::from(control.0),
+            Site::Worker(node) => 3 << 16 | u32::from(node.0),
+        };
+        Self(u64::from(number(from)) << 32 | u64::from(number(to)))
+    }
+
+    /// Sender and receiver.
+    pub fn sites(self) -> [Site; 2] {
+        [(self.0 >> 32) as u32, self.0 as u32].map(|number| match number >> 16 {
+            0 => Site::Client(ClassId(number as u16)),
+            1 => Site::Gateway,
+            2 => Site::Control(ReplicaId(number as u8)),
+            _ => Site::Worker(NodeId(number as u16)),
+        })
+    }
+}
 
 #[derive(Clone, Debug)]
 pub(super) struct Ways {
     /// Invariant: its length is a power of 2, and at most half of its places are taken.
     table: Vec<(u64, u32)>,
     len: u32,
+    /// Leaves of a hash as many bits as a place has.
+    shift: u32,
 }
 
 impl Ways {
     pub fn new() -> Self {
-        Self { table: vec![(VACANT, 0); 2], len: 0 }
+        Self { table: vec![(VACANT, 0); 2], len: 0, shift: 63 }
     }
 
     #[inline]
-    pub fn get(&self, ends: u64) -> Option<u32> {
-        let (key, way) = self.table[self.place(ends)];
-        (key == ends).then_some(way)
+    pub fn get(&self, Ends(ends): Ends) -> Option<u32> {
+        self.probe(ends).ok()
     }
 
     /// Gives a new key the next number.
-    pub fn add(&mut self, ends: u64) -> u32 {
+    pub fn add(&mut self, Ends(ends): Ends) -> u32 {
         let (way, size) = (self.len, self.table.len());
         self.len += 1;
         if 2 * self.len as usize > size {
             let old = std::mem::replace(&mut self.table, vec![(VACANT, 0); 2 * size]);
+            self.shift -= 1;
             old.into_iter().filter(|(key, _)| *key != VACANT).for_each(|entry| self.put(entry));
         }
         self.put((ends, way));
@@ -38,37 +68,28 @@ impl Ways {
     }
 
     fn put(&mut self, entry: (u64, u32)) {
-        let place = self.place(entry.0);
-        self.table[place] = entry;
-    }
-
-    /// Where a key stands, or would stand: Fibonacci hashing, then linear probing.
-    #[inline]
-    fn place(&self, ends: u64) -> usize {
-        let mut place = (ends.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (64 - self.table.len().trailing_zeros())) as usize;
-        while ![ends, VACANT].contains(&self.table[place].0) {
-            place = (place + 1) & (self.table.len() - 1);
+        if let Err(place) = self.probe(entry.0) {
+            self.table[place] = entry;
         }
-        place
     }
-}
 
-/// Sender and receiver as one number.
-#[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-pub(super) fn ends(from: Site, to: Site) -> u64 {
-    let number = |site| match site {
-        Site::Client(class) => u32::from(class.0),
-        Site::Gateway => 1 << 16,
-        Site::Control(control) => 2 << 16 | u32::from(control.0),
-        Site::Worker(node) => 3 << 16 | u32::from(node.0),
-    };
-    u64::from(number(from)) << 32 | u64::from(number(to))
+    /// The way of a key, or the place where the key would stand: Fibonacci hashing, then linear probing.
+    #[inline]
+    fn probe(&self, ends: u64) -> Result<u32, usize> {
+        let mut place = (ends.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> self.shift) as usize;
+        loop {
+            match self.table[place] {
+                (key, way) if key == ends => return Ok(way),
+                (VACANT, _) => return Err(place),
+                _ => place = (place + 1) & (self.table.len() - 1),
+            }
+        }
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ids::{NodeId, ReplicaId};
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -77,11 +98,12 @@ mod tests {
         let pairs = || (0..3_000).map(|n| (Site::Worker(NodeId(n / 3)), Site::Control(ReplicaId((n % 3) as u8))));
         let mut ways = Ways::new();
         for (number, (from, to)) in (0..).zip(pairs()) {
-            assert_eq!(ways.get(ends(from, to)), None);
-            assert_eq!(ways.add(ends(from, to)), number);
+            assert_eq!(Ends::of(from, to).sites(), [from, to]);
+            assert_eq!(ways.get(Ends::of(from, to)), None);
+            assert_eq!(ways.add(Ends::of(from, to)), number);
         }
         for (number, (from, to)) in (0..).zip(pairs()) {
-            assert_eq!([ends(from, to), ends(to, from)].map(|ends| ways.get(ends)), [Some(number), None]);
+            assert_eq!([Ends::of(from, to), Ends::of(to, from)].map(|ends| ways.get(ends)), [Some(number), None]);
         }
     }
 }

@@ -332,7 +332,7 @@ impl World {
         let dispatcher = &self.controls[control.index()].dispatcher;
         if sink.on {
             let length = dispatcher.central.len() as u32;
-            self.emit(sink, Site::Control(control), cause, EventKind::TaskQueued { task, length });
+            self.emit_routine(sink, Site::Control(control), cause, EventKind::TaskQueued { task, length });
         }
     }
 
@@ -484,8 +484,16 @@ impl World {
             self.why.insert(1, bound);
         }
         self.why.truncate(CANDIDATES);
+        let [present, ruled_out] = self.controls[control.index()].dispatcher.nodes.census();
+        if ruled_out > 0 {
+            self.explain_ruled_out(control, ruled_out, demand);
+        }
+        present as u32
+    }
+
+    /// Notes why nodes are not eligible, of which there are at most `ruled_out`.
+    fn explain_ruled_out(&mut self, control: ReplicaId, ruled_out: usize, demand: &Resources) {
         let dispatcher = &self.controls[control.index()].dispatcher;
-        let [present, ruled_out] = dispatcher.nodes.census();
         let nodes =
             dispatcher.nodes.iter().zip(&dispatcher.members).filter(|(node, _)| !node.eligible && !node.removed);
         for (node, member) in nodes.take(ruled_out.min(CANDIDATES - self.why.len())) {
@@ -501,7 +509,6 @@ impl World {
             };
             self.why.push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
         }
-        present as u32
     }
 
     /// How long ago a task was given to its node, as far as the dispatcher knows.

@@ -10,6 +10,9 @@ use std::ops::{Deref, DerefMut};
 /// Once more than 1 node in so many has changed, a pass over all is as cheap as a list of the changes.
 const SPARSE: usize = 16;
 
+/// So many changes are listed however few the nodes are: a task that starts and one that ends make 2.
+const LISTED_MIN: usize = 4;
+
 /// What makes a node eligible for a task.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::world) struct Eligibility {
@@ -99,7 +102,7 @@ impl Nodes {
     /// A node whose load changes.
     #[inline]
     pub fn load(&mut self, node: NodeId) -> &mut NodeState {
-        match self.changed.len() < self.states.len() / SPARSE {
+        match self.marks.is_some() && self.changed.len() < LISTED_MIN.max(self.states.len() / SPARSE) {
             true => self.changed.push(node),
             false => self.forget_changes(),
         }
@@ -154,7 +157,11 @@ impl Nodes {
     pub fn census(&self) -> [usize; 2] {
         match self.marks {
             Some(Marks { present, eligible, .. }) => [present, present - eligible],
-            None => [self.states.iter().filter(|node| !node.removed).count(); 2],
+            None => self
+                .states
+                .iter()
+                .filter(|node| !node.removed)
+                .fold([0, 0], |[present, ruled_out], node| [present + 1, ruled_out + usize::from(!node.eligible)]),
         }
     }
 }

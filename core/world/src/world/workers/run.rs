@@ -9,7 +9,7 @@ use crate::ids::{NodeId, Seq, TaskId};
 use crate::order::last_first;
 use crate::pending::{Rank, TimerId};
 use crate::queue::{Entrance, Item};
-use crate::trace::{AnySink, CANDIDATES, Candidate, EventKind, Rule, Site, Verdict, Why};
+use crate::trace::{AnySink, Candidate, EventKind, Rule, Site, Verdict, Why};
 use crate::world::network::message::{Body, Stopped};
 use crate::world::workers::io::next_io;
 use crate::world::workers::worker::Running;
@@ -46,23 +46,23 @@ impl World {
             if worker.has_room(&head.demand) {
                 let mut why = Why { rule: Rule::Order, among: 1 };
                 if sink.on && !self.regime.is_late() {
-                    why = self.explain_queue(node, &head);
+                    worker.queue.explain(now, &head, &mut self.why);
+                    let rule = Rule::Queue(self.regime.policies.queue.index() as u8);
+                    why = Why { rule, among: worker.queue.len() as u32 };
                 }
-                let Some(item) = self.workers[node.index()].queue.dequeue(now) else { return };
-                self.start(node, &item, why, None, sink);
-            } else if !self.preempt(node, &head, sink) {
+                let Some(ref item) = worker.queue.dequeue(now) else { return };
+                self.start(node, item, why, None, sink);
+            } else if !worker.queue.preemptive() || !self.preempt(node, &head, sink) {
                 return;
             }
         }
     }
 
     /// Stops running tasks that the head of the queue goes before, if that makes room for it.
+    #[inline(never)]
     fn preempt(&mut self, node: NodeId, head: &Item, sink: &mut AnySink<'_>) -> bool {
         let now = self.now;
         let worker = &self.workers[node.index()];
-        if !worker.queue.preemptive() {
-            return false;
-        }
         let head_key = worker.queue.key(now, head);
         let claim = |(place, running): (usize, &Running)| {
             let item = worker.progress(running, now);
@@ -88,21 +88,6 @@ impl World {
             }
         }
         true
-    }
-
-    /// Notes the first of a worker's queue as they are compared, the chosen first.
-    fn explain_queue(&mut self, node: NodeId, head: &Item) -> Why {
-        let queue = &self.workers[node.index()].queue;
-        let now = self.now;
-        let why = &mut self.why;
-        why.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, queue.key(now, head)) });
-        queue.any(&mut |item| {
-            if item.task != head.task && why.len() < CANDIDATES {
-                why.push(Candidate::task(item.task, queue.key(now, item)));
-            }
-            why.len() >= CANDIDATES
-        });
-        Why { rule: Rule::Queue(self.regime.policies.queue.index() as u8), among: queue.len() as u32 }
     }
 
     /// Puts a task to run. There is room for it.
@@ -141,7 +126,7 @@ impl World {
         }
         let kind =
             EventKind::TaskStarted { task: item.task, node, attempt: item.attempt, remaining: item.left.get(), why };
-        let started = self.emit(sink, Site::Worker(node), cause, kind);
+        let started = self.emit_routine(sink, Site::Worker(node), cause, kind);
         if is_member {
             fetch = self.fetch_input(item.task, node, started, sink);
         }
@@ -181,16 +166,17 @@ impl World {
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         let Some(place) = worker.place_of_due(task, attempt) else { return };
+        let running = &worker.running[place];
+        match worker.left(running, now) {
+            Duration::ZERO => self.finish(node, place, sink),
+            left if left == running.io_at => self.block(node, place, sink),
+            _ => self.on_slice_end(node, place, sink),
+        }
+    }
+
+    fn on_slice_end(&mut self, node: NodeId, place: usize, sink: &mut AnySink<'_>) {
+        let (now, worker) = (self.now, &self.workers[node.index()]);
         let item = worker.progress(&worker.running[place], now);
-        let left = item.left.get();
-        if left.is_zero() {
-            self.finish(node, place, sink);
-            return;
-        }
-        if left == worker.running[place].io_at {
-            self.block(node, place, sink);
-            return;
-        }
         let late = self.regime.is_late();
         // A network without latency shows a worker the central queue.
         let someone_waits =
@@ -215,12 +201,13 @@ impl World {
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         worker.meter(now);
-        let Running { item: Item { task, attempt, queued, demand, .. }, started, .. } = worker.take_out(place, now);
+        let Running { item: Item { task, attempt, queued, demand, .. }, started, .. } = worker.running[place];
+        worker.take_out(place, now);
         worker.free.give(&worker.need(&demand));
         worker.finished += 1;
         self.ran(task, now.since(queued));
         let kind = EventKind::TaskFinished { task, node, attempt };
-        let cause = self.emit(sink, Site::Worker(node), started, kind);
+        let cause = self.emit_routine(sink, Site::Worker(node), started, kind);
         self.arm_shared(node);
         self.forget_boost(node);
         self.tell(node, Body::Report { task, attempt, corrupted: false }, cause, sink);

@@ -362,7 +362,7 @@ impl World {
         self.expect_boost(node);
         if sink.on {
             let length = self.workers[node.index()].queue.len() as u32;
-            self.emit(sink, Site::Worker(node), cause, EventKind::TaskQueued { task: item.task, length });
+            self.emit_routine(sink, Site::Worker(node), cause, EventKind::TaskQueued { task: item.task, length });
         }
         self.must_schedule(node);
     }

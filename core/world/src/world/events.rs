@@ -1,0 +1,73 @@
+//! Events: numbers each one and hands it to the sink, with the candidates that its decision compared.
+
+use super::World;
+use crate::consensus::AnyNote;
+use crate::ids::Seq;
+use crate::trace::{AnySink, Event, EventKind, Site};
+
+impl World {
+    /// Tells what happened, and returns the event's number as the cause of what follows; `None` when the sink is off.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub(super) fn emit(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        site: Site,
+        cause: Option<Seq>,
+        kind: EventKind,
+    ) -> Option<Seq> {
+        if sink.on { Some(self.emit_whole(sink, site, cause, kind)) } else { None }
+    }
+
+    /// The same for an event that every task or message has. It is faster, and several times as much code.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub(super) fn emit_routine(
+        &mut self,
+        sink: &mut AnySink<'_>,
+        site: Site,
+        cause: Option<Seq>,
+        kind: EventKind,
+    ) -> Option<Seq> {
+        let Some(fingerprint) = sink.fingerprint() else { return self.emit(sink, site, cause, kind) };
+        let mut hash = *fingerprint;
+        hash.take_head(self.next, self.now, site, cause);
+        hash.take_kind(kind);
+        hash.take_candidates(&self.why);
+        *fingerprint = hash;
+        Some(self.count_event())
+    }
+
+    /// The same for the decision of a protocol, which makes notes only for a sink that is on.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub(super) fn emit_note(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, note: &AnyNote) -> Seq {
+        let Some(fingerprint) = sink.fingerprint() else { return self.emit_whole(sink, site, cause, (*note).into()) };
+        fingerprint.take_head(self.next, self.now, site, cause);
+        fingerprint.take_note(note);
+        fingerprint.take_candidates(&self.why);
+        self.count_event()
+    }
+
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    fn emit_whole(&mut self, sink: &mut AnySink<'_>, site: Site, cause: Option<Seq>, kind: EventKind) -> Seq {
+        sink.emit(Event { seq: self.next, at: self.now, site, cause, kind }, &self.why);
+        self.count_event()
+    }
+
+    /// An event was emitted; returns its number.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    fn count_event(&mut self) -> Seq {
+        let seq = self.next;
+        self.next.0 += 1;
+        self.why.clear();
+        if self.attempt.is_some() {
+            self.keep_funnel(seq);
+        }
+        seq
+    }
+
+    #[cold]
+    fn keep_funnel(&mut self, seq: Seq) {
+        if let Some(attempt) = self.attempt.take() {
+            self.funnels.keep(seq, attempt);
+        }
+    }
+}
