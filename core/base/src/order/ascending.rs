@@ -55,16 +55,10 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
 
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn insert(&mut self, key: K, value: V) {
-        self.insert_with(key, || value);
-    }
-
-    /// Inserts a value that is built in its place, unless its key is out of order.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn insert_with(&mut self, key: K, value: impl FnOnce() -> V) {
         self.len += 1;
         match self.places.last() {
-            Some((last, _)) if *last >= key => self.insert_earlier(key, value()),
-            _ => self.places.push_with(|| (key, Some(value()))),
+            Some((last, _)) if *last >= key => self.insert_earlier(key, value),
+            _ => self.places.push((key, Some(value))),
         }
     }
 

@@ -51,19 +51,13 @@ impl<T> SliceQueue<T> {
         (self.left < self.items.len()).then(|| &self.items[self.items.len() - 1])
     }
 
-    #[inline]
-    pub fn push(&mut self, item: T) {
-        self.push_with(|| item);
-    }
-
-    /// Adds an item that is built in its place: cheaper than a large one that is moved there.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn push_with(&mut self, item: impl FnOnce() -> T) {
+    pub fn push(&mut self, item: T) {
         // After a loop the compiler knows that there is room, and drops the check in `push`.
         while self.items.len() == self.items.capacity() {
             self.make_room();
         }
-        self.items.push(item());
+        self.items.push(item);
     }
 
     pub fn insert(&mut self, place: usize, item: T) {

@@ -155,6 +155,14 @@ impl<P: Protocol> Outbox<P> {
         }
     }
 
+    /// The same for a write that is made in its place in the outbox, and only if it is kept.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub(super) fn persist_with(&mut self, write: impl FnOnce() -> P::Write) {
+        if self.whole {
+            self.put(|| Effect::Persist(write()));
+        }
+    }
+
     /// Sends `message`.
     #[inline]
     pub fn send(&mut self, to: ReplicaId, message: P::Message) {

@@ -261,15 +261,15 @@ impl<C: Clone> Log<C> {
     #[inline]
     fn append_any(&mut self, previous: Index, entries: Entries<C>) -> bool {
         let mut members = previous < self.last_index && self.truncate(previous);
-        let first = self.last_index.next();
+        let (first, all, commands_of) = (self.last_index.next(), &entries[..], entries.commands_of());
         // Looking at each entry costs less than noting it.
-        let continues = |term: &Term| entries.iter().all(|entry| entry.term == *term && entry.command().is_some());
-        members |= match entries.commands_of().or_else(|| self.terms.last().map(|(_, term)| *term).filter(continues)) {
-            Some(term) => self.note_commands(term, entries.len()),
-            None => entries.iter().fold(false, |members, entry| self.note(entry) | members),
+        let continues = |term: &Term| all.iter().all(|entry| entry.term == *term && entry.command().is_some());
+        members |= match commands_of.or_else(|| self.terms.last().map(|(_, term)| *term).filter(continues)) {
+            Some(term) => self.note_commands(term, all.len()),
+            None => all.iter().fold(false, |members, entry| self.note(entry) | members),
         };
-        match entries.len() < entries.commands_of().map_or(GATHERED, |_| SHARED) {
-            true => self.gather(first, &entries),
+        match all.len() < commands_of.map_or(GATHERED, |_| SHARED) {
+            true => self.gather(first, all),
             false => self.runs.push((first, Run::Shared(entries))),
         }
         members

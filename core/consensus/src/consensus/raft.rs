@@ -311,9 +311,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Stores entries after `previous`; the members may be others then.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn persist_entries(&mut self, previous: Index, entries: Entries<C>, out: &mut RaftOutbox<C, S>) {
-        if out.is_whole() {
-            out.persist(Write::Append { previous, entries: entries.clone() });
-        }
+        out.persist_with(|| Write::Append { previous, entries: entries.clone() });
         if self.storage.log.append(previous, entries) {
             self.refresh_membership(out);
         }

@@ -7,7 +7,7 @@
 //! matching, a leader that has the last committed entry has all before it; and of a log that only grew, the old part
 //! was looked at already.
 
-use crate::consensus::{Index, Protocol, Role, Status, Term};
+use crate::consensus::{Index, Payload, Protocol, Role, Status, Term};
 use crate::ids::ReplicaId;
 use crate::order::SliceQueue;
 use crate::trace::{Invariant, Violation};
@@ -147,7 +147,8 @@ impl LogChecker {
                 continue;
             };
             // The entry before is part of what two logs must share; after a cut it may not be known any more.
-            let known = Known { term: entry.term, hash: hash_of(&(&entry.payload, previous.replace(entry.term))) };
+            let known =
+                Known { term: entry.term, hash: hash_of(&(digest(&entry.payload), previous.replace(entry.term))) };
             match self.entries.last() {
                 Some(&(last, _)) if last >= index => self.compare(index, known, last.since(index) as usize)?,
                 _ => self.entries.push((index, known)),
@@ -163,7 +164,9 @@ impl LogChecker {
     /// `back` places before the last.
     #[inline]
     fn compare(&mut self, index: Index, known: Known, back: usize) -> Result<(), Index> {
-        match self.entries.iter().nth_back(back) == Some(&(index, known)) {
+        match self.entries.len().checked_sub(back + 1).and_then(|place| self.entries.get(place))
+            == Some(&(index, known))
+        {
             true => Ok(()),
             false => self.search_and_compare(index, known),
         }
@@ -184,7 +187,7 @@ impl LogChecker {
         let mut index = self.committed_first.max(now.base.next()).max(before.next());
         while index <= now.commit {
             let Some(entry) = replica.entry(index) else { break };
-            let known = Known { term: entry.term, hash: hash_of(&entry.payload) };
+            let known = Known { term: entry.term, hash: digest(&entry.payload) };
             let place = index.since(self.committed_first) as usize;
             match self.committed.get(place) {
                 Some(other) if *other != known => return Err(index),
@@ -207,6 +210,12 @@ impl LogChecker {
         }
         Ok(())
     }
+}
+
+/// Out of line, so that the derived hash has one caller, is inlined there, and keeps its state in a register.
+#[inline(never)]
+fn digest(payload: &Payload<impl Hash>) -> u64 {
+    hash_of(payload)
 }
 
 #[inline]

@@ -9,7 +9,7 @@ use crate::consensus::{Entries, Index, Payload, Proposal, Request, RequestId, Re
 use crate::ids::{ReplicaId, Seq};
 use crate::ledger::{Command, Ledger, Outcome};
 use crate::pending::Rank;
-use crate::trace::{AnySink, EventKind, Rule, Site, Why};
+use crate::trace::{AnySink, Candidate, EventKind, Rule, Site, Why};
 use crate::world::control::node::{Draft, Reason, Replica};
 use crate::world::control::propose::Grounds;
 use crate::world::faults::inject::READS;
@@ -124,7 +124,7 @@ impl World {
             grounds = Grounds { cause, stamp, ..reason.grounds };
             if sink.on {
                 grounds.why = grounds.why.or(Some(Why { rule: Rule::Inherited, among: 0 }));
-                self.why.clone_from(&reason.compared);
+                self.recall_candidates(reason.compared);
                 self.attempt = reason.attempt;
             }
             cause = self.note(control, command, outcome, grounds, sink).or(cause);
@@ -148,14 +148,33 @@ impl World {
     /// Something is to be recorded: it waits until everything of this instant has happened.
     #[inline(never)]
     pub(in crate::world) fn draft(&mut self, control: ReplicaId, command: Command, grounds: Grounds) {
-        let (compared, attempt) = (self.why.clone(), self.attempt.take());
-        self.why.clear();
+        let reason = Reason { grounds, compared: self.put_candidates_aside(), attempt: self.attempt.take() };
         let node = &mut self.controls[control.index()];
         let Some(replica) = node.replica.as_mut().filter(|_| node.serving) else { return };
         let id = RequestId(replica.next_draft);
         replica.next_draft += 1;
-        replica.drafts.insert_with(id, || Draft { command, reason: Reason { grounds, compared, attempt } });
+        replica.drafts.insert(id, Draft { command, reason });
         node.dispatcher.undecided = true;
+    }
+
+    /// Takes what the last decision compared, to keep it until its command is recorded.
+    #[inline]
+    fn put_candidates_aside(&mut self) -> Vec<Candidate> {
+        match &mut self.plane {
+            Some(plane) if !self.why.is_empty() => {
+                std::mem::replace(&mut self.why, plane.spare_lists.pop().unwrap_or_default())
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Makes these the candidates of the next event.
+    #[inline]
+    fn recall_candidates(&mut self, compared: Vec<Candidate>) {
+        self.why.clear();
+        if let Some(plane) = self.plane.as_mut().filter(|_| !compared.is_empty()) {
+            plane.spare_lists.push(std::mem::replace(&mut self.why, compared));
+        }
     }
 
     /// Puts the drafts of a serving node into its log, as one batch.
@@ -203,7 +222,7 @@ impl World {
         match *response {
             Response::Proposed { id, term, index } => {
                 if let Some(draft) = replica.drafts.remove(id) {
-                    plane.reasons.insert_with((index, term), || draft.reason);
+                    plane.reasons.insert((index, term), draft.reason);
                 }
             }
             Response::Refused { id, .. } if replica.drafts.get(id).is_some() => {

@@ -262,13 +262,13 @@ impl World {
                 timers.len() - 1
             });
         let item = Timer::Replica { control, place: place as u16 };
-        let id = match &timers[place] {
-            Some(before) => self.pending.reset(before.id, due, Rank::Timer, item),
-            None => {
-                self.pending.cancel(take_timer(&mut timers[place..], timer));
-                self.pending.set(due, Rank::Timer, item)
-            }
-        };
+        if let Some(set) = &mut timers[place] {
+            (set.set, set.due, set.overdue) = (self.now, due, false);
+            set.id = self.pending.reset(set.id, due, Rank::Timer, item);
+            return;
+        }
+        self.pending.cancel(take_timer(&mut timers[place..], timer));
+        let id = self.pending.set(due, Rank::Timer, item);
         timers[place] = Some(SetTimer { timer, id, set: self.now, due, overdue: false });
     }
 

@@ -13,7 +13,7 @@ use crate::ledger::{Command, Ledger};
 use crate::order::AscendingMap;
 use crate::rng::Rng;
 use crate::scenario::{ChangeWay, Disks, Scenario};
-use crate::trace::{AnySink, EventKind, Site, Violation};
+use crate::trace::{AnySink, Candidate, EventKind, Site, Violation};
 use crate::view::{DiskFigures, ProtocolView};
 use crate::world::World;
 use crate::world::clients::probe::Probe;
@@ -51,6 +51,8 @@ pub(in crate::world) struct Plane {
     pub observed: Index,
     /// Why entries were proposed, for when they are recorded, whichever node records them. By index and term.
     pub reasons: AscendingMap<(Index, Term), Reason>,
+    /// Lists of candidates that reasons have given back, so that a decision allocates none.
+    pub spare_lists: Vec<Vec<Candidate>>,
     /// Looks at every step of every replica.
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
@@ -88,6 +90,7 @@ impl World {
             initial,
             observed: Index::ZERO,
             reasons: AscendingMap::default(),
+            spare_lists: Vec::new(),
             checker: LogChecker::default(),
             packets: crate::world::network::datagram::Packets::new(seed, params.abilities().ordered_links),
             gateway,

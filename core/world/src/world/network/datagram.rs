@@ -115,33 +115,30 @@ impl World {
         let Some(Route { way, due, lost, twin }) = self.route(from, to) else { return };
         let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
         let sent_as = self.emit_routine(sink, Site::Control(from), cause, kind);
-        if self.network.link(way).crowd >= WAY {
+        let link = self.network.link(way);
+        if link.crowd >= WAY {
             let (message, reason) = (sent_as.unwrap_or_default(), DropReason::Full);
             self.emit(sink, Site::Control(from), sent_as, EventKind::MessageDropped { message, what, reason });
             return;
         }
+        let Some(plane) = &mut self.plane else { return };
+        link.crowd += 1;
         // A duplicate is put on its way first.
-        let (sent, first) = (self.now, twin.unwrap_or(due));
-        let packet = || Packet { from, to, way, content, kind: what, sent_as, sent, due: first, lost };
-        if let (Some(slot), Some(_)) = (self.put_packet(way, first, packet), twin) {
+        let (sent, first, vacancy) = (self.now, twin.unwrap_or(due), plane.packets.slots.vacancy());
+        let slot = vacancy.fill(Packet { from, to, way, content, kind: what, sent_as, sent, due: first, lost });
+        self.pending.push_in(Lane::Transit, first, Timer::Packet(slot));
+        if twin.is_some() {
             self.repeat_packet(slot, due);
         }
     }
 
     #[cold]
     fn repeat_packet(&mut self, slot: u32, due: Time) {
-        if let Some(packet) = self.plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned() {
-            self.put_packet(packet.way, due, || Packet { due, ..packet });
-        }
-    }
-
-    /// Returns its slot.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    fn put_packet(&mut self, way: u32, due: Time, packet: impl FnOnce() -> Packet) -> Option<u32> {
-        let slot = self.plane.as_mut()?.packets.slots.insert_with(packet);
-        self.network.link(way).crowd += 1;
+        let Some(slots) = self.plane.as_mut().map(|plane| &mut plane.packets.slots) else { return };
+        let Some(packet) = slots.get(slot).cloned() else { return };
+        self.network.link(packet.way).crowd += 1;
+        let slot = slots.vacancy().fill(Packet { due, ..packet });
         self.pending.push_in(Lane::Transit, due, Timer::Packet(slot));
-        Some(slot)
     }
 
     /// Draws latency, loss and duplication; `None` when there is no such receiver.

@@ -10,7 +10,7 @@ use crate::rng::Rng;
 use crate::scenario;
 use crate::trace::{DropReason, Site};
 use crate::world::network::message::Body;
-use crate::world::network::slots::Slots;
+use crate::world::network::slots::{Slots, Vacancy};
 use crate::world::network::ways::{Ends, Ways};
 
 /// How long a message takes between several control nodes and all other sites, when the scenario does not say.
@@ -136,11 +136,11 @@ impl Network {
         Some((flight, link))
     }
 
-    /// Gives a message on `way` its slot.
+    /// The slot for one more message on `way`.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn put(&mut self, way: u32, flight: impl FnOnce() -> InFlight) -> u32 {
+    pub fn vacancy(&mut self, way: u32) -> Vacancy<'_, InFlight> {
         self.link(way).crowd += 1;
-        self.in_flight.insert_with(flight)
+        self.in_flight.vacancy()
     }
 
     /// A message is on its way no more.

@@ -16,19 +16,36 @@ enum Slot<T> {
     Free { next: u32 },
 }
 
+/// A slot that is to get its value.
+#[must_use]
+pub(in crate::world) struct Vacancy<'a, T> {
+    slot: u32,
+    place: &'a mut Slot<T>,
+}
+
+impl<T> Vacancy<'_, T> {
+    /// Returns the slot.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    pub fn fill(self, value: T) -> u32 {
+        *self.place = Slot::Taken(value);
+        self.slot
+    }
+}
+
 impl<T> Slots<T> {
     pub const EMPTY: Self = Self { slots: Vec::new(), free: 0 };
 
-    /// Stores a value, and returns its slot.
+    /// Takes a slot. A value that is built after this call is written to its place without a copy.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn insert_with(&mut self, value: impl FnOnce() -> T) -> u32 {
-        loop {
-            if let Some(slot @ &mut Slot::Free { next }) = self.slots.get_mut(self.free as usize) {
-                *slot = Slot::Taken(value());
-                return std::mem::replace(&mut self.free, next);
-            }
+    pub fn vacancy(&mut self) -> Vacancy<'_, T> {
+        let slot = self.free;
+        if slot as usize == self.slots.len() {
             self.grow();
         }
+        let place = &mut self.slots[slot as usize];
+        let Slot::Free { next } = *place else { unreachable!("the list has only free slots") };
+        self.free = next;
+        Vacancy { slot, place }
     }
 
     #[cold]

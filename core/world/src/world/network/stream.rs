@@ -72,7 +72,7 @@ impl World {
         self.network.link(way).due = arrives + Duration(u64::from(!retries.is_zero()));
         let (due, idle) = (due_of(soonest, arrives, losses), body.is_heartbeat() || is_dead);
         let cause = self.tell_sent(envelope, due, sink);
-        let slot = self.network.put(way, || InFlight {
+        let slot = self.network.vacancy(way).fill(InFlight {
             envelope: Envelope { cause, ..*envelope },
             way,
             sent: self.now,
@@ -128,7 +128,7 @@ impl World {
         let due = flight.arrives + later;
         let fate = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
         let twin = InFlight { due, fate, idle: true, losses: 0, ..flight.clone() };
-        let slot = self.network.put(twin.way, || twin);
+        let slot = self.network.vacancy(twin.way).fill(twin);
         self.housekeeping += 1;
         self.pending.push(due, Rank::Arrival, Timer::Deliver(slot));
     }
