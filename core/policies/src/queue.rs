@@ -222,6 +222,9 @@ pub trait QueueDiscipline: Send {
     #[doc(hidden)]
     fn explain(&self, now: Time, head: &Item, why: &mut Vec<Candidate>) {
         why.push(Candidate { verdict: Verdict::Chosen, ..Candidate::task(head.task, self.key(now, head)) });
+        if self.len() == 1 {
+            return;
+        }
         self.any(&mut |item| {
             if item.task != head.task && why.len() < CANDIDATES {
                 why.push(Candidate::task(item.task, self.key(now, item)));

@@ -186,6 +186,7 @@ impl Ledger {
 
     /// True when a command was recorded before, so that it changes nothing and may be acknowledged.
     #[must_use]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn knows(&self, command: &Command) -> bool {
         match *command {
             Command::Submit { task, .. } => task.0 < self.forgotten || self.get(task).is_some(),
@@ -219,6 +220,7 @@ impl Ledger {
 
     /// The current attempt number, when a report carries one that can never be current again.
     #[must_use]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn fences(&self, command: &Command) -> Option<u32> {
         let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) = *command else {
             return None;

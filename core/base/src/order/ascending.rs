@@ -111,7 +111,8 @@ impl<K: Copy + Ord, V> AscendingMap<K, V> {
     fn place(&self, key: K) -> Result<usize, usize> {
         match &self.places[..] {
             [(first, _), ..] if *first == key => Ok(0),
-            [.., (last, _)] if *last >= key => self.search(key),
+            [.., (last, _)] if *last == key => Ok(self.places.len() - 1),
+            [.., (last, _)] if *last > key => self.search(key),
             _ => Err(self.places.len()),
         }
     }

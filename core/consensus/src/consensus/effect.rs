@@ -135,6 +135,12 @@ impl<P: Protocol> Outbox<P> {
         self.effects.drain(..)
     }
 
+    /// Drops everything.
+    #[inline]
+    pub fn clear(&mut self) {
+        self.effects.clear();
+    }
+
     /// Everything, in the order in which it was put in.
     #[must_use]
     pub fn into_effects(self) -> Vec<Effect<P>> {

@@ -145,7 +145,7 @@ impl World {
         }
         self.check_office(control, cause, sink);
         let Some(replica) = self.controls[control.index()].replica.as_ref().filter(|_| has_rest) else {
-            return drop(out.drain());
+            return out.clear();
         };
         if writes && let Some(probe) = self.plane.as_mut().and_then(|plane| plane.probe.as_mut()) {
             probe.costs.disk_writes += 1;

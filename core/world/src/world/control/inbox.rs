@@ -101,7 +101,7 @@ impl World {
     }
 
     /// [`World::receive`] for the message of a worker or the gateway. Messages are too large to be wrapped only to be unwrapped.
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn receive_envelope(
         &mut self,
         control: ReplicaId,

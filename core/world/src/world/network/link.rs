@@ -146,9 +146,8 @@ impl Network {
     /// A message is on its way no more.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn take(&mut self, slot: u32) {
-        if let Some((_, link)) = self.flight(slot) {
-            link.crowd -= 1;
-            self.in_flight.remove(slot);
+        if let Some(flight) = self.in_flight.remove(slot) {
+            self.link(flight.way).crowd -= 1;
         }
     }
 

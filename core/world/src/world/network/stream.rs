@@ -158,6 +158,7 @@ impl World {
     pub(in crate::world) fn on_due(&mut self, slot: u32, sink: &mut AnySink<'_>) {
         let Some((flight, link)) = self.network.flight(slot) else { return };
         let Envelope { to, ref body, cause, .. } = flight.envelope;
+        let mut envelope = Envelope { cause: None, ..flight.envelope };
         let (what, message, is_reliable) = (body.kind(), cause.unwrap_or_default(), !body.is_heartbeat());
         self.housekeeping -= usize::from(std::mem::take(&mut flight.idle));
         let reason = match () {
@@ -177,8 +178,6 @@ impl World {
             self.emit(sink, to, cause, EventKind::MessageDropped { message, what, reason });
             return;
         }
-        let Some((flight, _)) = self.network.flight(slot) else { return };
-        let mut envelope = Envelope { cause: None, ..flight.envelope };
         self.network.take(slot);
         envelope.cause = self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what });
         match self.plane.is_some() {
