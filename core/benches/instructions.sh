@@ -16,6 +16,6 @@ count() {
   [[ $(uname -m) != x86_64 ]] || ((each <= $3)) || status=1
 }
 
-count "one server" 100000 4790 mm1.yaml
-count "Raft on 3 nodes" 20000 37400 raft.yaml --set until=30s
+count "one server" 100000 4760 mm1.yaml
+count "Raft on 3 nodes" 20000 37000 raft.yaml --set until=30s
 exit "$status"
