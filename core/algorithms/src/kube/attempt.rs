@@ -73,21 +73,18 @@ impl<'a> Attempt<'a> {
 
     /// Everything that keeps the pod away from a node that is there, in the order of the filters.
     pub(super) fn rejections(&self, node: NodeId) -> Vec<Rejection> {
+        let (pod, known) = (&*self.template.pod, self.cluster.known(node));
         let mut rejections = Vec::new();
         let mut reject = |filter, reason: Option<Reason>| {
             rejections.extend(reason.map(|reason| Rejection::new(filter, reason)));
         };
-        // For most nodes the mark says so, without a look at their labels and taints.
-        if !is_open(self.cluster, self.template, node) {
-            let (pod, known) = (&*self.template.pod, self.cluster.known(node));
-            let is_closed = known.unschedulable && self.template.minds_unschedulable;
-            reject(Filter::NodeUnschedulable, is_closed.then_some(Reason::Unschedulable));
-            let other = pod.node_name.as_ref().filter(|name| **name != known.name);
-            reject(Filter::NodeName, other.map(|name| Reason::OtherNode { wanted: name.clone() }));
-            reject(Filter::TaintToleration, taint::untolerated(pod, known).map(Reason::from));
-            reject(Filter::NodeAffinity, affinity::unselected(pod, known));
-            reject(Filter::NodeAffinity, affinity::is_unmet(pod, known).then_some(Reason::NoTermMet));
-        }
+        let is_closed = known.unschedulable && self.template.minds_unschedulable;
+        reject(Filter::NodeUnschedulable, is_closed.then_some(Reason::Unschedulable));
+        let other = pod.node_name.as_ref().filter(|name| **name != known.name);
+        reject(Filter::NodeName, other.map(|name| Reason::OtherNode { wanted: name.clone() }));
+        reject(Filter::TaintToleration, taint::untolerated(pod, known).map(Reason::from));
+        reject(Filter::NodeAffinity, affinity::unselected(pod, known));
+        reject(Filter::NodeAffinity, affinity::is_unmet(pod, known).then_some(Reason::NoTermMet));
         for reason in fit::lacking(self.cluster, &self.template.demand, node) {
             reject(Filter::NodeResourcesFit, Some(reason));
         }
