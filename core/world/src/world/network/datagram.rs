@@ -17,7 +17,7 @@ use crate::world::control::host::Message;
 use crate::world::control::inbox::Mail;
 use crate::world::control::repair::Repair;
 use crate::world::network::link::{InFlight, WAY};
-use crate::world::network::slots::Slots;
+use crate::world::network::slots::{Slots, Vacancy};
 use crate::world::network::ways::Ends;
 use crate::world::{Timer, World};
 
@@ -115,18 +115,15 @@ impl World {
         let Some(Route { way, due, lost, twin }) = self.route(from, to) else { return };
         let kind = EventKind::MessageSent { to: Site::Control(to), due, what, task: None };
         let sent_as = self.emit_routine(sink, Site::Control(from), cause, kind);
-        let link = self.network.link(way);
-        if link.crowd >= WAY {
+        if self.network.link(way).crowd >= WAY {
             let (message, reason) = (sent_as.unwrap_or_default(), DropReason::Full);
             self.emit(sink, Site::Control(from), sent_as, EventKind::MessageDropped { message, what, reason });
             return;
         }
-        let Some(plane) = &mut self.plane else { return };
-        link.crowd += 1;
         // A duplicate is put on its way first.
-        let (sent, first, vacancy) = (self.now, twin.unwrap_or(due), plane.packets.slots.vacancy());
+        let (sent, first) = (self.now, twin.unwrap_or(due));
+        let Some(vacancy) = self.expect_packet(way, first) else { return };
         let slot = vacancy.fill(Packet { from, to, way, content, kind: what, sent_as, sent, due: first, lost });
-        self.pending.push_in(Lane::Transit, first, Timer::Packet(slot));
         if twin.is_some() {
             self.repeat_packet(slot, due);
         }
@@ -134,11 +131,21 @@ impl World {
 
     #[cold]
     fn repeat_packet(&mut self, slot: u32, due: Time) {
-        let Some(slots) = self.plane.as_mut().map(|plane| &mut plane.packets.slots) else { return };
-        let Some(packet) = slots.get(slot).cloned() else { return };
-        self.network.link(packet.way).crowd += 1;
-        let slot = slots.vacancy().fill(Packet { due, ..packet });
-        self.pending.push_in(Lane::Transit, due, Timer::Packet(slot));
+        if let Some(packet) = self.plane.as_mut().and_then(|plane| plane.packets.slots.get(slot)).cloned()
+            && let Some(vacancy) = self.expect_packet(packet.way, due)
+        {
+            vacancy.fill(Packet { due, ..packet });
+        }
+    }
+
+    /// Counts one more packet on `way`, schedules its arrival, and returns the slot for it.
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
+    fn expect_packet(&mut self, way: u32, due: Time) -> Option<Vacancy<'_, Packet>> {
+        let slots = &mut self.plane.as_mut()?.packets.slots;
+        self.network.link(way).crowd += 1;
+        let vacancy = slots.vacancy();
+        self.pending.push_in(Lane::Transit, due, Timer::Packet(vacancy.slot));
+        Some(vacancy)
     }
 
     /// Draws latency, loss and duplication; `None` when there is no such receiver.

@@ -19,7 +19,7 @@ enum Slot<T> {
 /// A slot that is to get its value.
 #[must_use]
 pub(in crate::world) struct Vacancy<'a, T> {
-    slot: u32,
+    pub slot: u32,
     place: &'a mut Slot<T>,
 }
 
