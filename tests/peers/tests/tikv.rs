@@ -100,7 +100,7 @@ impl Side for Ours {
                 let storage = self.disks[replica].clone();
                 let boot = Boot { id: ReplicaId(replica as u8), params: self.params, membership, storage };
                 self.replicas[replica] = Some(Raft::start(boot, &mut self.out));
-                self.out.drain().for_each(drop);
+                self.out.clear();
             }
             Step::Partition(_) => {}
         }

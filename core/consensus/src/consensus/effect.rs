@@ -135,7 +135,7 @@ impl<P: Protocol> Outbox<P> {
         self.effects.drain(..)
     }
 
-    /// Drops everything.
+    /// Discards all effects.
     #[inline]
     pub fn clear(&mut self) {
         self.effects.clear();
@@ -156,9 +156,7 @@ impl<P: Protocol> Outbox<P> {
     /// Asks for `write` to be made durable.
     #[inline]
     pub fn persist(&mut self, write: P::Write) {
-        if self.whole {
-            self.put(|| Effect::Persist(write));
-        }
+        self.persist_with(|| write);
     }
 
     /// The same for a write that is made in its place in the outbox, and only if it is kept.

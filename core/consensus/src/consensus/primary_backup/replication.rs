@@ -36,9 +36,7 @@ impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
 
 impl<C: Value, S: Value> PrimaryBackup<C, S> {
     fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
-        if out.is_whole() {
-            out.persist((self.durable, Some(Edit::Append(entries.clone()))));
-        }
+        out.persist_with(|| (self.durable, Some(Edit::Append(entries.clone()))));
         self.log.append(entries);
     }
 

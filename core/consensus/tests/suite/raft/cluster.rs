@@ -442,6 +442,6 @@ impl Cluster {
         let setting = Setting { role, commit_index: Index(commit_index) };
         node.replica = Some(Raft::in_setting(boot, setting, &mut self.out));
         node.machine.applied = Index(commit_index);
-        self.out.drain().for_each(drop);
+        self.out.clear();
     }
 }
