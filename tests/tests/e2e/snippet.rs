@@ -162,9 +162,9 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
         page.choose("embed-panel", "gantt").await?;
         drawn(page).await?;
         let _: bool = page.ask(CATCH, vec![]).await?;
-        let (name, media, size, text) = saved(page, "save-html").await?;
+        let (name, media, _, text) = saved(page, "save-html").await?;
         ensure!(name == "switchyard-figure-0-04.000.html" && media.starts_with("text/html"), "{name} {media}");
-        ensure!(size < 4e6, "{size} bytes");
+        ensure!(!text.contains("data-interpreter>"), "a figure without a script carries the interpreter");
         let told = page.text("save-html").await?.unwrap_or_default();
         ensure!(told.contains("MB"), "{told}");
 

@@ -12,6 +12,8 @@ use sha2::{Digest as _, Sha256};
 
 use crate::{pages, playground, programs::SCRIPT, sizes};
 
+/// The page's path in the site.
+pub const TEMPLATE: &str = "embed/offline.tpl";
 /// Starts the program from the parts in the page.
 const START: &str = include_str!("single/start.js");
 
@@ -34,7 +36,7 @@ pub fn write(dist: &Path) -> Result<()> {
         "offline": template.split_inclusive('\n').filter(|line| !line.contains("data-interpreter>")).map(str::len).sum::<usize>(),
     });
     fs::write(dist.join("embed/sizes.json"), told.to_string())?;
-    Ok(fs::write(dist.join("embed/offline.tpl"), template)?)
+    Ok(fs::write(dist.join(TEMPLATE), template)?)
 }
 
 /// The files of the program: what every figure runs, and the words of the second language.

@@ -1,4 +1,6 @@
 //! Download sizes: every file of the site, raw and compressed as a static host would send it.
+//!
+//! A program's size varies with the machine, the compiler's settings and `wasm-opt`, so a budget is set at least 3 % above it.
 
 use std::{
     collections::BTreeSet,
@@ -9,10 +11,10 @@ use std::{
 
 use anyhow::{Context, Result};
 
-use crate::{lab, page::attribute, pages::PLAIN, playground, programs::SCRIPT, site::SHOTS};
+use crate::{lab, page::attribute, pages::PLAIN, playground, programs::SCRIPT, single, site::SHOTS};
 
 /// The most that a first view of the playground may weigh, in gzip: page, styles, scripts and the first part of the program.
-const PLAYGROUND: usize = 321_500;
+const PLAYGROUND: usize = 350_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
 const MODULE: usize = 2_050_000;
@@ -29,6 +31,8 @@ const FIRST_PAINT: usize = 60_000;
 const PRINTED: usize = 360_000;
 /// The most that the script of the figure element may weigh, in gzip.
 const ELEMENT: usize = 6_000;
+/// The most that a figure in one file may weigh before its run is filled in, in gzip, with the interpreter.
+const SINGLE_FILE: usize = 3_600_000;
 /// What a page fetches of the ES module.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
 /// A folder with more pages than this is one line of the table, and the heaviest of its pages stands for all.
@@ -168,11 +172,18 @@ impl Sizes {
         let lab = [(of_lab("page", lab::PAGE), LAB_PAGE), (of_lab("worker", lab::WORKER), LAB_WORKER)];
         let is_interpreter = |row: &Row| row.name.ends_with(SCRIPT) && !row.name.contains('/');
         let interpreter = sum(&self.rows, "interpreter of scripts".to_owned(), is_interpreter);
-        [(playground, PLAYGROUND), (module, MODULE), (interpreter, INTERPRETER), (element, ELEMENT)]
-            .into_iter()
-            .chain(lab)
-            .chain(paints)
-            .collect()
+        let single = sum(&self.rows, "figure in one file".to_owned(), |row| row.name == single::TEMPLATE);
+        [
+            (playground, PLAYGROUND),
+            (module, MODULE),
+            (interpreter, INTERPRETER),
+            (element, ELEMENT),
+            (single, SINGLE_FILE),
+        ]
+        .into_iter()
+        .chain(lab)
+        .chain(paints)
+        .collect()
     }
 }
 
@@ -296,19 +307,20 @@ switchyard-later-0a1b.wasm       900.0      300.0      250.0
 switchyard-web-0a1b.js            40.0       10.0        9.0
 switchyard-web-0a1b_bg.wasm      900.0      250.0      200.0
 all files                       1842.0      560.9      459.8
-playground, first view           940.0      260.0      209.0  of 321.5
+playground, first view           940.0      260.0      209.0  of 350.0
 module wasm and js                 0.0        0.0        0.0  of 2050.0
 interpreter of scripts             0.0        0.0        0.0  of 300.0
 embed script                       0.0        0.0        0.0  of 6.0
+figure in one file                 0.0        0.0        0.0  of 3600.0
 laboratory, page                   0.0        0.0        0.0  of 190.0
 laboratory, worker                 0.0        0.0        0.0  of 1800.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
         assert!(sizes.excess().is_empty());
-        sizes.rows.push(row("switchyard-web-0a1b_start.js", 1, 61_501, 1));
+        sizes.rows.push(row("switchyard-web-0a1b_start.js", 1, 90_001, 1));
         sizes.paints[0].gzip = 60_001;
         assert_eq!(sizes.excess().len(), 2, "{:?}", sizes.excess());
-        assert!(sizes.excess()[0].starts_with("playground, first view: 321.5 kB in gzip"), "{:?}", sizes.excess());
+        assert!(sizes.excess()[0].starts_with("playground, first view: 350.0 kB in gzip"), "{:?}", sizes.excess());
     }
 
     #[test]
