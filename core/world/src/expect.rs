@@ -11,7 +11,7 @@ pub use metrics::{METRICS, Metric, Unit};
 use crate::failure::Failure;
 use crate::predicate::{Facts, Predicate, Subject, released_name};
 use crate::scenario::{Bounds, Scenario};
-use crate::view::View;
+use crate::view::{LayerFigures, View};
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt;
@@ -65,9 +65,25 @@ impl fmt::Display for Claim {
 /// Checks every expectation of `scenario` at the moment of `view` and `facts`, usually the end of the run.
 #[must_use]
 pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
-    let value = |name: &str| value(view, facts, name);
+    let value = |name: &str| value(view, facts, name).filter(|_| !is_over_nothing(view, &released_name(name)));
     let claim = |(name, bounds): (&String, &Bounds)| Claim { name: name.clone(), bounds: *bounds, value: value(name) };
     scenario.expect.iter().map(claim).collect()
+}
+
+/// True for a statistic whose population is empty. Views have 0 there, which would meet any upper bound.
+fn is_over_nothing(view: &View, key: &str) -> bool {
+    let beside = |count: &str| Some(format!("{}.{count}", key.rsplit_once('.')?.0));
+    let is_statistic = ["mean", "p50", "p90", "p95", "p99", "max"].iter().any(|it| key.ends_with(&format!(".{it}")));
+    let population = match key {
+        "makespan" | "fairness" | "prediction_error" => Some("all.tasks".to_owned()),
+        "detector.time_to_detect" => beside("detected"),
+        "clients.success" => beside("requests"),
+        _ if key.starts_with("clients.latency.") => Some("clients.answered".to_owned()),
+        _ if key.ends_with(".weighted_turnaround") || key.ends_with(".fairness") => beside("tasks"),
+        _ if is_statistic => key.rsplitn(3, '.').last().map(|group| format!("{group}.tasks")),
+        _ => None,
+    };
+    population.is_some_and(|count| figure(view, &count) == Some(0.0))
 }
 
 /// The value of what an expectation names: a metric or a condition.
@@ -101,10 +117,12 @@ pub fn figure(view: &View, name: &str) -> Option<f64> {
         "alarms" => {
             named(rest, view.metrics.resilience.as_ref()?.alarms.iter().map(|alarm| (alarm.name.as_str(), alarm)))
         }
-        "layers" => named(
-            rest,
-            view.metrics.clients()?.layers.iter().map(|layer| (view.classes[layer.class.index()].name.as_str(), layer)),
-        ),
+        "layers" => {
+            let (name, metric) = rest.rsplit_once('.')?;
+            let sources =
+                view.metrics.clients()?.layers.iter().filter(|it| view.classes[it.class.index()].name == name);
+            walk(&sources.copied().reduce(LayerFigures::merged)?, metric)
+        }
         "failures" => {
             let (reason, _) = Failure::ALL.into_iter().find(|known| known.1 == rest)?;
             Some(

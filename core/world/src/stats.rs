@@ -7,11 +7,13 @@
 mod flow;
 mod usage;
 mod stopwatch;
+mod gauge;
 mod tails;
 mod histogram;
 mod trend;
 
 pub use flow::Flow;
+pub(crate) use gauge::Gauge;
 pub(crate) use stopwatch::Stopwatch;
 pub use tails::Tails;
 pub use trend::Gatherer;
@@ -102,6 +104,10 @@ impl Mean {
     pub fn record(&mut self, length: Duration) {
         self.count += 1;
         self.sum += u128::from(length.0);
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.count == 0
     }
 
     /// The mean in seconds; 0 of nothing.
@@ -201,6 +207,17 @@ impl ClassStats {
     /// The figures as people read them.
     #[must_use]
     pub fn summary(&self) -> Summary {
+        self.summary_with(std::iter::empty())
+    }
+
+    /// The same, where lateness and tardiness also cover open tasks that are so long past their deadlines.
+    pub(crate) fn summary_with(&self, overdue: impl Iterator<Item = Duration>) -> Summary {
+        let mut with_open = self.due;
+        overdue.for_each(|lateness| with_open.record(lateness.0 as i64));
+        self.summarise(with_open)
+    }
+
+    fn summarise(&self, with_open: Due) -> Summary {
         let mut sums = self.clone();
         sums.recent = Vec::new();
         for sample in &self.recent {
@@ -210,7 +227,7 @@ impl ClassStats {
         let total = sums.sums[3] as f64;
         let fairness =
             if sums.slowdown_squares > 0.0 { total * total / (self.tasks as f64 * sums.slowdown_squares) } else { 0.0 };
-        let Due { due, late, most, tardiness } = self.due;
+        let Due { due, late, .. } = self.due;
         Summary {
             tasks: self.tasks,
             response,
@@ -220,8 +237,8 @@ impl ClassStats {
             fairness,
             due,
             late,
-            max_lateness: most.unwrap_or(0) as f64 / 1e6,
-            mean_tardiness: tardiness as f64 / due.max(1) as f64 / 1e6,
+            max_lateness: with_open.most.unwrap_or(0) as f64 / 1e6,
+            mean_tardiness: with_open.tardiness as f64 / with_open.due.max(1) as f64 / 1e6,
             weighted_turnaround: self.weighted.0 as f64 / self.weighted.1.max(1) as f64 / 1e6,
         }
     }

@@ -385,11 +385,11 @@ pub struct Metrics {
     pub makespan: f64,
     /// Completed tasks per second since the start.
     pub throughput: f64,
-    /// Mean over the nodes of their utilisation, weighted by their processors.
+    /// Busy processor time over the processor time of all nodes, removed ones included.
     pub utilisation: f64,
     /// Mean number of tasks in the system, waiting or running, since the start.
     pub mean_in_system: f64,
-    /// Mean number of waiting tasks since the start.
+    /// Mean number of tasks that neither run nor do I/O, since the start.
     pub mean_waiting: f64,
     /// Mean over the completed tasks of how far their work was from what it was predicted to be, seconds.
     pub prediction_error: f64,
@@ -448,6 +448,7 @@ pub struct Summary {
     /// Tasks that were done after their deadline.
     pub late: u64,
     /// The largest lateness of those that had a deadline, seconds: completion less deadline, negative when all were in time.
+    /// Here and in the tardiness, an open task past its deadline counts as if it ended now.
     pub max_lateness: f64,
     /// Mean over those that had a deadline of how long after it they were done, 0 for those in time; seconds.
     pub mean_tardiness: f64,

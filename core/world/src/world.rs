@@ -74,6 +74,7 @@ use network::link::Network;
 use scheduler::dispatch::Dispatcher;
 use scheduler::explain::{Attempt, Funnels};
 use scheduler::policies::{Choice, Regime};
+use scheduler::route::{CandidateSet, Streams};
 use setup::Setup;
 use std::sync::Arc;
 use timer::Timer;
@@ -132,6 +133,8 @@ pub struct World {
     regime: Regime,
     /// Policies chosen during the run, by the numbers that the ledger knows them by.
     choices: Vec<Choice>,
+    /// The sets of candidates that balancers have chosen among, by their numbers.
+    candidate_sets: Vec<CandidateSet>,
     /// The nodes of the control plane by their ids; exactly one with the control plane `none`.
     controls: Vec<ControlNode>,
     /// What a replicated control plane has besides; `None` with the control plane `none`.
@@ -151,6 +154,8 @@ pub struct World {
     undecided: Vec<NodeId>,
     flow: Flow,
     usage: Usage,
+    /// When a bucket of `usage` or a second of the clients ends.
+    next_reading: Time,
     tails: Tails,
     classes: Vec<ClassStats>,
     /// By tenant: how many of its tasks are done, and the sum of their slowdowns in thousandths.
@@ -225,10 +230,11 @@ impl World {
             keys: KeyBook::new(&setup.keys),
             regime: Regime::new(&setup.policies),
             choices: Vec::new(),
+            candidate_sets: vec![CandidateSet::default()],
             controls: vec![ControlNode::alone(Dispatcher::new(
                 &setup.policies,
                 setup.outline(),
-                Rng::stream(scenario.seed, "balance"),
+                Streams::new(Rng::stream(scenario.seed, "balance"), setup.classes.len()),
                 Rng::stream(scenario.seed, "queue"),
             ))],
             plane: None,
@@ -242,6 +248,7 @@ impl World {
             undecided: Vec::new(),
             flow: Flow::default(),
             usage: Usage::default(),
+            next_reading: Time::ZERO,
             tails: Tails::default(),
             classes: vec![ClassStats::default(); setup.classes.len()],
             shares: vec![(0, 0); setup.tenants.len()],
@@ -364,7 +371,7 @@ impl World {
             self.controls.iter().filter_map(|control| control.replica.as_deref()).map(control::node::Replica::entries);
         let books = (1 + self.controls.len()) * self.tasks.len().min(crate::ledger::RETAINED) * 64;
         200_000
-            + self.workers.len() * WORKER
+            + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>() * WORKER
             + self.tasks.len() * size_of::<clients::source::Task>()
             + books
             + self.resilience.as_ref().map_or(0, |state| state.weight(self.workers.len()))
@@ -442,7 +449,7 @@ impl World {
         self.steps += 1;
         let (at, timer) = self.pending.pop_seen();
         debug_assert!(at >= self.now, "time goes forward");
-        if at >= self.usage.end() {
+        if at >= self.next_reading {
             self.read_meters(at);
         }
         self.now = at;
@@ -457,7 +464,7 @@ impl World {
 
     #[inline]
     fn decide(&mut self, sink: &mut AnySink<'_>) {
-        if let Some(control) = self.undecided_control() {
+        if let Some(control) = self.undecided_control().filter(|control| !self.awaits_replicas(*control)) {
             self.controls[control.index()].dispatcher.undecided = false;
             self.dispatch(control, sink);
             // Jobs come once the central queue has nothing more to decide.
@@ -471,6 +478,12 @@ impl World {
             self.workers[node.index()].undecided = false;
             self.schedule_worker(node, sink);
         }
+    }
+
+    /// True while workers decide first: else the first replica that starts at an instant would get every request that waits.
+    #[inline]
+    fn awaits_replicas(&self, control: ReplicaId) -> bool {
+        self.is_elastic() && !self.undecided.is_empty() && !self.controls[control.index()].dispatcher.parked.is_empty()
     }
 
     /// A control node whose dispatcher has something to decide.

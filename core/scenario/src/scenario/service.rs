@@ -60,14 +60,14 @@ pub struct ServiceSpec {
     /// or else 0.
     #[serde(default, skip_serializing_if = "is_default")]
     pub requests: Amounts,
-    /// Resource limits: they bound the requests, and `cpu` the tasks that a container serves at once. Default: no limits.
+    /// Resource limits: they bound the requests, the tasks that a container serves at once, and its CPU use. Default: no limits.
     #[serde(default, skip_serializing_if = "is_default")]
     pub limits: Amounts,
     /// Dependencies: a map from service names to the condition that each must reach before this service's first
     /// container is created. Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub depends_on: BTreeMap<String, Condition>,
-    /// Start-up time: from the start of a container until it serves. Only a health check notices it. Default 0 s.
+    /// Start-up time: from the start of a container until it serves. It is not ready before that. Default 0 s.
     #[serde(default, skip_serializing_if = "is_default")]
     pub start: Duration,
     /// Shutdown time: from the stop signal until a container has ended. Default 0 s.

@@ -1,6 +1,6 @@
 //! The numbers of waiting and running tasks: exact integrals over time, and a time series in bounded buckets.
 
-use super::FIRST_WIDTH;
+use super::{FIRST_WIDTH, Gauge};
 use crate::clock::{Duration, Time};
 use crate::view::{SERIES_BUCKETS, Series};
 
@@ -9,6 +9,8 @@ use crate::view::{SERIES_BUCKETS, Series};
 pub struct Flow {
     waiting: u32,
     running: u32,
+    /// Tasks that do I/O.
+    blocked: Gauge,
     /// Up to where everything is integrated.
     last: Time,
     /// Integrals over the closed buckets, in task microseconds.
@@ -34,6 +36,7 @@ impl Default for Flow {
         Self {
             waiting: 0,
             running: 0,
+            blocked: Gauge::default(),
             last: Time::ZERO,
             closed: [0; 2],
             open: [0; 2],
@@ -81,6 +84,26 @@ impl Flow {
     pub fn complete(&mut self, now: Time) {
         self.leave(now);
         self.open_completed += 1;
+    }
+
+    /// A waiting task does I/O from `now` on.
+    pub(crate) fn block(&mut self, now: Time) {
+        self.leave(now);
+        self.blocked.set(now, self.blocked.count + 1);
+    }
+
+    #[cold]
+    pub(crate) fn unblock(&mut self, now: Time) {
+        self.wait(now);
+        self.blocked.set(now, self.blocked.count - 1);
+    }
+
+    pub(crate) fn blocked(&self) -> u64 {
+        self.blocked.count.into()
+    }
+
+    pub(crate) fn mean_blocked(&self, now: Time) -> f64 {
+        self.blocked.area(now) / (now.0 as f64).max(1.0)
     }
 
     /// How many wait now.

@@ -78,7 +78,7 @@ pub struct ClientFigures {
     pub attempts: u64,
     /// Answers in time, per second.
     pub goodput: f64,
-    /// The share of ended requests that were answered.
+    /// The share of answered requests among those that have ended or are stalled.
     pub success: f64,
     /// Attempts for each request.
     pub amplification: f64,
@@ -86,7 +86,7 @@ pub struct ClientFigures {
     pub wasted: f64,
     /// From the start of a request to its answer.
     pub latency: Stat,
-    /// Whole seconds in which more than a tenth of the requests that ended had failed.
+    /// Whole seconds in which more than 10 % of the requests failed or stalled, and those after them until the next answer.
     pub outage: f64,
     /// How long ago the last such second ended; the length of the run if there was none.
     pub calm: f64,
@@ -141,6 +141,22 @@ pub struct LayerFigures {
     pub retrying: u64,
     /// Attempts for each request.
     pub amplification: f64,
+}
+
+impl LayerFigures {
+    /// Two sources of one class together.
+    pub(crate) fn merged(self, other: Self) -> Self {
+        let (requests, attempts) = (self.requests + other.requests, self.attempts + other.attempts);
+        Self {
+            class: self.class,
+            requests,
+            attempts,
+            answered: self.answered + other.answered,
+            failed: self.failed + other.failed,
+            retrying: self.retrying + other.retrying,
+            amplification: attempts as f64 / requests.max(1) as f64,
+        }
+    }
 }
 
 /// One client.

@@ -10,12 +10,14 @@ impl World {
         let network = [&mut self.network.rng, &mut self.network.bad_luck];
         let sources = self.sources.iter_mut().flat_map(|source| source.streams());
         let packets = self.plane.iter_mut().map(|plane| &mut plane.packets.rng);
-        let controls = self
-            .controls
-            .iter_mut()
-            .flat_map(|node| node.replica.iter_mut().map(|replica| &mut replica.rng).chain([&mut node.dispatcher.rng]));
+        let controls = self.controls.iter_mut().flat_map(|node| {
+            node.replica.iter_mut().map(|replica| &mut replica.rng).chain([&mut node.dispatcher.rng.common])
+        });
         for (place, rng) in (0..).zip(network.into_iter().chain(sources).chain(packets).chain(controls)) {
             *rng = Rng::at(chance, [place, 0]);
+        }
+        for (index, rng) in (0..).zip(self.controls.iter_mut().flat_map(|node| &mut node.dispatcher.rng.by_class)) {
+            *rng = Rng::at(chance, [index, 1]);
         }
     }
 }

@@ -3,12 +3,14 @@
 //! | module | holds |
 //! | --- | --- |
 //! | `source` | classes of arrivals, and every task of the run |
+//! | `timing` | the parts of a task's turnaround time |
 //! | `keys` | the keys that tasks are about |
 //! | `dependencies` | tasks that wait for others |
 //! | `gateway` | the clients' side of a replicated control plane: sessions, patience, repeated requests |
 //! | `probe` | the client that measures a control plane |
 
 pub(super) mod source;
+mod timing;
 pub(super) mod keys;
 pub(super) mod dependencies;
 pub(super) mod gateway;

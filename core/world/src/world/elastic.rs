@@ -6,7 +6,7 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `replicas` | the containers that serve a class: their slots and meters |
+//! | `endpoints` | the containers that serve a class |
 //! | `horizontal` | from meters to a number of containers |
 //! | `pools` | nodes that are ordered, join, and are taken back |
 //! | `shrink` | nodes that are unneeded or too dear |
@@ -16,7 +16,7 @@
 //! | `sharding` | the shards, for pictures |
 //! | `figures` | the bill, the trend and the view |
 
-mod replicas;
+mod endpoints;
 mod horizontal;
 mod pools;
 mod shrink;
@@ -28,7 +28,7 @@ mod figures;
 
 use super::{Timer, World};
 use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
+use crate::ids::{NodeId, Seq};
 use crate::ledger::{Command, ContainerCommand};
 use crate::scenario::{Autoscale, Scenario, Shared};
 use crate::trace::{Adjustment, AnySink, Incident, Site};
@@ -42,8 +42,6 @@ pub(super) struct Elastic {
     spec: Shared<Autoscale>,
     /// In the order of `spec.services`.
     scalers: Vec<horizontal::Scaler>,
-    /// By node: the tasks that the ledger has as given to it.
-    assigned: Vec<u32>,
     pools: pools::Pools,
     store: Option<store::Store>,
     trend: Trend,
@@ -64,14 +62,13 @@ impl World {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
         let elastic = Elastic {
             scalers: spec.services.iter().filter_map(|scaler| self.scaler(scaler)).collect(),
-            assigned: Vec::new(),
             pools: pools::Pools::new(scenario.seed),
             store: scenario.data.clone().map(|data| self.found_store(data, scenario)),
             trend: figures::trend(self.setup.until),
             spec: spec.clone(),
         };
         self.host_elastic(elastic);
-        self.sync_replicas();
+        self.sync_endpoints();
         for (place, scaler) in (0..).zip(&spec.services) {
             self.after(scaler.every, Timer::ScaleService(place));
         }
@@ -86,6 +83,7 @@ impl World {
     }
 
     /// True in a run with autoscalers or data.
+    #[inline]
     pub(super) fn is_elastic(&self) -> bool {
         self.resilience.as_ref().is_some_and(|host| host.elastic.is_some())
     }
@@ -109,32 +107,19 @@ impl World {
     #[inline(never)]
     pub(super) fn note_elastic(&mut self, command: Command) {
         match command {
-            Command::Submit { task, .. } => self.on_request(task),
-            Command::Assign { task, node } => self.on_request_given(task, node),
-            Command::Return { task, .. } | Command::Requeue { task, .. } => self.on_request_left(task),
-            Command::Finish { task, .. } => {
-                self.on_request_left(task);
-                self.on_request_ended(task);
-            }
-            Command::Reject { task } => self.on_request_ended(task),
+            Command::Submit { task, .. } => self.count_backlog(task, 1),
+            Command::Finish { task, .. } | Command::Reject { task } => self.count_backlog(task, -1),
             Command::Join { boot: 2.., .. } => {
                 state!(self).store.iter_mut().for_each(|store| store.must_plan = true);
-                self.sync_replicas();
+                self.sync_endpoints();
             }
             Command::Container(
                 ContainerCommand::Report { .. } | ContainerCommand::Stop { .. } | ContainerCommand::Displace { .. },
             )
             | Command::NodeDown { .. }
-            | Command::NodeUp { .. } => self.sync_replicas(),
+            | Command::NodeUp { .. } => self.sync_endpoints(),
             _ => {}
         }
-    }
-
-    /// Narrows the eligible workers to those that can serve the task and have its shard.
-    #[inline(never)]
-    pub(super) fn narrow_elastic(&mut self, control: ReplicaId, task: TaskId) {
-        self.narrow_to_replicas(control, task);
-        self.narrow_to_holders(control, task);
     }
 
     fn after(&mut self, delay: Duration, timer: Timer) {

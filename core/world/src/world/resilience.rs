@@ -7,6 +7,7 @@
 //! | `callers` | the clients of each source with their guards; closed loops |
 //! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
 //! | `tally` | what the clients saw, in figures |
+//! | `outage` | the seconds of outage, and requests that are stalled |
 //! | `serving` | the server's side: admission, deadlines, errors, calls to the next layer |
 //! | `detection`, `peers` | the failure detector and its figures; the host of a membership protocol |
 //! | `healing` | signals to the healing rules, and their remedies |
@@ -18,6 +19,7 @@
 mod callers;
 mod requests;
 mod tally;
+mod outage;
 mod serving;
 mod detection;
 mod peers;
@@ -166,7 +168,8 @@ impl World {
         }
         let healing = &state.healing;
         Some(Box::new(ResilienceView {
-            clients: (!state.groups.is_empty()).then(|| state.client_figures(self.now)),
+            clients: (!state.groups.is_empty())
+                .then(|| state.client_figures(self.now, self.outages_until(state, self.now).0)),
             detector: state.detection.as_ref().map(|detection| detection.figures(self.now)),
             healing: healing.figures,
             alarms: state.alarms.iter().map(|alarm| alarm.view.clone()).collect(),

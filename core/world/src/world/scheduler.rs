@@ -5,6 +5,7 @@
 //! | `policies` | the policies in force, and changes of them |
 //! | `nodes` | the table of nodes, and which are eligible |
 //! | `dispatch` | early and late binding |
+//! | `route` | the candidates for a task that not every node may run |
 //! | `place` | placement of several waiting tasks at once |
 //! | `explain` | keeps what a filter-and-score decision was made from |
 //! | `detection` | which workers are taken for lost |
@@ -13,6 +14,7 @@
 
 pub(super) mod policies;
 pub(super) mod nodes;
+pub(super) mod route;
 pub(super) mod dispatch;
 pub(super) mod place;
 pub(super) mod explain;

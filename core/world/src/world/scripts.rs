@@ -117,9 +117,8 @@ impl World {
 
     fn next_item(&self) -> Option<Item> {
         let first = |queue: &dyn QueueDiscipline| queue.first(self.now, 1).pop();
-        let running =
-            || self.workers.iter().find_map(|worker| Some(worker.progress(worker.running.first()?, self.now)));
-        let waiting = || self.workers.iter().find_map(|worker| first(&*worker.queue));
+        let running = || self.workers.iter().find_map(|worker| worker.progress(self.now).next());
+        let waiting = || self.workers.iter().flat_map(|worker| worker.servers()).find_map(|it| first(&*it.queue));
         first(&*self.dispatcher().central).or_else(waiting).or_else(running)
     }
 }

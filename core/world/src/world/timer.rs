@@ -1,6 +1,7 @@
 //! Timers: the kinds of entries in the event queue, and their dispatch to handlers.
 
 use super::World;
+use super::workers::server::ServerId;
 use crate::failure::Failure;
 use crate::ids::{ContainerId, NodeId, ReplicaId, RequestId, TaskId};
 use crate::trace::AnySink;
@@ -44,18 +45,18 @@ pub(super) enum Timer {
         /// Its low byte: a timer has eight bytes.
         attempt: u8,
     },
-    /// The I/O of a task that is bound to a worker is done.
+    /// The I/O of a task is done.
     Unblock {
         node: NodeId,
         task: TaskId,
     },
-    /// The I/O of a task that returns to the central queue is done.
+    /// A task returns from its I/O to the central queue.
     Wake {
         control: ReplicaId,
         task: TaskId,
     },
-    /// A worker's queue changes its order by itself.
-    Boost(NodeId),
+    /// A server's queue changes its order by itself.
+    Boost(ServerId),
     /// So does the central queue.
     BoostCentral(ReplicaId),
     /// Something happens to a container on a worker.
@@ -135,7 +136,7 @@ impl World {
             Timer::Run { node, task, attempt } => self.on_run_end(node, task, attempt, sink),
             Timer::Unblock { node, task } => self.on_unblock(node, task, sink),
             Timer::Wake { control, task } => self.on_wake(control, task, sink),
-            Timer::Boost(node) => self.on_boost(node, sink),
+            Timer::Boost(server) => self.on_boost(server, sink),
             Timer::BoostCentral(control) => self.on_boost_central(control, sink),
             Timer::Container { node, container } => self.on_container_due(node, container, sink),
             Timer::Deliver(slot) => self.on_due(slot, sink),

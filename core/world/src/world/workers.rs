@@ -2,17 +2,25 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `worker` | its queue, its room, and what it hears from the control plane |
+//! | `worker` | a machine, and what it hears from the control plane |
+//! | `server` | a queue with its processors |
+//! | `replica` | the server of a container, and its share of the processors |
 //! | `run` | starts, slices and ends of tasks |
+//! | `context_switch` | the time between two tasks |
+//! | `interrupt` | crashes, pauses and changes of speed |
 //! | `io` | tasks that wait for an I/O |
 //! | `processor_sharing` | all tasks at once, each slower |
 //! | `agent` | containers on a worker: pulls, starts, health checks, restarts |
-//! | `colocation` | requests that pass the queue, and tasks that lose their room to containers |
+//! | `colocation` | tasks that lose their room to containers |
 //! | `reports` | results that are repeated until a leader has recorded them |
 //! | `results` | those results on its disk |
 
 pub(super) mod worker;
+pub(super) mod server;
+pub(super) mod replica;
 pub(super) mod run;
+mod context_switch;
+mod interrupt;
 pub(super) mod io;
 pub(super) mod processor_sharing;
 pub(super) mod agent;

@@ -84,8 +84,8 @@ impl World {
     pub(in crate::world) fn resumed(&mut self, item: Item) -> Item {
         if self.tasks.get(item.task).is_some_and(|task| task.runs > 0) {
             let stray = self.workers.iter().find_map(|worker| {
-                let running = worker.running.iter().find(|running| running.item.task == item.task)?;
-                Some(worker.progress(running, self.now))
+                let running = worker.own.running.iter().find(|running| running.item.task == item.task)?;
+                Some(worker.own.progress(running, self.now))
             });
             stray.map(|stray| self.save(&stray));
         }
@@ -99,7 +99,8 @@ impl World {
     #[inline(never)]
     pub(in crate::world) fn roll_back_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &self.workers[node.index()];
-        let running: Vec<_> = worker.running.iter().map(|it| (worker.progress(it, self.now), it.started)).collect();
+        let running: Vec<_> =
+            worker.own.running.iter().map(|it| (worker.own.progress(it, self.now), it.started)).collect();
         for (item, started) in running {
             self.roll_back(node, item, started, sink);
         }

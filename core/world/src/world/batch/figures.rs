@@ -107,11 +107,14 @@ impl World {
     /// Counts what the workers run among the jobs, and among the queues.
     fn count_running(&self, jobs: &mut [BatchJobView]) -> Usage<'_> {
         let batch = self.batch();
-        let up =
-            self.workers.iter().filter(|worker| worker.is_reachable()).map(|worker| worker.capacity.amounts::<i64>());
+        let up = self
+            .workers
+            .iter()
+            .filter(|worker| worker.is_reachable())
+            .map(|worker| worker.own.capacity.amounts::<i64>());
         let mut usage =
             batch.plan.queues.usage(up.fold([0; 3], |sum: Amounts, it| std::array::from_fn(|at| sum[at] + it[at])));
-        for running in self.workers.iter().flat_map(|worker| &worker.running) {
+        for running in self.workers.iter().flat_map(|worker| &worker.own.running) {
             let Some(member) = batch.member(running.item.task) else { continue };
             usage.add(batch.plan.queue_of[member.job], running.item.demand.amounts(), 1);
             let is_current =

@@ -27,11 +27,11 @@ impl World {
             self.due(self.now + late.every, Timer::Speculate);
         }
         let Some(control) = self.serving_control() else { return };
-        let progress = |worker: &Worker| worker.finished as f64 / f64::from(worker.capacity.cpu);
+        let progress = |worker: &Worker| worker.finished as f64 / f64::from(worker.own.capacity.cpu);
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
         let least = quantile(in_service().map(progress).collect(), late.slow);
         let slow: Vec<_> = self.workers.iter().map(|worker| progress(worker) < least).collect();
-        let processors: f64 = in_service().map(|worker| f64::from(worker.capacity.cpu) / 1_000.0).sum();
+        let processors: f64 = in_service().map(|worker| f64::from(worker.own.capacity.cpu) / 1_000.0).sum();
         let batch = self.batch_mut();
         batch.slow = slow;
         let books = batch.books_mut(control);
@@ -69,8 +69,8 @@ impl World {
             let (Some(member), Some(task)) = (batch.member(given.task), self.tasks.get(given.task)) else { continue };
             // A task on a node that has crashed shows no progress.
             let worker = &self.workers[given.node.index()];
-            let here = worker.running.iter().find(|running| running.item.task == given.task);
-            let done = here.map_or(member.saved, |running| worker.progress(running, self.now).done);
+            let here = worker.own.running.iter().find(|running| running.item.task == given.task);
+            let done = here.map_or(member.saved, |running| worker.own.progress(running, self.now).done);
             let share =
                 done.saturating_sub(member.saved).0 as f64 / task.work.saturating_sub(member.saved).0.max(1) as f64;
             let copied = progress.slots[member.index].is_copied || batch.cancellation(given.task).is_some();

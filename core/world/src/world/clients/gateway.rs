@@ -287,9 +287,9 @@ impl World {
         gateway.hear(from, self.now);
         match *body {
             Body::Recorded { command: Command::Write { sent, letter: None } } => {
-                if let Some(probe) = &mut plane.probe {
-                    probe.on_answer(sent, self.now);
-                }
+                let way = self.network.mean_latency + self.distance(Site::Control(from), Site::Gateway, || None);
+                let now = self.now;
+                self.probe().into_iter().for_each(|probe| probe.on_answer(sent, way, now));
             }
             Body::Recorded { command } => {
                 let number = number_of(&command);

@@ -5,6 +5,7 @@
 
 use crate::balance::Key;
 use crate::ids::{NodeId, TaskId};
+use crate::world::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -47,14 +48,13 @@ impl KeyNames {
 #[derive(Clone, Debug)]
 pub(in crate::world) struct KeyBook {
     names: Arc<KeyNames>,
-    /// By number and by place: the node that the last task of the key was given to.
-    numbered: Vec<Option<NodeId>>,
-    named: Vec<Option<NodeId>>,
+    /// By tier, for numbered and for named keys: the node that the last task of each key was given to.
+    last: Vec<[Vec<Option<NodeId>>; 2]>,
 }
 
 impl KeyBook {
     pub fn new(names: &Arc<KeyNames>) -> Self {
-        Self { names: names.clone(), numbered: Vec::new(), named: Vec::new() }
+        Self { names: names.clone(), last: Vec::new() }
     }
 
     /// The key with this name, new or known.
@@ -72,16 +72,26 @@ impl KeyBook {
     }
 
     /// A task of this key is given to `node`; true when the one before was given to another.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn moves(&mut self, key: TaskKey, node: NodeId) -> bool {
+    fn moves(&mut self, tier: usize, key: TaskKey, node: NodeId) -> bool {
+        self.last.resize_with(self.last.len().max(tier + 1), Default::default);
+        let [numbered, named] = &mut self.last[tier];
         let (nodes, place) = match key {
             TaskKey::Own => return false,
-            TaskKey::Numbered(number) => (&mut self.numbered, number as usize),
-            TaskKey::Named(place) => (&mut self.named, place as usize),
+            TaskKey::Numbered(number) => (numbered, number as usize),
+            TaskKey::Named(place) => (named, place as usize),
         };
         if nodes.len() <= place {
             nodes.resize(place + 1, None);
         }
         nodes[place].replace(node).is_some_and(|before| before != node)
+    }
+}
+
+impl World {
+    /// A task with a key is given to a node. A class with a service or nodes of its own has its own keys.
+    pub(in crate::world) fn count_remapping(&mut self, id: TaskId, node: NodeId) {
+        let Some(task) = self.tasks.get(id) else { return };
+        let tier = if self.is_request(id) || !self.own_workers(id).is_empty() { task.class.index() + 1 } else { 0 };
+        self.counts.moved += u64::from(self.keys.moves(tier, task.traits.key, node));
     }
 }

@@ -6,6 +6,7 @@ use crate::ids::ReplicaId;
 use crate::ledger::Command;
 use crate::pending::Rank;
 use crate::scenario::Compare;
+use crate::stats::Mean;
 use crate::trace::{AnySink, Site};
 use crate::view::{Failover, ProbeFigures};
 use crate::world::network::message::Body;
@@ -33,8 +34,9 @@ pub(in crate::world) struct Probe {
     answered: u64,
     /// When the write after the last answered one is sent.
     awaited: Time,
-    /// How many answers came in time, and what they took in all.
-    timely: (u64, Duration),
+    /// The times to the answers that came in time, and to the others, without the client's own way.
+    timely: Mean,
+    late: Mean,
     outages: Outages,
     /// Answered writes by their places in the log, ascending.
     promised: VecDeque<(Index, Term)>,
@@ -64,9 +66,10 @@ impl Probe {
         Self { every: compare.probe, timeout: compare.timeout, ..Self::default() }
     }
 
-    /// The write that was sent at `sent` is answered.
+    /// The write that was sent at `sent` is answered by a node that is `way` from the client.
     #[inline(never)]
-    pub fn on_answer(&mut self, sent: Time, now: Time) {
+    pub fn on_answer(&mut self, sent: Time, way: Duration, now: Time) {
+        let commit = now.since(sent + way + way);
         self.answered += 1;
         if self.answered == 1 {
             self.costs = Costs::default();
@@ -74,8 +77,9 @@ impl Probe {
             return;
         } else if sent > self.awaited || now.since(sent) > self.timeout {
             self.outages = self.outages.with(self.awaited, now);
+            self.late.record(commit);
         } else {
-            self.timely = (self.timely.0 + 1, self.timely.1 + now.since(sent));
+            self.timely.record(commit);
         }
         self.awaited = sent + self.every;
         if let Some((_, failover)) = self.failover.as_mut().filter(|(_, failover)| sent >= failover.fault) {
@@ -97,12 +101,15 @@ impl Probe {
     }
 
     #[inline(never)]
-    pub fn figures(&self, now: Time, broken: bool) -> ProbeFigures {
-        let unavailable = self.answered > 0 && now > self.awaited + self.timeout;
+    pub fn figures(&self, now: Time, until: Time, broken: bool) -> ProbeFigures {
+        // The first election is no outage, unless the run ends before it does.
+        let has_begun = self.answered > 0 || now >= until && !self.every.is_zero();
+        let unavailable = has_begun && now > self.awaited + self.timeout;
         let outages = if unavailable { self.outages.with(self.awaited, now) } else { self.outages };
         let per = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
         let Costs { commands, disk_writes, messages, transit } = self.costs;
-        let (answer, round_trip) = (per(self.timely.1.0, self.timely.0), 2.0 * per(transit.0, messages));
+        let commit = if self.timely.is_empty() { self.late } else { self.timely };
+        let round_trip = 2.0 * per(transit.0, messages) / 1e6;
         ProbeFigures {
             answered: self.answered,
             longest_outage: outages.longest.as_secs_f64(),
@@ -111,7 +118,7 @@ impl Probe {
             unavailable,
             messages: per(messages, commands),
             disk_writes: per(disk_writes, commands),
-            round_trips: if round_trip > 0.0 { (answer / round_trip - 1.0).max(0.0) } else { 0.0 },
+            round_trips: if round_trip > 0.0 { commit.mean() / round_trip } else { 0.0 },
             lost: self.lost,
             broken,
             failover: self.failover.map(|(_, failover)| failover).filter(|_| self.answered > 0),
@@ -194,10 +201,10 @@ mod tests {
         let mut probe = Probe::new(&Compare::default());
         // Writes 220 to 490 get no answer; 520 and 530 get theirs late, which prolongs that outage.
         for (sent, answered) in [(200, 220), (210, 230), (500, 520), (510, 530), (520, 640), (530, 700)] {
-            probe.on_answer(at(sent + 1_000), at(answered + 1_000));
+            probe.on_answer(at(sent + 1_000), Duration::ZERO, at(answered + 1_000));
         }
         assert_eq!((probe.outages.longest.0, probe.outages.total.0), (480_000, 480_000));
-        let going_on = probe.figures(at(2_220), false);
+        let going_on = probe.figures(at(2_220), Time::NEVER, false);
         assert!(going_on.unavailable && going_on.longest_outage == 1.0);
     }
 }

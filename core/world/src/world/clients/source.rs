@@ -5,7 +5,7 @@
 
 use crate::clock::{Duration, Time};
 use crate::dist::ArrivalSampler;
-use crate::ids::{ClassId, Resources, Seq, TaskId};
+use crate::ids::{ClassId, ContainerId, Resources, Seq, TaskId};
 use crate::ledger::RETAINED;
 use crate::pending::Rank;
 use crate::queue::{Item, Left};
@@ -33,8 +33,14 @@ pub(in crate::world) struct Task {
     pub first_run: Option<Time>,
     /// On how many workers it runs: more than one while a node that was declared dead goes on with it.
     pub runs: u16,
-    /// How long it ran or did I/O, lost attempts included.
+    /// Invariant: false while it runs, and once it has ended.
+    pub in_io: bool,
+    /// How long it ran or did I/O until `busy_since`, lost attempts included.
     pub ran: Duration,
+    /// When it last began to run or to do I/O.
+    pub busy_since: Time,
+    /// The container that a request was last given to.
+    pub container: Option<ContainerId>,
     pub ended: Option<Time>,
     /// What its work was predicted to be when it was first dispatched; `None` when that is what it is.
     pub predicted: Option<Duration>,
@@ -265,7 +271,10 @@ impl World {
             proposed: None,
             first_run: None,
             runs: 0,
+            in_io: false,
             ran: Duration::ZERO,
+            busy_since: arrival,
+            container: None,
             ended: None,
             predicted: None,
             forecast: false,

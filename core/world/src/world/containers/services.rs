@@ -327,13 +327,13 @@ impl World {
 
     /// Whether a node can have one more container of a service beside those that were put there.
     fn has_room(&self, node: NodeId, of: &ServiceSetup) -> bool {
-        let Worker { marks, agent, free, .. } = &self.workers[node.index()];
+        let Worker { marks, agent, own, .. } = &self.workers[node.index()];
         let taken = |name: &String| -> u64 {
             let services = agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);
             services.filter_map(|spec| spec.extended().get(name)).sum()
         };
         let has = |name: &String| marks.extended.get(name).copied().unwrap_or(0);
-        free.fits(&of.demand)
+        own.free.fits(&of.demand)
             && marks.containers.is_none_or(|most| agent.hosted.len() < most as usize)
             && of.spec.extended().iter().all(|(name, amount)| taken(name) + amount <= has(name))
     }

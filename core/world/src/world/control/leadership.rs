@@ -21,6 +21,7 @@ use crate::world::control::propose::Grounds;
 use crate::world::network::message::Body;
 use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::scheduler::policies::Choice;
+use crate::world::scheduler::route::Streams;
 
 impl World {
     /// A dispatcher with nothing in it, under the policies that a node's ledger has in force.
@@ -46,12 +47,17 @@ impl World {
         }
         let (seed, term) = self.plane.as_ref().map_or((0, Term(0)), |plane| (plane.seed, self.term_of(control)));
         let chance = |what| Rng::stream(seed, &format!("{what}/{term}"));
-        Dispatcher::new(&policies, self.setup.outline(), chance("balance"), chance("queue"))
+        Dispatcher::new(
+            &policies,
+            self.setup.outline(),
+            Streams::new(chance("balance"), self.setup.classes.len()),
+            chance("queue"),
+        )
     }
 
     /// A dispatcher for a node that does not serve.
     pub(in crate::world) fn no_dispatcher(&self) -> Dispatcher {
-        Dispatcher::new(&self.setup.policies, None, Rng::stream(0, ""), Rng::stream(0, ""))
+        Dispatcher::new(&self.setup.policies, None, Streams::new(Rng::stream(0, ""), 0), Rng::stream(0, ""))
     }
 
     /// The latest term that a node has seen; 0 while it is down.

@@ -14,6 +14,7 @@ use crate::trace::{
     AnySink, DiskEvent, EventKind, Invariant, MessageKind, RejectReason, RequeueReason, Site, Violation, Why,
 };
 use crate::world::World;
+use crate::world::clients::keys::TaskKey;
 use crate::world::control::node::ControlNode;
 use crate::world::network::message::{Body, Stopped};
 use crate::world::scheduler::dispatch::Dispatcher;
@@ -103,9 +104,11 @@ impl World {
             }
             Command::Reject { task } => self.note_rejected(control, task, grounds, sink),
             Command::Assign { task, node } => {
-                if let Some(task) = self.tasks.get_mut(task) {
-                    task.attempt = attempt;
-                    self.counts.moved += u64::from(self.keys.moves(task.traits.key, node));
+                if let Some(known) = self.tasks.get_mut(task) {
+                    known.attempt = attempt;
+                    if known.traits.key != TaskKey::Own {
+                        self.count_remapping(task, node);
+                    }
                 }
                 match grounds.why {
                     Some(why) => {
@@ -278,7 +281,7 @@ impl World {
             self.report(violation, cause, sink);
             return cause;
         }
-        task.ended = Some(now);
+        task.end(&mut self.flow, now);
         let turnaround = now.since(task.arrival);
         let response = task.first_run.unwrap_or(now).since(task.arrival);
         self.note_end(id, Some(node));
@@ -294,9 +297,6 @@ impl World {
         self.misjudged.record(Duration(predicted.0.abs_diff(task.work.0)));
         self.counts.completed += 1;
         self.last_completion = now;
-        if task.runs > 0 {
-            self.flow.stop(now); // a node that was declared dead still runs it
-        }
         self.flow.complete(now);
         self.tails.record(now, turnaround);
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
@@ -373,12 +373,9 @@ impl World {
         if task.ended.is_some() {
             return grounds.cause; // recorded anew after a disk had lost it
         }
-        task.ended = Some(self.now);
+        task.end(&mut self.flow, self.now);
         self.counts.missed += u64::from(task.traits.deadline.is_some());
         self.counts.rejected += 1;
-        if task.runs > 0 {
-            self.flow.stop(self.now); // a node that was declared dead still runs it
-        }
         self.flow.leave(self.now);
         self.note_end(id, None);
         self.counts.cancelled += u64::from(self.is_cancelled(id) || self.is_cancelled_member(id));

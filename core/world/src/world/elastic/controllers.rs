@@ -24,8 +24,9 @@ impl World {
     #[must_use]
     pub fn container_load(&self, container: ContainerId) -> Option<f64> {
         self.scalers().iter().find_map(|scaler| {
-            let place = scaler.replicas.binary_search_by_key(&container, |replica| replica.container).ok()?;
-            Some(f64::from(scaler.replicas[place].busy.count) / f64::from(scaler.slots))
+            let node = scaler.endpoints.ready().find(|endpoint| endpoint.container == Some(container))?.node;
+            let server = self.server_of(node, container).map(|id| &self.workers[id]);
+            Some(server.map_or(0.0, |server| (server.running.len() as f64 / f64::from(scaler.slots)).min(1.0)))
         })
     }
 
@@ -43,7 +44,7 @@ impl World {
         members.into_iter().flatten().filter_map(|member| Some((member.node, member.retiring?.1))).collect()
     }
 
-    fn scalers(&self) -> &[Scaler] {
+    pub(super) fn scalers(&self) -> &[Scaler] {
         if self.is_elastic() { &self.elastic().scalers } else { &[] }
     }
 }

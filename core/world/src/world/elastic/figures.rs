@@ -22,7 +22,7 @@ impl World {
     pub(super) fn sample(&mut self) {
         let state = self.elastic();
         let wanted: f64 = state.scalers.iter().map(|scaler| f64::from(self.replicas_of(scaler))).sum();
-        let ready: usize = state.scalers.iter().map(|scaler| scaler.replicas.len()).sum();
+        let ready: usize = state.scalers.iter().map(|scaler| scaler.endpoints.ready().count()).sum();
         let nodes = self.workers.iter().filter(|worker| !worker.removed).count();
         let data = state.store.as_ref().map(Store::view).unwrap_or_default();
         let values = [wanted, ready as f64, nodes as f64, self.bill().total, data.moved, data.pending.into()];
@@ -37,7 +37,7 @@ impl World {
     }
 
     fn replicas_of(&self, scaler: &Scaler) -> u16 {
-        self.ledger().containers().services()[scaler.service.index()].replicas
+        self.ledger().containers().services()[scaler.endpoints.service.index()].replicas
     }
 
     fn bill(&self) -> Bill {

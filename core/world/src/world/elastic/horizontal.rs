@@ -4,10 +4,9 @@
 //! recommendation, which then passes windows, policies and bounds. As upstream, a service that was scaled to no containers is
 //! left alone.
 
-use super::replicas::{Gauge, Replica};
+use super::endpoints::Endpoints;
 use super::state;
 use crate::clock::{Duration, Time};
-use crate::ids::{ClassId, ContainerId, ServiceId, TaskId};
 use crate::interpreter::Datum;
 use crate::kube::hpa::{self, Autoscaler, Behavior, Measured, Policy, PolicyKind, Select, Step, Tolerance, Usage};
 use crate::ledger::{Command, ContainerCommand};
@@ -20,6 +19,7 @@ use crate::script::autoscaler::{Metrics, Recommender};
 use crate::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
 use crate::view::{AutoscalerView, ScalingTurn};
 use crate::world::setup::milli;
+use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 
 /// The most loads that are kept; then every other one is left out.
@@ -28,22 +28,16 @@ const LOADS: usize = 128;
 /// The autoscaler of one service.
 #[derive(Clone)]
 pub(super) struct Scaler {
-    pub service: ServiceId,
-    pub class: ClassId,
+    pub endpoints: Endpoints,
     /// How many requests a container serves at once.
     pub slots: u32,
-    /// In the order of their containers.
-    pub replicas: Vec<Replica>,
-    pub serving: Vec<(TaskId, ContainerId)>,
-    /// Requests that are recorded and have not ended.
-    pub backlog: Gauge,
     pub history: History,
     pub view: AutoscalerView,
     /// For readers only: no decision depends on these two.
     pub turn: Option<ScalingTurn>,
     pub loads: Vec<(Time, f64)>,
-    /// Thousandths of a processor: what a task uses, what a container requests, and the most that it uses.
-    cpu: [u32; 3],
+    /// Thousandths of a processor: what a container requests, and what it uses while it warms up.
+    cpu: [u32; 2],
     rule: Autoscaler,
     /// Recommends in place of the metric's rule.
     script: Option<Recommender>,
@@ -62,17 +56,13 @@ impl World {
         let behaviors = [behavior(&spec.up, Behavior::up()), behavior(&spec.down, Behavior::down())];
         let looks = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
         Some(Scaler {
-            service,
-            class,
+            endpoints: Endpoints::new(&self.setup, service, class),
             slots: (most / task.max(1)).max(1),
-            replicas: Vec::new(),
-            serving: Vec::new(),
-            backlog: Gauge::default(),
             history: History::default(),
             view: AutoscalerView { name: spec.service.clone(), peak: setup.spec.replicas, ..AutoscalerView::default() },
             turn: None,
             loads: Vec::new(),
-            cpu: [task, request, most],
+            cpu: [request, most],
             rule: Autoscaler::starting(setup.spec.replicas.into(), [spec.min.into(), spec.max.into()], behaviors),
             script: self.setup.policies.script(Role::Autoscaler).map(|script| {
                 Recommender::new(script, Rng::stream(self.setup.seed, &format!("autoscaler/{}", spec.service)))
@@ -91,7 +81,8 @@ impl World {
 
     pub(super) fn scale_service(&mut self, place: u16, sink: &mut AnySink<'_>) {
         let (all, now) = (self.elastic().spec.clone(), self.now);
-        let (spec, service) = (&all.services[usize::from(place)], self.elastic().scalers[usize::from(place)].service);
+        let (spec, service) =
+            (&all.services[usize::from(place)], self.elastic().scalers[usize::from(place)].endpoints.service);
         self.after(spec.every, Timer::ScaleService(place));
         let containers = self.ledger().containers();
         let record = containers.services()[service.index()];
@@ -100,7 +91,7 @@ impl World {
         let may_act = self.serving_control().is_some() && self.services.has_orders_left() && record.replicas > 0;
         let scaler = &mut state!(self).scalers[usize::from(place)];
         let from = record.replicas;
-        let (by_metric, demand, measured) = scaler.measure(spec, now, from.into(), unready);
+        let (by_metric, demand, measured) = scaler.measure(&mut self.workers, spec, now, from.into(), unready);
         let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
         let (asked, replicas) = ((recommended, basis), (from, from));
         let turn = ScalingTurn { at: now, measured, by_metric, recommended: asked, replicas, limit: None };
@@ -115,7 +106,8 @@ impl World {
         if to == from && !is_news {
             return;
         }
-        let sharing = if spec.metric == ScaleMetric::Backlog { from.into() } else { scaler.replicas.len().max(1) };
+        let sharing =
+            if spec.metric == ScaleMetric::Backlog { from.into() } else { scaler.endpoints.ready().count().max(1) };
         let load = (demand / sharing as f64 * 100.0).round() as u32;
         let decision = Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit };
         let cause = self.decided(sink, None, decision);
@@ -129,17 +121,26 @@ impl World {
 
 impl Scaler {
     /// Reads the meters: the containers that the metric asks for, the load in containers at their target, and what was measured.
-    fn measure(&mut self, spec: &Horizontal, now: Time, current: u32, unready: usize) -> (u32, f64, (u32, f64)) {
-        let [task, request, most] = self.cpu;
+    fn measure(
+        &mut self,
+        workers: &mut [Worker],
+        spec: &Horizontal,
+        now: Time,
+        current: u32,
+        unready: usize,
+    ) -> (u32, f64, (u32, f64)) {
+        let [request, most] = self.cpu;
         let period = spec.every.0 as f64;
         let mut pods = vec![Measured { request: request.into(), usage: Usage::Unready }; unready];
-        let mut sum = 0.0;
-        for replica in &mut self.replicas {
+        let (mut sum, mut cpu_sum) = (0.0, 0.0);
+        for replica in self.endpoints.ready() {
             let is_younger = |length| replica.ready_since.is_some_and(|since| now.since(since) < length);
             let (is_new, is_warming) = (is_younger(spec.every), is_younger(spec.warm_up));
             let is_believed = !is_younger(spec.initialization);
-            let busy = replica.busy.read(now) / period;
-            let used = (busy * f64::from(task)).max(if is_warming { most.into() } else { 0.0 }).round();
+            let mut hosted = workers[replica.node.index()].replicas.iter_mut();
+            let meters = hosted.find(|it| it.is_open() && Some(it.container) == replica.container);
+            let [busy, cpu] = meters.map_or([0.0; 2], |it| [it.busy.read(now) / period, it.cpu.read(now) / period]);
+            let used = cpu.max(if is_warming { most.into() } else { 0.0 }).round();
             if is_believed && !is_new {
                 self.history.add(now, used as u32);
             }
@@ -149,16 +150,16 @@ impl Scaler {
                 () => Usage::Ready((!is_new).then_some(value as i64)),
             };
             // A forecast goes by the requests served, which neither a warm-up nor a young container distorts.
-            sum += busy;
+            (sum, cpu_sum) = (sum + busy, cpu_sum + cpu);
             pods.push(Measured { request: request.into(), usage });
         }
-        let (backlog, ready) = (self.backlog.read(now) / period, self.replicas.len() as u32);
+        let (backlog, ready) = (self.endpoints.backlog.read(now) / period, self.endpoints.ready().count() as u32);
         let [value, target] = [backlog, spec.target].map(|amount| (amount * 1e3).round() as u64);
         let tolerance = Tolerance { up: spec.tolerance, down: spec.tolerance };
         let (recommended, amount) = match spec.metric {
             ScaleMetric::Cpu => {
                 let found = hpa::by_utilization(current, spec.target.round() as u32, &pods, tolerance);
-                (found.ok(), sum * f64::from(task) * 100.0 / f64::from(request))
+                (found.ok(), cpu_sum * 100.0 / f64::from(request))
             }
             ScaleMetric::Concurrency => {
                 let values: Vec<_> = pods.iter().map(|pod| pod.usage).collect();

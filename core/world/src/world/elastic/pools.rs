@@ -144,9 +144,9 @@ impl World {
             }
         }
         // A request waits for a container and a read for its shard: another node helps neither.
-        let needs_room = |task: &TaskId| self.shard_read_by(*task).is_none();
+        let needs_room = |task: &TaskId| self.shard_read_by(*task).is_none() && !self.is_request(*task);
         let parked = node.dispatcher.parked().filter(needs_room).filter_map(|task| self.tasks.get(task));
-        parked.filter(|task| task.traits.demand != Resources::default()).for_each(|task| add(None, task.traits.demand));
+        parked.for_each(|task| add(None, task.traits.demand));
         node.dispatcher.central.for_each(&mut |item: &Item| add(None, item.demand));
         pending
     }

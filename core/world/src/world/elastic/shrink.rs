@@ -8,7 +8,7 @@
 use super::pools::{Member, Pending, price};
 use super::state;
 use crate::clock::Duration;
-use crate::ids::{NodeId, ReplicaId, Resources, Seq, ServiceId};
+use crate::ids::{NodeId, ReplicaId, Seq, ServiceId};
 use crate::ledger::{Command, ContainerCommand, ContainerRecord};
 use crate::order::sort_by_key;
 use crate::scale::unneeded::{self, Rule};
@@ -120,15 +120,14 @@ impl World {
 
     /// True when a node has tasks that run in no container.
     fn holds_tasks(&self, node: NodeId) -> bool {
-        let worker = &self.workers[node.index()];
-        !worker.queue.is_empty() || worker.running.iter().any(|running| running.item.demand != Resources::default())
+        self.workers[node.index()].own.has_tasks()
     }
 
     fn requested(&self, node: NodeId) -> f64 {
         let worker = &self.workers[node.index()];
-        let (all, free) = (worker.capacity, worker.free);
+        let (all, free) = (worker.own.capacity, worker.own.free);
         unneeded::utilisation(
-            [[worker.in_use(), all.cpu], [all.memory - free.memory, all.memory]].map(|it| it.map(f64::from)),
+            [[worker.own.in_use(), all.cpu], [all.memory - free.memory, all.memory]].map(|it| it.map(f64::from)),
         )
     }
 

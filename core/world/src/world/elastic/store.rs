@@ -174,13 +174,12 @@ impl World {
             .is_some_and(|held| held.count() > 0)
     }
 
-    pub(super) fn narrow_to_holders(&mut self, control: ReplicaId, task: TaskId) {
-        let (Some(shard), Some(store)) = (self.shard_read_by(task), &state!(self).store) else { return };
-        let control = &mut self.controls[control.index()];
-        let holders = control.ledger.shards().holders(shard);
-        for node in control.dispatcher.nodes.iter_mut() {
-            node.eligible &= holders.contains(&node.id) && !store.missed.contains(&(shard, node.id));
-        }
+    /// The nodes to which a dispatcher may send a task that reads a shard.
+    pub(in crate::world) fn holders_to_ask(&self, control: ReplicaId, task: TaskId) -> Option<Vec<NodeId>> {
+        let (shard, store) =
+            self.is_elastic().then(|| self.shard_read_by(task).zip(self.elastic().store.as_ref()))??;
+        let holders = self.controls[control.index()].ledger.shards().holders(shard);
+        Some(holders.iter().copied().filter(|node| !store.missed.contains(&(shard, *node))).collect())
     }
 
     /// A worker is about to run a task.

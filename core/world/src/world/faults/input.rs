@@ -10,6 +10,7 @@ use crate::world::World;
 use crate::world::network::message::Body;
 use crate::world::scheduler::policies::Choice;
 use crate::world::workers::reports::Post;
+use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 use std::sync::Arc;
 
@@ -152,7 +153,7 @@ impl World {
             return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
         }
         let traits = self.setup.traits(submit.traits(), self.setup.class_traits(class));
-        let fits = |worker: &Worker| !worker.removed && worker.capacity.fits(&traits.demand);
+        let fits = |worker: &Worker| !worker.removed && worker.own.capacity.fits(&traits.demand);
         if !self.workers.iter().any(fits) {
             return Err("no node is large enough for such a task".to_owned());
         }
@@ -189,9 +190,9 @@ impl World {
         let Err(place) = self.place_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
         self.by_name.insert(place, node);
         let region = self.setup.region(spec.region.as_deref());
-        let queue = self.local_queue(node, 1);
+        let queue = self.local_queue(ServerId::own(node), 1);
         let mut worker = Worker::new(name, spec, region, queue, self.now);
-        worker.set_sharing(self.regime.discipline.shares(), self.now);
+        worker.own.set_sharing(self.regime.discipline.shares(), self.now);
         self.workers.push(worker);
         for image in &spec.images {
             let image = self.services.image(image);
@@ -218,13 +219,12 @@ impl World {
     }
 
     fn restart(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let now = self.now;
         let worker = &mut self.workers[node.index()];
         worker.up = true;
         worker.boot += 1;
         worker.speed = worker.nominal;
-        worker.meter(now);
         let boot = worker.boot;
+        self.go_on(node);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
         self.on_health_changed(node, cause, sink);
         if !self.results_of(node).is_empty() {

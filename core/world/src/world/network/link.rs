@@ -79,6 +79,7 @@ pub(in crate::world) struct Impaired {
 pub(in crate::world) struct Network {
     /// `None` when messages take no time and are never lost.
     latency: Option<Sampler>,
+    pub mean_latency: Duration,
     loss: f64,
     pub rng: Rng,
     /// With it, what happens to a message depends on its link and millisecond alone: common random numbers for protocols.
@@ -105,6 +106,7 @@ impl Network {
         let latency = network.latency.clone().unwrap_or(scenario::Distribution::Fixed(least));
         Ok(Self {
             latency: if has_effect { Some(Sampler::new(&latency)?) } else { None },
+            mean_latency: latency.mean(),
             loss: network.loss,
             rng: Rng::stream(seed, "network"),
             common_seed: None,

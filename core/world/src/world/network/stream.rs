@@ -288,7 +288,7 @@ impl World {
 
     /// The part of a message's latency that the regions of its ends add.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(super) fn distance(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
+    pub(in crate::world) fn distance(&self, from: Site, to: Site, task: impl Fn() -> Option<TaskId>) -> Duration {
         match self.setup.distances[..] {
             [within] => within,
             _ => self.setup.distance(self.region_of(from, task()), self.region_of(to, task())),

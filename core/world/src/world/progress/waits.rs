@@ -26,7 +26,8 @@ pub(super) enum Wait {
 enum Place {
     Nowhere,
     Network,
-    Worker,
+    Server { advances: bool },
+    Hung,
     Reported,
 }
 
@@ -62,17 +63,18 @@ impl<'a> Survey<'a> {
             let is_given = |task: &TaskId| world.ledger().get(*task).is_some_and(|record| record.node == Some(node));
             let reported = world.plane.iter().flat_map(|plane| plane.posts[node.index()].reported());
             reported.filter(is_given).for_each(|task| put(task, Place::Reported));
-            let begun =
-                worker.running.iter().map(|it| it.item.task).chain(worker.blocked.iter().map(|it| it.item.task));
-            begun.filter(is_given).for_each(|task| put(task, Place::Worker));
-            worker.queue.for_each(&mut |item| {
-                if is_given(&item.task) {
-                    put(item.task, Place::Worker);
-                }
-            });
+            for server in worker.servers() {
+                let place = if server.is_held { Place::Hung } else { Place::Server { advances: server.advances() } };
+                server.find(|item| {
+                    if is_given(&item.task) {
+                        put(item.task, place);
+                    }
+                    false
+                });
+            }
         }
-        let is_busy = world.workers.iter().any(|worker| worker.advances());
-        let active = world.workers.iter().map(|worker| worker.metered).fold(world.last_report(), Time::max);
+        let is_busy = world.workers.iter().flat_map(|worker| worker.servers()).any(|server| server.advances());
+        let active = world.workers.iter().map(|worker| worker.last_active()).fold(world.last_report(), Time::max);
         let gangs = world.batch.as_ref().filter(|_| !is_busy).and_then(|_| world.gang_obstacle());
         let members = world.acting().map_or(&[][..], |(_, dispatcher)| &dispatcher.members);
         let has_false_alarm =
@@ -139,19 +141,20 @@ impl<'a> Survey<'a> {
 
     fn at_worker(&self, id: TaskId, task: &Task, node: NodeId) -> Wait {
         let (world, worker) = (self.world, &self.world.workers[node.index()]);
-        let since = task.given_at.max(worker.metered);
+        let since = task.given_at.max(worker.last_active());
         let policies = &world.regime.policies;
         match self.places[(id.0 - self.first) as usize] {
             _ if worker.removed => self.for_commit(task, Wait::Due(Cause::NoCommit, since)),
             _ if !worker.is_well() && policies.detect.is_none() && policies.detector.is_none() => {
-                Wait::Blocked(Cause::Undetected, worker.metered.max(task.arrival))
+                Wait::Blocked(Cause::Undetected, worker.last_active().max(task.arrival))
             }
             _ if !worker.is_well() => {
-                self.for_commit(task, Wait::Due(Cause::Unnoticed, worker.metered.max(task.arrival)))
+                self.for_commit(task, Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)))
             }
-            Place::Worker if worker.advances() => Wait::Turn,
+            Place::Hung => Wait::Blocked(Cause::NoContainer, task.given_at),
+            Place::Server { advances: true } => Wait::Turn,
             Place::Network if world.network.is_whole() => Wait::Turn,
-            Place::Worker | Place::Network => Wait::Due(Cause::Idle, since),
+            Place::Server { .. } | Place::Network => Wait::Due(Cause::Idle, since),
             Place::Reported => self.for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
             Place::Nowhere => self.for_commit(task, Wait::Due(Cause::Idle, task.given_at)),
         }
@@ -189,11 +192,13 @@ impl World {
         let mut cause = Cause::NoWorker;
         for node in among {
             let Some(worker) = self.workers.get(node.index()) else { continue };
-            if !worker.is_well() || self.ledger().node(node).cordoned || self.is_kept_from(task, node) {
+            let is_cordoned = serving.is_none() && self.ledger().node(node).cordoned;
+            if !worker.is_well() || is_cordoned || self.is_kept_from(task, node) {
                 continue;
             }
             cause = match &serving {
-                Some(nodes) if !nodes.contains(&node) => Cause::NoContainer,
+                Some(nodes) if nodes.contains(&node) => return None,
+                Some(_) => Cause::NoContainer,
                 _ if self.fits_beside_containers(worker, demand) && self.is_given_room(node, demand) => return None,
                 _ => Cause::NoRoom,
             };

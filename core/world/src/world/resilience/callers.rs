@@ -193,6 +193,7 @@ impl World {
     }
 
     fn install_clients(&mut self) {
+        self.next_reading = self.next_reading.min(self.close_seconds(self.now));
         self.install_retry();
         self.install_guards();
         self.install_admission();

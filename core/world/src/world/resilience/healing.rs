@@ -5,7 +5,7 @@
 
 use super::inputs::Action;
 use super::{Timer, state};
-use crate::balance::{BalancePolicy, Balancer};
+use crate::balance::BalancePolicy;
 use crate::clock::{Duration, Time};
 use crate::failure::Failure;
 use crate::heal::{Context, Healer, Remedy, Signal};
@@ -18,6 +18,7 @@ use crate::view::HealingFigures;
 use crate::world::World;
 use crate::world::faults::input::amounts;
 use crate::world::scheduler::policies::Choice;
+use crate::world::scheduler::route::Balancers;
 
 #[derive(Clone, Default)]
 pub(super) struct Healing {
@@ -31,29 +32,24 @@ pub(super) struct Healing {
 }
 
 /// A balancer on trial.
+#[derive(Clone)]
 struct Trial {
-    policy: BalancePolicy,
-    balancer: Box<dyn Balancer>,
+    balancer: Balancers,
     percent: u32,
-}
-
-impl Clone for Trial {
-    fn clone(&self) -> Self {
-        Self { policy: self.policy.clone(), balancer: self.balancer.boxed_clone(), percent: self.percent }
-    }
 }
 
 impl super::Resilience {
     /// The balancer on trial with its place in the table, if it places this task.
     #[inline(never)]
-    pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Box<dyn Balancer>, usize)> {
+    pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Balancers, usize)> {
         let trial = self
             .healing
             .trial
             .as_mut()
             .filter(|trial| Rng::at(seed, [task.0.into(), 0]).below(100) < trial.percent.into())?;
         self.marks.entry(task).or_default().canary = true;
-        Some((&mut trial.balancer, trial.policy.index()))
+        let index = trial.balancer.policy.index();
+        Some((&mut trial.balancer, index))
     }
 }
 
@@ -110,10 +106,11 @@ impl World {
         let Some((node, took)) = self.ledger().get(task).and_then(|record| record.node).zip(self.response(task)) else {
             return;
         };
+        let (set, candidate) = self.dispatcher().routed.choice(task, node);
         let state = state!(self);
         let canary = state.marks.get(&task).is_some_and(|mark| mark.canary);
         if let Some(trial) = state.healing.trial.as_mut().filter(|_| canary) {
-            trial.balancer.finished(self.now, node, task, Some(took));
+            trial.balancer.of(set).finished(self.now, candidate, task, Some(took));
         }
         self.signal(Signal::Answer { node, ok, took, canary }, cause, sink);
     }
@@ -132,7 +129,7 @@ impl World {
     pub(super) fn tries(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
         let mut policy = policy.clone();
         crate::world::scripts::name_classes(&mut policy, &self.setup.classes);
-        state!(self).healing.trial = Some(Trial { balancer: policy.build(), policy, percent: 0 });
+        state!(self).healing.trial = Some(Trial { balancer: Balancers::new(&policy), percent: 0 });
         self.signal(Signal::Change, None, sink);
         state!(self).healing.trial.take_if(|trial| trial.percent == 0).is_none()
     }
@@ -183,7 +180,7 @@ impl World {
             Remedy::Drain { node } => self.migrate(node, usize::MAX, cause, sink),
             Remedy::Promote { .. } => {
                 if let Some(trial) = state!(self).healing.trial.take() {
-                    self.choose(Choice::Balance(trial.policy), sink);
+                    self.choose(Choice::Balance(trial.balancer.policy), sink);
                 }
             }
             _ => {}
@@ -216,7 +213,7 @@ impl World {
     /// A new worker like this one.
     fn twin(&self, node: NodeId) -> NodeSpec {
         let worker = &self.workers[node.index()];
-        let [cpu, memory, disk] = amounts(&worker.capacity);
+        let [cpu, memory, disk] = amounts(&worker.own.capacity);
         let mut labels = worker.marks.labels.clone();
         labels.remove(HOSTNAME);
         NodeSpec {

@@ -84,7 +84,8 @@ impl<'a> Clients<'a> {
     #[must_use]
     pub fn admission(self, place: usize) -> Option<[f64; 2]> {
         let (world, priority) = (self.world, self.world.setup.sources.get(self.source)?.traits.priority);
-        let arrival = Arrival { now: world.now, queue: world.backlog_of(self.nodes()), priority, draw: 1.0 };
+        let arrival =
+            Arrival { now: world.now, queue: world.backlog_of(self.class(), self.nodes()), priority, draw: 1.0 };
         self.state.layers.get(self.depth())?.get(place)?.1.level(&arrival)
     }
 }

@@ -37,7 +37,8 @@ pub(super) struct Order {
 #[derive(Clone)]
 pub(super) struct Request {
     pub order: Order,
-    began: Time,
+    pub began: Time,
+    pub is_stalled: bool,
     deadline: Time,
     pub attempts: u32,
     /// The attempts that the client waits for.
@@ -112,6 +113,7 @@ impl World {
         let request = Request {
             order,
             began: self.now,
+            is_stalled: false,
             deadline,
             attempts: 0,
             live: Vec::new(),
@@ -372,6 +374,7 @@ impl World {
         let state = state!(self);
         state.caller(order.who).held.remove(&id);
         state.count_end(order.who, request.retrying, outcome.is_ok());
+        state.tally.outages.stalled -= u64::from(request.is_stalled);
         match order.parent {
             Some(parent) => self.on_call_ended(parent, outcome.ok(), cause, sink),
             None => state.tally.end(self.now, latency, outcome, cause),

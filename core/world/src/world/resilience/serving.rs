@@ -11,7 +11,7 @@ use super::{Timer, state};
 use crate::admit::{Admitter, Arrival, Head};
 use crate::clock::Duration;
 use crate::failure::Failure;
-use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
+use crate::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
 use crate::queue::Item;
 use crate::scenario::Input;
 use crate::trace::{AnySink, Incident, RejectReason, Rule, Site};
@@ -19,6 +19,8 @@ use crate::view::TaskStatus;
 use crate::world::World;
 use crate::world::elastic::Read;
 use crate::world::network::message::{Body, Stopped};
+use crate::world::scheduler::route::{Host, Route};
+use crate::world::workers::server::ServerId;
 use std::sync::Arc;
 
 /// Admission rules with their places in the table.
@@ -68,8 +70,11 @@ impl World {
     /// True when a worker is ejected, a spare, or not among those of the task's source.
     pub(in crate::world) fn is_kept_from(&self, task: TaskId, node: NodeId) -> bool {
         let own = self.own_workers(task);
-        (!own.is_empty() && !own.contains(&node))
-            || self.resilience.as_ref().is_some_and(|state| state.barred().any(|barred| barred == node))
+        (!own.is_empty() && !own.contains(&node)) || self.is_barred(node)
+    }
+
+    pub(in crate::world) fn is_barred(&self, node: NodeId) -> bool {
+        self.resilience.as_ref().is_some_and(|state| state.barred().any(|barred| barred == node))
     }
 
     /// `admit` is the admission rule that decided it, if one did. The first reason stands.
@@ -91,7 +96,7 @@ impl World {
     }
 
     /// The workers of a task's source; empty for all.
-    fn own_workers(&self, task: TaskId) -> &[NodeId] {
+    pub(in crate::world) fn own_workers(&self, task: TaskId) -> &[NodeId] {
         let group = self
             .resilience
             .as_ref()
@@ -99,16 +104,22 @@ impl World {
         group.map_or(&[], |group| &group.spec.nodes)
     }
 
-    /// How many tasks wait for the workers that could run this one.
+    /// How many tasks wait for the servers that could run this one.
     fn backlog(&self, task: TaskId) -> u32 {
-        self.backlog_of(self.own_workers(task))
+        self.backlog_of(self.class_of(task).unwrap_or_default(), self.own_workers(task))
     }
 
-    /// The same for these workers; none stands for all.
-    pub(super) fn backlog_of(&self, workers: &[NodeId]) -> u32 {
-        let waiting = |node: &NodeId| self.workers[node.index()].queue.len() + self.workers[node.index()].inbox.len();
+    /// The same for a class on these workers; none stands for all.
+    pub(super) fn backlog_of(&self, class: ClassId, workers: &[NodeId]) -> u32 {
+        let waiting =
+            |node: &NodeId| self.workers[node.index()].own.queue.len() + self.workers[node.index()].inbox.len();
         match workers {
-            [] => self.tally().waiting as u32,
+            _ if self.endpoints_of(class).is_some() => self.waiting_requests(Some(class)),
+            [] if self.flow.blocked() == 0 && !self.is_elastic() => self.tally().waiting as u32,
+            [] => {
+                let in_io = self.workers.iter().flat_map(|it| it.blocked()).count() + self.dispatcher().blocked.len();
+                (self.tally().waiting as u32).saturating_sub(in_io as u32 + self.waiting_requests(None))
+            }
             nodes => nodes.iter().map(waiting).sum::<usize>() as u32,
         }
     }
@@ -213,50 +224,48 @@ impl World {
         }
     }
 
-    /// Narrows the eligible workers to those of the task's source; false when none is left. Then, as long as one stays, it takes
-    /// out those that have a copy of the task or that it migrates from.
+    /// As long as one eligible candidate stays, takes out those that have a copy of the task or that it migrates from.
     #[inline(never)]
-    pub(in crate::world) fn narrow_for(&mut self, control: ReplicaId, task: TaskId) -> bool {
-        if self.is_elastic() {
-            self.narrow_elastic(control, task);
-        }
+    pub(in crate::world) fn avoid_copies(&mut self, control: ReplicaId, task: TaskId, mut route: Option<&mut Route>) {
         let (state, control) = (state!(self), &mut self.controls[control.index()]);
-        let (nodes, attempt) = (&mut control.dispatcher.nodes, state.attempts.get(&task));
-        if let Some(own) =
-            attempt.map(|it| &state.groups[usize::from(it.who.source)].spec.nodes).filter(|own| !own.is_empty())
-        {
-            nodes.iter_mut().for_each(|node| node.eligible &= own.binary_search(&node.id).is_ok());
-        }
-        let copies =
-            attempt.and_then(|it| state.requests.get(&it.request)).into_iter().flat_map(|request| &request.live);
-        let taken = copies.filter(|copy| **copy != task).filter_map(|copy| control.ledger.get(*copy)?.node);
-        for avoided in taken.chain(state.marks.get_mut(&task).and_then(|mark| mark.avoids.take())) {
-            if nodes.iter().any(|node| node.eligible && node.id != avoided) {
-                nodes[avoided.index()].eligible = false;
+        let request = state.attempts.get(&task).and_then(|attempt| state.requests.get(&attempt.request));
+        let copies = request.into_iter().flat_map(|request| &request.live).filter(|copy| **copy != task);
+        let taken =
+            copies.filter_map(|copy| Some((control.ledger.get(*copy)?.node?, self.tasks.get(*copy)?.container)));
+        let left = state.marks.get_mut(&task).and_then(|mark| Some((mark.avoids.take()?, None)));
+        for (node, container) in taken.chain(left) {
+            let (candidates, hosts): (_, &[Host]) = match &mut route {
+                Some(route) => (&mut route.candidates, &route.hosts),
+                None => (&mut *control.dispatcher.nodes, &[]),
+            };
+            let is_other = |id: NodeId| {
+                let host = hosts.get(id.index()).copied().unwrap_or((id, None));
+                host.0 != node || container.is_some() && host.1 != container
+            };
+            if candidates.iter().any(|candidate| candidate.eligible && is_other(candidate.id)) {
+                candidates.iter_mut().for_each(|candidate| candidate.eligible &= is_other(candidate.id));
             }
         }
-        nodes.iter().any(|node| node.eligible)
     }
 
-    /// A worker is about to run a task; true when it sends it back instead.
+    /// A server is about to run a task; true when it sends it back instead.
     #[inline(never)]
-    pub(in crate::world) fn declines(&mut self, node: NodeId, item: &Item, sink: &mut AnySink<'_>) -> bool {
+    pub(in crate::world) fn declines(&mut self, id: ServerId, item: &Item, sink: &mut AnySink<'_>) -> bool {
         // What the queue compared belongs to the start, not to the events of a drop.
-        let (task, compared) = (item.task, std::mem::take(&mut self.why));
-        let back = |stopped| Body::Returned { task, attempt: item.attempt, remaining: item.left.get(), stopped };
+        let (node, task, compared) = (id.node, item.task, std::mem::take(&mut self.why));
         if self.is_elastic() && self.dropped(task).is_none() {
             match self.read_shard(node, task, sink) {
                 Read::Served => {}
                 Read::Failed => drop(self.drop_task(Site::Worker(node), task, (Failure::Error, None), None, sink)),
                 Read::Misdirected(cause) => {
-                    self.tell(node, back(Stopped::Dropped), cause, sink);
+                    self.send_back(id, item, Stopped::Dropped, cause, sink);
                     return true;
                 }
             }
         }
         if let Some(&attempt) = state!(self).attempts.get(&task).filter(|attempt| attempt.stage == Stage::Open)
             && self.dropped(task).is_none()
-            && let Err(refusal) = self.examine(node, item, &attempt)
+            && let Err(refusal) = self.examine(id, item, &attempt)
         {
             self.drop_task(Site::Worker(node), task, refusal, attempt.cause, sink);
         }
@@ -264,18 +273,21 @@ impl World {
             self.why = compared;
             return false;
         };
-        self.tell(node, back(Stopped::Dropped), cause, sink);
+        self.send_back(id, item, Stopped::Dropped, cause, sink);
         true
     }
 
     /// Whether an attempt may run, and what is going to become of it.
-    fn examine(&mut self, node: NodeId, item: &Item, attempt: &Attempt) -> Result<(), (Failure, Option<u8>)> {
+    fn examine(&mut self, id: ServerId, item: &Item, attempt: &Attempt) -> Result<(), (Failure, Option<u8>)> {
         if self.now >= attempt.deadline {
             return Err((Failure::Deadline, None));
         }
+        let node = id.node;
+        // Workers and containers are both numbered from 0, so their queues take turns.
+        let number = self.replica_at(id).map_or(2 * node.index(), |replica| 2 * replica.container.index() + 1);
         let (queue, behind, since) = match self.regime.is_late() {
             true => (0, self.dispatcher().central.len(), item.arrival),
-            false => (node.index(), self.workers[node.index()].queue.len(), item.queued),
+            false => (number, self.workers[id].queue.len(), item.queued),
         };
         let (state, head) = (state!(self), Head { now: self.now, queue, sojourn: self.now.since(since), behind });
         let spec = Arc::clone(&state.group(attempt.who).spec);
@@ -299,7 +311,7 @@ impl World {
         }
         if Draw::Poison.of(attempt.key, 0).unit() < spec.poison {
             // Half way through: a crash at once could repeat without the clock moving.
-            let after = Duration(self.workers[node.index()].time_for(item.left.get()).0.div_ceil(2));
+            let after = Duration(self.workers[id].time_for(item.left.get()).0.div_ceil(2));
             self.defer(after, self.about(node, Input::Crash), attempt.cause);
         }
         self.pending.cancel(attempt.expiry);
@@ -309,13 +321,11 @@ impl World {
     }
 
     pub(super) fn on_expiry(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
-        let worker = &self.workers[node.index()];
-        let Some(place) = worker.running.iter().position(|it| it.item.task == task).filter(|_| worker.is_well()) else {
-            return;
-        };
-        let cause =
-            self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), worker.running[place].started, sink);
-        self.stop(node, place, None, Rule::Order, Stopped::Dropped, cause, sink);
+        let found = self.find_on(node, |server| server.running.iter().position(|it| it.item.task == task));
+        let Some((id, index)) = found.filter(|(id, _)| !self.workers[*id].is_held) else { return };
+        let started = self.workers[id].running[index].started;
+        let cause = self.drop_task(Site::Worker(node), task, (Failure::Deadline, None), started, sink);
+        self.stop(id, index, None, Rule::Order, Stopped::Dropped, cause, sink);
     }
 
     /// The ledger has a task as completed by a worker, or as rejected.

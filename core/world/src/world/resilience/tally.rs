@@ -2,6 +2,7 @@
 
 use super::Resilience;
 use super::callers::{Caller, Group, Who};
+use super::outage::Outages;
 use super::requests::Order;
 use crate::clock::{Duration, SECOND, Time};
 use crate::failure::Failure;
@@ -36,28 +37,7 @@ pub(super) struct Tally {
     latencies: ClassStats,
     failures: [FailureCount; Failure::ALL.len()],
     trend: Gatherer,
-    seconds: Seconds,
-}
-
-/// Finds the seconds of outage.
-#[derive(Clone, Copy, Default)]
-struct Seconds {
-    current: u64,
-    ended: u64,
-    failed: u64,
-    bad: u64,
-    calm_since: Time,
-}
-
-impl Seconds {
-    fn at(self, now: Time) -> Self {
-        let next = Self { current: now.0 / SECOND, ended: 0, failed: 0, ..self };
-        match (next.current > self.current, self.failed * 10 > self.ended) {
-            (false, _) => self,
-            (true, false) => next,
-            (true, true) => Self { bad: self.bad + 1, calm_since: Time((self.current + 1) * SECOND), ..next },
-        }
-    }
+    pub outages: Outages,
 }
 
 impl Default for Tally {
@@ -69,7 +49,7 @@ impl Default for Tally {
             latencies: ClassStats::default(),
             failures: Failure::ALL.map(|(reason, _)| FailureCount { reason, requests: 0, last: None }),
             trend: Gatherer::new(4, Duration::from_millis(500), |a, b| a + b),
-            seconds: Seconds::default(),
+            outages: Outages::default(),
         }
     }
 }
@@ -81,11 +61,10 @@ impl Tally {
 
     /// An outermost request has ended, with the work on its answer or the reason of its failure.
     pub fn end(&mut self, now: Time, latency: Duration, outcome: Result<Duration, Failure>, told: Option<Seq>) {
-        self.seconds = self.seconds.at(now);
-        self.seconds.ended += 1;
         match outcome {
             Ok(work) => {
                 self.counters.answered += 1;
+                self.outages.answered += 1;
                 self.counters.latency += latency;
                 self.useful += work;
                 self.latencies.record(Sample::new(work, Duration::ZERO, Duration::ZERO, latency), 1, None);
@@ -93,7 +72,7 @@ impl Tally {
             }
             Err(reason) => {
                 self.counters.failed += 1;
-                self.seconds.failed += 1;
+                self.outages.failed += 1;
                 let count = &mut self.failures[reason as usize];
                 (count.requests, count.last) = (count.requests + 1, told);
             }
@@ -128,9 +107,9 @@ impl Resilience {
         (view.open, view.retrying, view.gave_up) = (view.open - 1, view.retrying - u32::from(retrying), !answered);
     }
 
-    pub(super) fn client_figures(&self, now: Time) -> ClientFigures {
+    pub(super) fn client_figures(&self, now: Time, outages: Outages) -> ClientFigures {
         let tally = &self.tally;
-        let (Counters { requests, attempts, answered, failed, .. }, seconds) = (tally.counters, tally.seconds.at(now));
+        let Counters { requests, attempts, answered, failed, .. } = tally.counters;
         let layer = |&Group { figures, .. }: &Group| LayerFigures {
             amplification: ratio(figures.attempts, figures.requests),
             ..figures
@@ -145,12 +124,12 @@ impl Resilience {
             failed,
             attempts,
             goodput: ratio(answered * SECOND, now.0),
-            success: 1.0 - ratio(failed, answered + failed),
+            success: 1.0 - ratio(failed + outages.stalled, answered + failed + outages.stalled),
             amplification: ratio(attempts, requests),
             wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
             latency: tally.latencies.summary().turnaround,
-            outage: seconds.bad as f64,
-            calm: now.since(seconds.calm_since).as_secs_f64(),
+            outage: outages.seconds as f64,
+            calm: now.since(outages.calm_since).as_secs_f64(),
             failures: tally.failures.into_iter().filter(|count| count.requests > 0).collect(),
             layers: self.groups.iter().map(layer).collect(),
             each: self.groups.iter().flat_map(|group| group.clients.iter().take(SHOWN)).map(client).collect(),

@@ -3,30 +3,31 @@
 //!
 //! A boost is only waited for while there is a task that it would touch.
 
-use crate::ids::{NodeId, ReplicaId, TaskId};
+use crate::ids::{ReplicaId, TaskId};
 use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, EventKind, Site};
+use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
 
 impl World {
-    /// A task came to a worker: the next boost of its queue will touch it.
+    /// A task came to a server: the next boost of its queue will touch it.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn expect_boost(&mut self, node: NodeId) {
-        let worker = &mut self.workers[node.index()];
-        if worker.boost == TimerId::NONE
-            && worker.has_tasks()
-            && let Some(at) = worker.queue.next_boost(self.now)
+    pub(in crate::world) fn expect_boost(&mut self, id: ServerId) {
+        let server = &mut self.workers[id];
+        if server.boost == TimerId::NONE
+            && server.has_tasks()
+            && let Some(at) = server.queue.next_boost(self.now)
         {
-            worker.boost = self.pending.set(at, Rank::Boost, Timer::Boost(node));
+            server.boost = self.pending.set(at, Rank::Boost, Timer::Boost(id));
         }
     }
 
-    /// A task left a worker: when it was the last, its boost is cancelled.
+    /// A task left a server: when it was the last, its boost is cancelled.
     #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn forget_boost(&mut self, node: NodeId) {
-        let worker = &mut self.workers[node.index()];
-        if worker.boost != TimerId::NONE && !worker.has_tasks() {
-            self.pending.cancel(std::mem::replace(&mut worker.boost, TimerId::NONE));
+    pub(in crate::world) fn forget_boost(&mut self, id: ServerId) {
+        let server = &mut self.workers[id];
+        if server.boost != TimerId::NONE && !server.has_tasks() {
+            self.pending.cancel(std::mem::replace(&mut server.boost, TimerId::NONE));
         }
     }
 
@@ -40,27 +41,25 @@ impl World {
     }
 
     #[inline(never)]
-    pub(in crate::world) fn on_boost(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
-        self.workers[node.index()].boost = TimerId::NONE;
-        if !self.workers[node.index()].has_tasks() {
+    pub(in crate::world) fn on_boost(&mut self, id: ServerId, sink: &mut AnySink<'_>) {
+        self.workers[id].boost = TimerId::NONE;
+        if !self.workers[id].has_tasks() {
             return;
         }
-        self.workers[node.index()].queue.boost();
-        self.hold(node);
-        let worker = &mut self.workers[node.index()];
-        for running in &mut worker.running {
-            worker.queue.boosted(&mut running.item);
-            running.slice = worker.queue.slice(&running.item);
+        self.workers[id].queue.boost();
+        self.hold_server(id);
+        let server = &mut self.workers[id];
+        for running in &mut server.running {
+            server.queue.boosted(&mut running.item);
+            running.slice = server.queue.slice(&running.item);
         }
-        for blocked in &mut worker.blocked {
-            worker.queue.boosted(&mut blocked.item);
+        for blocked in &mut server.blocked {
+            server.queue.boosted(&mut blocked.item);
         }
-        if worker.is_well() {
-            self.go_on(node);
-        }
-        self.emit(sink, Site::Worker(node), None, EventKind::QueueBoosted);
-        self.must_schedule(node);
-        self.expect_boost(node);
+        self.resume_server(id);
+        self.emit(sink, Site::Worker(id.node), None, EventKind::QueueBoosted);
+        self.must_schedule(id.node);
+        self.expect_boost(id);
     }
 
     /// A task came to the central queue: its next boost will touch it.

@@ -11,6 +11,7 @@ use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, Displaced, RequeueReason, Site};
 use crate::world::control::propose::Grounds;
 use crate::world::scheduler::dispatch::{Dispatcher, Member};
+use crate::world::scheduler::nodes::combine;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 
@@ -34,9 +35,10 @@ impl Dispatcher {
             speed: worker.nominal.0,
             price: (worker.price * 1_000.0 + 0.5) as u64,
             region: worker.region,
-            capacity: worker.capacity,
-            free: worker.capacity,
+            capacity: worker.own.capacity,
+            free: worker.own.capacity,
         };
+        self.smallest = combine(&self.smallest, &state.capacity, u32::min);
         let (suspected, removed) = (record.down, record.removed);
         let member =
             Member { suspected, removed, last_heard: now, watch: TimerId::NONE, lost: Vec::new(), monitor: None };

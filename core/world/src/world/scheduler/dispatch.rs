@@ -4,7 +4,7 @@
 //! tasks in one central queue and gives the next one out when a node has room for it; a preemptive discipline may
 //! recall running tasks to make room. What it believes about a node comes from the ledger and from heartbeats only.
 
-use crate::balance::{BalancePolicy, Balancer, Context, NodeState};
+use crate::balance::{BalancePolicy, Context, NodeState};
 use crate::clock::{Duration, Time};
 use crate::detect::Monitor;
 use crate::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq, TaskId};
@@ -23,9 +23,10 @@ use crate::world::World;
 use crate::world::containers::orchestrate::Orchestrator;
 use crate::world::control::propose::Grounds;
 use crate::world::network::message::Body;
-use crate::world::scheduler::nodes::{Eligibility, Nodes};
+use crate::world::scheduler::nodes::{Eligibility, Nodes, UNLIMITED};
 use crate::world::scheduler::place::request;
 use crate::world::scheduler::policies::build_queue;
+use crate::world::scheduler::route::{Balancers, Route, Routed, Streams};
 use crate::world::setup::milli;
 use std::collections::VecDeque;
 
@@ -34,11 +35,14 @@ pub(in crate::world) struct Dispatcher {
     /// The most tasks a queue holds.
     pub limit: Option<u32>,
     pub central: Box<dyn QueueDiscipline>,
-    pub balancer: Box<dyn Balancer>,
+    pub balancer: Balancers,
     pub placer: Box<dyn Placer>,
-    pub rng: Rng,
+    pub rng: Streams,
     pub predictor: Box<dyn Predictor>,
     pub nodes: Nodes,
+    /// Every node has at least this capacity.
+    pub smallest: Resources,
+    pub routed: Routed,
     /// By node.
     pub members: Vec<Member>,
     /// Tasks that no node can be chosen for now, with early binding.
@@ -82,11 +86,13 @@ impl Clone for Dispatcher {
             late: self.late,
             limit: self.limit,
             central: self.central.boxed_clone(),
-            balancer: self.balancer.boxed_clone(),
+            balancer: self.balancer.clone(),
             placer: self.placer.boxed_clone(),
             predictor: self.predictor.boxed_clone(),
             rng: self.rng.clone(),
             nodes: self.nodes.clone(),
+            smallest: self.smallest,
+            routed: self.routed.clone(),
             members: self.members.clone(),
             parked: self.parked.clone(),
             given: self.given.clone(),
@@ -103,17 +109,19 @@ impl Clone for Dispatcher {
 }
 
 impl Dispatcher {
-    /// `rng` is the balancer's random stream, `chance` the queue's.
-    pub fn new(policies: &Policies, outline: Option<Outline>, rng: Rng, chance: Rng) -> Self {
+    /// `rng` are the balancer's random streams, `chance` the queue's.
+    pub fn new(policies: &Policies, outline: Option<Outline>, rng: Streams, chance: Rng) -> Self {
         Self {
             placer: new_placer(&policies.place, outline),
             late: policies.binding == Binding::Late,
             limit: policies.queue_limit,
             central: build_queue(&policies.queue, chance),
-            balancer: policies.balance.build(),
+            balancer: Balancers::new(&policies.balance),
             predictor: policies.predict.build(),
             rng,
             nodes: Nodes::default(),
+            smallest: UNLIMITED,
+            routed: Routed::default(),
             members: Vec::new(),
             parked: VecDeque::new(),
             given: Vec::new(),
@@ -129,7 +137,7 @@ impl Dispatcher {
     }
 
     pub fn set_balancer(&mut self, policy: &BalancePolicy) {
-        self.balancer = policy.build();
+        self.balancer = Balancers::new(policy);
     }
 
     pub fn set_placer(&mut self, policy: &PlacePolicy, outline: Option<Outline>) {
@@ -366,31 +374,50 @@ impl World {
         let Some(item) = self.item(control, task) else { return };
         if self.resilience.is_some() {
             self.apply_bars(control);
+            if self.lacks_replicas(task) {
+                return self.controls[control.index()].dispatcher.parked.push_back(task);
+            }
         }
-        let any = self.controls[control.index()].dispatcher.mark_eligible(&item.demand);
-        if !any || self.resilience.is_some() && !self.narrow_for(control, task) {
-            let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let mut route = self.route_for(control, &item);
+        let dispatcher = &mut self.controls[control.index()].dispatcher;
+        let any = match &route {
+            Some(route) => route.candidates.iter().any(|candidate| candidate.eligible),
+            None => dispatcher.mark_eligible(&item.demand),
+        };
+        if !any {
             let fits = |node: &NodeState| node.up && node.free.fits(&item.demand);
-            let full = dispatcher.limit.is_some() && dispatcher.nodes.iter().any(fits);
+            let full =
+                dispatcher.limit.is_some() && route.map_or_else(|| dispatcher.nodes.iter().any(fits), |it| it.is_open);
             if full && item.attempt == 0 {
                 return self.reject(control, task, RejectReason::QueueFull, cause, sink);
             }
             dispatcher.parked.push_back(task);
             return;
         }
-        self.assign(control, &item, cause, sink);
+        self.assign(control, &item, route.as_deref_mut(), cause, sink);
     }
 
     /// Lets the balancer choose among the eligible nodes, reserves the place, and has the choice recorded.
     #[inline]
-    fn assign(&mut self, control: ReplicaId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn assign(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        mut route: Option<&mut Route>,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        if self.resilience.is_some() {
+            self.avoid_copies(control, item.task, route.as_deref_mut());
+        }
+        let set = route.as_ref().map_or(0, |route| route.set);
         let request = request(&self.keys, &self.tasks, &self.setup, item);
         let setup = &self.setup;
         let dispatcher = &mut self.controls[control.index()].dispatcher;
         let Dispatcher { balancer, rng, nodes, .. } = dispatcher;
         let mut cx = Context {
             now: self.now,
-            rng,
+            rng: rng.of(set, item.left.class()),
             distance: &|a, b| setup.distance(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
             why: if sink.on { Some(&mut self.why) } else { None },
@@ -398,17 +425,20 @@ impl World {
         let canary = self.resilience.as_mut().and_then(|state| state.canary_for(item.task, setup.seed));
         let is_canary = canary.is_some();
         let (balancer, place) = canary.unwrap_or((balancer, self.regime.policies.balance.index()));
+        let balancer = balancer.of(set);
         if place == crate::script::INDEX {
             balancer.show(item);
         }
-        let picked = nodes.show(|nodes, changed| match changed.filter(|_| !is_canary) {
-            Some(changed) => balancer.pick_after(&mut cx, &request, nodes, changed),
-            None => balancer.pick(&mut cx, &request, nodes),
+        let picked = nodes.show(|nodes, changed| match (&route, changed.filter(|_| !is_canary)) {
+            (Some(route), _) => balancer.pick(&mut cx, &request, &route.candidates),
+            (None, Some(changed)) => balancer.pick_after(&mut cx, &request, nodes, changed),
+            (None, None) => balancer.pick(&mut cx, &request, nodes),
         });
         if is_canary {
             nodes.forget_changes(); // the other balancer has not seen them
         }
-        let Some(node) = picked else { return };
+        let Some(picked) = picked else { return };
+        let node = route.map_or(picked, |route| self.follow_route(control, item, route, picked));
         let rule = Rule::Balance(place as u8);
         self.settle(control, item, node, rule, cause, sink);
     }
@@ -535,7 +565,12 @@ impl World {
         if dispatcher.late {
             state.free.give(&held);
         }
-        dispatcher.balancer.finished(self.now, node, task, response);
+        let (mut set, mut candidate) = (0, node);
+        if !dispatcher.routed.is_empty() {
+            (set, candidate) = dispatcher.routed.choice(task, node);
+            dispatcher.routed.release(task);
+        }
+        dispatcher.balancer.of(set).finished(self.now, candidate, task, response);
         while let Some(place) = dispatcher.given.iter().position(|given| given.item.task == task) {
             dispatcher.given.remove(place);
             dispatcher.recalled.retain(|recalled| *recalled != task);
@@ -601,16 +636,20 @@ impl World {
             }
             dispatcher.narrow();
             let Some(item) = dispatcher.central.dequeue(now) else { return };
-            if self.resilience.is_some() {
-                self.narrow_for(control, item.task);
-            }
-            self.assign(control, &item, None, sink);
+            self.assign(control, &item, None, None, sink);
         }
     }
 
     /// A new leader finds a task given out: it keeps its place on its node.
     pub(in crate::world) fn keep(&mut self, control: ReplicaId, task: TaskId, node: NodeId) {
         let Some(item) = self.item(control, task) else { return };
+        let host = (node, self.tasks.get(task).and_then(|task| task.container));
+        if !self.regime.is_late()
+            && let Some(route) = self.route_for(control, &item)
+            && let Some(index) = route.hosts.iter().position(|other| *other == host)
+        {
+            self.controls[control.index()].dispatcher.routed.book(&item, &route, NodeId(index as u16));
+        }
         let mut before = Item { attempt: item.attempt - 1, ..item };
         let dispatcher = &mut self.controls[control.index()].dispatcher;
         let free = dispatcher.nodes[node.index()].free;

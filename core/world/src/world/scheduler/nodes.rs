@@ -13,6 +13,14 @@ const SPARSE: usize = 16;
 /// So many changes are listed however few the nodes are: a task that starts and one that ends make 2.
 const LISTED_MIN: usize = 4;
 
+pub(in crate::world) const UNLIMITED: Resources = Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
+
+/// Combines two amounts, resource by resource.
+#[inline]
+pub(in crate::world) fn combine(a: &Resources, b: &Resources, by: impl Fn(u32, u32) -> u32) -> Resources {
+    Resources { cpu: by(a.cpu, b.cpu), memory: by(a.memory, b.memory), disk: by(a.disk, b.disk) }
+}
+
 /// What makes a node eligible for a task.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::world) struct Eligibility {
@@ -51,9 +59,7 @@ impl Marks {
     fn mark(&mut self, node: &mut NodeState) {
         node.eligible = self.rule.admits(node);
         if node.eligible {
-            let (Resources { cpu, memory, disk }, free) = (self.floor, node.free);
-            self.floor =
-                Resources { cpu: cpu.min(free.cpu), memory: memory.min(free.memory), disk: disk.min(free.disk) };
+            self.floor = combine(&self.floor, &node.free, u32::min);
             self.eligible += 1;
         }
     }
@@ -134,8 +140,7 @@ impl Nodes {
             }
         }
         self.forget_changes();
-        let floor = Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
-        let marks = self.marks.insert(Marks { rule, floor, eligible: 0, present: 0 });
+        let marks = self.marks.insert(Marks { rule, floor: UNLIMITED, eligible: 0, present: 0 });
         for node in &mut self.states {
             marks.mark(node);
             marks.present += usize::from(!node.removed);

@@ -52,7 +52,7 @@ impl World {
             let dispatcher = &mut self.controls[control.index()].dispatcher;
             let mut cx = Context {
                 now: self.now,
-                rng: &mut dispatcher.rng,
+                rng: &mut dispatcher.rng.common,
                 distance: &|a, b| setup.distance(a, b),
                 kilometres: &|a, b| setup.kilometres(a, b),
                 why: if sink.on { Some(&mut self.why) } else { None },

@@ -16,6 +16,7 @@ use crate::scenario::{Binding, Detect, Policies};
 use crate::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 use crate::world::World;
 use crate::world::scheduler::dispatch::move_over;
+use crate::world::workers::server::ServerId;
 
 pub(in crate::world) struct Regime {
     pub policies: Policies,
@@ -80,12 +81,18 @@ impl Choice {
 }
 
 impl World {
-    /// The queue of a worker: the discipline in force, or a plain one where tasks wait at the control plane.
-    pub(in crate::world) fn local_queue(&self, node: NodeId, boot: u32) -> Box<dyn QueueDiscipline> {
+    /// The queue of a server: the discipline in force, or a plain one where tasks wait at the control plane.
+    pub(in crate::world) fn local_queue(
+        &self,
+        ServerId { node, slot }: ServerId,
+        boot: u32,
+    ) -> Box<dyn QueueDiscipline> {
         if self.regime.is_late() {
             return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
         }
-        let name = format!("queue/{node}/{boot}/{}", self.choices.len());
+        // A replica that is alone on its node draws what the node would.
+        let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
+        let name = format!("queue/{node}/{boot}/{}{replica}", self.choices.len());
         let mut queue = build_queue(&self.regime.policies.queue, Rng::stream(self.setup.seed, &name));
         queue.set_local();
         queue
@@ -133,20 +140,21 @@ impl World {
         self.regime.set_queue(policy);
         let shares = self.regime.discipline.shares();
         self.tasks.forget_marks();
-        for node in (0..self.workers.len() as u16).map(NodeId) {
+        let servers: Vec<_> = (0..self.workers.len() as u16).flat_map(|node| self.server_ids(NodeId(node))).collect();
+        for id in servers {
             if shares != shared {
-                self.vacate(node, rule, sink);
-                self.workers[node.index()].set_sharing(shares, self.now);
+                self.vacate(id, rule, sink);
+                self.workers[id].set_sharing(shares, self.now);
             }
             if !self.regime.is_late() {
-                let queue = self.local_queue(node, self.workers[node.index()].boot);
-                move_over(&mut self.workers[node.index()].queue, queue, self.now);
-                self.workers[node.index()].forget_marks();
-                self.pending.cancel(std::mem::replace(&mut self.workers[node.index()].boost, TimerId::NONE));
-                self.expect_boost(node);
+                let queue = self.local_queue(id, self.workers[id.node.index()].boot);
+                move_over(&mut self.workers[id].queue, queue, self.now);
+                self.workers[id].forget_marks();
+                self.pending.cancel(std::mem::replace(&mut self.workers[id].boost, TimerId::NONE));
+                self.expect_boost(id);
             }
-            self.new_slices(node);
-            self.must_schedule(node);
+            self.new_slices(id);
+            self.must_schedule(id.node);
         }
     }
 
@@ -172,12 +180,12 @@ impl World {
         }
     }
 
-    /// What rules the tasks that run on a worker: its own queue, or with late binding the discipline in force.
+    /// What rules the tasks that run on a server: its own queue, or with late binding the discipline in force.
     #[inline]
-    pub(in crate::world) fn ruling(&self, node: NodeId) -> &dyn QueueDiscipline {
+    pub(in crate::world) fn ruling(&self, id: ServerId) -> &dyn QueueDiscipline {
         match self.regime.is_late() {
             true => &*self.regime.discipline,
-            false => &*self.workers[node.index()].queue,
+            false => &*self.workers[id].queue,
         }
     }
 }

@@ -54,8 +54,8 @@ impl Facts for World {
             control().map(|replica| replica.process.as_ref().map_or_else(Status::default, |process| process.status()))
         };
         Some(match gauge {
-            Gauge::Queue => (worker()?.queue.len() + worker()?.unread_orders().count()) as f64,
-            Gauge::Running => worker()?.running.len() as f64,
+            Gauge::Queue => worker()?.waiting() as f64,
+            Gauge::Running => worker()?.running().count() as f64,
             Gauge::Finished => worker()?.finished as f64,
             Gauge::Utilisation => worker()?.utilisation(self.now),
             Gauge::Speed => f64::from(worker()?.speed.0) / 1_000.0,
@@ -125,8 +125,8 @@ impl World {
             NodeState::Removed => worker.removed,
             NodeState::Suspected => record().down,
             NodeState::Draining => record().cordoned,
-            NodeState::Busy => worker.is_well() && !worker.running.is_empty(),
-            NodeState::Idle => worker.is_well() && worker.running.is_empty(),
+            NodeState::Busy => worker.is_well() && worker.running().next().is_some(),
+            NodeState::Idle => worker.is_well() && worker.running().next().is_none(),
             NodeState::Leader | NodeState::Candidate | NodeState::Follower => return None,
         })
     }

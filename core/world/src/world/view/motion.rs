@@ -20,9 +20,8 @@ impl World {
     /// The share of its work that was done of a task that runs on this node, from 0 to 1; `None` when it does not.
     #[must_use]
     pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
-        let worker = self.workers.get(node.index())?;
-        let running = worker.running.iter().find(|running| running.item.task == task)?;
-        let left = worker.progress(running, self.now).left.get();
+        let (server, running) = self.running_on(node, task)?;
+        let left = server.left(running, self.now);
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
     }
 

@@ -12,7 +12,7 @@ impl World {
     #[must_use]
     pub fn tenant_holdings(&self) -> Vec<(&str, [f64; 3])> {
         let mut all: Vec<_> = self.setup.tenants.iter().map(|name| (name.as_str(), [0.0; 3])).collect();
-        for running in self.workers.iter().flat_map(|worker| &worker.running) {
+        for (_, running) in self.workers.iter().flat_map(|worker| worker.running()) {
             let Some((_, held)) = all.get_mut(running.item.tenant.index()) else { continue };
             held.iter_mut().zip(amounts(&running.item.demand)).for_each(|(held, more)| *held += more);
         }

@@ -1,6 +1,6 @@
 //! Builds the view of the world: the plain data of [`crate::view`].
 
-use crate::clock::Time;
+use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, NodeId, TaskId};
 use crate::order::{sort_by_key, unsigned};
 use crate::policy::{Family, Policy};
@@ -12,6 +12,7 @@ use crate::view::{
 };
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
+use crate::world::clients::source::Task;
 use crate::world::faults::input::amounts;
 use crate::world::workers::worker::Worker;
 
@@ -64,7 +65,7 @@ impl World {
             arrived: counts.arrived,
             submitting,
             // Where a disk lied, a task may run whose record is lost.
-            waiting: self.flow.waiting().saturating_sub(submitting),
+            waiting: (self.flow.waiting() + self.flow.blocked()).saturating_sub(submitting),
             running: self.flow.running(),
             completed: counts.completed,
             rejected: counts.rejected,
@@ -82,31 +83,31 @@ impl World {
         for class in &self.classes {
             all.merge(class);
         }
+        let overdue = self.overdue();
         let [mean_waiting, mean_running] = self.flow.means(self.now);
         let service = |worker: &Worker| worker.utilisation(self.now);
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
-        let cpus: f64 = in_service().map(|worker| f64::from(worker.capacity.cpu)).sum();
-        let used: f64 = in_service().map(|worker| service(worker) * f64::from(worker.capacity.cpu)).sum();
+        let Meters { used, owned } = self.meters(self.now);
         let seconds = self.now.as_secs_f64();
-        let all = all.summary();
+        let all = all.summary_with(overdue.iter().map(|(_, lateness)| *lateness));
         let costs = || self.workers.iter().map(|worker| (worker.cost(self.now), service(worker)));
         Metrics {
             makespan: self.last_completion.since(self.first_arrival.unwrap_or_default()).as_secs_f64(),
             throughput: if seconds > 0.0 { all.tasks as f64 / seconds } else { 0.0 },
-            utilisation: if cpus > 0.0 { used / cpus } else { 0.0 },
-            mean_in_system: mean_waiting + mean_running,
+            utilisation: if owned > 0 { used as f64 / owned as f64 } else { 0.0 },
+            mean_in_system: mean_waiting + mean_running + self.flow.mean_blocked(self.now),
             mean_waiting,
             prediction_error: self.misjudged.mean(),
             balance: jain(in_service().map(service)),
             fairness: self.fairness(all.fairness),
-            missed: self.counts.missed + self.overdue(),
+            missed: self.counts.missed + overdue.len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
             cost_used: costs().map(|(cost, busy)| cost * busy).sum(),
             probe: self
                 .plane
                 .as_ref()
                 .and_then(|plane| plane.probe.as_ref())
-                .map(|probe| probe.figures(self.now, self.broken.is_some())),
+                .map(|probe| probe.figures(self.now, self.setup.until, self.broken.is_some())),
             resilience: self.resilience.as_ref().and_then(|state| self.resilience_view(state)),
             elastic: self.resilience.as_ref().and_then(|_| self.elastic_view()),
             batch: self.batch.as_ref().map(|_| self.batch_view()),
@@ -124,11 +125,12 @@ impl World {
         }
     }
 
-    /// Takes down what the processors did until `now`, before anything changes there.
+    /// Takes down what the processors did and the clients saw until `now`, before anything changes there.
     #[cold]
     pub(in crate::world) fn read_meters(&mut self, now: Time) {
         let mut usage = std::mem::take(&mut self.usage);
         usage.close(now, |at| self.meters(at));
+        self.next_reading = usage.end().min(self.close_seconds(now));
         self.usage = usage;
     }
 
@@ -147,12 +149,15 @@ impl World {
         if means.clone().count() < 2 { of_tasks } else { jain(means) }
     }
 
-    /// Tasks whose deadline has passed and that are neither done nor turned away.
-    fn overdue(&self) -> u64 {
-        self.tasks
-            .open()
-            .filter(|(_, task)| task.traits.deadline.is_some_and(|due| task.arrival + due < self.now))
-            .count() as u64
+    /// The open tasks that can no longer meet their deadlines: the class of each, and the least lateness that it will have.
+    fn overdue(&self) -> Vec<(ClassId, Duration)> {
+        let late = |(id, task): (TaskId, &Task)| {
+            let due = task.arrival + task.traits.deadline?;
+            let has_work = || self.task_detail(id).is_some_and(|detail| !detail.task.remaining.is_zero());
+            (due < self.now || due == self.now && has_work())
+                .then(|| (task.class, self.now.since(due).max(Duration(1))))
+        };
+        self.tasks.open().filter_map(late).collect()
     }
 
     /// Everything known of one task; `None` when it does not exist or ended long ago.
@@ -164,9 +169,7 @@ impl World {
         let attempt = record.map_or(0, |record| record.attempt);
         let same = |item: &Item| item.task == id && item.attempt == attempt;
         let begun = self.workers.iter().find_map(|worker| {
-            let running = worker.running.iter().find(|running| same(&running.item));
-            let blocked = || worker.blocked.iter().map(|blocked| blocked.item).find(same);
-            running.map(|running| worker.progress(running, self.now)).or_else(blocked)
+            worker.progress(self.now).chain(worker.blocked().map(|blocked| blocked.item)).find(same)
         });
         let remaining = record.map_or(task.work, |record| record.remaining);
         let item = begun.unwrap_or_else(|| task.item(id, remaining, attempt));
@@ -206,12 +209,13 @@ impl World {
     }
 
     fn class_views(&self) -> Vec<ClassView> {
+        let overdue = self.overdue();
         let views = self.setup.classes.iter().zip(&self.classes).enumerate();
         views
             .map(|(place, (name, stats))| ClassView {
                 id: ClassId(place as u16),
                 name: name.clone(),
-                metrics: stats.summary(),
+                metrics: stats.summary_with(overdue.iter().filter(|it| it.0.index() == place).map(|it| it.1)),
             })
             .collect()
     }
@@ -220,7 +224,7 @@ impl World {
         let mut view = self.queue_view(&*self.dispatcher().central);
         let parked = self.dispatcher().parked().filter_map(|task| self.task_detail(task)).map(|detail| detail.task);
         let parked: Vec<_> = parked.take(SHOWN).collect();
-        view.length += parked.len();
+        view.length += self.dispatcher().parked.len();
         view.tasks.extend(parked);
         if self.batch.is_some() {
             self.show_members(&mut view);
@@ -236,7 +240,7 @@ impl World {
 
     /// When the I/O of a task is done, while it does one.
     fn blocked_until(&self, task: TaskId) -> Option<Time> {
-        let on_workers = self.workers.iter().flat_map(|worker| &worker.blocked);
+        let on_workers = self.workers.iter().flat_map(Worker::blocked);
         let bound = on_workers.filter(|blocked| blocked.item.task == task).map(|blocked| blocked.until);
         let central = self.dispatcher().blocked.iter().filter(|(other, _)| *other == task).map(|(_, until)| *until);
         bound.chain(central).next()
@@ -257,18 +261,22 @@ impl World {
 
     fn worker_view(&self, place: usize) -> WorkerView {
         let worker = &self.workers[place];
-        let running = worker.running.iter().filter_map(|running| self.task_view(&worker.progress(running, self.now)));
+        let running = worker.progress(self.now).filter_map(|item| self.task_view(&item));
         let mut running: Vec<_> = running.take(SHOWN).collect();
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
-        let mut used = worker.capacity;
-        used.take(&worker.free);
-        used.cpu = worker.in_use();
-        let mut queue = self.queue_view(&*worker.queue);
-        queue.length += worker.unread_orders().count();
+        let mut used = worker.own.capacity;
+        used.take(&worker.own.free);
+        used.cpu = worker.own.in_use() + worker.own.lent;
+        let mut queue = self.queue_view(&*worker.own.queue);
+        for replica in &worker.replicas {
+            let room = SHOWN - queue.tasks.len();
+            queue.tasks.extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(room));
+        }
+        queue.length = worker.waiting();
         let unread = worker.unread_orders().filter_map(|item| self.task_view(item));
         queue.tasks.extend(unread.take(SHOWN - queue.tasks.len()));
-        queue.limit = self.regime.policies.queue_limit.filter(|_| !self.regime.is_late());
-        let blocked = worker.blocked.iter();
+        queue.limit = self.regime.policies.queue_limit.filter(|_| !self.regime.is_late() && worker.replicas.len() < 2);
+        let blocked = worker.blocked();
         queue.blocked =
             blocked_views(blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))));
         let post = self.plane.as_ref().map(|plane| &plane.posts[place]);
@@ -295,10 +303,10 @@ impl World {
             taints: worker.marks.taints.iter().map(ToString::to_string).collect(),
             speed: f64::from(worker.speed.0) / 1_000.0,
             nominal_speed: f64::from(worker.nominal.0) / 1_000.0,
-            part: worker.part_of_speed(),
+            part: worker.servers().map(|server| server.part_of_speed()).fold(1.0, f64::min),
             weight: worker.weight,
             price: worker.price,
-            capacity: amounts(&worker.capacity),
+            capacity: amounts(&worker.own.capacity),
             used: amounts(&used),
             running,
             queue,

@@ -15,6 +15,8 @@ use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, EventKind, Exit, Site};
 use crate::view::ContainerStatus;
 use crate::world::network::message::Body;
+use crate::world::workers::replica::State;
+use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
 
 /// What a worker has of containers.
@@ -73,7 +75,9 @@ pub(in crate::world) struct Run {
     serves: Time,
     /// When it fails by itself; [`Time::NEVER`] when it does not.
     fails: Time,
-    hung: bool,
+    pub hung: bool,
+    /// True until `serves`, where no check decides when it is ready.
+    is_starting: bool,
     /// How far its checks are, by their kinds.
     checks: [health::Check; 4],
     /// What is left of a job's work as of `since`.
@@ -82,6 +86,11 @@ pub(in crate::world) struct Run {
 }
 
 impl Hosted {
+    /// True while it takes requests.
+    pub fn listens(&self, now: Time) -> bool {
+        self.phase == Phase::Running && self.run.serves <= now
+    }
+
     fn new((id, attempt): (ContainerId, u32), (service, replica, version): (ServiceId, u16, u16)) -> Self {
         Self {
             id,
@@ -139,8 +148,8 @@ impl World {
         hosted.run.serves = now;
         hosted.run.pass_checks();
         let worker = &mut self.workers[node.index()];
-        worker.meter(now);
-        worker.free.take(&demand);
+        worker.own.meter(now);
+        worker.own.free.take(&demand);
         if !worker.agent.images.iter().any(|(known, _)| *known == image) {
             worker.agent.images.push((image, now));
         }
@@ -156,13 +165,13 @@ impl World {
             let (id, demand) = (hosted.id, self.demand(hosted.service));
             let now = self.now;
             let worker = &mut self.workers[node.index()];
-            if !worker.free.fits(&demand) {
+            if !worker.own.free.fits(&demand) {
                 return true;
             }
-            worker.meter(now);
-            worker.free.take(&demand);
+            worker.own.meter(now);
+            worker.own.free.take(&demand);
             worker.must_sift = true;
-            self.arm_shared(node);
+            self.arm_shared(ServerId::own(node));
             self.pull(node, id, sink);
         }
     }
@@ -235,6 +244,7 @@ impl World {
         let service = hosted.service;
         match hosted.phase {
             Phase::Running => {
+                self.stop_serving(node, container, State::Draining);
                 let stop = self.setup.services[service.index()].spec.stop;
                 match stop.is_zero() {
                     true => self.ended(node, container, Exit::Told, sink),
@@ -262,9 +272,9 @@ impl World {
         if held {
             let (now, demand) = (self.now, self.demand(service));
             let worker = &mut self.workers[node.index()];
-            worker.meter(now);
-            worker.free.give(&demand);
-            self.arm_shared(node);
+            worker.own.meter(now);
+            worker.own.free.give(&demand);
+            self.arm_shared(ServerId::own(node));
             self.must_schedule(node);
         }
         self.tell_state(node, container, status, cause, sink);
@@ -316,13 +326,14 @@ impl World {
         let Some(hosted) = self.hosted(node, container) else { return };
         let (service, timer, phase) = (hosted.service, hosted.timer, hosted.phase);
         self.pending.cancel(timer);
+        self.stop_serving(node, container, State::Killed);
         let (now, demand) = (self.now, self.demand(service));
         let worker = &mut self.workers[node.index()];
         worker.agent.hosted.retain(|hosted| hosted.id != container);
         if !matches!(phase, Phase::Waiting | Phase::Over) {
-            worker.meter(now);
-            worker.free.give(&demand);
-            self.arm_shared(node);
+            worker.own.meter(now);
+            worker.own.free.give(&demand);
+            self.arm_shared(ServerId::own(node));
         }
     }
 }

@@ -1,23 +1,22 @@
 //! Colocation of tasks and containers on one worker.
 //!
-//! A container holds its room for good, and the requests that it serves run within that room. So a request never waits behind a
-//! task that needs room of the worker, and a task for which the containers leave no room goes back to the dispatcher.
+//! A container holds its room for good, so a task for which the containers leave no room goes back to the dispatcher.
 
 use crate::ids::{NodeId, Resources};
 use crate::queue::{Entrance, Item};
-use crate::trace::{AnySink, Exit, Rule, Why};
+use crate::trace::{AnySink, Exit};
 use crate::world::World;
 use crate::world::workers::agent::Phase;
+use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 
 impl World {
-    /// Puts a task into the queue of a worker.
+    /// Puts a task into the queue of a server.
     #[inline]
-    pub(in crate::world) fn enqueue_local(&mut self, node: NodeId, item: Item, entrance: Entrance) {
-        let is_misfit = self.is_misfit(&self.workers[node.index()], &item);
-        let worker = &mut self.workers[node.index()];
-        worker.must_sift |= is_misfit || item.demand == Resources::default();
-        worker.queue.enqueue(self.now, item, entrance);
+    pub(in crate::world) fn enqueue_local(&mut self, id: ServerId, item: Item, entrance: Entrance) {
+        let is_misfit = id.slot == 0 && self.is_misfit(&self.workers[id.node.index()], &item);
+        self.workers[id.node.index()].must_sift |= is_misfit;
+        self.workers[id].queue.enqueue(self.now, item, entrance);
     }
 
     /// True when containers leave a task no room: its order was on the way while one of them was placed.
@@ -29,36 +28,25 @@ impl World {
     /// Whether a task can run on a worker once its other tasks have ended, and the containers that were told to.
     #[inline(never)]
     pub(in crate::world) fn fits_beside_containers(&self, worker: &Worker, demand: &Resources) -> bool {
-        let mut room = worker.capacity;
+        let mut room = worker.own.capacity;
         for hosted in &worker.agent.hosted {
             if !matches!(hosted.phase, Phase::Waiting | Phase::Ending(Exit::Told) | Phase::Over) {
                 room.take(&self.setup.services[hosted.service.index()].demand);
             }
         }
-        room.fits(&worker.need(demand)) && (room.cpu > 0 || demand.cpu == 0)
+        room.fits(&worker.own.need(demand)) && (room.cpu > 0 || demand.cpu == 0)
     }
 
-    /// Starts the requests that are still in a worker's queue, and sends back the tasks that no longer fit.
+    /// Sends back the tasks that no longer fit.
     #[inline(never)]
     pub(in crate::world) fn sift(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         self.workers[node.index()].must_sift = false;
         let worker = &self.workers[node.index()];
         let fits = |item: &Item| self.fits_beside_containers(worker, &item.demand);
         // Where processors are shared, a container may take the last of them from tasks that run.
-        let mut misfits: Vec<_> = worker.running.iter().map(|running| running.item).filter(|it| !fits(it)).collect();
-        let mut requests = Vec::new();
-        worker.queue.for_each(&mut |item| {
-            if self.is_request(item.task) {
-                requests.push(item.task);
-            } else if !fits(item) {
-                misfits.push(*item);
-            }
-        });
-        for task in requests {
-            if let Some(item) = self.workers[node.index()].queue.remove(task) {
-                self.start(node, &item, Why { rule: Rule::Order, among: 1 }, None, sink);
-            }
-        }
+        let mut misfits: Vec<_> =
+            worker.own.running.iter().map(|running| running.item).filter(|it| !fits(it)).collect();
+        worker.own.queue.for_each(&mut |item| misfits.extend((!fits(item)).then_some(*item)));
         for Item { task, attempt, .. } in misfits {
             self.on_recall(node, task, attempt, None, sink);
             self.must_schedule(node);

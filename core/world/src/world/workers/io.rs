@@ -2,15 +2,18 @@
 //!
 //! With early binding it comes back to the queue of its worker. With late binding the worker sends it back at once, as
 //! it does when a slice is over, so that another task can be given the processor; when the I/O is done the dispatcher
-//! puts it into the central queue. Meanwhile it holds nothing of the worker. A frozen worker's devices go on.
+//! puts it into the central queue. Meanwhile it holds nothing of the worker. An I/O takes its time whatever happens to
+//! the worker.
 
 use crate::clock::{Duration, Time};
 use crate::ids::{NodeId, ReplicaId, Seq, TaskId};
-use crate::pending::{Rank, TimerId};
+use crate::pending::Rank;
 use crate::queue::{Entrance, Item};
 use crate::scenario::Io;
 use crate::trace::{AnySink, EventKind, Site};
-use crate::world::network::message::{Body, Stopped};
+use crate::world::clients::source::Task;
+use crate::world::network::message::Stopped;
+use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
 
 /// How long a frozen control node leaves a task that is back from its I/O.
@@ -22,7 +25,6 @@ pub(in crate::world) struct Blocked {
     /// `queued` is when it left its processor.
     pub item: Item,
     pub until: Time,
-    pub timer: TimerId,
     /// The event that told that it left.
     cause: Option<Seq>,
 }
@@ -39,42 +41,49 @@ pub(in crate::world) fn next_io(io: Option<Io>, work: Duration, left: Duration) 
 
 impl World {
     /// A running task has come to its next I/O.
-    pub(in crate::world) fn block(&mut self, node: NodeId, place: usize, sink: &mut AnySink<'_>) {
-        let (mut item, started) = self.take_off(node, place);
+    pub(in crate::world) fn block(&mut self, id: ServerId, place: usize, sink: &mut AnySink<'_>) {
+        let (mut item, started) = self.take_off(id, place);
         let Item { task, attempt, .. } = item;
         let remaining = item.left.get();
         let late = self.regime.is_late();
         if let Some(known) = self.tasks.get(task).filter(|_| late) {
             item.mark = known.mark;
         }
-        self.ruling(node).block(&mut item);
+        self.ruling(id).block(&mut item);
         let length = self.tasks.get(task).and_then(|task| task.traits.io).map_or(Duration::ZERO, |io| io.length);
         let until = self.now + length;
-        let kind = EventKind::TaskBlocked { task, node, attempt, remaining, until };
-        let cause = self.emit(sink, Site::Worker(node), started, kind);
-        if late {
-            self.did_io(task, length);
-            if let Some(known) = self.tasks.get_mut(task).filter(|known| known.attempt == attempt) {
+        let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
+        let cause = self.emit(sink, Site::Worker(id.node), started, kind);
+        self.pending.push(until, Rank::Unblock, Timer::Unblock { node: id.node, task });
+        if let Some(known) = self.tasks.get_mut(task) {
+            known.begin_io(&mut self.flow, self.now);
+            if late && known.attempt == attempt {
                 (known.mark, known.unspent, known.io_until) = (item.mark, item.unspent, until);
             }
-            self.tell(node, Body::Returned { task, attempt, remaining, stopped: Stopped::Blocked }, cause, sink);
-        } else {
-            let timer = self.pending.set(until, Rank::Unblock, Timer::Unblock { node, task });
-            item.queued = self.now;
-            self.workers[node.index()].blocked.push(Blocked { item, until, timer, cause });
         }
-        self.must_schedule(node);
+        if late {
+            self.send_back(id, &item, Stopped::Blocked, cause, sink);
+        } else {
+            item.queued = self.now;
+            self.workers[id].blocked.push(Blocked { item, until, cause });
+        }
+        self.must_schedule(id.node);
     }
 
-    /// The I/O of a task is done: it waits in the queue of its worker.
+    /// The I/O of a task is done: with early binding it waits in the queue of its server.
     #[inline(never)]
     pub(in crate::world) fn on_unblock(&mut self, node: NodeId, task: TaskId, sink: &mut AnySink<'_>) {
         let now = self.now;
-        let Some(Blocked { item, cause, .. }) = self.workers[node.index()].unblock(task) else { return };
-        self.did_io(task, now.since(item.queued));
+        let is_over = |known: &&mut Task| known.traits.io.is_some_and(|io| known.busy_since + io.length <= now);
+        if let Some(known) = self.tasks.get_mut(task).filter(is_over) {
+            known.end_io(&mut self.flow, now);
+        }
+        let due = |it: &Blocked| it.item.task == task && it.until <= now;
+        let Some((id, index)) = self.find_on(node, |server| server.blocked.iter().position(due)) else { return };
+        let Blocked { item, cause, .. } = self.workers[id].blocked.swap_remove(index);
         self.emit(sink, Site::Worker(node), cause, EventKind::TaskUnblocked { task });
         let item = Item { queued: now, ..item };
-        self.enqueue_local(node, item, Entrance::Unblocked);
+        self.enqueue_local(id, item, Entrance::Unblocked);
         self.must_schedule(node);
     }
 
@@ -98,12 +107,5 @@ impl World {
         node.dispatcher.blocked.swap_remove(place);
         let cause = self.emit(sink, Site::Control(control), None, EventKind::TaskUnblocked { task });
         self.enqueue_central(control, task, Entrance::Unblocked, cause, sink);
-    }
-
-    /// The time of an I/O is not counted as waiting.
-    pub(in crate::world) fn did_io(&mut self, task: TaskId, length: Duration) {
-        if let Some(task) = self.tasks.get_mut(task) {
-            task.ran += length;
-        }
     }
 }

@@ -1,18 +1,18 @@
-//! Processor sharing: all tasks of a worker run at once, each at the same fraction of full speed.
+//! Processor sharing: all tasks of a server run at once, each at the same fraction of full speed.
 //!
-//! One number stands for all tasks: the work that each has been served since the worker began. A task is done when that
+//! One number stands for all tasks: the work that each has been served since the server began. A task is done when that
 //! number has grown by its work, so an arrival or an end changes how fast the number grows and touches no task. It is
 //! kept in fractions of a microsecond far below what any run adds up. The clock only knows whole microseconds: a task
 //! whose end lies between two is noticed at the second, and what it was served too much is the others', as if it had
 //! left on time.
 
 use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, TaskId};
+use crate::ids::TaskId;
 use crate::pending::{Rank, TimerId};
 use crate::trace::{AnySink, Rule};
 use crate::world::Timer;
 use crate::world::World;
-use crate::world::workers::worker::{Running, Worker};
+use crate::world::workers::server::{FULL_SPEED, Running, Server, ServerId};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The bits below a microsecond.
@@ -53,7 +53,7 @@ fn fine(work: Duration) -> u128 {
     u128::from(work.0) << FRACTION
 }
 
-impl Worker {
+impl Server {
     /// Whether its processors are shared from now on. Nothing runs.
     pub fn set_sharing(&mut self, shares: bool, now: Time) {
         let share = || Share {
@@ -71,7 +71,7 @@ impl Worker {
     pub fn advances(&self) -> bool {
         let shared = self.share.iter().map(|share| share.timer);
         let mut timers = self.running.iter().map(|running| running.timer).chain(shared);
-        self.is_well() && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
+        !self.is_held && (!self.blocked.is_empty() || timers.any(|timer| timer != TimerId::NONE))
     }
 
     /// Processors that its tasks ask for where they share them, in thousandths.
@@ -102,11 +102,11 @@ impl Worker {
     }
 
     fn served(&self, share: &Share, now: Time) -> u128 {
-        if !self.is_well() {
+        if self.is_held {
             return share.served;
         }
         let (part, whole) = self.part();
-        let (times, over) = (part * u128::from(self.speed.0), whole * 1_000);
+        let (times, over) = (part * u128::from(self.speed), whole * u128::from(FULL_SPEED));
         let passed = fine(now.since(share.at));
         share.served + passed / over * times + passed % over * times / over
     }
@@ -134,13 +134,6 @@ impl Worker {
         }
     }
 
-    /// What was not served until now will not be: it was frozen.
-    pub fn share_from(&mut self, now: Time) {
-        if let Some(share) = &mut self.share {
-            share.at = now;
-        }
-    }
-
     /// A task runs from now on.
     #[inline]
     pub fn put(&mut self, running: Running) {
@@ -155,10 +148,10 @@ impl Worker {
     /// Where the attempt whose timer is due stands among those that run.
     #[inline]
     pub fn place_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
+        let is_due = |run: RunKey| run.0 == task && run.1 as u8 == attempt;
         let shared =
-            |share: &Share| share.stops.iter().find(|(_, run)| run.0 == task).map(|(_, run)| share.places[run]);
-        let own = || self.running.iter().position(|it| it.item.task == task && it.item.attempt as u8 == attempt);
-        self.share.as_ref().and_then(shared).or_else(own)
+            |share: &Share| share.stops.first().filter(|(_, run)| is_due(*run)).map(|(_, run)| share.places[run]);
+        self.share.as_ref().and_then(shared).or_else(|| self.running.iter().position(|running| is_due(key(running))))
     }
 
     /// Takes out a task that stops.
@@ -188,63 +181,56 @@ impl Worker {
         running
     }
 
-    /// Takes out all that run.
-    pub fn take_all(&mut self) -> Vec<Running> {
-        if let Some(share) = &mut self.share {
-            share.load = 0;
-            share.stops.clear();
-            share.places.clear();
-        }
-        std::mem::take(&mut self.running)
-    }
-
     /// The task that stops next, and how long until then.
     fn next_stop(&self, now: Time) -> Option<(RunKey, Duration)> {
         let share = self.share.as_ref()?;
         let &(stop, run) = share.stops.first()?;
         let (part, whole) = self.part();
         let left = stop.saturating_sub(self.served(share, now) + SLACK);
-        let speed = (part * u128::from(self.speed.0)) << FRACTION;
+        let speed = (part * u128::from(self.speed)) << FRACTION;
         if speed == 0 {
             return None; // containers hold all processors
         }
-        let time = left.saturating_mul(whole * 1_000).div_ceil(speed);
+        let time = left.saturating_mul(whole * u128::from(FULL_SPEED)).div_ceil(speed);
         Some((run, Duration(u64::try_from(time).unwrap_or(u64::MAX))))
     }
 }
 
 impl World {
-    /// Sets the one timer of a worker that shares: to when the next of its tasks stops.
+    /// Sets the one timer of a server that shares: to when the next of its tasks stops.
     #[inline]
-    pub(in crate::world) fn arm_shared(&mut self, node: NodeId) {
-        if self.workers[node.index()].share.is_some() {
-            self.arm_next_stop(node);
+    pub(in crate::world) fn arm_shared(&mut self, id: ServerId) {
+        if self.workers[id].share.is_some() {
+            self.arm_next_stop(id);
         }
     }
 
-    fn arm_next_stop(&mut self, node: NodeId) {
+    fn arm_next_stop(&mut self, id: ServerId) {
         let now = self.now;
-        let worker = &mut self.workers[node.index()];
-        let next = worker.next_stop(now).filter(|_| worker.is_well());
-        let Some(share) = &mut worker.share else { return };
+        let server = &mut self.workers[id];
+        let next = server.next_stop(now).filter(|_| !server.is_held);
+        let Some(share) = &mut server.share else { return };
         self.pending.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         if let Some(((task, attempt), time)) = next {
-            share.timer =
-                self.pending.set(now + time, Rank::Completion, Timer::Run { node, task, attempt: attempt as u8 });
+            share.timer = self.pending.set(
+                now + time,
+                Rank::Completion,
+                Timer::Run { node: id.node, task, attempt: attempt as u8 },
+            );
         }
     }
 
-    /// Stops a worker's clock for all its tasks.
-    pub(in crate::world) fn disarm_shared(&mut self, node: NodeId) {
-        if let Some(share) = &mut self.workers[node.index()].share {
+    /// Stops a server's clock for all its tasks.
+    pub(in crate::world) fn disarm_shared(&mut self, id: ServerId) {
+        if let Some(share) = &mut self.workers[id].share {
             self.pending.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         }
     }
 
-    /// Everything that runs on a worker waits again.
-    pub(in crate::world) fn vacate(&mut self, node: NodeId, rule: Rule, sink: &mut AnySink<'_>) {
-        while !self.workers[node.index()].running.is_empty() {
-            self.stop(node, 0, None, rule, crate::world::network::message::Stopped::Recalled, None, sink);
+    /// Everything that runs on a server waits again.
+    pub(in crate::world) fn vacate(&mut self, id: ServerId, rule: Rule, sink: &mut AnySink<'_>) {
+        while !self.workers[id].running.is_empty() {
+            self.stop(id, 0, None, rule, crate::world::network::message::Stopped::Recalled, None, sink);
         }
     }
 }

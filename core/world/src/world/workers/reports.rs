@@ -346,19 +346,10 @@ impl World {
             }
             return false;
         }
-        let worker = &self.workers[node.index()];
-        let running = worker.running.iter().map(|run| &run.item);
-        let mut here = running.chain(worker.blocked.iter().map(|blocked| &blocked.item));
-        let mut held = here.find(|item| item.task == task).map(|item| item.attempt);
-        worker.queue.for_each(&mut |item| {
-            if item.task == task {
-                held = Some(item.attempt);
-            }
-        });
-        match held {
-            Some(held) if held >= attempt => false,
-            Some(_) => {
-                self.drop_attempt(node, task);
+        match self.find_on(node, |server| server.find(|item| item.task == task)) {
+            Some((_, held)) if held.attempt >= attempt => false,
+            Some((id, _)) => {
+                self.drop_attempt(id, task, cause, sink);
                 true
             }
             None => true,

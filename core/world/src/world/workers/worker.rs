@@ -1,4 +1,4 @@
-//! Workers: run tasks, as many at once as their resources allow, under a queue discipline of their own.
+//! Workers: the machines on which servers and containers run, and what they hear from the control plane.
 //!
 //! With early binding tasks wait here in the scenario's discipline. With late binding a worker is only given what it
 //! has room for, and what it cannot start at once (a message overtook another) waits first come, first served; the
@@ -8,9 +8,9 @@
 //! report; whether the number is still the current one is for the ledger to say.
 
 use crate::clock::{Duration, Time};
-use crate::ids::{NodeId, RegionId, Resources, Seq, Speed, TaskId};
-use crate::pending::{Rank, TimerId};
-use crate::queue::{Cluster, Entrance, Held, Item, Left, Machine, QueueDiscipline};
+use crate::ids::{NodeId, RegionId, Seq, Speed, TaskId};
+use crate::pending::Rank;
+use crate::queue::{Entrance, Item, QueueDiscipline};
 use crate::scenario::{HOSTNAME, NodeSpec, REGION, Taint};
 use crate::trace::{AnySink, EventKind, Rule, Site, Why};
 use crate::world::network::link::Envelope;
@@ -19,11 +19,13 @@ use crate::world::scheduler::dispatch::capacity;
 use crate::world::setup::milli;
 use crate::world::workers::agent::Agent;
 use crate::world::workers::io::Blocked;
-use crate::world::workers::processor_sharing::Share;
+use crate::world::workers::replica::Replica;
+use crate::world::workers::server::{Running, Server, ServerId};
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+#[derive(Clone)]
 pub(in crate::world) struct Worker {
     pub name: Arc<str>,
     pub marks: Arc<Marks>,
@@ -33,8 +35,9 @@ pub(in crate::world) struct Worker {
     pub weight: u32,
     /// What an hour of it costs.
     pub price: f64,
-    pub capacity: Resources,
-    pub free: Resources,
+    /// The server of its plain tasks. It has the worker's capacity, of which containers hold their requests.
+    pub own: Server,
+    pub replicas: Vec<Replica>,
     /// The speed it was made with.
     pub nominal: Speed,
     pub speed: Speed,
@@ -43,55 +46,18 @@ pub(in crate::world) struct Worker {
     pub boot: u32,
     pub paused: bool,
     pub removed: bool,
-    pub queue: Box<dyn QueueDiscipline>,
-    pub running: Vec<Running>,
-    /// Tasks that do I/O.
-    pub blocked: Vec<Blocked>,
-    /// How far its tasks have come, when they share its processors.
-    pub share: Option<Share>,
-    /// When its queue changes its order by itself.
-    pub boost: TimerId,
     /// Messages that arrived while it was frozen.
     pub inbox: Vec<Envelope>,
     /// True while it stands in the world's list of the undecided.
     pub undecided: bool,
-    /// True when it may hold a request that has not started, or a task that does not fit beside its containers.
+    /// True when it may hold a task that does not fit beside its containers.
     pub must_sift: bool,
     /// True while its next heartbeat is pending.
     pub beating: bool,
-    pub last_task: Option<TaskId>,
     pub joined: Time,
     /// When it was taken out of service.
     pub left: Option<Time>,
-    /// Thousandths of processors in use, integrated over time until `metered`.
-    busy: u128,
-    pub metered: Time,
     pub finished: u64,
-}
-
-/// A task that runs.
-#[derive(Clone, Debug)]
-pub(in crate::world) struct Running {
-    /// What is left and what remains are as of `since`; `queued` is when it was put to run.
-    pub item: Item,
-    /// From when on its work is not yet accounted for; in the future while the worker is still switching to it.
-    pub since: Time,
-    /// What is left of its slice as of `since`.
-    pub slice: Option<Duration>,
-    /// What is left of it when it leaves for an I/O; zero when it goes on to its end.
-    pub io_at: Duration,
-    /// What its worker must have served until it is done, when that is shared.
-    pub goal: u128,
-    pub timer: TimerId,
-    /// The event that put it to run.
-    pub started: Option<Seq>,
-}
-
-impl Running {
-    /// Whether it takes part where processors are shared. A request runs on those of its container, at full speed.
-    pub fn shares(&self) -> bool {
-        self.item.demand.cpu > 0
-    }
 }
 
 /// What containers go by when they choose among nodes.
@@ -116,22 +82,6 @@ impl Marks {
     }
 }
 
-impl Clone for Worker {
-    fn clone(&self) -> Self {
-        Self {
-            name: self.name.clone(),
-            marks: self.marks.clone(),
-            agent: self.agent.clone(),
-            queue: self.queue.boxed_clone(),
-            running: self.running.clone(),
-            blocked: self.blocked.clone(),
-            share: self.share.clone(),
-            inbox: self.inbox.clone(),
-            ..*self
-        }
-    }
-}
-
 impl Worker {
     pub fn new(
         name: Arc<str>,
@@ -148,28 +98,20 @@ impl Worker {
             region,
             weight: spec.weight,
             price: spec.price.unwrap_or(spec.cpu),
-            capacity,
-            free: capacity,
+            own: Server::new(capacity, speed, queue, joined),
+            replicas: Vec::new(),
             nominal: speed,
             speed,
             up: true,
             boot: 1,
             paused: false,
             removed: false,
-            queue,
-            running: Vec::new(),
-            blocked: Vec::new(),
-            share: None,
-            boost: TimerId::NONE,
             inbox: Vec::new(),
             undecided: false,
             must_sift: false,
             beating: false,
-            last_task: None,
             joined,
             left: None,
-            busy: 0,
-            metered: joined,
             finished: 0,
         }
     }
@@ -199,132 +141,60 @@ impl Worker {
 
     /// Processors in use over processors, over its life until `now`.
     pub fn utilisation(&self, now: Time) -> f64 {
-        let life = self.left.unwrap_or(now).since(self.joined).0 as f64 * f64::from(self.capacity.cpu);
-        if life > 0.0 { self.busy_until(now) as f64 / life } else { 0.0 }
+        let [busy, life] = self.meters(now);
+        if life > 0 { busy as f64 / life as f64 } else { 0.0 }
     }
 
     /// Processors in use and in service, over its life until `at`: thousandths times microseconds.
     pub fn meters(&self, at: Time) -> [u128; 2] {
         let life = self.left.map_or(at, |left| left.min(at)).since(self.joined).0;
-        [self.busy_until(at), u128::from(life) * u128::from(self.capacity.cpu)]
+        [self.own.busy_until(at), u128::from(life) * u128::from(self.own.capacity.cpu)]
     }
 
-    #[inline]
-    fn busy_until(&self, now: Time) -> u128 {
-        let used = if self.is_well() { self.in_use() } else { 0 };
-        self.busy + u128::from(used) * u128::from(now.since(self.metered).0)
+    /// Its servers, in the order of their slots.
+    pub fn servers(&self) -> impl Iterator<Item = &Server> + Clone {
+        std::iter::once(&self.own).chain(self.replicas.iter().map(|replica| &replica.server))
     }
 
-    /// Integrates what was in use, before that changes.
-    #[inline]
-    pub fn meter(&mut self, now: Time) {
-        self.serve(now);
-        if self.in_use() > 0 {
-            self.busy = self.busy_until(now);
-        }
-        self.metered = now;
+    /// The tasks that run on any of its servers.
+    pub fn running(&self) -> impl Iterator<Item = (&Server, &Running)> {
+        self.servers().flat_map(|server| server.running.iter().map(move |running| (server, running)))
     }
 
-    /// How long it takes this worker to do some work.
-    #[inline]
-    pub(in crate::world) fn time_for(&self, work: Duration) -> Duration {
-        match self.speed.0 {
-            1_000 => work,
-            speed => Duration((u128::from(work.0) * 1_000).div_ceil(u128::from(speed)) as u64),
-        }
+    /// The same as they look now.
+    pub fn progress(&self, now: Time) -> impl Iterator<Item = Item> {
+        self.running().map(move |(server, running)| server.progress(running, now))
     }
 
-    /// What is really left of a running task now.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub(in crate::world) fn left(&self, running: &Running, now: Time) -> Duration {
-        match &self.share {
-            Some(share) if running.shares() => self.shared_left(share, running, now),
-            _ => running.item.left.get().saturating_sub(self.done(running, now)).max(running.io_at),
-        }
+    pub fn blocked(&self) -> impl Iterator<Item = &Blocked> {
+        self.servers().flat_map(|server| &server.blocked)
     }
 
-    /// What it has done of a running task since that was last accounted for, on a processor that the task has for itself.
-    #[inline]
-    fn done(&self, running: &Running, now: Time) -> Duration {
-        let passed = now.since(running.since);
-        match self.speed.0 {
-            _ if !self.is_well() => Duration::ZERO,
-            1_000 => passed,
-            speed => Duration((u128::from(passed.0) * u128::from(speed) / 1_000) as u64),
-        }
+    /// How many tasks wait in its queues and its inbox.
+    pub fn waiting(&self) -> usize {
+        self.servers().map(|server| server.queue.len()).sum::<usize>() + self.unread_orders().count()
     }
 
-    /// What is left of the slice of a running task now; zero when it has none.
-    pub fn unspent(&self, running: &Running, now: Time) -> Duration {
-        let passed = if self.is_well() { now.since(running.since) } else { Duration::ZERO };
-        running.slice.map_or(Duration::ZERO, |slice| slice.saturating_sub(passed))
-    }
-
-    /// What a running task looks like now.
-    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
-    pub fn progress(&self, running: &Running, now: Time) -> Item {
-        let left = self.left(running, now);
-        let did = running.item.left.get().saturating_sub(left);
-        let Item { remaining, done, .. } = running.item;
-        let left = Left::of_class(left, running.item.left.class());
-        Item { remaining: remaining.saturating_sub(did), done: done + did, left, ..running.item }
-    }
-
-    /// Shows its queue what it has and what runs.
-    pub fn show_itself(&mut self, node: NodeId, now: Time) {
-        let Self { capacity, free, speed, .. } = *self;
-        let machine = Machine { node, up: true, capacity, free, speed: speed.0 };
-        let held = |running: &Running| Held { item: self.progress(running, now), node, since: now };
-        let held: Vec<_> = self.running.iter().map(held).collect();
-        self.queue.watch(now, &Cluster { machines: &[machine], held: &held });
-    }
-
-    /// Accounts for what every running task has done, before the speed changes or the worker stops.
-    pub fn account(&mut self, now: Time) {
-        self.serve(now);
-        for place in 0..self.running.len() {
-            let item = self.progress(&self.running[place], now);
-            let running = &mut self.running[place];
-            let passed = now.since(running.since);
-            running.item = item;
-            running.slice = running.slice.map(|slice| slice.saturating_sub(passed));
-            running.since = running.since.max(now);
-        }
-    }
-
-    /// What a task takes of it while it runs: no processor of its own where they are shared.
-    #[inline]
-    pub fn need(&self, demand: &Resources) -> Resources {
-        if self.share.is_some() { demand.without_cpu() } else { *demand }
-    }
-
-    /// Whether a task can run here now.
-    #[inline]
-    pub fn has_room(&self, demand: &Resources) -> bool {
-        self.free.fits(&self.need(demand))
-    }
-
-    /// Whether any task is here, waiting, running or doing I/O.
-    pub fn has_tasks(&self) -> bool {
-        !(self.queue.is_empty() && self.running.is_empty() && self.blocked.is_empty())
-    }
-
-    /// Takes a task from those that do I/O.
-    pub fn unblock(&mut self, task: TaskId) -> Option<Blocked> {
-        let place = self.blocked.iter().position(|blocked| blocked.item.task == task)?;
-        Some(self.blocked.swap_remove(place))
-    }
-
-    /// Another discipline is in force: what the one before remembered of tasks means nothing to it.
-    pub fn forget_marks(&mut self) {
-        let running = self.running.iter_mut().map(|running| &mut running.item);
-        for item in running.chain(self.blocked.iter_mut().map(|blocked| &mut blocked.item)) {
-            (item.mark, item.unspent) = (0, Duration::ZERO);
-        }
+    /// When a task last started or stopped here.
+    pub fn last_active(&self) -> Time {
+        self.servers().map(|server| server.metered).fold(Time::ZERO, Time::max)
     }
 }
 
 impl World {
+    pub(in crate::world) fn server_ids(&self, node: NodeId) -> impl Iterator<Item = ServerId> + use<> {
+        (0..=self.workers[node.index()].replicas.len() as u16).map(move |slot| ServerId { node, slot })
+    }
+
+    /// The first server of a worker in which `find` finds something, and that.
+    pub(in crate::world) fn find_on<T>(
+        &self,
+        node: NodeId,
+        find: impl Fn(&Server) -> Option<T>,
+    ) -> Option<(ServerId, T)> {
+        self.server_ids(node).find_map(|id| Some((id, find(&self.workers[id])?)))
+    }
+
     /// A message from the control plane arrived at a worker.
     #[inline]
     pub(in crate::world) fn on_control_message(&mut self, node: NodeId, envelope: &Envelope, sink: &mut AnySink<'_>) {
@@ -354,14 +224,21 @@ impl World {
     fn on_order(&mut self, node: NodeId, item: &Item, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let late = self.regime.is_late();
         let worker = &self.workers[node.index()];
-        if late && worker.queue.is_empty() && worker.has_room(&item.demand) && !self.is_misfit(worker, item) {
-            self.start(node, item, Why { rule: Rule::Order, among: 1 }, cause, sink);
+        let mut id = ServerId::own(node);
+        if late && worker.own.queue.is_empty() && worker.own.has_room(&item.demand) && !self.is_misfit(worker, item) {
+            self.start(id, item, Why { rule: Rule::Order, among: 1 }, cause, sink);
             return;
         }
-        self.enqueue_local(node, Item { queued: self.now, ..*item }, Entrance::Arrived);
-        self.expect_boost(node);
+        if self.resilience.is_some() && self.is_request(item.task) {
+            let Some(replica) = self.replica_for(node, item.task) else {
+                return self.send_back(id, item, Stopped::Recalled, cause, sink);
+            };
+            id = replica;
+        }
+        self.enqueue_local(id, Item { queued: self.now, ..*item }, Entrance::Arrived);
+        self.expect_boost(id);
         if sink.on {
-            let length = self.workers[node.index()].queue.len() as u32;
+            let length = self.workers[id].queue.len() as u32;
             self.emit_routine(sink, Site::Worker(node), cause, EventKind::TaskQueued { task: item.task, length });
         }
         self.must_schedule(node);
@@ -376,25 +253,33 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let worker = &mut self.workers[node.index()];
         let same = |item: &Item| item.task == task && item.attempt == attempt;
-        if let Some(place) = worker.running.iter().position(|running| same(&running.item)) {
-            self.stop(node, place, None, Rule::Order, Stopped::Recalled, cause, sink);
-            return;
+        let Some((id, _)) = self.find_on(node, |server| server.find(same)) else { return };
+        let server = &mut self.workers[id];
+        if let Some(index) = server.running.iter().position(|running| same(&running.item)) {
+            return self.stop(id, index, None, Rule::Order, Stopped::Recalled, cause, sink);
         }
-        let does_io = worker.blocked.iter().any(|blocked| same(&blocked.item));
-        if does_io && let Some(Blocked { item, timer, .. }) = worker.unblock(task) {
-            self.pending.cancel(timer);
-            let body = Body::Returned { task, attempt, remaining: item.left.get(), stopped: Stopped::Recalled };
-            return self.tell(node, body, cause, sink);
+        let item = match server.blocked.iter().position(|blocked| same(&blocked.item)) {
+            Some(index) => Some(server.blocked.swap_remove(index).item),
+            None => server.queue.remove(task),
+        };
+        if let Some(item) = item {
+            self.send_back(id, &Item { attempt, ..item }, Stopped::Recalled, cause, sink);
         }
-        let mut waits = false;
-        worker.queue.for_each(&mut |item| waits |= same(item));
-        if waits && let Some(item) = worker.queue.remove(task) {
-            let remaining = item.left.get();
-            let body = Body::Returned { task, attempt, remaining, stopped: Stopped::Recalled };
-            self.tell(node, body, cause, sink);
-        }
+    }
+
+    /// Returns a task to the dispatcher with what is left of it. The work of a container that was killed is lost.
+    pub(in crate::world) fn send_back(
+        &mut self,
+        id: ServerId,
+        &Item { task, attempt, left, .. }: &Item,
+        stopped: Stopped,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let lost = self.replica_at(id).filter(|replica| replica.is_killed()).and_then(|_| self.ledger().get(task));
+        let remaining = lost.map_or(left.get(), |record| record.remaining);
+        self.tell(id.node, Body::Returned { task, attempt, remaining, stopped }, cause, sink);
     }
 
     #[inline]

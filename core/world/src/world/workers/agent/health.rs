@@ -3,7 +3,8 @@
 //! container serves and has passed a check, further ones change nothing, and none is made until it hangs.
 //!
 //! `startup` comes before the others and ends when it has passed. `liveness` ends a container that fails it, `readiness`
-//! takes it out of those that are ready, and `health` does both.
+//! takes it out of those that are ready, and `health` does both. Without a check for readiness, a container is ready
+//! when its start-up time is over.
 
 use super::{Phase, Run, World};
 use crate::clock::{Duration, Time};
@@ -22,6 +23,9 @@ pub(super) enum Kind {
 }
 
 const KINDS: [Kind; 4] = [Kind::Startup, Kind::Health, Kind::Liveness, Kind::Readiness];
+
+/// Those that must pass before a container is ready.
+const GATES: [Kind; 3] = [Kind::Startup, Kind::Health, Kind::Readiness];
 
 impl Kind {
     fn of(self, spec: &ServiceSpec) -> Option<&Health> {
@@ -80,6 +84,7 @@ impl Run {
     /// Sets the first checks of a container that was just started.
     pub(super) fn begin_checks(&mut self, spec: &ServiceSpec) {
         let (now, running) = (self.started, Duration::ZERO);
+        self.is_starting = self.serves > now && GATES.iter().all(|kind| kind.of(spec).is_none());
         if let Some(startup) = &spec.startup {
             return self.checks[Kind::Startup as usize].begin(startup, running, now);
         }
@@ -117,7 +122,7 @@ impl Run {
         let broken = |health: &Health| self.checks[Kind::Health as usize].failures >= health.retries;
         match () {
             () if spec.health.as_ref().is_some_and(broken) => ContainerStatus::Unhealthy,
-            () if [Kind::Startup, Kind::Health, Kind::Readiness].into_iter().all(holds) => ContainerStatus::Ready,
+            () if !self.is_starting && GATES.into_iter().all(holds) => ContainerStatus::Ready,
             () => ContainerStatus::Started,
         }
     }

@@ -1,6 +1,6 @@
 //! The lifecycle of a container: its start, its exit, and the restart policy.
 
-use super::{Hosted, Phase, Run, World};
+use super::{Hosted, Phase, Run, State, World};
 use crate::clock::{Duration, Time};
 use crate::ids::{ContainerId, NodeId, Seq};
 use crate::scenario::{Failure, RestartPolicy};
@@ -65,22 +65,23 @@ impl World {
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
         let run = &hosted.run;
         let end = match self.setup.services[hosted.service.index()].is_job() {
-            true => run.since + worker.time_for(run.left),
+            true => run.since + worker.own.time_for(run.left),
             false => Time::NEVER,
         };
         let fails = if run.hung { Time::NEVER } else { run.fails };
-        let due = end.min(fails).min(run.next_check());
+        let serves = if run.is_starting { run.serves } else { Time::NEVER };
+        let due = end.min(fails).min(serves).min(run.next_check());
         self.enter(node, container, Phase::Running, due);
     }
 
-    /// Something happens to a running container: its work is done, or it fails, or it is checked.
+    /// Something happens to a running container: its work is done, or it fails, has started up, or is checked.
     pub(super) fn go_on_running(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
         let now = self.now;
         let worker = &self.workers[node.index()];
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else { return };
         let (service, version, run) = (hosted.service, hosted.version, hosted.run);
         let is_job = self.setup.services[service.index()].is_job();
-        if is_job && run.since + worker.time_for(run.left) <= now {
+        if is_job && run.since + worker.own.time_for(run.left) <= now {
             return self.ended(node, container, Exit::Completed, sink);
         }
         if run.fails <= now && !run.hung {
@@ -91,6 +92,12 @@ impl World {
                 return self.ended(node, container, Exit::Error, sink);
             }
             self.hang(node, container);
+            self.stop_serving(node, container, State::Hung);
+        } else if run.is_starting && run.serves <= now {
+            self.hosted(node, container).into_iter().for_each(|hosted| hosted.run.is_starting = false);
+            let cause = self.emit(sink, Site::Worker(node), None, EventKind::ContainerHealthy { container, node });
+            self.arm_container(node, container);
+            return self.tell_state(node, container, ContainerStatus::Ready, cause, sink);
         } else if run.next_check() <= now && self.check(node, container, sink) {
             return;
         }
@@ -100,6 +107,7 @@ impl World {
     /// A container ended: it is over, or its node waits before it starts it again.
     pub(super) fn ended(&mut self, node: NodeId, container: ContainerId, exit: Exit, sink: &mut AnySink<'_>) {
         let now = self.now;
+        self.stop_serving(node, container, State::Killed);
         let kind = EventKind::ContainerExited { container, node, exit };
         let cause = self.emit(sink, Site::Worker(node), None, kind);
         let Some(hosted) = self.hosted(node, container) else { return };

@@ -1,0 +1,27 @@
+//! A gauge: a count, and its integral since it was last read.
+
+use crate::clock::Time;
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Gauge {
+    pub count: u32,
+    since: Time,
+    area: f64,
+}
+
+impl Gauge {
+    pub fn set(&mut self, now: Time, count: u32) {
+        *self = Self { count, since: now, area: self.area(now) };
+    }
+
+    /// The integral in microseconds.
+    pub fn area(&self, now: Time) -> f64 {
+        self.area + f64::from(self.count) * now.since(self.since).0 as f64
+    }
+
+    /// The same, which then begins anew.
+    pub fn read(&mut self, now: Time) -> f64 {
+        self.set(now, self.count);
+        std::mem::take(&mut self.area)
+    }
+}

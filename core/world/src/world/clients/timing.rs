@@ -1,0 +1,60 @@
+//! The parts of a task's turnaround time. At each moment it runs, does I/O or waits.
+//!
+//! Its own sums and the counts in [`Flow`] change together here, so that Little's law holds between them.
+
+use crate::clock::{Duration, Time};
+use crate::stats::Flow;
+use crate::world::clients::source::Task;
+
+impl Task {
+    #[inline]
+    pub fn begin_run(&mut self, flow: &mut Flow, now: Time) {
+        self.first_run.get_or_insert(now);
+        self.end_io(flow, now);
+        if self.runs == 0 && self.ended.is_none() {
+            self.busy_since = now;
+            flow.run(now);
+        }
+        self.runs += 1;
+    }
+
+    #[inline]
+    pub fn end_run(&mut self, flow: &mut Flow, now: Time) {
+        self.runs -= 1;
+        if self.runs == 0 && self.ended.is_none() {
+            self.ran += now.since(self.busy_since);
+            flow.stop(now);
+        }
+    }
+
+    pub fn begin_io(&mut self, flow: &mut Flow, now: Time) {
+        if self.runs == 0 && self.ended.is_none() && !self.in_io {
+            (self.in_io, self.busy_since) = (true, now);
+            flow.block(now);
+        }
+    }
+
+    #[inline]
+    pub fn end_io(&mut self, flow: &mut Flow, now: Time) {
+        if self.in_io {
+            (self.in_io, self.ran) = (false, self.ran + now.since(self.busy_since));
+            flow.unblock(now);
+        }
+    }
+
+    /// It is completed or rejected, even if a node that was declared dead still has it.
+    #[inline]
+    pub fn end(&mut self, flow: &mut Flow, now: Time) {
+        self.end_io(flow, now);
+        if self.runs > 0 {
+            self.ran += now.since(self.busy_since);
+            flow.stop(now);
+        }
+        self.ended = Some(now);
+    }
+
+    pub fn waited(&self, now: Time) -> Duration {
+        let busy = (self.runs > 0 || self.in_io).then_some(self.busy_since);
+        self.ended.or(busy).unwrap_or(now).since(self.arrival).saturating_sub(self.ran)
+    }
+}

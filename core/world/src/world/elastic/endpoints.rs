@@ -1,0 +1,197 @@
+//! Endpoints: the containers of a service, as the candidates for the requests of its class.
+//!
+//! Balancers remember candidates by index and hash them by name. So a container keeps its entry for as long as it stays on its node,
+//! and the first entry of a node has that node's name: `w1`, then `w1#2`.
+
+use super::{Elastic, state};
+use crate::balance::NodeState;
+use crate::clock::Time;
+use crate::ids::{ClassId, ContainerId, NodeId, ReplicaId, Resources, ServiceId, TaskId};
+use crate::stats::Gauge;
+use crate::world::World;
+use crate::world::scheduler::nodes::combine;
+use crate::world::scheduler::route::Host;
+use crate::world::setup::{Setup, milli};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+#[derive(Clone)]
+pub(in crate::world) struct Endpoints {
+    pub service: ServiceId,
+    class: ClassId,
+    /// A container's limits, or else its requests.
+    size: Resources,
+    /// The most that a request of the class needs.
+    widest: Resources,
+    entries: Vec<Endpoint>,
+    /// So many nodes have their first entry.
+    nodes: usize,
+    /// Requests that are recorded and have not ended.
+    pub backlog: Gauge,
+}
+
+#[derive(Clone)]
+pub(super) struct Endpoint {
+    pub node: NodeId,
+    name: Arc<str>,
+    /// `None` while the entry is vacant.
+    pub container: Option<ContainerId>,
+    is_ready: bool,
+    /// `None` for a container that was ready before the run began.
+    pub ready_since: Option<Time>,
+}
+
+impl Endpoint {
+    fn vacant(node: NodeId, name: Arc<str>) -> Self {
+        Self { node, name, container: None, is_ready: false, ready_since: None }
+    }
+}
+
+impl Endpoints {
+    pub(super) fn new(setup: &Setup, service: ServiceId, class: ClassId) -> Self {
+        let drawn = setup.sources.iter().map(|source| (source.class, source.traits));
+        let listed = setup.sources.iter().flat_map(|source| &source.listed).map(|task| (task.class, task.traits));
+        let demands = drawn.chain(listed).filter(|(of, _)| *of == class).map(|(_, traits)| traits.demand);
+        let widest = demands.fold(Resources::default(), |widest, demand| combine(&widest, &demand, u32::max));
+        let (limits, requests) = (&setup.services[service.index()].spec.limits, setup.services[service.index()].demand);
+        // Memory and disk that a container does not state are those of its node.
+        let stated = |limit: Option<f64>, request| limit.map_or(if request > 0 { request } else { u32::MAX }, milli);
+        let (memory, disk) = (stated(limits.memory, requests.memory), stated(limits.disk, requests.disk));
+        let size = Resources { cpu: limits.cpu.map_or(requests.cpu, milli), memory, disk };
+        Self { service, class, size, widest, entries: Vec::new(), nodes: 0, backlog: Gauge::default() }
+    }
+
+    /// The room for requests in a replica on a node of this capacity. Any one request fits.
+    pub fn capacity_on(&self, node: &Resources) -> Resources {
+        combine(&combine(&self.size, node, u32::min), &self.widest, u32::max)
+    }
+
+    pub(super) fn ready(&self) -> impl Iterator<Item = &Endpoint> {
+        self.entries.iter().filter(|entry| entry.is_ready)
+    }
+
+    fn sync(&mut self, world: &World) {
+        let containers = world.ledger().containers();
+        for (node, worker) in (0..).map(NodeId).zip(&world.workers).skip(self.nodes) {
+            self.entries.push(Endpoint::vacant(node, worker.name.clone()));
+        }
+        self.nodes = world.workers.len();
+        for Endpoint { node, container, .. } in &mut self.entries {
+            container.take_if(|id| containers.get(*id).is_none_or(|it| it.holds() != Some(*node) || it.stop.is_some()));
+        }
+        let known: BTreeSet<_> = self.entries.iter().filter_map(|entry| entry.container).collect();
+        for (id, record) in containers.iter().filter(|(id, record)| record.is_ready() && !known.contains(id)) {
+            if let Some(node) = record.node.filter(|_| record.service == self.service) {
+                let entry = self.vacant_on(world, node);
+                (entry.container, entry.is_ready) = (Some(id), false);
+            }
+        }
+        for entry in &mut self.entries {
+            let is_ready = entry.container.and_then(|id| containers.get(id)).is_some_and(|record| record.is_ready());
+            if !std::mem::replace(&mut entry.is_ready, is_ready) {
+                entry.ready_since = (world.steps > 0).then_some(world.now);
+            }
+        }
+    }
+
+    /// A vacant entry of a node. Entries of removed nodes are used again, which bounds their number.
+    fn vacant_on(&mut self, world: &World, node: NodeId) -> &mut Endpoint {
+        let vacant =
+            |is: &dyn Fn(NodeId) -> bool| self.entries.iter().position(|it| it.container.is_none() && is(it.node));
+        if let Some(index) = vacant(&|other| other == node) {
+            return &mut self.entries[index];
+        }
+        let is_full = self.entries.len() >= usize::from(u16::MAX / 2);
+        let index = vacant(&|other| is_full || world.workers[other.index()].removed).unwrap_or(self.entries.len());
+        let number = self.entries.iter().filter(|entry| entry.node == node).count() + 1;
+        let entry = Endpoint::vacant(node, format!("{}#{number}", world.node_name(node)).into());
+        match self.entries.get_mut(index) {
+            Some(old) => *old = entry,
+            None => self.entries.push(entry),
+        }
+        &mut self.entries[index]
+    }
+}
+
+impl Elastic {
+    fn endpoints_mut(&mut self, class: ClassId) -> Option<&mut Endpoints> {
+        self.scalers.iter_mut().map(|scaler| &mut scaler.endpoints).find(|endpoints| endpoints.class == class)
+    }
+}
+
+impl World {
+    /// Brings the endpoints to the containers that the ledger has as ready.
+    pub(super) fn sync_endpoints(&mut self) {
+        let mut scalers = std::mem::take(&mut state!(self).scalers);
+        scalers.iter_mut().for_each(|scaler| scaler.endpoints.sync(self));
+        state!(self).scalers = scalers;
+    }
+
+    pub(in crate::world) fn endpoints_of(&self, class: ClassId) -> Option<&Endpoints> {
+        self.scalers().iter().map(|scaler| &scaler.endpoints).find(|endpoints| endpoints.class == class)
+    }
+
+    pub(in crate::world) fn endpoints_for(&self, task: TaskId) -> Option<&Endpoints> {
+        self.endpoints_of(self.class_of(task)?)
+    }
+
+    /// True for a task that a container serves.
+    pub(in crate::world) fn is_request(&self, task: TaskId) -> bool {
+        self.endpoints_for(task).is_some()
+    }
+
+    /// True for a request whose service has no ready container.
+    pub(in crate::world) fn lacks_replicas(&self, task: TaskId) -> bool {
+        self.endpoints_for(task).is_some_and(|endpoints| endpoints.ready().next().is_none())
+    }
+
+    /// The service of a request, and the nodes of its ready containers.
+    pub(in crate::world) fn serving_nodes(&self, task: TaskId) -> Option<(&str, Vec<NodeId>)> {
+        let endpoints = self.endpoints_for(task)?;
+        Some((&self.setup.services[endpoints.service.index()].spec.name, endpoints.ready().map(|it| it.node).collect()))
+    }
+
+    /// The recorded requests of one class, or of all, that neither run nor do I/O.
+    pub(in crate::world) fn waiting_requests(&self, class: Option<ClassId>) -> u32 {
+        let waiting = |endpoints: &Endpoints| {
+            let replicas = self.workers.iter().flat_map(|worker| &worker.replicas);
+            let servers =
+                replicas.filter(|replica| replica.service == endpoints.service).map(|replica| &replica.server);
+            let busy: usize = servers.map(|it| it.running.len() - it.switches.len() + it.blocked.len()).sum();
+            endpoints.backlog.count.saturating_sub(busy as u32)
+        };
+        let all = self.scalers().iter().map(|scaler| &scaler.endpoints);
+        all.filter(|endpoints| class.is_none_or(|class| class == endpoints.class)).map(waiting).sum()
+    }
+
+    /// A task was recorded, or has ended.
+    pub(super) fn count_backlog(&mut self, task: TaskId, change: i32) {
+        let Some(task) = self.tasks.get_mut(task) else { return };
+        if let Some(Endpoints { backlog, widest, .. }) = state!(self).endpoints_mut(task.class) {
+            backlog.set(self.now, backlog.count.saturating_add_signed(change));
+            // An input may submit a wider one, which would fit no replica.
+            task.traits.demand = combine(&task.traits.demand, widest, u32::min);
+        }
+    }
+
+    /// The endpoints as a balancer sees them. As in Kubernetes, a container on a cordoned node goes on serving.
+    pub(in crate::world) fn replica_candidates(
+        &self,
+        control: ReplicaId,
+        endpoints: &Endpoints,
+    ) -> (Vec<NodeState>, Vec<Host>) {
+        let dispatcher = &self.controls[control.index()].dispatcher;
+        let candidate = |(id, entry): (NodeId, &Endpoint)| {
+            let (host, name) = ((entry.node, entry.container), entry.name.clone());
+            let Some(node) = dispatcher.nodes.get(entry.node.index()) else {
+                return (NodeState { removed: true, up: false, ..NodeState::idle(id, name, 1) }, host);
+            };
+            let (removed, is_down) =
+                (node.removed || entry.container.is_none(), dispatcher.members[node.id.index()].suspected);
+            let up = entry.is_ready && !removed && !is_down && !self.is_barred(node.id);
+            let ((active, backlog), capacity) = (dispatcher.routed.load(host), endpoints.capacity_on(&node.capacity));
+            (NodeState { id, name, removed, up, active, backlog, capacity, free: capacity, ..*node }, host)
+        };
+        (0..).map(NodeId).zip(&endpoints.entries).map(candidate).unzip()
+    }
+}

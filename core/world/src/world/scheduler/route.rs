@@ -1,0 +1,239 @@
+//! Routes: the candidates for a task that not every node may run, with early binding.
+//!
+//! The candidates are the replicas of the task's service, or else nodes; among those, only the ones on its source's `nodes` that
+//! hold its shard and are large enough. The balancer sees either kind as a table of nodes. It keeps its state for each set of
+//! candidates, since one turn for all would starve some.
+
+use crate::balance::{BalancePolicy, Balancer, NodeState};
+use crate::clock::Duration;
+use crate::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
+use crate::queue::Item;
+use crate::rng::Rng;
+use crate::trace::{Candidate, Who};
+use crate::world::World;
+use crate::world::scheduler::nodes::Eligibility;
+use std::collections::BTreeMap;
+
+/// Beyond so many sets, shards and sizes get no state of their own: a balancer's may be a table of 100 kB.
+const SETS_MAX: usize = 64;
+
+/// Where a task runs: a node, and for a request a container on it.
+pub(in crate::world) type Host = (NodeId, Option<ContainerId>);
+
+/// A set of candidates. An empty list stands for all nodes.
+#[derive(Clone, Default, PartialEq)]
+pub(in crate::world) struct CandidateSet {
+    service: Option<ServiceId>,
+    tier: Vec<NodeId>,
+    suitable: Vec<NodeId>,
+}
+
+/// The candidates for one task.
+pub(in crate::world) struct Route {
+    /// The number of their set; 0 for all nodes.
+    pub set: usize,
+    /// Invariant: each has its index as its id, and stands for that entry of `hosts`.
+    pub candidates: Vec<NodeState>,
+    pub hosts: Vec<Host>,
+    /// True when a candidate would be eligible with a shorter queue.
+    pub is_open: bool,
+}
+
+/// One balancer for each set of candidates.
+pub(in crate::world) struct Balancers {
+    pub policy: BalancePolicy,
+    by_set: Vec<Box<dyn Balancer>>,
+}
+
+impl Clone for Balancers {
+    fn clone(&self) -> Self {
+        Self { policy: self.policy.clone(), by_set: self.by_set.iter().map(|it| it.boxed_clone()).collect() }
+    }
+}
+
+impl Balancers {
+    pub fn new(policy: &BalancePolicy) -> Self {
+        Self { policy: policy.clone(), by_set: vec![policy.build()] }
+    }
+
+    #[inline]
+    pub fn of(&mut self, set: usize) -> &mut dyn Balancer {
+        if set >= self.by_set.len() {
+            self.grow(set);
+        }
+        &mut *self.by_set[set]
+    }
+
+    #[cold]
+    fn grow(&mut self, set: usize) {
+        self.by_set.resize_with(set + 1, || self.policy.build());
+    }
+}
+
+/// The balancer's random streams. A class with candidates of its own has its own, so that tiers do not disturb each other.
+#[derive(Clone)]
+pub(in crate::world) struct Streams {
+    /// Also that of the first class.
+    pub common: Rng,
+    pub by_class: Vec<Rng>,
+}
+
+impl Streams {
+    pub fn new(common: Rng, classes: usize) -> Self {
+        let seed = common.clone().bits();
+        Self { common, by_class: (1..classes as u64).map(|class| Rng::at(seed, [class, 0])).collect() }
+    }
+
+    #[inline]
+    pub fn of(&mut self, set: usize, class: ClassId) -> &mut Rng {
+        let own = class.index().checked_sub(1).filter(|_| set > 0);
+        own.and_then(|index| self.by_class.get_mut(index)).unwrap_or(&mut self.common)
+    }
+}
+
+/// The tasks that a dispatcher has given out by a route.
+#[derive(Clone, Default)]
+pub(in crate::world) struct Routed {
+    tasks: BTreeMap<TaskId, Booking>,
+    /// The number and the work of the requests at each replica that has some.
+    loads: BTreeMap<Host, (u32, Duration)>,
+}
+
+#[derive(Clone, Copy)]
+struct Booking {
+    set: usize,
+    candidate: NodeId,
+    host: Host,
+    work: Duration,
+}
+
+impl Routed {
+    #[inline]
+    pub fn is_empty(&self) -> bool {
+        self.tasks.is_empty()
+    }
+
+    /// The set of a task on a node, and the id by which that set's balancer knows its host.
+    pub fn choice(&self, task: TaskId, node: NodeId) -> (usize, NodeId) {
+        self.tasks.get(&task).map_or((0, node), |booking| (booking.set, booking.candidate))
+    }
+
+    pub fn book(&mut self, item: &Item, route: &Route, candidate: NodeId) {
+        self.release(item.task);
+        let host = route.hosts[candidate.index()];
+        self.tasks.insert(item.task, Booking { set: route.set, candidate, host, work: item.remaining });
+        if host.1.is_some() {
+            let load = self.loads.entry(host).or_default();
+            *load = (load.0 + 1, load.1 + item.remaining);
+        }
+    }
+
+    pub fn release(&mut self, task: TaskId) {
+        let Some(Booking { host, work, .. }) = self.tasks.remove(&task) else { return };
+        if let Some((count @ 2.., all)) = self.loads.remove(&host) {
+            self.loads.insert(host, (count - 1, all.saturating_sub(work)));
+        }
+    }
+
+    pub fn load(&self, host: Host) -> (u32, Duration) {
+        self.loads.get(&host).copied().unwrap_or_default()
+    }
+}
+
+impl World {
+    /// The candidates for a task, with the eligible ones marked; `None` when they are all nodes, as the dispatcher has them.
+    #[inline]
+    pub(in crate::world) fn route_for(&mut self, control: ReplicaId, item: &Item) -> Option<Box<Route>> {
+        let fits_all = self.controls[control.index()].dispatcher.smallest.fits(&item.demand);
+        if fits_all && self.resilience.is_none() { None } else { self.find_route(control, item, fits_all) }
+    }
+
+    #[inline(never)]
+    fn find_route(&mut self, control: ReplicaId, item: &Item, fits_all: bool) -> Option<Box<Route>> {
+        let dispatcher = &self.controls[control.index()].dispatcher;
+        let (endpoints, tier) = (self.endpoints_for(item.task), self.own_workers(item.task));
+        let holders = self.holders_to_ask(control, item.task);
+        let is_plain =
+            endpoints.is_none() && tier.is_empty() && holders.is_none() && dispatcher.routed.loads.is_empty();
+        if is_plain && (fits_all || !dispatcher.nodes.iter().any(|node| node.up && node.capacity.fits(&item.demand))) {
+            return None;
+        }
+        let (mut candidates, hosts) = match endpoints {
+            Some(endpoints) => self.replica_candidates(control, endpoints),
+            None => self.node_candidates(control),
+        };
+        let rule = dispatcher.rule(&item.demand);
+        let (mut suitable, mut is_narrowed, mut is_open) = (Vec::new(), false, false);
+        for (candidate, (node, _)) in candidates.iter_mut().zip(&hosts) {
+            if !tier.is_empty() && tier.binary_search(node).is_err() {
+                (candidate.removed, candidate.up) = (true, false);
+            }
+            let suits = candidate.capacity.fits(&item.demand) && holders.as_ref().is_none_or(|it| it.contains(node));
+            suitable.extend((suits && !candidate.removed).then_some(*node));
+            is_narrowed |= !suits && !candidate.removed;
+            is_open |= suits && Eligibility { limit: None, ..rule }.admits(candidate);
+            candidate.eligible = suits && rule.admits(candidate);
+        }
+        if !is_narrowed {
+            suitable.clear();
+        }
+        let tier = if tier.len() < self.workers.len() { tier.to_vec() } else { Vec::new() };
+        let set = self.number_of(CandidateSet { service: endpoints.map(|it| it.service), tier, suitable });
+        Some(Box::new(Route { set, candidates, hosts, is_open }))
+    }
+
+    /// The nodes without the requests at their replicas, which wait in other queues.
+    fn node_candidates(&self, control: ReplicaId) -> (Vec<NodeState>, Vec<Host>) {
+        let dispatcher = &self.controls[control.index()].dispatcher;
+        let mut nodes = dispatcher.nodes.to_vec();
+        for ((node, _), (count, work)) in &dispatcher.routed.loads {
+            let node = &mut nodes[node.index()];
+            (node.active, node.backlog) = (node.active.saturating_sub(*count), node.backlog.saturating_sub(*work));
+        }
+        (nodes, dispatcher.nodes.iter().map(|node| (node.id, None)).collect())
+    }
+
+    fn number_of(&mut self, set: CandidateSet) -> usize {
+        match self.candidate_sets.iter().position(|known| *known == set) {
+            Some(number) => number,
+            None if self.candidate_sets.len() >= SETS_MAX && !set.suitable.is_empty() => {
+                self.number_of(CandidateSet { suitable: Vec::new(), ..set })
+            }
+            None => {
+                self.candidate_sets.push(set);
+                self.candidate_sets.len() - 1
+            }
+        }
+    }
+
+    /// Books a task with the chosen candidate, and returns its node. The decision is explained by nodes, each by one candidate.
+    #[inline(never)]
+    pub(in crate::world) fn follow_route(
+        &mut self,
+        control: ReplicaId,
+        item: &Item,
+        route: &Route,
+        chosen: NodeId,
+    ) -> NodeId {
+        let (dispatcher, (node, container)) =
+            (&mut self.controls[control.index()].dispatcher, route.hosts[chosen.index()]);
+        dispatcher.routed.book(item, route, chosen);
+        if let Some(task) = self.tasks.get_mut(item.task) {
+            task.container = container;
+        }
+        dispatcher.nodes.iter_mut().for_each(|node| node.eligible = false);
+        for (_, (node, _)) in route.candidates.iter().zip(&route.hosts).filter(|(candidate, _)| candidate.eligible) {
+            dispatcher.nodes[node.index()].eligible = true;
+        }
+        if container.is_some() {
+            let mut is_listed = vec![false; dispatcher.nodes.len()];
+            is_listed[node.index()] = true;
+            self.why.retain_mut(|Candidate { who, .. }| {
+                let Who::Node(id) = who else { return true };
+                let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
+                is_chosen || is_listed.get_mut(id.index()).is_some_and(|listed| !std::mem::replace(listed, true))
+            });
+        }
+        node
+    }
+}

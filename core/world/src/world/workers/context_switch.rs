@@ -1,0 +1,59 @@
+//! Context switches: a task has its processors, and starts when the switch is over.
+//!
+//! Until then the task counts as waiting and the processors as idle, as in the textbooks' Gantt charts.
+
+use crate::ids::{Seq, TaskId};
+use crate::queue::Item;
+use crate::trace::{AnySink, Candidate, Why};
+use crate::world::World;
+use crate::world::workers::server::{Running, Server, ServerId};
+
+/// The decision for an attempt, kept for the event of its start.
+#[derive(Clone)]
+pub(in crate::world) struct Switch {
+    to: (TaskId, u32),
+    why: Why,
+    compared: Vec<Candidate>,
+    cause: Option<Seq>,
+}
+
+impl Server {
+    /// The index of the switch to a task, while that lasts.
+    #[inline]
+    pub fn switch_to(&self, item: &Item) -> Option<usize> {
+        self.switches.iter().position(|switch| switch.to == (item.task, item.attempt))
+    }
+
+    pub(super) fn take_switch(&mut self, item: &Item) -> Option<Switch> {
+        let index = self.switch_to(item)?;
+        self.switching -= item.demand.cpu;
+        Some(self.switches.swap_remove(index))
+    }
+}
+
+impl World {
+    #[cold]
+    pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, why: Why, cause: Option<Seq>) {
+        let (server, item) = (&mut self.workers[id], running.item);
+        server.switches.push(Switch {
+            to: (item.task, item.attempt),
+            why,
+            compared: std::mem::take(&mut self.why),
+            cause,
+        });
+        server.switching += item.demand.cpu;
+        server.put(Running { started: cause, ..running });
+        self.arm(id, self.workers[id].running.len() - 1);
+    }
+
+    #[cold]
+    pub(super) fn end_switch(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+        let server = &mut self.workers[id];
+        server.meter(self.now);
+        let Running { item, slice, .. } = server.take_out(index, self.now);
+        let Some(Switch { why, compared, cause, .. }) = server.take_switch(&item) else { return };
+        self.why = compared;
+        self.begin_run(id, &item, slice, why, cause, sink);
+        self.why.clear();
+    }
+}

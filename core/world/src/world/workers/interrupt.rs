@@ -1,0 +1,83 @@
+//! Interruptions of a worker's servers: a crash, a pause, another speed, another discipline.
+
+use crate::clock::Duration;
+use crate::ids::NodeId;
+use crate::queue::Item;
+use crate::trace::AnySink;
+use crate::world::World;
+use crate::world::workers::replica::State;
+use crate::world::workers::server::{FULL_SPEED, ServerId, throttled};
+
+impl World {
+    /// A worker loses everything it had. Returns how many tasks and containers that were.
+    pub(in crate::world) fn lose_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> u32 {
+        if self.batch.is_some() {
+            self.roll_back_all(node, sink);
+        }
+        let tasks: usize = self.server_ids(node).map(|id| self.lose_tasks(id)).sum();
+        let worker = &mut self.workers[node.index()];
+        worker.replicas.clear();
+        worker.inbox.clear();
+        let own = &mut worker.own;
+        (own.free, own.lent, own.last_task, own.is_held) = (own.capacity, 0, None, true);
+        if let Some(plane) = &mut self.plane {
+            plane.posts[node.index()].forget();
+        }
+        (tasks + self.lose_containers(node)) as u32
+    }
+
+    /// Stops every clock of a worker: it freezes, or its speed is about to change.
+    pub(in crate::world) fn hold(&mut self, node: NodeId) {
+        self.server_ids(node).for_each(|id| self.hold_server(id));
+        self.hold_containers(node);
+        self.share_cpu(node);
+    }
+
+    /// Starts them again.
+    pub(in crate::world) fn go_on(&mut self, node: NodeId) {
+        self.server_ids(node).for_each(|id| self.resume_server(id));
+        self.go_on_containers(node);
+        self.share_cpu(node);
+    }
+
+    pub(in crate::world) fn hold_server(&mut self, id: ServerId) {
+        let server = &mut self.workers[id];
+        if server.is_held {
+            return;
+        }
+        server.meter(self.now);
+        server.account(self.now);
+        server.is_held = true;
+        for running in &server.running {
+            self.pending.cancel(running.timer);
+        }
+        self.disarm_shared(id);
+    }
+
+    /// Starts a server's clocks at its present speed, unless its worker is not well or its container hangs.
+    pub(in crate::world) fn resume_server(&mut self, id: ServerId) {
+        let (worker, replica) = (&self.workers[id.node.index()], self.replica_at(id));
+        if !worker.is_well() || replica.is_some_and(|replica| replica.state == State::Hung) {
+            return;
+        }
+        let speed = throttled(worker.speed, replica.map_or(FULL_SPEED, |replica| replica.part));
+        let server = &mut self.workers[id];
+        server.meter(self.now);
+        (server.is_held, server.speed) = (false, speed);
+        for index in 0..server.running.len() {
+            let running = &mut self.workers[id].running[index];
+            running.since = running.since.max(self.now);
+            self.arm(id, index);
+        }
+    }
+
+    /// Another discipline is in force: the slices of running tasks begin anew.
+    pub(in crate::world) fn new_slices(&mut self, id: ServerId) {
+        self.hold_server(id);
+        for index in 0..self.workers[id].running.len() {
+            let item = Item { unspent: Duration::ZERO, ..self.workers[id].running[index].item };
+            self.workers[id].running[index].slice = self.ruling(id).slice(&item).filter(|_| !self.is_member(item.task));
+        }
+        self.resume_server(id);
+    }
+}

@@ -1,0 +1,172 @@
+//! Replicas: the servers of containers, and their shares of a worker's processors.
+//!
+//! A replica gets what its running requests ask for, up to its CPU limit. Where the worker has less than its replicas ask for, they
+//! share it in proportion to their CPU requests (weighted max-min fairness, as under Linux's control groups). Plain tasks and jobs
+//! keep what they hold. All requests of a replica slow down alike.
+
+use crate::ids::{ContainerId, NodeId, ServiceId, TaskId};
+use crate::order::sort_by_key;
+use crate::stats::Gauge;
+use crate::trace::AnySink;
+use crate::world::World;
+use crate::world::setup::milli;
+use crate::world::workers::agent::Phase;
+use crate::world::workers::server::{FULL_SPEED, Server, ServerId};
+
+#[derive(Clone)]
+pub(in crate::world) struct Replica {
+    pub container: ContainerId,
+    pub service: ServiceId,
+    pub state: State,
+    pub server: Server,
+    /// Millionths of the processors that its running requests ask for which it gets.
+    pub part: u64,
+    /// For the autoscaler: the requests that it runs, and the thousandths of processors that it uses.
+    pub busy: Gauge,
+    pub cpu: Gauge,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::world) enum State {
+    Serving,
+    /// It takes requests and answers none.
+    Hung,
+    /// It was told to end: requests that run go on, and the others go back to the dispatcher.
+    Draining,
+    /// All of its requests go back, and begin anew.
+    Killed,
+}
+
+impl Replica {
+    pub fn is_open(&self) -> bool {
+        matches!(self.state, State::Serving | State::Hung)
+    }
+
+    pub fn is_killed(&self) -> bool {
+        self.state == State::Killed
+    }
+}
+
+impl World {
+    /// `None` for a worker's own server.
+    pub(in crate::world) fn replica_at(&self, id: ServerId) -> Option<&Replica> {
+        self.workers[id.node.index()].replicas.get(usize::from(id.slot.checked_sub(1)?))
+    }
+
+    /// The server of a container that runs, once it has had a request.
+    pub(in crate::world) fn server_of(&self, node: NodeId, container: ContainerId) -> Option<ServerId> {
+        self.server_ids(node)
+            .find(|id| self.replica_at(*id).is_some_and(|it| it.container == container && it.is_open()))
+    }
+
+    /// The server for a request: of the container that the dispatcher chose or, if that has ended, of another of its service.
+    #[inline(never)]
+    pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
+        let (endpoints, chosen) = (self.endpoints_for(task)?, self.tasks.get(task)?.container);
+        let (worker, service) = (&self.workers[node.index()], endpoints.service);
+        let serving = worker.agent.hosted.iter().filter(|it| it.service == service && it.listens(self.now));
+        let hosted = serving.min_by_key(|hosted| Some(hosted.id) != chosen)?;
+        if let Some(id) = self.server_of(node, hosted.id) {
+            return Some(id);
+        }
+        let vacant = worker.replicas.iter().position(|replica| !replica.is_open() && !replica.server.has_tasks());
+        let id = ServerId { node, slot: vacant.unwrap_or(worker.replicas.len()) as u16 + 1 };
+        let capacity = endpoints.capacity_on(&worker.own.capacity);
+        let mut server = Server::new(capacity, worker.speed, self.local_queue(id, worker.boot), self.now);
+        server.set_sharing(self.regime.discipline.shares(), self.now);
+        server.is_held = hosted.run.hung;
+        let state = if hosted.run.hung { State::Hung } else { State::Serving };
+        let [busy, cpu] = [Gauge::default(); 2];
+        let replica = Replica { container: hosted.id, service, state, server, part: FULL_SPEED, busy, cpu };
+        let replicas = &mut self.workers[node.index()].replicas;
+        match vacant {
+            Some(index) => drop(self.pending.cancel(std::mem::replace(&mut replicas[index], replica).server.boost)),
+            None => replicas.push(replica),
+        }
+        Some(id)
+    }
+
+    /// A container hangs or ends. Its requests move at the worker's next decision, so the dispatcher hears of the end first.
+    pub(super) fn stop_serving(&mut self, node: NodeId, container: ContainerId, state: State) {
+        let Some(id) = self.server_of(node, container) else { return };
+        let replica = &mut self.workers[node.index()].replicas[usize::from(id.slot) - 1];
+        replica.state = if replica.state == State::Hung { State::Killed } else { state };
+        if state != State::Draining {
+            self.hold_server(id);
+        }
+        self.must_schedule(node);
+    }
+
+    #[inline(never)]
+    pub(super) fn schedule_replicas(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        if !self.workers[node.index()].is_well() {
+            return;
+        }
+        for id in self.server_ids(node).skip(1) {
+            let Some(replica) = self.replica_at(id).filter(|replica| !replica.is_open()) else {
+                self.start_queued(id, sink);
+                continue;
+            };
+            let (server, mut leaving) = (&replica.server, Vec::new());
+            if replica.is_killed() {
+                leaving.extend(server.running.iter().map(|it| it.item).chain(server.blocked.iter().map(|it| it.item)));
+            }
+            server.queue.for_each(&mut |item| leaving.push(*item));
+            for item in leaving {
+                self.on_recall(node, item.task, item.attempt, None, sink);
+            }
+        }
+        self.share_cpu(node);
+    }
+
+    /// Divides a worker's processors among its replicas, and sets their speeds.
+    pub(super) fn share_cpu(&mut self, node: NodeId) {
+        let (worker, services, now) = (&self.workers[node.index()], &self.setup.services, self.now);
+        let holding = worker.agent.hosted.iter().filter(|hosted| !matches!(hosted.phase, Phase::Waiting | Phase::Over));
+        let holding = holding.map(|hosted| &services[hosted.service.index()]);
+        let reserved: u32 = holding.filter(|setup| !setup.is_job()).map(|setup| setup.demand.cpu).sum();
+        let idle = worker.own.capacity.cpu - worker.own.in_use();
+        let claim = |Replica { server, service, .. }: &Replica| {
+            let setup = &services[service.index()];
+            let limit = if server.is_held { 0 } else { setup.spec.limits.cpu.map_or(u32::MAX, milli) };
+            (u64::from(server.in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
+        };
+        let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
+        let mut lent = 0;
+        for (slot, granted) in (1..).zip(divide(u64::from(idle + reserved) * 1_000, &claims)) {
+            let replica = &mut self.workers[node.index()].replicas[usize::from(slot) - 1];
+            let used = (granted / 1_000) as u32;
+            replica.busy.set(now, replica.server.running.len() as u32);
+            replica.cpu.set(now, used);
+            let request = if replica.is_open() { self.setup.services[replica.service.index()].demand.cpu } else { 0 };
+            lent += used.saturating_sub(request);
+            let part = (granted * 1_000).checked_div(replica.server.in_use().into());
+            if let Some(part) = part.filter(|part| *part != replica.part && !replica.server.is_held) {
+                replica.part = part;
+                self.hold_server(ServerId { node, slot });
+                self.resume_server(ServerId { node, slot });
+            }
+        }
+        let own = &mut self.workers[node.index()].own;
+        if own.lent != lent.min(idle) {
+            own.meter(now);
+            own.lent = lent.min(idle);
+        }
+    }
+}
+
+/// The weighted max-min fair shares of `total` for claims of a demand and a weight.
+fn divide(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
+    let mut shares: Vec<_> = claims.iter().map(|claim| claim.0).collect();
+    if shares.iter().sum::<u64>() > total {
+        let mut order: Vec<_> = (0..claims.len()).collect();
+        sort_by_key(&mut order, |index| (claims[*index].0 * 1_000 / claims[*index].1, 0));
+        let mut weights: u64 = claims.iter().map(|claim| claim.1).sum();
+        for index in order {
+            let (demand, weight) = claims[index];
+            shares[index] = demand.min((u128::from(total) * u128::from(weight) / u128::from(weights)) as u64);
+            (total, weights) = (total - shares[index], weights - weight);
+        }
+    }
+    shares
+}
