@@ -5,6 +5,7 @@
 
 pub mod alert_rules;
 mod batch;
+mod busy_time;
 mod cell;
 mod control;
 pub mod database;

@@ -48,6 +48,9 @@ pub(super) fn control(out: &mut String, scenario: &Scenario, view: &View, progre
         let [longest, total] = [probe.longest_outage, probe.total_outage].map(seconds);
         let writes = count(answered, "write");
         writeln!(out, "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}")?;
+        if let Some(compare) = scenario.compare.as_ref().filter(|_| probe.total_outage > 0.0) {
+            writeln!(out, "a write that takes over {} (compare.timeout) counts as an outage", compare.timeout)?;
+        }
         writeln!(
             out,
             "per command: {messages:.1} messages, {disk_writes:.1} disk writes, {round_trips:.1} round trips"

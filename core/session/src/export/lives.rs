@@ -1,5 +1,6 @@
 //! Task lifecycles, from arrival to end, built from the events. Only those not yet consumed are in memory.
 
+use super::busy_time::BusyTime;
 use crate::balance::Balance;
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, NodeId, TaskId};
@@ -38,9 +39,9 @@ pub struct Life {
     pub last: Option<Attempt>,
     /// Those before that one, in order.
     pub earlier: Vec<Attempt>,
-    /// Where it runs, since when: on two nodes if one of them was declared dead.
-    running: Vec<(NodeId, Time)>,
-    io: Option<Duration>,
+    /// Where it runs, as which attempt: on two nodes if one of them was declared dead.
+    running: Vec<(NodeId, u32)>,
+    busy: BusyTime,
 }
 
 /// One time that a task was given to a node.
@@ -90,12 +91,12 @@ impl Lives {
                     last: None,
                     earlier: Vec::new(),
                     running: Vec::new(),
-                    io: None,
+                    busy: BusyTime::default(),
                 };
                 self.open.insert(task, Box::new(life));
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.open.values_mut().for_each(|life| life.stop(node, event.at));
+                self.open.values_mut().for_each(|life| life.stop(|run| run.0 == node, event.at, event.at));
             }
             EventKind::TaskCompleted { task, late, .. } => self.end(task, event.at, "completed", late),
             EventKind::TaskRejected { task, .. } => self.end(task, event.at, "rejected", false),
@@ -133,7 +134,7 @@ impl Lives {
 
     fn end(&mut self, task: TaskId, at: Time, outcome: &'static str, late: bool) {
         if let Some(life) = self.open.remove(&task) {
-            self.ended.push(Life { end: Some(at), outcome, late, ..*life });
+            self.ended.push(Life { end: Some(at), outcome, late, ran: life.busy.until(at), ..*life });
         }
     }
 }
@@ -149,19 +150,18 @@ impl Life {
             }
             EventKind::TaskStarted { node, attempt, .. } => {
                 self.first_run.get_or_insert(at);
-                self.running.retain(|(other, _)| *other != node);
-                self.running.push((node, at));
+                self.running.push((node, attempt));
+                self.busy.start(at);
                 let mut attempts = self.last.iter_mut().chain(self.earlier.iter_mut().rev());
                 if let Some(attempt) = attempts.find(|it| it.number == attempt) {
                     attempt.started.get_or_insert(at);
                 }
             }
-            EventKind::TaskPreempted { node, .. } | EventKind::TaskFinished { node, .. } => self.stop(node, at),
-            EventKind::TaskBlocked { node, until, .. } => {
-                self.stop(node, at);
-                self.io = Some(until.since(at));
+            EventKind::TaskPreempted { node, attempt, .. } | EventKind::TaskFinished { node, attempt, .. } => {
+                self.stop(|run| run == (node, attempt), at, at);
             }
-            EventKind::TaskUnblocked { .. } => self.ran += self.io.take().unwrap_or(Duration::ZERO),
+            EventKind::TaskBlocked { node, attempt, until, .. } => self.stop(|run| run == (node, attempt), at, until),
+            EventKind::TaskUnblocked { .. } => self.ran = self.busy.until(at),
             EventKind::TaskRequeued { reason, .. } => {
                 if let Some(last) = &mut self.last {
                     last.requeued.get_or_insert((at, requeue_reason(reason)));
@@ -171,9 +171,10 @@ impl Life {
         }
     }
 
-    fn stop(&mut self, node: NodeId, at: Time) {
-        if let Some(place) = self.running.iter().position(|(other, _)| *other == node) {
-            self.ran += at.since(self.running.swap_remove(place).1);
+    fn stop(&mut self, which: impl Fn((NodeId, u32)) -> bool, at: Time, io_end: Time) {
+        for _ in self.running.extract_if(.., |run| which(*run)) {
+            self.busy.stop(at, io_end);
+            self.ran = self.busy.until(at);
         }
     }
 }

@@ -67,6 +67,12 @@ fn page(out: &mut String, scenario: &Scenario, table: &Table) -> std::fmt::Resul
         if table.seeds > 1 { "; ± is the 95 % confidence interval of the mean" } else { "" }
     )?;
     undone(out, table, &heads)?;
+    if let Some(compare) = scenario.compare.as_ref().filter(|compare| !compare.probe.is_zero()) {
+        writeln!(out, "outage: writes took over {} (compare.timeout)", compare.timeout)?;
+    }
+    if scenario.has_clients() {
+        writeln!(out, "outage: over 10 % of a second's requests failed or stalled; recovered: none in the last 5 s")?;
+    }
     if reserves {
         writeln!(out, "{}", RESERVED.join(": "))?;
     }

@@ -62,7 +62,14 @@ fn clients(out: &mut String, view: &View, figures: &ClientFigures) -> Result {
     let failures: Vec<_> =
         figures.failures.iter().map(|it| format!("{} {}", Failure::ALL[it.reason as usize].1, it.requests)).collect();
     if !failures.is_empty() {
-        writeln!(out, "failed: {}; {outage} s of outage", failures.join(", "))?;
+        writeln!(out, "failed: {}", failures.join(", "))?;
+    }
+    let open = figures.requests - figures.answered - figures.failed;
+    if open > 0 {
+        writeln!(out, "{} still open, and not in the latency", count(open, "request"))?;
+    }
+    if !failures.is_empty() || *outage > 0.0 {
+        writeln!(out, "{outage} s of outage: seconds in which over 10 % of the requests failed or stalled")?;
     }
     writeln!(out)
 }

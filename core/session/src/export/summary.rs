@@ -143,12 +143,16 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
         "\nmakespan {makespan}, {throughput:.3} tasks per second, {:.2} tasks in the system on average",
         metrics.mean_in_system
     )?;
-    let Summary { due, max_lateness, mean_tardiness, .. } = metrics.all;
+    let Summary { due, late, max_lateness, mean_tardiness, .. } = metrics.all;
     if due > 0 || metrics.missed > 0 {
         let early = if max_lateness < 0.0 { "-" } else { "" };
         let (lateness, tardiness) = (seconds(max_lateness.abs()), seconds(mean_tardiness));
         let missed = count(metrics.missed, "deadline");
-        writeln!(out, "{missed} missed, maximum lateness {early}{lateness}, mean tardiness {tardiness}")?;
+        let undone = match metrics.missed - late {
+            0 => String::new(),
+            undone => format!(" ({undone} unfinished or rejected)"),
+        };
+        writeln!(out, "{missed} missed{undone}, maximum lateness {early}{lateness}, mean tardiness {tardiness}")?;
     }
     if view.predict_policy.key != "exact" {
         let error = seconds(metrics.prediction_error);

@@ -1,5 +1,6 @@
 //! One row for each task, in the order of arrival. Times in seconds.
 
+use super::busy_time::BusyTime;
 use super::{Seconds, io_error, text_cell};
 use crate::clock::{Duration, Time};
 use crate::ids::{ClassId, NodeId, TaskId};
@@ -35,8 +36,8 @@ const HEADER: [&str; 15] = [
 pub struct Table {
     /// By task id: tasks are numbered in the order of arrival.
     rows: Vec<Row>,
-    /// Since when tasks run on nodes.
-    running: BTreeMap<(NodeId, TaskId), Time>,
+    /// The attempts that run.
+    running: BTreeSet<(NodeId, TaskId, u32)>,
 }
 
 struct Row {
@@ -49,10 +50,7 @@ struct Row {
     node: Option<NodeId>,
     attempts: u32,
     first_run: Option<Time>,
-    /// How long it ran or did I/O, lost attempts included.
-    ran: Duration,
-    /// The I/O that it does.
-    io: Option<(Time, Time)>,
+    busy: BusyTime,
     completed: Option<(Time, bool)>,
 }
 
@@ -89,19 +87,17 @@ impl Table {
         self.rows.get_mut(task.index())
     }
 
-    fn stop(&mut self, node: NodeId, task: TaskId, at: Time) {
-        if let Some(since) = self.running.remove(&(node, task))
-            && let Some(row) = self.row(task)
+    fn stop(&mut self, run @ (_, task, _): (NodeId, TaskId, u32), at: Time, io_end: Time) {
+        if self.running.remove(&run)
+            && let Some(row) = self.row(task).filter(|row| row.completed.is_none())
         {
-            row.ran += at.since(since);
+            row.busy.stop(at, io_end);
         }
     }
 
     fn stop_all(&mut self, node: NodeId, at: Time) {
-        let here: Vec<_> =
-            self.running.range((node, TaskId(0))..=(node, TaskId(u32::MAX))).map(|(key, _)| key.1).collect();
-        for task in here {
-            self.stop(node, task, at);
+        while let Some(&run) = self.running.range((node, TaskId(0), 0)..).next().filter(|run| run.0 == node) {
+            self.stop(run, at, at);
         }
     }
 }
@@ -116,29 +112,19 @@ impl Sink for Table {
                     row.attempts = attempt;
                 }
             }
-            EventKind::TaskStarted { task, node, .. } => {
-                self.running.insert((node, task), at);
-                if let Some(row) = self.row(task) {
+            EventKind::TaskStarted { task, node, attempt, .. } => {
+                if self.running.insert((node, task, attempt))
+                    && let Some(row) = self.row(task).filter(|row| row.completed.is_none())
+                {
+                    row.busy.start(at);
                     row.first_run.get_or_insert(at);
                     row.node = Some(node);
                 }
             }
-            EventKind::TaskPreempted { task, node, .. } | EventKind::TaskFinished { task, node, .. } => {
-                self.stop(node, task, at);
+            EventKind::TaskPreempted { task, node, attempt, .. } | EventKind::TaskFinished { task, node, attempt } => {
+                self.stop((node, task, attempt), at, at);
             }
-            EventKind::TaskBlocked { task, node, until, .. } => {
-                self.stop(node, task, at);
-                if let Some(row) = self.row(task) {
-                    row.io = Some((at, until));
-                }
-            }
-            EventKind::TaskUnblocked { task } => {
-                if let Some(row) = self.row(task)
-                    && let Some((from, until)) = row.io.take()
-                {
-                    row.ran += until.since(from);
-                }
-            }
+            EventKind::TaskBlocked { task, node, attempt, until, .. } => self.stop((node, task, attempt), at, until),
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => self.stop_all(node, at),
             EventKind::TaskCompleted { task, node, late, .. } => {
                 if let Some(row) = self.row(task) {
@@ -168,8 +154,7 @@ impl Row {
             node: None,
             attempts: 0,
             first_run: None,
-            ran: Duration::ZERO,
-            io: None,
+            busy: BusyTime::default(),
             completed: None,
         }
     }
@@ -200,7 +185,7 @@ impl Row {
         cells.time(self.first_run);
         cells.time(completed);
         cells.length(self.first_run.map(|at| at.since(self.arrival)));
-        cells.length(turnaround.map(|turnaround| turnaround.saturating_sub(self.ran)));
+        cells.length(completed.map(|at| at.since(self.arrival).saturating_sub(self.busy.until(at))));
         cells.length(turnaround);
         cells.any(slowdown);
         cells.any(self.completed.map(|(_, late)| late));

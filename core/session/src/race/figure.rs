@@ -142,6 +142,13 @@ fn done(metrics: &Metrics, value: f64) -> Option<f64> {
     (metrics.all.tasks > 0).then_some(value)
 }
 
+/// The rejected tasks without the losers of speculation, which were cancelled: 1 for each copy that runs no more.
+fn refused(metrics: &Metrics, tally: &Tally) -> u64 {
+    let Some(batch) = &metrics.batch else { return tally.rejected };
+    let running: u32 = batch.jobs.iter().flat_map(|job| &job.stages).map(|stage| stage.copies).sum();
+    tally.rejected.saturating_sub(batch.copies.saturating_sub(running).into())
+}
+
 const fn figure(
     key: &'static str,
     name: &'static str,
@@ -168,7 +175,7 @@ pub const FIGURES: &[Figure] = &[
     figure("fairness", "fairness", Unit::Ratio, Better::More, |m, _| done(m, m.fairness)),
     figure("utilisation", "utilisation", Unit::Share, Better::Neither, |m, _| Some(m.utilisation)),
     figure("missed", "missed deadlines", Unit::Count, Better::Less, |m, _| Some(m.missed as f64)),
-    figure("rejected", "rejected", Unit::Count, Better::Less, |_, tally| Some(tally.rejected as f64)),
+    figure("rejected", "rejected", Unit::Count, Better::Less, |m, tally| Some(refused(m, tally) as f64)),
     figure("cost", "cost", Unit::Money, Better::Less, |m, _| Some(m.cost)),
     figure("cost_used", "cost of busy CPUs", Unit::Money, Better::Neither, |m, _| Some(m.cost_used)),
     figure("probe_longest_outage", "longest outage", Unit::Seconds, Better::Less, |m, _| Some(m.probe?.longest_outage)),

@@ -80,7 +80,14 @@ impl Work {
 
     pub(super) fn so_far(metrics: &Metrics, tally: &Tally) -> Self {
         let work = Self::open(metrics, tally);
-        match (is_stalled(metrics), tally.completed > 0, tally.running > 0) {
+        // Requests that back off have no task, so only their clients show the stall.
+        let is_unanswered = metrics.clients().is_some_and(|clients| {
+            let answers = clients.trend.lines.last().map_or(&[][..], Vec::as_slice);
+            clients.calm < 1.0
+                && clients.outage > 0.0
+                && answers.iter().rev().take(answers.len().div_ceil(PARTS)).all(|it| *it == 0.0)
+        });
+        match (is_stalled(metrics) || is_unanswered, tally.completed > 0, tally.running > 0) {
             // The first task of a run may simply be long.
             (false, ..) | (true, false, true) => work,
             (true, true, false) => Self { in_flight: 0.0, stuck: work.in_flight, ..work },

@@ -202,8 +202,8 @@ const LINES: &[Line] = &[
     ),
     (
         &[Text::Outage],
-        "Seconds in which more than 10 % of the requests that ended had failed.",
-        "结束的请求中失败超过一成的那些秒。",
+        "Seconds in which more than 10 % of the requests failed or stalled.",
+        "超过 10% 的请求失败或停滞的秒数。",
     ),
     (
         &[Text::FalseAlarms],

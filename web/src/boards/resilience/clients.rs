@@ -63,7 +63,8 @@ pub(super) fn failures(scene: &Scene, figures: &ClientFigures) -> Html {
 pub(crate) fn tables(scene: &Scene, figures: &ClientFigures) -> Html {
     let name = |class| scene.frame.class_name(scene.ui.lang, class);
     let layer = |it: &LayerFigures| {
-        let counts = [it.requests, it.answered, it.failed].map(|count| count.to_string());
+        let counts =
+            [it.requests, it.answered, it.failed, it.requests - it.answered - it.failed].map(|count| count.to_string());
         [&[name(it.class)], &counts[..], &[decimal(it.amplification, 2)]].concat()
     };
     let client = |it: &ClientView| {
@@ -79,7 +80,7 @@ pub(crate) fn tables(scene: &Scene, figures: &ClientFigures) -> Html {
     };
     html! {
         <div class="tables">
-            { table(scene, &[Text::Layer, Text::Requests, Text::InTime, Text::FailedShort, Text::Amplification], figures.layers.iter().map(layer).collect()) }
+            { table(scene, &[Text::Layer, Text::Requests, Text::InTime, Text::FailedShort, Text::OpenRequests, Text::Amplification], figures.layers.iter().map(layer).collect()) }
             { table(scene, &[Text::OneClient, Text::ClientState, Text::OpenRequests, Text::Breaker, Text::InFlightLimit], figures.each.iter().take(128).map(client).collect()) }
         </div>
     }

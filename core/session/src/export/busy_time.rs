@@ -1,0 +1,28 @@
+//! The time for which a task ran or did I/O, from its events. Attempts that overlap count once.
+
+use crate::clock::{Duration, Time};
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct BusyTime {
+    /// Until `since`.
+    total: Duration,
+    since: Time,
+    /// The end of its last I/O.
+    io_end: Time,
+    runs: u16,
+}
+
+impl BusyTime {
+    pub fn until(&self, at: Time) -> Duration {
+        self.total + if self.runs > 0 { at } else { at.min(self.io_end) }.since(self.since)
+    }
+
+    pub fn start(&mut self, at: Time) {
+        *self = Self { total: self.until(at), since: at, io_end: at, runs: self.runs + 1 };
+    }
+
+    /// An attempt stops, and does I/O until `io_end`.
+    pub fn stop(&mut self, at: Time, io_end: Time) {
+        *self = Self { total: self.until(at), since: at, io_end, runs: self.runs - 1 };
+    }
+}
