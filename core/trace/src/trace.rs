@@ -167,7 +167,7 @@ pub enum EventKind {
     ContainerPulling { container: ContainerId, node: NodeId, due: Time },
     /// A node started the container, for so many times before.
     ContainerStarted { container: ContainerId, node: NodeId, restarts: u32 },
-    /// A health check found that the container serves.
+    /// The container serves: a health check found so or, without one, its start-up time is over.
     ContainerHealthy { container: ContainerId, node: NodeId },
     /// A health check failed, so many in a row; 0 while failures do not count yet.
     HealthCheckFailed { container: ContainerId, node: NodeId, failures: u32, retries: u32 },

@@ -219,9 +219,14 @@ pub fn costs(lanes: &[Frame], lang: Lang) -> Vec<Row> {
             |lane| Cell { aside: lang.fill(Text::ByRule, &[word(lane, lang, row)]), ..plain(decimal(read(lane), 1)) };
         Row { label: phrase(lang, ROSETTA[row]), cells: lanes.iter().map(cell).collect() }
     };
+    let outage = |lane: &Frame| {
+        let timeout = lane.session().scenario().compare.as_ref().map(|it| seconds(it.timeout.as_secs_f64()));
+        let aside = timeout.map(|timeout| lang.fill(Text::SlowerThan, &[&timeout])).unwrap_or_default();
+        Cell { aside, ..plain(seconds(probe(lane).total_outage)) }
+    };
     vec![
         found(Text::LongestOutage, |it| Cell { is_bad: it.unavailable, ..plain(seconds(it.longest_outage)) }),
-        found(Text::AllOutages, |it| plain(seconds(it.total_outage))),
+        Row { label: lang.say(Text::AllOutages), cells: lanes.iter().map(outage).collect() },
         ruled(MESSAGES, |lane| probe(lane).messages),
         ruled(ROUND_TRIPS, |lane| probe(lane).round_trips),
         ruled(DISK_WRITES, |lane| probe(lane).disk_writes / lane.view.control.len() as f64),

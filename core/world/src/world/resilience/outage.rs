@@ -1,8 +1,9 @@
 //! Outages, as clients see them, in whole seconds.
 //!
-//! A request is *stalled* when, at the end of a second, it has been open for 1 s or more, is not being served, and either has had a
-//! failed attempt or waits for something that is down. It counts as a failure of that second. A second
-//! is one of outage when more than 10 % of its requests failed, and an outage goes on while requests are stalled and none is answered.
+//! A request is *stalled* when, at the end of a second, it has been open for 1 s or more and waits for something that is down, or for
+//! a retry. It counts as a failure of that second; one that retries only if nothing was answered, since retries may well hide a few
+//! errors. A second is one of outage when more than 10 % of its requests failed, and an outage goes on while requests are stalled and
+//! none is answered.
 
 use super::requests::{Request, Stage};
 use super::{Resilience, state};
@@ -27,6 +28,13 @@ pub(super) struct Outages {
     first_unmarked: u32,
     pub seconds: u64,
     pub calm_since: Time,
+}
+
+/// How a request counts that backs off or is queued after a failed attempt.
+#[derive(Clone, Copy, PartialEq)]
+enum Retries {
+    Stuck,
+    Excused,
 }
 
 impl Outages {
@@ -68,12 +76,15 @@ impl World {
             return (outages, found);
         }
         let requests = self.may_stall(state).then(|| unmarked(state)).into_iter().flatten();
-        let mut stuck = requests.filter(|(_, request)| self.is_stuck(state, request)).peekable();
+        let mut stuck = requests.filter(|(_, request)| self.is_stuck(state, request, Retries::Stuck)).peekable();
         // After 2 seconds every request is old enough, and the others are alike.
         for _ in 0..(now.0 / SECOND - outages.current).min(2) {
-            while let Some((id, _)) = stuck.next_if(|(_, it)| it.began + Duration::SECOND <= outages.end_of_current()) {
+            while let Some((id, request)) =
+                stuck.next_if(|(_, it)| it.began + Duration::SECOND <= outages.end_of_current())
+            {
                 found.push(*id);
-                (outages.failed, outages.stalled) = (outages.failed + 1, outages.stalled + 1);
+                outages.stalled += 1;
+                outages.failed += u64::from(outages.answered == 0 || self.is_stuck(state, request, Retries::Excused));
             }
             outages.close(1);
         }
@@ -97,12 +108,12 @@ impl World {
         self.plane.is_some() && !self.counts.available.is_on()
     }
 
-    fn is_stuck(&self, state: &Resilience, request: &Request) -> bool {
-        let has_failed = request.attempts as usize > request.live.len();
+    fn is_stuck(&self, state: &Resilience, request: &Request, retries: Retries) -> bool {
+        let has_failed = retries == Retries::Stuck && request.attempts as usize > request.live.len();
         let is_stuck = |task: &TaskId| {
             let Some(attempt) = state.attempts.get(task) else { return false };
             match attempt.child.and_then(|child| state.requests.get(&child)) {
-                Some(call) => self.is_stuck(state, call),
+                Some(call) => self.is_stuck(state, call, retries),
                 None if self.is_cut(Site::Client(attempt.class), Site::Gateway) => true,
                 None if attempt.stage != Stage::Open => false,
                 None => {
@@ -111,7 +122,7 @@ impl World {
                 }
             }
         };
-        request.attempts > 0 && request.live.iter().all(is_stuck)
+        (has_failed || !request.live.is_empty()) && request.live.iter().all(is_stuck)
     }
 
     /// True for a task that waits for a control plane, a worker or a container that is down or cut off.

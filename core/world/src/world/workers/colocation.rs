@@ -6,6 +6,7 @@ use crate::ids::{NodeId, Resources};
 use crate::queue::{Entrance, Item};
 use crate::trace::{AnySink, Exit};
 use crate::world::World;
+use crate::world::network::message::Stopped;
 use crate::world::workers::agent::Phase;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
@@ -37,10 +38,13 @@ impl World {
         room.fits(&worker.own.need(demand)) && (room.cpu > 0 || demand.cpu == 0)
     }
 
-    /// Sends back the tasks that no longer fit.
+    /// Sends back the requests that found no container, and the tasks that no longer fit.
     #[inline(never)]
     pub(in crate::world) fn sift(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         self.workers[node.index()].must_sift = false;
+        for item in std::mem::take(&mut self.workers[node.index()].refused) {
+            self.send_back(ServerId::own(node), &item, Stopped::Recalled, None, sink);
+        }
         let worker = &self.workers[node.index()];
         let fits = |item: &Item| self.fits_beside_containers(worker, &item.demand);
         // Where processors are shared, a container may take the last of them from tasks that run.

@@ -18,6 +18,7 @@ impl World {
         let worker = &mut self.workers[node.index()];
         worker.replicas.clear();
         worker.inbox.clear();
+        worker.refused.clear();
         let own = &mut worker.own;
         (own.free, own.lent, own.last_task, own.is_held) = (own.capacity, 0, None, true);
         if let Some(plane) = &mut self.plane {

@@ -50,7 +50,10 @@ pub(in crate::world) struct Worker {
     pub inbox: Vec<Envelope>,
     /// True while it stands in the world's list of the undecided.
     pub undecided: bool,
-    /// True when it may hold a task that does not fit beside its containers.
+    /// Requests that found no container. They go back at its next decision: at once, the dispatcher could send them again before it
+    /// has dealt with the container's end.
+    pub refused: Vec<Item>,
+    /// True when it may hold one of those, or a task that does not fit beside its containers.
     pub must_sift: bool,
     /// True while its next heartbeat is pending.
     pub beating: bool,
@@ -108,6 +111,7 @@ impl Worker {
             removed: false,
             inbox: Vec::new(),
             undecided: false,
+            refused: Vec::new(),
             must_sift: false,
             beating: false,
             joined,
@@ -231,7 +235,10 @@ impl World {
         }
         if self.resilience.is_some() && self.is_request(item.task) {
             let Some(replica) = self.replica_for(node, item.task) else {
-                return self.send_back(id, item, Stopped::Recalled, cause, sink);
+                let worker = &mut self.workers[node.index()];
+                worker.refused.push(*item);
+                worker.must_sift = true;
+                return self.must_schedule(node);
             };
             id = replica;
         }

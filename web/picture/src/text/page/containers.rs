@@ -49,7 +49,7 @@ sections! { $ containers:
     EvContainerPulling: "{0} pulls the image of {1} until {2}", "{0} 拉取 {1} 的镜像，至 {2}";
     EvContainerStarted: "{0} starts on {1}", "{0} 在 {1} 上启动";
     EvContainerRestarted: "{0} restarts on {1} (restart {2})", "{0} 在 {1} 上重启，第 {2} 次";
-    EvContainerHealthy: "{0} passes its health check", "{0} 通过健康检查";
+    EvContainerHealthy: "{0} is healthy and ready", "{0} 状态正常，已就绪";
     EvCheckEarly: "{0} fails a health check in its start period", "{0} 未通过健康检查，仍在启动期内，不计入";
     EvCheckFailed: "{0} fails its health check: {1} of {2} in a row", "{0} 未通过健康检查：连续第 {1} 次，上限 {2} 次";
     EvContainerUnhealthy: "{0} is unhealthy: {1} stops it", "{0} 不健康：{1} 停止它";

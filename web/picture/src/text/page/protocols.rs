@@ -33,6 +33,7 @@ sections! { $ protocols:
     LeadersLog: "End of the latest log", "最新日志的末尾";
     LongestOutage: "Longest outage", "最长中断";
     AllOutages: "Total outage", "中断合计";
+    SlowerThan: "writes over {0}", "写入超过 {0}";
     LostWrites: "Acknowledged writes lost", "已确认却丢失的写入";
     ByRule: "theory: {0}", "理论值：{0}";
     SameForAll: "In every lane a message takes {0} on average, with the same delays and losses.", "各协议的消息平均耗时 {0}，遇到的延迟和丢包完全相同。";
