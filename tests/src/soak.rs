@@ -3,6 +3,7 @@
 //! A seed gives two runs. In `load` the scheduler works through faults and has to finish every task after them. In `storm`
 //! faults come every few milliseconds, and only safety counts.
 
+pub mod laws;
 mod load;
 pub mod progress;
 pub mod resilience;
@@ -15,7 +16,8 @@ use std::ops::Range;
 use std::{panic, thread};
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::{Consensus, ControlPolicy, MISTAKE, profile};
-use switchyard::policy::Family as _;
+use switchyard::policy::Family;
+use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Invariant;
 use switchyard::world::World;
@@ -182,6 +184,33 @@ fn each_seed<T: Send>(
         let handles: Vec<_> = (0..workers).map(|worker| scope.spawn(move || share(worker))).collect();
         handles.into_iter().flat_map(|handle| handle.join().expect("panics are caught")).collect()
     })
+}
+
+/// Runs seeds that each tell what happened in them, or what is wrong. Everything in `sometimes` has to happen in one.
+fn report(
+    seeds: Range<u64>,
+    sometimes: &[&'static str],
+    run: fn(u64) -> Result<Vec<&'static str>, String>,
+    done: impl Fn() + Sync,
+) -> Report {
+    let mut report = Report { bad: Vec::new(), happened: sometimes.iter().map(|what| (*what, 0)).collect() };
+    for (seed, outcome) in each_seed(seeds, run, done) {
+        match outcome.unwrap_or_else(|| Err("a panic".to_owned())) {
+            Ok(happened) => happened.into_iter().for_each(|what| *report.happened.entry(what).or_default() += 1),
+            Err(wrong) => report.bad.push(format!("seed {seed}: {wrong}")),
+        }
+    }
+    report
+}
+
+/// One of some choices, which `|` separates.
+fn one_of(rng: &mut Rng, choices: &'static str) -> &'static str {
+    let choices: Vec<_> = choices.split('|').collect();
+    choices[rng.below(choices.len() as u64) as usize]
+}
+
+fn any_policy<F: Family>(rng: &mut Rng) -> &'static str {
+    F::TABLE[rng.below(F::TABLE.len() as u64) as usize].key
 }
 
 fn world(scenario: &Scenario) -> World {

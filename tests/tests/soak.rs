@@ -4,7 +4,7 @@
 use switchyard::trace::Invariant;
 use switchyard::world::World;
 use switchyard_support::scope::cases;
-use switchyard_tests::soak::{Trial, progress, resilience};
+use switchyard_tests::soak::{Trial, laws, progress, resilience};
 
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
 
@@ -28,6 +28,13 @@ fn with_all_of_resilience_on_every_task_ends_once_and_every_request_in_time() {
 #[test]
 fn whatever_features_are_drawn_together_every_task_ends_after_the_last_fault() {
     let report = progress::run_all(0..300, || {});
+    assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), report.bad);
+    assert!(report.never().is_empty(), "no seed had {:?}", report.never());
+}
+
+#[test]
+fn whatever_features_are_drawn_together_the_numbers_obey_the_laws() {
+    let report = laws::run_all(0..300, || {});
     assert!(report.bad.is_empty(), "{} seeds: {:#?}", report.bad.len(), report.bad);
     assert!(report.never().is_empty(), "no seed had {:?}", report.never());
 }

@@ -4,11 +4,11 @@ use indicatif::{ProgressBar, ProgressStyle};
 use std::ops::Range;
 use std::process::ExitCode;
 use switchyard::scenario::Scenario;
-use switchyard_tests::soak::{Report, Trial, progress, resilience};
+use switchyard_tests::soak::{Report, Trial, laws, progress, resilience};
 
 const USAGE: &str =
     "soak FIRST COUNT [PROTOCOL]        runs these seeds; `resilience` for clients, detectors and healing,
-                                   `progress` for features drawn together
+                                   `progress` for features drawn together, `laws` for their numbers
 soak mistakes FIRST COUNT [NAME]   the first seed that shows each mistake
 soak show SEED [PROTOCOL]          its scenario under load, for `switchyard run -`
 soak storm SEED [PROTOCOL]         its storm
@@ -17,7 +17,8 @@ soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake
 /// A soak that draws its protocol: its name, its runs, and the scenario of a seed.
 type Mixed = (&'static str, fn(Range<u64>, Done) -> Report, fn(u64) -> Scenario);
 
-const MIXED: [Mixed; 2] = [
+const MIXED: [Mixed; 3] = [
+    (laws::NAME, |seeds, done| laws::run_all(seeds, done), laws::scenario),
     (resilience::NAME, |seeds, done| resilience::run_all(seeds, done), resilience::scenario),
     (progress::NAME, |seeds, done| progress::run_all(seeds, done), progress::scenario),
 ];

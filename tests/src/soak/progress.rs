@@ -1,6 +1,6 @@
 //! Features drawn together, and faults that end: afterwards every task has to end, or be stuck for a reason that the draw has.
 
-use super::{Report, Trial, each_seed, world};
+use super::{Report, Trial, any_policy, one_of, report, world};
 use std::fmt::Write as _;
 use std::ops::Range;
 use switchyard::balance::Balance;
@@ -70,12 +70,11 @@ macro_rules! line {
 
 impl Draw {
     fn one(&mut self, choices: &'static str) -> &'static str {
-        let choices: Vec<_> = choices.split('|').collect();
-        choices[self.rng.below(choices.len() as u64) as usize]
+        one_of(&mut self.rng, choices)
     }
 
     fn key<F: Family>(&mut self) -> &'static str {
-        F::TABLE[self.rng.below(F::TABLE.len() as u64) as usize].key
+        any_policy::<F>(&mut self.rng)
     }
 
     /// True for 1 seed in `odds`.
@@ -300,12 +299,5 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
 
 /// Runs these seeds on all cores.
 pub fn run_all(seeds: Range<u64>, done: impl Fn() + Sync) -> Report {
-    let mut report = Report { bad: Vec::new(), happened: SOMETIMES.iter().map(|what| (*what, 0)).collect() };
-    for (seed, outcome) in each_seed(seeds, run, done) {
-        match outcome.unwrap_or_else(|| Err("a panic".to_owned())) {
-            Ok(happened) => happened.into_iter().for_each(|what| *report.happened.entry(what).or_default() += 1),
-            Err(wrong) => report.bad.push(format!("seed {seed}: {wrong}")),
-        }
-    }
-    report
+    report(seeds, &SOMETIMES, run, done)
 }

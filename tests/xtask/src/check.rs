@@ -33,7 +33,8 @@ const COUNTED: &str = "growth::no_cost_bends_upwards";
 /// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of its tests.
 const PYTHON: [&str; 3] = ["static/manual/nodes/python", "core/src/cli/test/preload", "core/tests/nodes"];
 /// The long soak: how many seeds, of each protocol or of a soak that draws its own.
-const SOAKS: [(&str, Option<&str>); 3] = [("20000", None), ("20000", Some("resilience")), ("3000", Some("progress"))];
+const SOAKS: [(&str, Option<&str>); 4] =
+    [("20000", None), ("20000", Some("laws")), ("20000", Some("resilience")), ("3000", Some("progress"))];
 
 /// How much is checked.
 #[derive(Clone, PartialEq, Eq)]

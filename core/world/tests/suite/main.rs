@@ -5,6 +5,7 @@
 extern crate switchyard_world as switchyard;
 
 mod cluster;
+mod combined;
 mod disciplines;
 mod growth;
 mod labelled;

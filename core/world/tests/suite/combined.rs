@@ -1,0 +1,168 @@
+//! Features together, in scenarios that are small enough to work out on paper. Each comment has the calculation.
+
+use switchyard::clock::Time;
+use switchyard::expect::{claims, figure};
+use switchyard::scenario::Scenario;
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// Lets `web` serve the class `a`, without any scaling within a test.
+const SERVED: &str = "autoscale: {services: [{service: web, class: a, max: 9, target: 70, every: 1h}]},";
+
+fn run(parts: &[&str]) -> (Scenario, World) {
+    let scenario = Scenario::parse(&format!("{{version: 1, {}}}", parts.concat())).unwrap();
+    let mut world = World::new(&scenario).unwrap();
+    world.run(Time::NEVER, &mut ());
+    (scenario, world)
+}
+
+#[track_caller]
+fn check(parts: &[&str], expected: &[(&str, f64)]) {
+    let view = run(parts).1.view();
+    for (name, expected) in expected {
+        let found = figure(&view, name).unwrap();
+        assert!((found - expected).abs() < 1e-5, "{name} is {found}, not {expected}");
+    }
+}
+
+/// From 4 s on, at half speed and shortest first, the requests end at 6, 10 and 16 s.
+#[test]
+fn start_up_cpu_limit_and_shortest_first() {
+    let text = "until: 20s, nodes: [{cpu: 2}], policies: {queue: sjf},
+        services: [{name: web, limits: {cpu: 0.5}, start: 4s}],
+        workload: [{class: a, tasks: [{work: 3s}, {work: 1s}, {work: 2s}]}]";
+    check(&[SERVED, text], &[("makespan", 16.0), ("all.wait.mean", 20.0 / 3.0)]);
+}
+
+/// `b` needs 3 / 0.75 = 4 s. By then `a` has done 1 s, and it does the other 2 s alone.
+#[test]
+fn services_share_a_processor_by_their_requests_and_one_misses_its_deadline() {
+    let text = "until: 10s, nodes: [{cpu: 1}],
+        services: [{name: x, requests: {cpu: 0.25}}, {name: y, requests: {cpu: 0.75}}],
+        autoscale: {services: [{service: x, class: a, max: 1, target: 70}, {service: y, class: b, max: 1, target: 70}]},
+        workload: [{class: a, deadline: 5s, tasks: [{work: 3s}]}, {class: b, deadline: 5s, tasks: [{work: 3s}]}]";
+    check(&[text], &[("classes.a.turnaround.max", 6.0), ("classes.b.turnaround.max", 4.0), ("missed", 1.0)]);
+}
+
+/// The slices begin at 0, 1.5, 3 and 4.5 s, so the requests wait 2 and 3.5 s.
+#[test]
+fn context_switches_in_a_replica_on_a_slow_node() {
+    let text = "until: 10s, nodes: [{speed: 0.5}], services: [{name: web, requests: {cpu: 1}}],
+        policies: {queue: {round_robin: {quantum: 1s, context_switch: 500ms}}},
+        workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
+    check(&[SERVED, text], &[("all.wait.mean", 2.75), ("all.response.max", 1.5), ("makespan", 5.5)]);
+}
+
+/// Each replica runs 1 request and lets 1 wait. The plain task has a queue of its own.
+#[test]
+fn each_replica_on_a_node_has_its_own_waiting_room() {
+    let text = "until: 10s, nodes: [{cpu: 3}], services: [{name: web, replicas: 2, requests: {cpu: 1}}],
+        policies: {queue_limit: 1, client: {timeout: 5s}},
+        workload: [{class: a, tasks: [{arrival: 1s, work: 1s}]}, {class: b, tasks: [{arrival: 1.5s, work: 1s}]}],
+        script: [{at: 1s, submit: {class: a, work: 1s, count: 5}}]";
+    check(&[SERVED, text], &[("failures.shed", 2.0), ("classes.a.turnaround.mean", 1.5), ("layers.b.answered", 1.0)]);
+}
+
+/// 12 requests are 4 for each replica and 6 for each database node.
+#[test]
+fn round_robin_takes_turns_among_replicas_and_among_the_nodes_that_they_call() {
+    let text = "until: 20s, nodes: [{count: 2, cpu: 2}, {name: db, count: 2}],
+        services: [{name: web, replicas: 3, placed_on: [w1, w1, w2], requests: {cpu: 1}}],
+        workload: [{class: a, limit: 12, arrivals: {deterministic: {every: 1s}}, service: {fixed: 100ms}, calls: db},
+                   {class: db, service: {fixed: 50ms}, nodes: [db1, db2]}]";
+    check(
+        &[SERVED, text],
+        &[("workers.w1.finished", 8.0), ("workers.db1.finished", 6.0), ("clients.latency.max", 0.15)],
+    );
+}
+
+/// 100 requests are answered. Those from 10.1 to 29 s have stalled, the first in the second from 11 to 12 s.
+#[test]
+fn a_hung_container_is_an_outage_for_clients_that_never_give_up() {
+    let text = "until: 30s, nodes: [{}], policies: {client: {}},
+        services: [{name: web, requests: {cpu: 1}, fails: {after: {fixed: 10.05s}, how: hang}}],
+        workload: [{class: a, arrivals: {deterministic: {every: 100ms}}, service: {fixed: 10ms}}]";
+    check(&[SERVED, text], &[("clients.failed", 0.0), ("clients.outage", 19.0), ("clients.success", 100.0 / 290.0)]);
+}
+
+/// It runs from 1 to 3 s. The container is started again at 5 s and ready at 6 s, and all 4 s of work follow.
+#[test]
+fn a_request_begins_anew_after_a_crash_a_backoff_and_a_start_up() {
+    let text = "until: 20s, nodes: [{}], workload: [{class: a, tasks: [{arrival: 1s, work: 4s}]}],
+        services: [{name: web, requests: {cpu: 1}, start: 1s, fails: {after: {fixed: 3s}, times: 1}, restart: {first: 2s}}]";
+    check(&[SERVED, text], &[("all.turnaround.max", 9.0), ("all.wait.max", 3.0)]);
+}
+
+/// The first runs from 0 to 1 and from 4 to 5 s. The second waits for those 2 s, and ends at 6 s.
+#[test]
+fn a_request_returns_from_io_and_preempts_another() {
+    let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}}],
+        policies: {queue: {priority: {preemptive: true}}},
+        workload: [{class: a, tasks: [{work: 2s, io: {every: 1s, length: 3s}}, {work: 4s, priority: 1}]}]";
+    check(&[SERVED, text], &[("mean_waiting", 0.2), ("mean_in_system", 1.1), ("tasks.preempted", 1.0)]);
+}
+
+/// 8 wide tasks go to 2 nodes and 8 narrow ones to 4. They use 2.4 of 5 × 20 + 10 processor seconds.
+#[test]
+fn tasks_of_two_widths_take_turns_and_a_removed_node_counts_for_its_time() {
+    let text = "until: 20s, nodes: [{count: 2, cpu: 2}, {count: 2}], script: [{at: 10s, remove_node: w4}],
+        workload: [{class: a, cpu: 2, limit: 8, arrivals: {deterministic: {every: 1s}}, service: {fixed: 100ms}},
+                   {class: b, limit: 8, arrivals: {deterministic: {every: 1s}}, service: {fixed: 100ms}}]";
+    check(&[text], &[("workers.w1.finished", 6.0), ("workers.w3.finished", 2.0), ("utilisation", 2.4 / 110.0)]);
+}
+
+/// The budget blocks the drains. The replica that goes finishes 1 request and hands 1 over, so they take 2, 2, 4 and 6 s.
+#[test]
+fn a_replica_that_is_scaled_away_hands_its_queue_to_one_on_a_cordoned_node() {
+    let text = "until: 10s, nodes: [{count: 2}], workload: [{class: a, tasks: [{arrival: 1s, work: 2s}]}],
+        services: [{name: web, replicas: 2, placed_on: [w1, w2], requests: {cpu: 1}, budget: {min_available: 2}}],
+        script: [{at: 0.5s, drain: w1}, {at: 0.5s, drain: w2}, {at: 1s, submit: {class: a, work: 2s, count: 3}},
+                 {at: 2s, scale: {service: web, replicas: 1}}]";
+    check(&[SERVED, text], &[("all.turnaround.mean", 3.5), ("makespan", 6.0)]);
+}
+
+#[test]
+fn replicas_that_start_together_share_the_requests_that_wait() {
+    let text = "until: 10s, nodes: [{count: 2}], services: [{name: web, replicas: 2, requests: {cpu: 1}}],
+        workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
+    check(&[SERVED, text], &[("makespan", 1.0)]);
+}
+
+#[test]
+fn a_deadline_at_the_last_instant_is_missed_only_with_work_left() {
+    let text = "until: 2s, nodes: [{count: 2}], workload: [{deadline: 2s, tasks: [{work: 2s}, {work: 3s}]}]";
+    check(&[text], &[("missed", 1.0)]);
+}
+
+#[test]
+fn retries_that_hide_errors_are_no_outage() {
+    let text = "until: 20s, nodes: [{}], errors: {rate: 0.3}, policies: {retry: {fixed: {attempts: 20, base: 2s}}},
+        workload: [{arrivals: {deterministic: {every: 50ms}}, service: {fixed: 1ms}}]";
+    check(&[text], &[("clients.outage", 0.0)]);
+}
+
+#[test]
+fn a_commit_takes_1_round_trip_wherever_the_client_is() {
+    for leader in ["n1", "n2"] {
+        let text = "until: 3s, control: raft, compare: {}, nodes: [], network: {latency: {fixed: 100us}, region: a,
+            control: [a, b, c], regions: {a: {b: 30ms, c: 30ms}, b: {c: 30ms}}}, script: [{at: 0s, timeout: ";
+        let trips = figure(&run(&[text, leader, "}]"]).1.view(), "probe.round_trips").unwrap();
+        assert!((0.95..1.2).contains(&trips), "{leader}: {trips}");
+    }
+}
+
+#[test]
+fn a_control_plane_that_never_answers_is_out_for_the_whole_run() {
+    let text = "until: 3s, control: raft, compare: {}, nodes: [], script: [{at: 0s, crash: n1}, {at: 0s, crash: n2}]";
+    check(&[text], &[("probe.total_outage", 3.0)]);
+}
+
+#[test]
+fn a_statistic_of_no_task_meets_no_bound() {
+    let text = "until: 1s, nodes: [{}], policies: {client: {}}, workload: [{class: a, tasks: [{work: 2s}]}],
+        expect: {makespan: {max: 9}, classes.a.wait.p99: {max: 9}, clients.latency.max: {max: 9}, tasks.completed: 0}";
+    let (scenario, world) = run(&[text]);
+    let met = claims(&scenario, &world.view(), &world).into_iter().filter(|claim| claim.is_met());
+    assert_eq!(met.map(|claim| claim.name).collect::<Vec<_>>(), ["tasks.completed"]);
+}

@@ -1,0 +1,167 @@
+//! A combination of features, in parts that a law can replace.
+
+use crate::soak::{any_policy, one_of};
+use switchyard::balance::Balance;
+use switchyard::queue::Queue;
+use switchyard::rng::Rng;
+use switchyard::scenario::Scenario;
+
+const QUEUES: &str =
+    "{round_robin: {quantum: 200ms, context_switch: 30ms}}|{priority: {preemptive: true}}|processor_sharing";
+const CLIENTS: &str = "|||client: {},|client: {timeout: 2s},|client: {timeout: 1s, cancel: true}, retry: fixed,\
+    |client: {timeout: 1s, deadline: 4s, propagate: true}, retry: {exponential: {attempts: 6, base: 1s}},|retry: hedge,";
+/// Faults under which a node keeps its containers.
+pub const MILD_FAULTS: &str = "||{at: 2s, pause: w1}, {at: 5s, resume: w1},|{at: 3s, slow: {node: w1, factor: 0.3}},\
+    |{at: 3s, set_queue: processor_sharing}, {at: 5s, set_queue: srtf},|{at: 3s, set_balance: least_connections},";
+const HARSH_FAULTS: &str = "{at: 2s, crash: w1}, {at: 4s, restart: w1},|{at: 3s, crash: w1},|{at: 4s, remove_node: w1},\
+    |{at: 2s, isolate: w1}, {at: 5s, heal: all},";
+const CONTAINER_FAULTS: &str = "|||stop: 1s,|fails: {after: {exponential: {mean: 4s}}, times: 2},\
+    |fails: {after: {fixed: 3s}, how: hang, times: 1}, liveness: {interval: 1s},";
+
+#[derive(Clone)]
+pub struct Draw {
+    pub seed: u64,
+    /// In seconds, as all times here.
+    pub until: f64,
+    pub nodes: u64,
+    pub cpu: f64,
+    pub speed: f64,
+    /// The class `main`, in so many sources that take its tasks in turn.
+    pub tasks: Vec<Task>,
+    pub sources: usize,
+    pub width: f64,
+    /// Work between two I/Os, and the length of one.
+    pub io: Option<[f64; 2]>,
+    pub deadline: Option<f64>,
+    pub service: Option<Service>,
+    pub is_late: bool,
+    pub queue: &'static str,
+    pub balance: &'static str,
+    // The rest are entries of lists and mappings, each with its comma.
+    pub clients: &'static str,
+    pub admission: &'static str,
+    pub detect: &'static str,
+    pub sections: &'static str,
+    pub script: String,
+    pub source_keys: String,
+    pub more_nodes: &'static str,
+    pub more_sources: &'static str,
+}
+
+#[derive(Clone, Copy)]
+pub struct Task {
+    pub arrival: f64,
+    pub work: f64,
+    pub priority: u64,
+    key: u64,
+}
+
+#[derive(Clone)]
+pub struct Service {
+    pub replicas: u64,
+    pub max: u64,
+    pub request: f64,
+    pub limit: Option<f64>,
+    pub start: f64,
+    pub keys: String,
+}
+
+fn number(rng: &mut Rng, choices: &'static str) -> f64 {
+    one_of(rng, choices).parse().expect("the choices are numbers")
+}
+
+impl Draw {
+    pub fn new(seed: u64) -> Self {
+        let rng = &mut Rng::stream(seed, super::NAME);
+        let (nodes, cpu, load) = (1 + rng.below(4), number(rng, "1|1|2"), number(rng, "0.5|0.9|2"));
+        let mut arrival = 0;
+        let task = |_| {
+            arrival += 1 + rng.below(500_000);
+            let work = 1_000 + rng.below((5e5 * load * cpu) as u64 * nodes);
+            Task { arrival: arrival as f64 / 1e6, work: work as f64 / 1e6, priority: rng.below(3), key: rng.below(9) }
+        };
+        let tasks = (0..30).map(task).collect();
+        let (request, replicas) = (number(rng, "0.25|0.5|1"), 1 + rng.below(4));
+        let service = (rng.below(3) == 0).then(|| Service {
+            replicas,
+            max: replicas + 3 * rng.below(2),
+            request,
+            limit: (rng.below(3) > 0).then(|| request * number(rng, "1|1|4")),
+            start: number(rng, "0|0|2"),
+            keys: one_of(rng, CONTAINER_FAULTS).to_owned(),
+        });
+        let faults = if rng.below(4) == 0 { HARSH_FAULTS } else { MILD_FAULTS };
+        Self {
+            seed,
+            until: number(rng, "6.5|60|60"),
+            nodes,
+            cpu,
+            speed: number(rng, "1|1|0.5|2"),
+            tasks,
+            sources: 1,
+            width: number(rng, "1|1|0.5"),
+            io: (rng.below(4) == 0).then_some([0.25, 0.125]),
+            deadline: (rng.below(2) == 0).then_some(1.5),
+            is_late: service.is_none() && rng.below(3) == 0,
+            service,
+            queue: if rng.below(4) == 0 { one_of(rng, QUEUES) } else { any_policy::<Queue>(rng) },
+            balance: any_policy::<Balance>(rng),
+            clients: one_of(rng, CLIENTS),
+            admission: one_of(
+                rng,
+                "||||queue_limit: 0,|queue_limit: 2,|admit: codel,|admit: {queue_length: {limit: 3}},",
+            ),
+            detect: one_of(rng, "||detect: {heartbeat: 200ms, timeout: 1s},"),
+            sections: one_of(
+                rng,
+                "|||||network: {latency: {fixed: 5ms}},|network: {latency: {fixed: 40ms}},|control: raft,",
+            ),
+            script: one_of(rng, faults).to_owned(),
+            source_keys: String::new(),
+            more_nodes: "",
+            more_sources: "",
+        }
+    }
+
+    /// `w1, w2`.
+    pub fn node_names(&self) -> String {
+        (1..=self.nodes).map(|node| format!("w{node}")).collect::<Vec<_>>().join(", ")
+    }
+
+    fn source(&self, index: usize) -> String {
+        let task = |Task { arrival, work, priority, key }: &Task| {
+            format!("{{arrival: {arrival}s, work: {work}s, priority: {priority}, key: k{key}}},")
+        };
+        let tasks: String = self.tasks.iter().skip(index).step_by(self.sources).map(task).collect();
+        let io = self.io.map(|[every, length]| format!("io: {{every: {every}s, length: {length}s}},"));
+        let deadline = self.deadline.map(|deadline| format!("deadline: {deadline}s,"));
+        let [io, deadline] = [io, deadline].map(Option::unwrap_or_default);
+        format!("{{class: main, cpu: {}, {io} {deadline} {} tasks: [{tasks}]}},", self.width, self.source_keys)
+    }
+
+    pub fn scenario(&self) -> Scenario {
+        let Self { seed, until, nodes, cpu, speed, queue, balance, clients, admission, detect, .. } = self;
+        let Self { sections, script, more_nodes, more_sources, .. } = self;
+        let sources: String = (0..self.sources).map(|index| self.source(index)).collect();
+        let service = self.service.as_ref().map(Service::sections).unwrap_or_default();
+        let binding = if self.is_late { "late" } else { "early" };
+        let text = format!(
+            "{{version: 1, seed: {seed}, until: {until}s, {sections} {service} script: [{script}], \
+             nodes: [{{count: {nodes}, cpu: {cpu}, speed: {speed}}}, {more_nodes}], workload: [{sources} {more_sources}], \
+             policies: {{binding: {binding}, queue: {queue}, balance: {balance}, {clients} {admission} {detect}}}}}"
+        );
+        Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    }
+}
+
+impl Service {
+    fn sections(&self) -> String {
+        let Self { replicas, max, request, start, keys, .. } = self;
+        let limits = self.limit.map(|cpu| format!("limits: {{cpu: {cpu}}},")).unwrap_or_default();
+        let min = if max > replicas { 1 } else { *replicas };
+        format!(
+            "services: [{{name: web, replicas: {replicas}, requests: {{cpu: {request}}}, start: {start}s, {limits} {keys}}}], \
+             autoscale: {{services: [{{service: web, class: main, min: {min}, max: {max}, target: 70, every: 1s, down: {{window: 0}}}}]}},"
+        )
+    }
+}

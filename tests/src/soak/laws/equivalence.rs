@@ -1,0 +1,107 @@
+//! Equivalence: two ways to say the same give the same result, task by task.
+
+use super::draw::{Draw, MILD_FAULTS, Service};
+use super::record::Record;
+use super::{Law, Verdict, close};
+use serde_json::{Value, json};
+use switchyard::expect::figure;
+
+pub const LAWS: [Law<Draw>; 5] = [
+    ("a service equal to plain nodes", service),
+    ("an unrelated tier", unrelated_tier),
+    ("an unrelated service", unrelated_service),
+    ("a source split in two", split_source),
+    ("run equal to solve", solve),
+];
+
+const OTHER_NODES: &str = "{name: x, count: 2}";
+const OTHER_TIER: &str =
+    "{class: other, nodes: [x1, x2], arrivals: {poisson: {rate: 7}}, service: {fixed: 400ms}, limit: 40, key: k1}";
+const OF_CLASS: [&str; 5] = [
+    "classes.main.wait.mean",
+    "classes.main.max_lateness",
+    "layers.main.requests",
+    "layers.main.failed",
+    "layers.main.amplification",
+];
+const OF_RUN: [&str; 6] =
+    ["mean_waiting", "missed", "tally.moved", "tally.preempted", "clients.outage", "clients.success"];
+
+/// The class `main` fares the same in both, and so do these metrics.
+fn same(draws: [Draw; 2], metrics: &[&str]) -> Verdict {
+    let [a, b] = draws.map(|draw| draw.run());
+    let main = |record: &Record| record.events.tasks.iter().filter(|task| task.is_main).cloned().collect::<Vec<_>>();
+    if let Some((a, b)) = main(&a).iter().zip(main(&b)).find(|(a, b)| *a != b) {
+        return Err(format!("{a:?} becomes {b:?}"));
+    }
+    for name in OF_CLASS.iter().chain(metrics) {
+        let [a, b] = [&a, &b].map(|record| figure(&record.view, name).unwrap_or(-1.0));
+        close(name, b, a)?;
+    }
+    Ok(true)
+}
+
+/// With early binding on plain nodes, and without what tiers share: the log, and the faults that move containers.
+fn plain(draw: &Draw) -> Draw {
+    let script = if MILD_FAULTS.contains(&draw.script) { draw.script.clone() } else { String::new() };
+    let sections = if draw.sections.contains("control") { "" } else { draw.sections };
+    Draw { service: None, is_late: false, detect: "", script, sections, ..draw.clone() }
+}
+
+/// The same with a replica that fills each node.
+fn served(draw: &Draw) -> Draw {
+    let keys = format!("placed_on: [{}]", draw.node_names());
+    let service = Service { replicas: draw.nodes, max: draw.nodes, request: draw.cpu, limit: None, start: 0.0, keys };
+    Draw { service: Some(service), ..plain(draw) }
+}
+
+fn service(draw: &Draw) -> Verdict {
+    same([plain(draw), served(draw)], &OF_RUN)
+}
+
+fn beside_other_tier(alone: Draw) -> Verdict {
+    same([alone.clone(), Draw { more_nodes: OTHER_NODES, more_sources: OTHER_TIER, ..alone }], &[])
+}
+
+fn unrelated_tier(draw: &Draw) -> Verdict {
+    beside_other_tier(Draw { source_keys: format!("nodes: [{}],", draw.node_names()), ..plain(draw) })
+}
+
+fn unrelated_service(draw: &Draw) -> Verdict {
+    beside_other_tier(Draw { source_keys: "clients: 1,".to_owned(), ..served(draw) })
+}
+
+fn split_source(draw: &Draw) -> Verdict {
+    same([draw.clone(), Draw { sources: 2, ..draw.clone() }], &OF_RUN)
+}
+
+fn solve(draw: &Draw) -> Verdict {
+    let policies = [
+        ("fcfs", "fcfs", json!({})),
+        ("sjf", "sjf", json!({})),
+        ("srtf", "srtf", json!({})),
+        ("hrrn", "hrrn", json!({})),
+        ("{priority: {preemptive: true}}", "priority_preemptive", json!({})),
+        ("{round_robin: {quantum: 250ms}}", "rr", json!({"quantum": 0.25})),
+        (
+            "{round_robin: {quantum: 250ms, context_switch: 50ms}}",
+            "rr",
+            json!({"quantum": 0.25, "context_switch": 0.05}),
+        ),
+    ];
+    let (queue, policy, params) = &policies[draw.seed as usize % policies.len()];
+    let jobs = draw.tasks.iter().enumerate();
+    let jobs =
+        jobs.map(|(id, it)| json!({"id": id, "arrival": it.arrival, "length": it.work, "priority": it.priority}));
+    let case = json!({"policy": policy, "params": params, "jobs": jobs.collect::<Vec<_>>()});
+    let answers = switchyard::solve::solve(&json!({"kind": "cpu_sched/cases", "cases": [case]}).to_string()).text;
+    let answers: Value = serde_json::from_str(&answers).map_err(|error| error.to_string())?;
+    let one =
+        Draw { nodes: 1, cpu: 1.0, speed: 1.0, width: 1.0, until: 1e3, io: None, is_late: draw.is_late, ..plain(draw) };
+    let view = Draw { queue, clients: "", admission: "", sections: "", script: String::new(), ..one }.run().view;
+    for name in ["response", "wait", "turnaround"] {
+        let pair = figure(&view, &format!("all.{name}.mean")).zip(answers[0]["avg"][name].as_f64());
+        pair.map_or(Err(format!("no {name}")), |(run, solved)| close(name, run, solved))?;
+    }
+    Ok(true)
+}

@@ -1,0 +1,107 @@
+//! A run as its events tell it, beside what it reports.
+
+use super::draw::Draw;
+use switchyard::clock::Time;
+use switchyard::export::tasks::Table;
+use switchyard::ids::NodeId;
+use switchyard::trace::{Candidate, Event, EventKind, Incident, Sink};
+use switchyard::view::View;
+use switchyard::world::World;
+
+pub struct Record {
+    pub draw: Draw,
+    pub world: World,
+    pub view: View,
+    pub events: Events,
+}
+
+/// Times are in seconds.
+#[derive(Default)]
+pub struct Events {
+    /// By id.
+    pub tasks: Vec<Task>,
+    /// In the order of their ends.
+    pub runs: Vec<Run>,
+    running: Vec<Run>,
+    /// Requests that were begun, answered and given up.
+    pub requests: [u64; 3],
+    pub table: Table,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Task {
+    pub is_main: bool,
+    pub arrival: f64,
+    pub work: f64,
+    pub first_run: Option<f64>,
+    pub end: Option<f64>,
+    /// Where it was completed.
+    pub node: Option<NodeId>,
+}
+
+/// An interval in which a task ran, with the work that it did.
+pub struct Run {
+    attempt: (usize, u32),
+    pub node: NodeId,
+    pub start: f64,
+    pub end: f64,
+    pub work: f64,
+}
+
+impl Draw {
+    pub fn run(&self) -> Record {
+        let (mut world, mut events) = (crate::soak::world(&self.scenario()), Events::default());
+        assert!(world.run_some(Time::NEVER, 5_000_000, &mut events), "the run does not end");
+        Record { draw: self.clone(), view: world.view(), world, events }
+    }
+}
+
+impl Events {
+    fn stop(&mut self, attempt: (usize, u32), end: f64, left: f64) {
+        let stopped = self.running.extract_if(.., |run| run.attempt == attempt).last();
+        self.runs.extend(stopped.map(|run| Run { end, work: run.work - left, ..run }));
+    }
+}
+
+impl Sink for Events {
+    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+        let at = event.at.as_secs_f64();
+        match event.kind {
+            EventKind::TaskArrived { class, work, .. } => {
+                self.tasks.push(Task {
+                    is_main: class.0 == 0,
+                    arrival: at,
+                    work: work.as_secs_f64(),
+                    ..Task::default()
+                });
+            }
+            EventKind::TaskStarted { task, node, attempt, remaining, .. } => {
+                self.tasks[task.index()].first_run.get_or_insert(at);
+                self.running.push(Run {
+                    attempt: (task.index(), attempt),
+                    node,
+                    start: at,
+                    end: at,
+                    work: remaining.as_secs_f64(),
+                });
+            }
+            EventKind::TaskPreempted { task, attempt, remaining, .. }
+            | EventKind::TaskBlocked { task, attempt, remaining, .. } => {
+                self.stop((task.index(), attempt), at, remaining.as_secs_f64());
+            }
+            EventKind::TaskFinished { task, attempt, .. } => self.stop((task.index(), attempt), at, 0.0),
+            EventKind::TaskCompleted { task, node, .. } => {
+                (self.tasks[task.index()].end, self.tasks[task.index()].node) = (Some(at), Some(node));
+            }
+            EventKind::TaskRejected { task, .. } => self.tasks[task.index()].end = Some(at),
+            EventKind::Resilience(ref incident) => match **incident {
+                Incident::RequestStarted { .. } => self.requests[0] += 1,
+                Incident::RequestAnswered { .. } => self.requests[1] += 1,
+                Incident::RequestFailed { .. } => self.requests[2] += 1,
+                _ => {}
+            },
+            _ => {}
+        }
+        self.table.emit(event, candidates);
+    }
+}
