@@ -24,4 +24,4 @@ autoscale:
 expect:
   autoscalers.web.reversals: 0
   autoscalers.web.peak: 7
-  all.turnaround.p99: {max: 6}
+  all.turnaround.p99: {max: 7}

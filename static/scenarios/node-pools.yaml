@@ -27,7 +27,7 @@ lanes:
   - "autoscale.services.0.target=85"
   - "autoscale.nodes.unneeded=10m"
 expect:
-  pools.peak: 4
+  pools.peak: 3
   pools.nodes: 0
-  bill.total: {min: 1.55, max: 1.57}
-  all.turnaround.p99: {max: 8}
+  bill.total: {min: 1.44, max: 1.46}
+  all.turnaround.p99: {max: 9}

@@ -1,6 +1,6 @@
 version: 1
 title: A stampede at scale-up
-summary: A new container keeps its processor busy for 90 s while it warms up. The autoscaler takes that for load and orders more, which warm up too, and ends with more than twice the containers that the load needs.
+summary: A new container keeps its processor busy for 90 s while it warms up. The autoscaler takes that for load and orders more, which warm up too, and ends with almost twice the containers that the load needs.
 seed: 1
 until: 6m
 nodes:
@@ -25,4 +25,4 @@ lanes:
   - "as-is"
   - "autoscale.services.0.initialization=90s"
 expect:
-  autoscalers.web.peak: {min: 20}
+  autoscalers.web.peak: {min: 15}

@@ -1,3 +1,4 @@
+version: 2
 title:
   en: "Two old nodes and a pool"
   zh: "两个旧节点与节点池"

@@ -7,17 +7,17 @@
 
 use super::{Exercise, ExerciseFile, exercise};
 
-/// An exercise of a release: its key, its version, its text, and that of its scenario.
-type Released = (&'static str, u32, &'static str, &'static str);
+/// An exercise of a release: its key, its version, its text, and that of its scenario if it names one.
+type Released = (&'static str, u32, &'static str, &'static [&'static str]);
 
 macro_rules! released {
-    ($($version:literal $key:literal $scenario:literal),+ $(,)?) => {
+    ($($version:literal $key:literal $($scenario:literal)?),+ $(,)?) => {
         /// Every version of every exercise that codes were given for.
         const RELEASED: &[Released] = &[$((
             $key,
             $version,
             crate::static_text!("learn/exercises/released/", $version, "/", $key, ".yaml"),
-            crate::static_text!("learn/exercises/released/", $version, "/scenarios/", $scenario, ".yaml"),
+            &[$(crate::static_text!("learn/exercises/released/", $version, "/scenarios/", $scenario, ".yaml"))?],
         )),+];
     };
 }
@@ -31,6 +31,7 @@ released! {
     1 "election" "first-election",
     1 "partition" "partition",
     1 "once" "leader-crash",
+    1 "autoscaling",
 }
 
 /// Every version that was released.
@@ -47,6 +48,7 @@ pub(super) fn version(key: &str, version: u32) -> Option<Exercise> {
 }
 
 fn open((key, _, text, scenario): &Released) -> Exercise {
+    let scenario = scenario.first().copied().unwrap_or_default();
     let rules = |file: ExerciseFile| file.rules(key, &[(file.scenario.as_str().unwrap_or_default(), scenario)]);
     ExerciseFile::parse(text).and_then(rules).expect("a test reads every released exercise")
 }
