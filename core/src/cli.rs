@@ -15,6 +15,7 @@ mod list;
 mod made_by;
 mod manual;
 mod memory;
+mod notes;
 mod output;
 mod progress;
 mod race;
@@ -233,7 +234,7 @@ impl Import {
             Foreign::Dependencies => Format::Dependencies,
         };
         let imported = input::import(format, &self.file)?;
-        imported.ignored.iter().for_each(output::note);
+        notes::of_run(&imported.ignored, &imported.scenario);
         let mut out = output::open(self.output.as_deref())?;
         let yaml = imported.scenario.to_yaml();
         if yaml.len() > TEXT_LIMIT {

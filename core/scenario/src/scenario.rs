@@ -21,6 +21,7 @@ mod mend;
 mod input;
 mod label;
 mod names;
+mod notes;
 mod policies;
 mod read;
 mod resilience;
@@ -54,6 +55,7 @@ pub use input::{
 pub use label::Label;
 #[doc(hidden)]
 pub use mend::{mended, unfenced};
+pub use notes::Note;
 pub use policies::Policies;
 #[doc(hidden)]
 pub use read::checked;
@@ -457,6 +459,14 @@ pub enum Binding {
     Early,
     /// Late binding: the task waits in one central queue until a node has capacity for it.
     Late,
+}
+
+impl Binding {
+    /// True when the queue discipline with this key chooses the nodes, in place of the balancer and the placement policy.
+    #[doc(hidden)]
+    pub fn reserves_nodes(self, queue: &str) -> bool {
+        self == Self::Late && ["easy", "conservative"].contains(&queue)
+    }
 }
 
 /// Heartbeat failure detector: a worker that is silent for `timeout` is declared dead.

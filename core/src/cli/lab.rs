@@ -32,7 +32,9 @@ struct Source {
 
 impl Source {
     fn open(&self) -> Result<Subject> {
-        open(&self.subject, &self.overrides.pairs())
+        let subject = open(&self.subject, &self.overrides.pairs())?;
+        subject.notes().iter().for_each(output::note);
+        Ok(subject)
     }
 }
 

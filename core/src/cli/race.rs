@@ -2,7 +2,7 @@
 
 use super::input::{self, Overrides};
 use super::made_by::MadeBy;
-use super::{backlog, memory, output, progress};
+use super::{backlog, memory, notes, output, progress};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, ValueEnum};
@@ -67,7 +67,6 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
     let found = input::scenario(&options.scenario, &options.overrides.pairs())?;
-    found.notes.iter().for_each(output::note);
     let scenario = found.scenario;
     let name = || input::name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
@@ -88,6 +87,10 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         super::Cli::command().error(ErrorKind::MissingRequiredArgument, message).exit();
     }
     let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&scenario));
+    let notes = {
+        let lanes = race::lanes(&scenario, &settings).with_context(name)?;
+        notes::of_lanes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.scenario)))
+    };
     let mut out;
     match &options.sweep {
         None => {
@@ -102,7 +105,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             match options.format {
                 Format::Text => writeln!(out, "{}\n{made_by}", export::race::text(&scenario, &table))?,
                 Format::Csv => export::race::csv(&table, made_by.in_csv(&mut out)?)?,
-                Format::Json => print(&mut out, export::race::json(&scenario, &table), &made_by)?,
+                Format::Json => print(&mut out, export::race::json(&scenario, &table), &notes, &made_by)?,
             }
         }
         Some(Loads(rhos)) => {
@@ -113,7 +116,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             match options.format {
                 Format::Text => writeln!(out, "{}\n{made_by}", export::sweep::text(&scenario, &curves))?,
                 Format::Csv => export::sweep::csv(&curves, made_by.in_csv(&mut out)?)?,
-                Format::Json => print(&mut out, export::sweep::json(&scenario, &curves), &made_by)?,
+                Format::Json => print(&mut out, export::sweep::json(&scenario, &curves), &notes, &made_by)?,
             }
         }
     }
@@ -129,7 +132,13 @@ fn watched<T>(work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>) ->
     done
 }
 
-fn print(out: &mut impl Write, mut value: serde_json::Value, made_by: &MadeBy) -> io::Result<()> {
+fn print(
+    out: &mut impl Write,
+    mut value: serde_json::Value,
+    notes: &[notes::LaneNote],
+    made_by: &MadeBy,
+) -> io::Result<()> {
+    value["notes"] = serde_json::to_value(notes)?;
     value["made_by"] = serde_json::to_value(made_by)?;
     serde_json::to_writer_pretty(&mut *out, &value)?;
     writeln!(out)

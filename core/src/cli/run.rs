@@ -7,7 +7,7 @@ use super::made_by::MadeBy;
 use super::store::Keeper;
 use super::watch::otlp::Traces;
 use super::watch::{self, Watch};
-use super::{lab, output, progress};
+use super::{lab, notes, output, progress};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use drive::Run;
@@ -111,7 +111,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return experiment(options, source);
     }
     let mut found = input::scenario_of_all(&options.sources, &options.overrides.pairs())?;
-    found.notes.iter().for_each(output::note);
+    let notes = notes::of_run(&found.notes, &found.scenario);
     let world = World::new(&found.scenario).with_context(|| input::name(source))?;
     if options.stop_when.is_none() {
         super::backlog::check_offered(&found.scenario).with_context(|| input::name(source))?;
@@ -197,7 +197,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
     let undone = run.world.progress();
     let text = || format!("{}{made_by}\n", summary::with_progress(&found.scenario, &view, &report, &undone));
-    let json = || Document::new(&report, &view, &made_by.0, run.stopped).with_progress(&undone).text();
+    let json =
+        || Document::new(&report, &view, &made_by.0, run.stopped).with_progress(&undone).with_notes(&notes).text();
     if let Some((keeper, file)) = run.keeper.take().zip(options.store.as_ref()) {
         let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = keeper.finish(&run.world, run.fingerprint, &end)?;

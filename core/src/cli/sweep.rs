@@ -15,6 +15,7 @@ mod trials;
 mod work;
 
 use super::made_by::MadeBy;
+use super::notes::Noted;
 use super::{memory, output, store};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, ValueEnum};
@@ -150,7 +151,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let text = match options.format {
         Format::Text => output::harmless(&report::text(&conclusion)),
         Format::Csv => signed(report::csv(&conclusion)?)?,
-        Format::Json => output::json(&conclusion)? + "\n",
+        Format::Json => output::json(&Noted { result: &conclusion, notes: &sweep.notes })? + "\n",
         Format::TrialsCsv => signed(report::trials_csv(&conclusion, &trials)?)?,
     };
     output::write(options.output.as_deref(), &text)?;

@@ -70,7 +70,12 @@ pub fn assignment(source: &str) -> Result<Assignment> {
         true => fs::read_to_string(source).with_context(|| format!("{source} cannot be read"))?,
         false => source.to_owned(),
     };
-    Assignment::parse(&text).map_err(Error::msg).with_context(|| format!("the exercise {source:.60}"))
+    let read = Assignment::parse(&text).map_err(Error::msg).with_context(|| format!("the exercise {source:.60}"))?;
+    // The scenario of a code exercise is complete only with a student's script.
+    if read.coding().is_none() {
+        read.exercise().scenario.notes().iter().for_each(output::note);
+    }
+    Ok(read)
 }
 
 /// Grades the run of a link, and prints the completion code if it solves the exercise.

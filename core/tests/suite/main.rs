@@ -19,6 +19,7 @@ mod input_cli;
 mod lab_cli;
 mod manual;
 mod metrics_cli;
+mod notes_cli;
 mod package;
 mod pipes_cli;
 mod released;

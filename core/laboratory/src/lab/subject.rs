@@ -172,6 +172,12 @@ impl Subject {
         Hunt::new(target, condition, self.named.as_deref())?.run(seeds, progress)
     }
 
+    /// The settings of a scenario that have no effect; none for any other subject.
+    #[must_use]
+    pub fn notes(&self) -> Vec<crate::scenario::Note> {
+        if let Kind::Scenario(scenario) = &self.kind { scenario.notes() } else { Vec::new() }
+    }
+
     /// The same, for a hunt that changes none of the protocol's parameters.
     #[must_use]
     pub fn as_given(self) -> Self {

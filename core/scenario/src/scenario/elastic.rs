@@ -265,7 +265,7 @@ impl Scenario {
     }
 }
 
-fn tolerance() -> f64 {
+pub(super) fn tolerance() -> f64 {
     0.1
 }
 
@@ -273,6 +273,6 @@ fn sync_period() -> Duration {
     Duration::from_secs(15)
 }
 
-fn points() -> u32 {
+pub(super) fn points() -> u32 {
     160
 }

@@ -134,6 +134,11 @@ impl Policies {
         changed.set(input) && changed != *self
     }
 
+    /// True when one of them gives the run clients that wait for answers.
+    pub(super) fn has_clients(&self) -> bool {
+        self.client.is_some() || self.retry.is_some() || !(self.guard.is_empty() && self.admit.is_empty())
+    }
+
     /// The inputs that set each of these policies.
     pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
         let Self { queue, balance, place, mut predict, detector, client, retry, guard, admit, heal, standby, .. } =

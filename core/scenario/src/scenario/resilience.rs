@@ -136,6 +136,12 @@ pub struct Redundancy {
     pub fails_while_down: bool,
 }
 
+impl AlarmRule {
+    pub(super) fn counts_requests(&self) -> bool {
+        !matches!(self.metric, AlarmMetric::Waiting | AlarmMetric::WorkersDown)
+    }
+}
+
 impl Source {
     /// True when it says anything about its clients.
     #[must_use]
@@ -155,13 +161,10 @@ impl Scenario {
     /// True when its tasks are, from the start, attempts of clients that wait for answers.
     #[must_use]
     pub fn has_clients(&self) -> bool {
-        let policies = &self.policies;
-        let counts_requests =
-            |alarm: &AlarmRule| !matches!(alarm.metric, AlarmMetric::Waiting | AlarmMetric::WorkersDown);
-        (policies.client.is_some() || policies.retry.is_some() || self.errors.is_some())
-            || !(policies.guard.is_empty() && policies.admit.is_empty())
+        self.policies.has_clients()
+            || self.errors.is_some()
             || self.workload.iter().any(Source::has_clients)
-            || self.alarms.iter().any(counts_requests)
+            || self.alarms.iter().any(AlarmRule::counts_requests)
     }
 
     /// True when a detector, a healing rule, an alarm or a failure of units is due for as long as the run lasts.

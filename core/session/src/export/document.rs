@@ -2,7 +2,7 @@
 
 use super::Report;
 use crate::progress::Progress;
-use crate::scenario::{Policies, Scenario};
+use crate::scenario::{Note, Policies, Scenario};
 use crate::view::{ControlTally, View};
 use serde::Serialize;
 
@@ -17,6 +17,7 @@ pub struct Document<'a> {
     control: Option<&'a ControlTally>,
     #[serde(skip_serializing_if = "Option::is_none")]
     progress: Option<&'a Progress>,
+    notes: &'a [Note],
     made_by: &'a MadeBy<'a>,
 }
 
@@ -53,13 +54,19 @@ impl<'a> Document<'a> {
     #[must_use]
     pub fn new(report: &'a Report<'a>, view: &'a View, made_by: &'a MadeBy<'a>, is_early: bool) -> Self {
         let (claims_met, control) = ((!is_early).then(|| report.is_met()), view.protocol.map(|_| &view.control_tally));
-        Self { report, claims_met, control, progress: None, made_by }
+        Self { report, claims_met, control, progress: None, notes: &[], made_by }
     }
 
     /// The same with what the run has left undone.
     #[must_use]
     pub fn with_progress(self, progress: &'a Progress) -> Self {
         Self { progress: Some(progress), ..self }
+    }
+
+    /// The same with what of the input had no effect.
+    #[must_use]
+    pub fn with_notes(self, notes: &'a [Note]) -> Self {
+        Self { notes, ..self }
     }
 
     /// As indented JSON.

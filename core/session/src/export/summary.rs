@@ -65,6 +65,8 @@ fn head(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt::Result 
     };
     let queue = policy::<Queue>(&view.queue_policy);
     let node = match view.place_policy.key {
+        _ if scenario.workload.is_empty() && scenario.batch.is_some() => "nodes by the batch scheduler".to_owned(),
+        _ if view.binding.reserves_nodes(view.queue_policy.key) => "nodes by backfilling".to_owned(),
         "balancer" => format!("balance {}", policy::<Balance>(&view.balance_policy)),
         _ => format!("place {}", policy::<Place>(&view.place_policy)),
     };

@@ -1,6 +1,6 @@
 //! A sweep's plan: its file format, and the scenarios that it expands to.
 
-use crate::cli::{input, memory};
+use crate::cli::{input, memory, notes};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -40,6 +40,7 @@ pub struct Sweep {
     /// By setting.
     pub scenarios: Vec<Scenario>,
     pub figures: Vec<&'static Figure>,
+    pub notes: Vec<notes::LaneNote>,
     plan: Plan,
 }
 
@@ -66,7 +67,8 @@ impl Sweep {
         let beside = folder.join(&plan.scenario);
         let source = beside.to_str().filter(|_| beside.is_file()).unwrap_or(&plan.scenario);
         let common = setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
-        let base = input::scenario(source, &pairs(&common)).context("scenario")?.scenario;
+        let input::Found { scenario: base, notes, .. } =
+            input::scenario(source, &pairs(&common)).context("scenario")?;
         let title = [&plan.title, &base.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
         // The design has the released keys, so that both spellings are the same sweep.
         let released = |name: &String| figure(name).map_or_else(|_| name.clone(), |it| it.key.to_owned());
@@ -85,8 +87,9 @@ impl Sweep {
         memory::allow((design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * KEPT);
         let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
         let under = |setting: &Setting| under(&base, setting).with_context(|| format!("vary: {}", setting.name));
-        let scenarios = design.settings.iter().map(under).collect::<Result<_>>()?;
-        Ok(Self { design, scenario: base.to_yaml(), scenarios, figures, plan })
+        let scenarios = design.settings.iter().map(under).collect::<Result<Vec<_>>>()?;
+        let notes = notes::of_lanes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&scenarios));
+        Ok(Self { design, scenario: base.to_yaml(), scenarios, figures, notes, plan })
     }
 }
 

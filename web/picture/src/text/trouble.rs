@@ -1,11 +1,12 @@
 //! Chinese translations of the core's errors about scenarios, links, files and inputs.
 //!
-//! The core says it in English, for every host alike. [`run`], [`file`] and [`script`] hold its messages as its source spells them, with
+//! The core says it in English, for every host alike. [`run`], [`file`], [`notes`] and [`script`] hold its messages as its source spells them, with
 //! their holes, each beside its Chinese, in which `{0}` is what stood in the first hole. What stood there may be a message
 //! of its own. A message that no line fits is shown as it is; a test reads the core's source and names the lines that are
 //! missing.
 
 mod file;
+mod notes;
 mod run;
 mod script;
 #[cfg(test)]
@@ -20,6 +21,7 @@ const HINT: &str = " (did you mean \"";
 const PLACES: &[(&str, &str)] = &[
     ("{} ({} times)", "{0}（{1} 次）"),
     ("lane {}: {}", "赛道 {0}：{1}"),
+    ("has no effect, because {}", "不起作用，因为{0}"),
     ("at load {}: {}", "负载为 {0} 时：{1}"),
     ("service {}: {}", "服务 {0}：{1}"),
     ("the {} script stopped the run at {}: {}", "{0} 脚本出错，运行停在 {1}：{2}"),
@@ -69,7 +71,7 @@ fn chinese(message: &str) -> String {
             return format!("{path}：{said}");
         }
     }
-    let lines = [WORDS, run::LINES, file::LINES, script::LINES].into_iter().flatten();
+    let lines = [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten();
     let fits = lines.filter_map(|(english, chinese)| Some((fit(english, message)?, chinese)));
     // Of several, the one that says most itself.
     if let Some(((_, values), line)) = fits.max_by_key(|((own, _), _)| *own) {
@@ -188,7 +190,7 @@ mod tests {
 
     #[test]
     fn chinese_asks_for_no_more_than_english_has() {
-        for (english, chinese) in [WORDS, run::LINES, file::LINES, script::LINES].into_iter().flatten() {
+        for (english, chinese) in [WORDS, run::LINES, file::LINES, script::LINES, notes::LINES].into_iter().flatten() {
             let there = parts(english).0.len();
             for (_, name) in parts(chinese).0 {
                 assert!(name.parse::<usize>().is_ok_and(|place| place < there), "{english}: {chinese}");

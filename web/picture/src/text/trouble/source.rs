@@ -1,6 +1,6 @@
 //! Finds the messages in the source of the core, and of the page where it reads what others wrote, that have no Chinese.
 
-use super::{PLACES, file, parts, run, script};
+use super::{PLACES, file, notes, parts, run, script};
 use crate::text::protocol::PHRASES;
 use std::collections::BTreeSet;
 use std::fs;
@@ -136,7 +136,7 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 #[test]
 fn every_message_of_the_core_speaks_chinese() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core");
-    let known: BTreeSet<_> = [PLACES, run::LINES, file::LINES, script::LINES, PHRASES]
+    let known: BTreeSet<_> = [PLACES, run::LINES, file::LINES, script::LINES, notes::LINES, PHRASES]
         .into_iter()
         .flatten()
         .map(|(english, _)| shape(english))

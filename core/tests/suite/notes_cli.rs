@@ -1,0 +1,43 @@
+//! Notes reach standard error and the JSON of every command that runs a scenario.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use super::store_cli::Folder;
+use serde_json::{Value, json};
+
+const REASON: &str = "has no effect, because backfilling chooses the node of each task itself";
+
+#[test]
+fn each_command_tells_a_note_once() {
+    let folder = Folder::new("notes");
+    let policies = "policies: {binding: late, queue: easy, place: best_fit}";
+    folder.write(
+        "s.yaml",
+        &format!("{{version: 1, until: 2s, nodes: [{{}}], workload: [{{tasks: [{{work: 1}}]}}], {policies}}}"),
+    );
+    folder.write("plan.yaml", "{version: 1, scenario: s.yaml, vary: {queue: [fcfs, easy]}, seeds: 2}");
+    for (words, lane) in [
+        ("run s.yaml", None),
+        ("race s.yaml --policy queue=easy,conservative", None),
+        ("race s.yaml --policy queue=fcfs,easy", Some("easy")),
+        ("sweep plan.yaml", Some("easy")),
+    ] {
+        let (code, out, told) = folder.call(&format!("{words} --format json"));
+        let under = lane.map_or_else(String::new, |lane| format!("under {lane}, "));
+        let notes: Vec<_> = told.lines().filter_map(|line| line.strip_prefix("note: ")).collect();
+        assert_eq!((code, notes), (0, vec![&*format!("{under}policies.place: {REASON}")]), "{words}");
+        let note = &serde_json::from_str::<Value>(&out).unwrap()["notes"][0];
+        assert_eq!(json!([note["lane"], note["path"], note["reason"]]), json!([lane, "policies.place", REASON]));
+    }
+    assert!(folder.call("hunt s.yaml --seeds 1").2.contains(REASON));
+    assert!(folder.call("run s.yaml").1.contains("queue easy, nodes by backfilling, seed"));
+}
+
+#[test]
+fn json_has_the_notes_of_an_importer() {
+    let folder = Folder::new("imported-notes");
+    folder.write("jobs.csv", "name,arrival,burst,colour\na,0,1,red\n");
+    let report: Value = serde_json::from_str(&folder.call("run jobs.csv --format json").1).unwrap();
+    assert!(report["notes"].to_string().contains("colour"), "{}", report["notes"]);
+}
