@@ -68,7 +68,7 @@ enum Task {
         #[arg(long, default_value_t = 0)]
         first: u64,
         /// Only this protocol; or `resilience`, for clients, detectors and healing under all of them; or `progress`, for features
-        /// drawn together
+        /// drawn together; or `laws`, for their numbers
         #[arg(long)]
         protocol: Option<String>,
         /// Break each rule in turn, and name the first seed that shows the harm
