@@ -338,7 +338,7 @@ impl Ledger {
 
     #[inline]
     fn assign(&mut self, task: TaskId, node: NodeId) -> Outcome {
-        if task.0 < self.forgotten || !self.node(node).accepts() {
+        if task.0 < self.forgotten || !(self.node(node).accepts() || self.serves_requests(node)) {
             return Outcome::Ignored;
         }
         let record = self.entry(task);

@@ -311,6 +311,12 @@ impl Ledger {
         &self.containers
     }
 
+    /// True while a node has a ready container, which takes requests although the node is cordoned.
+    #[cold]
+    pub(super) fn serves_requests(&self, node: NodeId) -> bool {
+        self.node(node).serves() && self.containers().iter().any(|(_, it)| it.node == Some(node) && it.is_ready())
+    }
+
     /// Takes the services of a scenario into an empty ledger.
     pub(crate) fn found_services(&mut self, services: Vec<ServiceRecord>) {
         self.containers.services = services;

@@ -55,7 +55,10 @@ fn start_up(Record { draw, events, .. }: &Record) -> Verdict {
     draw.service.as_ref().map_or(Ok(false), |service| at_most("the start-up time", service.start, first))
 }
 
-fn requests(Record { events, view, .. }: &Record) -> Verdict {
+fn requests(Record { events, view, world, .. }: &Record) -> Verdict {
+    if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
+        return Err(lost.sentence);
+    }
     let (tally, open) = (view.tally, events.tasks.iter().filter(|task| task.end.is_none()).count());
     close("open tasks", (tally.submitting + tally.waiting + tally.running) as f64, open as f64)?;
     close("ended tasks", (tally.completed + tally.rejected) as f64, (events.tasks.len() - open) as f64)?;

@@ -14,8 +14,8 @@ const CLIENTS: &str = "|||client: {},|client: {timeout: 2s},|client: {timeout: 1
 pub const MILD_FAULTS: &str = "||{at: 2s, pause: w1}, {at: 5s, resume: w1},|{at: 3s, slow: {node: w1, factor: 0.3}},\
     |{at: 3s, set_queue: processor_sharing}, {at: 5s, set_queue: srtf},|{at: 3s, set_balance: least_connections},";
 const HARSH_FAULTS: &str = "{at: 2s, crash: w1}, {at: 4s, restart: w1},|{at: 3s, crash: w1},|{at: 4s, remove_node: w1},\
-    |{at: 2s, isolate: w1}, {at: 5s, heal: all},";
-const CONTAINER_FAULTS: &str = "|||stop: 1s,|fails: {after: {exponential: {mean: 4s}}, times: 2},\
+    |{at: 2s, isolate: w1}, {at: 5s, heal: all},|{at: 2s, drain: w1}, {at: 6s, uncordon: w1},";
+const CONTAINER_FAULTS: &str = "||stop: 1s,|budget: {min_available: 1},|fails: {after: {exponential: {mean: 4s}}, times: 2},\
     |fails: {after: {fixed: 3s}, how: hang, times: 1}, liveness: {interval: 1s},";
 
 #[derive(Clone)]

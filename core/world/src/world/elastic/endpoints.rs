@@ -167,10 +167,12 @@ impl World {
     /// A task was recorded, or has ended.
     pub(super) fn count_backlog(&mut self, task: TaskId, change: i32) {
         let Some(task) = self.tasks.get_mut(task) else { return };
-        if let Some(Endpoints { backlog, widest, .. }) = state!(self).endpoints_mut(task.class) {
-            backlog.set(self.now, backlog.count.saturating_add_signed(change));
-            // An input may submit a wider one, which would fit no replica.
-            task.traits.demand = combine(&task.traits.demand, widest, u32::min);
+        let Some(endpoints) = state!(self).endpoints_mut(task.class) else { return };
+        endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
+        // An input may submit a request that is too wide for a replica: it takes a whole one.
+        if !endpoints.widest.fits(&task.traits.demand) {
+            let rooms = self.workers.iter().map(|worker| endpoints.capacity_on(&worker.own.capacity));
+            task.traits.demand = rooms.fold(task.traits.demand, |demand, room| combine(&demand, &room, u32::min));
         }
     }
 
