@@ -103,7 +103,14 @@ fn save(file: Option<&Path>, text: &str) -> Result<()> {
     file.map_or(Ok(()), |_| output::write(file, text))
 }
 
-/// The condition that was given, or the subject's usual one.
+/// The condition that was given, or the subject's first one. That depends on the subject, so a note names it.
 fn condition(given: Option<&str>, subject: &Subject) -> String {
-    given.map_or_else(|| subject.about().conditions.into_iter().next().unwrap_or_default().en, str::to_owned)
+    if let Some(given) = given {
+        return given.to_owned();
+    }
+    let known: Vec<_> = subject.about().conditions.into_iter().map(|condition| condition.en).collect();
+    let Some((first, others)) = known.split_first() else { return String::new() };
+    let other = others.iter().find(|other| *other != first).map(|other| format!("; or give one, such as '{other}'"));
+    output::note(format_args!("looking for '{first}', the default condition here{}", other.unwrap_or_default()));
+    first.clone()
 }

@@ -111,7 +111,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return experiment(options, source);
     }
     let mut found = input::scenario_of_all(&options.sources, &options.overrides.pairs())?;
-    let notes = notes::of_run(&found.notes, &found.scenario);
+    let mut notes = notes::of_run(&found.notes, &found.scenario);
     let world = World::new(&found.scenario).with_context(|| input::name(source))?;
     if options.stop_when.is_none() {
         super::backlog::check_offered(&found.scenario).with_context(|| input::name(source))?;
@@ -193,6 +193,8 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     if run.is_abandoned() {
         return Ok(if run.world.broken().is_some() { ExitCode::from(super::NO) } else { ExitCode::SUCCESS });
     }
+    run.world.skipped_steps().iter().for_each(output::note);
+    notes.extend_from_slice(run.world.skipped_steps());
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
     let undone = run.world.progress();

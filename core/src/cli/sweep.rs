@@ -129,6 +129,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     let named = || file.display().to_string();
     let mut db = store::create(&file)?;
+    kept::note_other_versions(&db, &sweep.design, &sweep.scenario).with_context(named)?;
     if options.on == Some(Cluster::Slurm) && !slurm::is_done(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);
     }

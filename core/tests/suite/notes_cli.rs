@@ -41,3 +41,27 @@ fn json_has_the_notes_of_an_importer() {
     let report: Value = serde_json::from_str(&folder.call("run jobs.csv --format json").1).unwrap();
     assert!(report["notes"].to_string().contains("colour"), "{}", report["notes"]);
 }
+
+#[test]
+fn a_search_names_its_default_condition() {
+    let folder = Folder::new("default-condition");
+    for (words, expected) in [
+        ("hunt convoy-fcfs --seeds 1", "looking for 'p99 above 2 s'"),
+        ("futures convoy-fcfs --samples 1", "looking for 'p99 above 2 s'"),
+        ("hunt first-election --seeds 1", "looking for 'a property is violated'"),
+    ] {
+        let told = folder.call(words).2;
+        assert!(told.contains(expected), "{words}: {told}");
+    }
+}
+
+#[test]
+fn a_step_that_cannot_be_taken_gets_a_note_and_a_random_fault_gets_none() {
+    let folder = Folder::new("skipped-step");
+    let script = "script: [{at: 1s, crash: w1}, {at: 2s, crash: w1}], faults: {random: {worker_crash: 9}, until: 8s}";
+    folder.write("s.yaml", &format!("{{version: 1, until: 9s, nodes: [{{count: 2}}], {script}}}"));
+    let (_, out, told) = folder.call("run s.yaml --set faults.random.worker_crash=0 --format json");
+    assert!(told.starts_with("note: script.1: was skipped at 2s, because w1 "), "{told}");
+    assert_eq!(serde_json::from_str::<Value>(&out).unwrap()["notes"][0]["path"], "script.1");
+    assert_eq!(folder.call("run s.yaml --set script=[]").2, "");
+}

@@ -21,8 +21,30 @@ fn replan(folder: &Folder, plan: &str) {
     folder.write("plan.yaml", &format!("{{version: 1, scenario: queue.yaml, {plan}}}"));
 }
 
+/// Without the notes, which are about a call and are not stored.
 fn result(folder: &Folder, words: &str) -> Value {
-    serde_json::from_str(&folder.ok(&format!("{words} --format json"))).unwrap()
+    let mut result: Value = serde_json::from_str(&folder.ok(&format!("{words} --format json"))).unwrap();
+    result.as_object_mut().unwrap().remove("notes");
+    result
+}
+
+#[test]
+fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
+    let (folder, release) = (Folder::new("versions"), concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/released/2/"));
+    for (file, copy) in
+        [("databases/sweep.db", "plan.db"), ("sweeps/plan.yaml", "plan.yaml"), ("sweeps/shop.yaml", "shop.yaml")]
+    {
+        std::fs::copy(format!("{release}{file}"), folder.0.join(copy)).unwrap();
+    }
+    let before = result(&folder, "show plan.db --sweep 1");
+    folder.write("plan.yaml", &folder.read("plan.yaml").replace("seeds: 6", "seeds: 8"));
+    let (code, _, told) = folder.call("sweep plan.yaml");
+    assert!(code == 0 && told.contains("sweep 1 is the same plan under version 0.1.0"), "{told}");
+    assert!(told.contains("ran 32 trials"), "{told}");
+    assert_eq!(result(&folder, "show plan.db --sweep 1"), before);
+    let merged = folder.ok("merge plan.db --into all.db");
+    assert!(merged.contains("24 of 24") && merged.contains("32 of 32"), "{merged}");
+    assert_eq!(merged.matches("(version 0.1.0)").count(), 1, "{merged}");
 }
 
 #[test]

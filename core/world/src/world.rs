@@ -125,6 +125,7 @@ pub struct World {
     /// True when it would have fallen quiet, had no further input been expected.
     strayed: bool,
     script: Vec<Step>,
+    skipped: faults::skipped::Skipped,
     sources: Vec<SourceState>,
     tasks: Tasks,
     /// How far the tasks are that others wait for; empty when none does.
@@ -224,6 +225,7 @@ impl World {
             awaits: false,
             strayed: false,
             script: Vec::new(),
+            skipped: faults::skipped::Skipped::new(scenario.script.len()),
             sources: SourceState::all(&setup, seed)?,
             tasks: Tasks::default(),
             depend: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],

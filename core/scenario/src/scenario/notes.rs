@@ -2,12 +2,14 @@
 //!
 //! A setting gets a note when the rest of the scenario rules its effect out, whatever the seed. Two kinds get none: a setting
 //! that waits for an event, as a disruption budget does for a drain, and an attribute that another policy would read, as a task's
-//! priority under `fcfs`. The law of effect, `core/tests/suite/effect.rs`, holds the rules against runs.
+//! priority under `fcfs`. The law of effect, `core/tests/effect`, holds the rules against runs.
 
 mod fields;
 mod policies;
 
 use super::{Input, Policies, Scenario, Step};
+use crate::clock::Time;
+use crate::order::sort_by_key;
 use serde::Serialize;
 use std::fmt;
 
@@ -62,14 +64,18 @@ impl Scenario {
         Context::new(self, &self.policies, self.steps()).notes()
     }
 
-    /// The same for one moment of a run that took `inputs`: only the `policies` in force count, not earlier or later ones.
+    /// The same for one moment of a run that took `inputs`: of the policies that steps set, only those in force count.
     #[doc(hidden)]
-    pub fn notes_under(&self, policies: &Policies, inputs: &[Step]) -> Vec<Note> {
+    pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
+        let mut past: Vec<_> = self.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
+        sort_by_key(&mut past, |step| (step.at.0, 0));
+        let (mut policies, mut discarded) = (self.policies.clone(), Policies::default());
+        past.iter().for_each(|step| _ = policies.set(&step.input));
         let mut steps = self.steps();
         let numbered = inputs.iter().zip(self.script.len()..);
         steps.extend(numbered.map(|(step, index)| (format!("script.{index}"), &step.input)));
-        steps.retain(|(_, input)| !Policies::default().set(input));
-        Context::new(self, policies, steps).notes()
+        steps.retain(|(path, input)| !(path.starts_with("script") && discarded.set(input)));
+        Context::new(self, &policies, steps).notes()
     }
 
     /// The inputs of the script and of the alarms, with their paths.

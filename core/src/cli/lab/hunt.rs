@@ -31,7 +31,7 @@ Exit codes: 3 a run was found, 0 none was, 1 invalid input or condition, 2 usage
 pub struct Hunt {
     #[command(flatten)]
     source: Source,
-    /// The condition to search for, such as 'two leaders in one term' or 'a read was stale' [default: a property is violated]
+    /// The condition to search for, such as 'two leaders in one term' or 'a read was stale' [default: a property is violated; in a scenario without control nodes, p99 above 2 s]
     condition: Option<String>,
     /// The maximum number of seeds to try [default: 100000; no limit with --time-limit]
     #[arg(long)]

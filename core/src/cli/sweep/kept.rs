@@ -6,6 +6,7 @@ use crate::cli::output;
 use anyhow::{Context as _, Result};
 use rusqlite::Connection;
 use serde::Serialize;
+use switchyard::export::database::Design;
 
 #[derive(Serialize)]
 pub struct Kept {
@@ -30,12 +31,29 @@ pub fn list(db: &Connection) -> Result<Vec<Kept>> {
 
 /// Empty when there is no sweep.
 pub fn table(db: &Connection) -> Result<String> {
-    let line =
-        |it: Kept| [it.sweep.to_string(), it.state.to_owned(), format!("{} of {}", it.trials, it.planned), it.title];
+    let line = |Kept { sweep, title, version, state, trials, planned }| {
+        let title = if version == env!("CARGO_PKG_VERSION") { title } else { format!("{title} (version {version})") };
+        [sweep.to_string(), state.to_owned(), format!("{trials} of {planned}"), title]
+    };
     Ok(match list(db)? {
         all if all.is_empty() => String::new(),
         all => output::table(["sweep", "state", "trials", "title"], all.into_iter().map(line)),
     })
+}
+
+/// Tells of the sweeps that differ from this one only in the program's version. Results may differ between versions, so their
+/// trials are not used.
+pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &str) -> Result<()> {
+    for (number, mut other, text) in trials::sweeps(db)? {
+        let version = std::mem::replace(&mut other.version, design.version.clone());
+        if version != design.version && other.key(&text) == design.key(scenario) {
+            output::note(output::harmless(&format!(
+                "sweep {number} is the same plan under version {version}. Its trials are kept apart from those of {}",
+                design.version
+            )));
+        }
+    }
+    Ok(())
 }
 
 pub fn result(db: &Connection, number: u32, as_json: bool) -> Result<String> {

@@ -9,5 +9,6 @@
 
 pub(super) mod input;
 mod labelled;
+pub(super) mod skipped;
 pub(super) mod crash;
 pub(super) mod inject;

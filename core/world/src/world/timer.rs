@@ -155,6 +155,7 @@ impl World {
             Timer::Patience(kind, number) => self.on_patience((kind, number), sink),
             Timer::Insist(node) => self.on_insist(node, sink),
             Timer::Script(place) => {
+                self.note_if_skipped(place as usize);
                 let input = self.script[place as usize].input.clone();
                 self.on_input(&input, None, sink);
             }

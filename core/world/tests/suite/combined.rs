@@ -122,6 +122,94 @@ fn a_replica_that_is_scaled_away_hands_its_queue_to_one_on_a_cordoned_node() {
     check(&[SERVED, text], &[("all.turnaround.mean", 3.5), ("makespan", 6.0)]);
 }
 
+/// At half speed and by deadline, the requests end at 4, 6 and 8 s, and the last 2 are 1 s late.
+#[test]
+fn earliest_deadline_first_in_a_throttled_replica() {
+    let text =
+        "until: 10s, nodes: [{}], services: [{name: web, limits: {cpu: 0.5}, placed_on: [w1]}], policies: {queue: edf},
+        workload: [{class: a, tasks: [{work: 1s, deadline: 7s}, {work: 2s, deadline: 4s}, {work: 1s, deadline: 5s}]}]";
+    check(&[SERVED, text], &[("missed", 2.0), ("all.max_lateness", 1.0), ("all.turnaround.mean", 6.0)]);
+}
+
+/// 8 requests split 3 to 1. Each takes 0.2 s in its tier and 0.2 s on the database of half speed.
+#[test]
+fn weights_hold_in_a_tier_before_a_slow_database() {
+    let text = "until: 10s, nodes: [{weight: 3}, {}, {name: db, speed: 0.5}], policies: {balance: smooth_weighted_round_robin},
+        workload: [{class: a, limit: 8, arrivals: {deterministic: {every: 1s}}, service: {fixed: 200ms}, calls: db, nodes: [w1, w2]},
+                   {class: db, service: {fixed: 100ms}, nodes: [db]}]";
+    check(&[text], &[("workers.w1.finished", 6.0), ("clients.latency.max", 0.4), ("workers.db.utilisation", 0.16)]);
+}
+
+/// It loses 1 s on `w1`, then takes 4 s and 1 s of I/O on `w2`. The nodes exist for 1 and 10 s.
+#[test]
+fn a_task_with_io_begins_anew_when_its_node_is_removed() {
+    let text = "until: 10s, nodes: [{count: 2}], script: [{at: 1s, remove_node: w1}],
+        workload: [{tasks: [{work: 4s, io: {every: 2s, length: 1s}}]}]";
+    check(&[text], &[("makespan", 6.0), ("all.wait.max", 0.0), ("tasks.requeued", 1.0), ("utilisation", 5.0 / 11.0)]);
+}
+
+/// The second request times out at 1.5 s, runs in vain until 2 s, and is tried again from 2.5 to 3.5 s.
+#[test]
+fn a_timeout_in_a_replica_s_queue_wastes_an_attempt() {
+    let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
+        policies: {client: {timeout: 1.5s}, retry: {fixed: {attempts: 2, base: 1s}}},
+        workload: [{class: a, tasks: [{work: 1s}, {work: 1s}]}]";
+    let expected = [("clients.amplification", 1.5), ("clients.wasted", 1.0 / 3.0), ("clients.latency.max", 3.5)];
+    check(&[SERVED, text], &expected);
+}
+
+/// Only `w2` holds the large tasks, so the longer one waits 1 s for the shorter.
+#[test]
+fn shortest_first_with_best_fit_by_memory() {
+    let text = "nodes: [{cpu: 2, memory: 4}, {memory: 8}], policies: {binding: late, queue: sjf, place: best_fit},
+        workload: [{tasks: [{work: 3s, memory: 6}, {work: 1s, memory: 6}, {work: 2s, memory: 1}]}]";
+    check(&[text], &[("makespan", 4.0), ("all.wait.mean", 1.0 / 3.0)]);
+}
+
+/// Each replica has half of the processor until the lone request ends at 2 s. The 2 others then share all of it for 1 s.
+#[test]
+fn processor_sharing_within_replicas_that_share_a_processor() {
+    let text = "until: 10s, nodes: [{}], policies: {queue: processor_sharing},
+        services: [{name: web, replicas: 2, placed_on: [w1, w1], requests: {cpu: 0.5}}],
+        workload: [{class: a, tasks: [{work: 1s}, {work: 1s}, {work: 1s}]}]";
+    check(&[SERVED, text], &[("makespan", 3.0), ("all.turnaround.mean", 8.0 / 3.0)]);
+}
+
+/// The bucket has 2 tokens for the 5 requests of both sources.
+#[test]
+fn a_rate_limit_covers_both_sources_of_a_service() {
+    let text = "until: 10s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
+        policies: {admit: {token_bucket: {burst: 2, rate: 0.01}}},
+        workload: [{class: a, tasks: [{work: 1s}, {work: 1s}, {work: 1s}]},
+                   {class: a, tasks: [{arrival: 1s, work: 1s}, {arrival: 1s, work: 1s}]}]";
+    check(&[SERVED, text], &[("layers.a.requests", 5.0), ("layers.a.answered", 2.0), ("failures.rate_limited", 3.0)]);
+}
+
+/// The slices begin at 0, 1.5 and 3 s. The tasks wait 2 and 1.5 s, and the switches are idle time.
+#[test]
+fn a_context_switch_costs_a_deadline_under_late_binding() {
+    let text = "until: 10s, nodes: [{}], policies: {binding: late, queue: {round_robin: {quantum: 1s, context_switch: 500ms}}},
+        workload: [{tasks: [{work: 2s}, {work: 1s, deadline: 2s}]}]";
+    check(&[text], &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_waiting", 0.35), ("utilisation", 0.3)]);
+}
+
+/// After a pause of 2 s it would end at 5 s. At 4.5 s it is open and 0.5 s overdue.
+#[test]
+fn a_paused_replica_has_an_overdue_request_at_the_end() {
+    let text = "until: 4.5s, nodes: [{}], services: [{name: web, requests: {cpu: 1}, placed_on: [w1]}],
+        script: [{at: 1s, pause: w1}, {at: 3s, resume: w1}], workload: [{class: a, tasks: [{work: 3s, deadline: 4s}]}]";
+    check(&[SERVED, text], &[("missed", 1.0), ("all.max_lateness", 0.5), ("mean_in_system", 1.0)]);
+}
+
+/// A container holds 1 of 3 processors and a task another until 2 s, so the gang runs from 2 to 3 s.
+#[test]
+fn a_gang_waits_for_a_task_beside_a_container() {
+    let text = "until: 10s, nodes: [{cpu: 3}], policies: {binding: late}, workload: [{tasks: [{work: 2s}]}],
+        services: [{name: db, requests: {cpu: 1}, placed_on: [w1]}],
+        batch: {jobs: [{name: j, arrival: 0.5s, stages: [{tasks: 2, gang: 2, service: {fixed: 1s}}]}]}";
+    check(&[text], &[("jobs.j.wait", 1.5), ("jobs.j.turnaround", 2.5), ("utilisation", 14.0 / 30.0)]);
+}
+
 #[test]
 fn replicas_that_start_together_share_the_requests_that_wait() {
     let text = "until: 10s, nodes: [{count: 2}], services: [{name: web, replicas: 2, requests: {cpu: 1}}],

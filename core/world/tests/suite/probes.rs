@@ -37,14 +37,14 @@ fn delays(trace: &Trace) -> Vec<f64> {
 #[test]
 fn a_container_is_ready_when_its_checks_say_so() {
     for (service, ready) in [
-        ("start: 4s", Some(0.0)),
+        ("start: 4s", Some(4.0)),
         // Kubernetes: initialDelaySeconds 0 and periodSeconds 10 are checks at 0, 10 and 20.
         ("start: 4s, readiness: {delay: 0, interval: 10s}", Some(10.0)),
         ("readiness: {delay: 0, interval: 10s}", Some(0.0)),
         ("start: 4s, readiness: {delay: 180s, interval: 10s}", Some(180.0)),
         ("readiness: {delay: 5s, interval: 10s, successes: 3}", Some(25.0)),
         // One that is alive is not for that ready, and one without readiness need not be found alive.
-        ("start: 4s, liveness: {delay: 100s, interval: 10s}", Some(0.0)),
+        ("start: 4s, liveness: {delay: 100s, interval: 10s}", Some(4.0)),
         ("start: 4s, liveness: {delay: 0, interval: 10s, retries: 9}, readiness: {delay: 7s, interval: 1s}", Some(7.0)),
         // The delay of the others begins when startup has passed: at 10.
         ("start: 4s, startup: {delay: 0, interval: 10s}", Some(10.0)),

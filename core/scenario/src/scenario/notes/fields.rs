@@ -89,6 +89,10 @@ fn service(at: &mut Section, service: &ServiceSpec) {
         let is_ignored = probe.as_ref().is_some_and(|it| it.start_interval.is_some() && it.start_period.is_zero());
         at.within(field).note("start_interval", is_ignored, "there is no start_period");
     }
+    let is_ignored = liveness.as_ref().is_some_and(|it| it.successes != 1);
+    at.note("liveness.successes", is_ignored, "a liveness probe does not decide readiness");
+    let is_ignored = readiness.as_ref().is_some_and(|it| !is_default(&it.unhealthy));
+    at.note("readiness.unhealthy", is_ignored, "a readiness probe never restarts a container");
 }
 
 fn faults(cx: &Context, at: &mut Section, faults: &Faults) {

@@ -34,7 +34,9 @@ fn unread(cx: &Context, used: &Use, param: &str) -> Option<String> {
         ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
             return Some("only the central queue of late binding reclaims".to_owned());
         }
-        ("round_robin", "quantum" | "arrival_first") if !cx.has_tasks => return Some(NO_TASKS.to_owned()),
+        ("round_robin", "quantum" | "arrival_first") | ("canary", "percent" | "tolerance") if !cx.has_tasks => {
+            return Some(NO_TASKS.to_owned());
+        }
         ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => ("decreasing", &["false"]),
         ("priority", "aging_step") => ("aging_interval", &["0"]),
         ("bandit", "epsilon") => ("algorithm", &["ucb1", "thompson"]),

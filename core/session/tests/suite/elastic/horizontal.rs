@@ -36,10 +36,10 @@ fn staged(case: &Value) -> String {
         let used = pods.iter().filter(|pod| pod["state"] == "ready").filter_map(|pod| pod["usage"].as_u64());
         ("cpu", case["target_percent"].as_f64().unwrap(), used.sum::<u64>() / 100)
     };
-    let late = "{at: 14s, add_node: {}},".repeat(missing as usize);
+    let late = "{at: 14s, add_node: {cpu: 10, containers: 1}},".repeat(missing as usize);
     format!(
         "until: 16s
-nodes: [{{count: {ready}}}]
+nodes: [{{count: {ready}, cpu: 10, containers: 1}}]
 workload: [{{class: requests, cpu: 0.1, tasks: [{}]}}]
 services: [{{name: web, replicas: {replicas}, requests: {{cpu: 1}}, limits: {{cpu: 10}}, placed_on: [{}]}}]
 policies: {{balance: least_connections}}
@@ -122,7 +122,7 @@ autoscale: {services: [{service: web, class: requests, max: 1, target: 50}]}",
 
 #[test]
 fn no_more_requests_run_than_containers_have_slots_whoever_leads() {
-    for (control, queue) in [("none", "fcfs"), ("none", "processor_sharing"), ("raft", "fcfs")] {
+    for (control, queue) in [("none", "fcfs"), ("none", "sjf"), ("raft", "fcfs")] {
         let crash = if control == "raft" { "{at: 4s, crash: leader}" } else { "" };
         let run = Run::of(&parse(&format!(
             "until: 12s

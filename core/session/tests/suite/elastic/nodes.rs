@@ -183,9 +183,10 @@ fn the_bill_is_node_hours_times_price_to_the_cent() {
 #[test]
 fn a_race_tells_the_frontier_of_price_against_p99() {
     let scenario = built_in("node-pools", &[]);
-    let lanes = ["as-is", "autoscale.services.0.target=85", "autoscale.nodes.unneeded=10m"];
+    let lanes =
+        ["as-is", "autoscale.services.0.target=85", "autoscale.services.0.target=55", "autoscale.nodes.unneeded=10m"];
     let mut race = Race::new(&scenario, &lanes.map(|lane| race::setting(lane).unwrap()), 1).unwrap();
     while !race.advance(10_000).unwrap() {}
     let json = switchyard::export::race::json(&scenario, &race.table());
-    assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85"]));
+    assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85", "target=55"]));
 }

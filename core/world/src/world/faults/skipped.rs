@@ -1,0 +1,39 @@
+//! The steps of the scenario's script that could not be taken at their time, such as the restart of a node that is up.
+
+use crate::scenario::Note;
+use crate::world::World;
+
+/// Later ones get no note.
+const NOTES_MAX: usize = 20;
+
+#[derive(Clone, Default)]
+pub(in crate::world) struct Skipped {
+    /// The length of the scenario's script. Random faults and a user's inputs follow it, and get no note.
+    steps: usize,
+    notes: Vec<Note>,
+}
+
+impl Skipped {
+    pub fn new(steps: usize) -> Self {
+        Self { steps, notes: Vec::new() }
+    }
+}
+
+impl World {
+    /// A note for each step of the scenario's script that was skipped so far, with the reason; at most 20.
+    #[must_use]
+    pub fn skipped_steps(&self) -> &[Note] {
+        &self.skipped.notes
+    }
+
+    #[inline(never)]
+    pub(in crate::world) fn note_if_skipped(&mut self, index: usize) {
+        if index < self.skipped.steps
+            && self.skipped.notes.len() < NOTES_MAX
+            && let Err(cause) = self.check_input(&self.script[index].input)
+        {
+            let reason = format!("was skipped at {}, because {cause}", self.now);
+            self.skipped.notes.push(Note::new(format!("script.{index}"), reason));
+        }
+    }
+}
