@@ -52,6 +52,7 @@ use crate::state::action::Situation;
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Layout, Mode, Pane, Scene, Sheet, Subject, Ui};
 use crate::widgets::field::field_link;
+use crate::widgets::notes;
 use crate::widgets::pulse::Pulse;
 use crate::widgets::script::halt;
 use crate::widgets::stylesheet::Stylesheet;
@@ -366,7 +367,7 @@ impl Component for App {
             <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.parts())} data-task={task.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-playing={self.frame.playing.to_string()}
                 ondragover={hover(&scene, true)} ondragleave={hover(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
-                { notice(&scene) }{ halt(&scene) }
+                { notice(&scene) }{ halt(&scene) }{ notes::bar(&scene) }
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
                     if embed.is_some() { { embedding::heading(&scene) } }

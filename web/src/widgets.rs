@@ -11,6 +11,7 @@ pub mod draft;
 pub mod sheet;
 pub mod glossary;
 pub mod knob;
+pub mod notes;
 pub mod script;
 pub mod plot;
 pub mod pulse;

@@ -37,6 +37,24 @@ const BAD: &[(&str, [&str; 3])] = &[
 ];
 
 #[tokio::test]
+async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> Result<()> {
+    visit("a_setting_without_effect_is_named", async |page| {
+        const NOTE: [&str; 2] = ["policies.place", "backfilling chooses the node"];
+        page.open("").await?;
+        page.click("edit").await?;
+        let policies = "policies: {binding: late, queue: easy, place: best_fit}";
+        let text = format!("{{version: 1, nodes: [{{}}], workload: [{{tasks: [{{work: 9}}]}}], {policies}}}");
+        page.fill("editor-text", &text).await?;
+        page.says("editor-notes", &NOTE).await?;
+        page.click("apply").await?;
+        page.click("notes-bar").await?;
+        page.says("notes", &NOTE).await?;
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
 async fn a_bad_text_is_refused_at_its_place_while_the_run_goes_on() -> Result<()> {
     visit("a_bad_text_is_refused_at_its_place", async |page| {
         page.open("").await?;

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use switchyard::clock::Time;
 use switchyard::export::Report;
 use switchyard::progress::Progress;
-use switchyard::scenario::Scenario;
+use switchyard::scenario::{Note, Scenario};
 use switchyard::trace::Fingerprint;
 use switchyard::view::View;
 use switchyard::world::World;
@@ -28,6 +28,8 @@ struct Outcome<'a> {
     report: Report<'a>,
     /// What is left undone, and why.
     progress: Progress,
+    /// The settings that have no effect and the steps that were skipped, each with the reason.
+    notes: Vec<Note>,
 }
 
 /// [`Options`] and [`Limits`] in one object. Not flattened: then unknown fields would go unnoticed.
@@ -50,7 +52,8 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
 pub fn report(scenario: &Scenario, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
     world.check_scripts()?;
     let report = Report::new(scenario, view, world, fingerprint);
-    to_js(&Outcome { over: view.over, met: report.is_met(), report, progress: world.progress() })
+    let (progress, notes) = (world.progress(), [&scenario.notes(), world.skipped_steps()].concat());
+    to_js(&Outcome { over: view.over, met: report.is_met(), report, progress, notes })
 }
 
 /// Runs a scenario to its end and keeps nothing of its past: several times as fast as a session, for sweeps.

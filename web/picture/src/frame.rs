@@ -14,7 +14,7 @@ use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
-use switchyard::scenario::Step;
+use switchyard::scenario::{Note, Step};
 use switchyard::session::{BranchId, BranchView, Contrast, Deed, Parting, Session};
 use switchyard::subject::Subject;
 use switchyard::trace::Trace;
@@ -51,6 +51,8 @@ pub struct Moment {
     pub run: u32,
     /// What its scenario is about.
     pub subject: Subject,
+    /// The settings that have no effect under the policies in force.
+    pub notes: Rc<[Note]>,
     /// The moment as the core shows it.
     pub view: View,
     /// True while time passes.
@@ -97,6 +99,7 @@ impl Moment {
             side,
             view,
             timeline,
+            notes: Rc::clone(&self.notes),
             deeds: [None, None],
             stops: Vec::new(),
             beside: None,

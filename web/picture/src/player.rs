@@ -5,6 +5,7 @@
 
 mod cues;
 mod easing;
+mod notes;
 mod past;
 mod protocols;
 mod seeking;
@@ -16,6 +17,7 @@ use crate::speed::{Carry, Speed};
 use crate::ticks;
 use crate::timeline::Timeline;
 use easing::Easing;
+use notes::Notes;
 use protocols::Protocols;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -40,6 +42,7 @@ pub struct Player {
     run: u32,
     /// Found once for each run: its rules read every task.
     subject: Subject,
+    notes: Notes,
     playing: bool,
     speed: Speed,
     easing: Easing,
@@ -87,6 +90,7 @@ impl Player {
             session,
             run: 0,
             subject,
+            notes: Notes::default(),
             playing: true,
             speed,
             easing: Easing::default(),
@@ -334,6 +338,7 @@ impl Player {
             side: Side::Here,
             run: self.run,
             subject: self.subject,
+            notes: self.notes.of(self.run, &session),
             playing: self.playing,
             speed: self.easing.of(self.speed),
             chosen_speed: self.speed,

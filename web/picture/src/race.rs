@@ -9,7 +9,7 @@ use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::race::{self, Difference, Divergence, Refused, Setting};
-use switchyard::scenario::{Policies, Scenario};
+use switchyard::scenario::{Note, Policies, Scenario};
 use switchyard::session::Session;
 use switchyard::view::View;
 
@@ -95,6 +95,7 @@ struct Lane {
     next: Seq,
     /// Against the first lane; the first lane's own is not used.
     divergence: Divergence,
+    notes: Rc<[Note]>,
 }
 
 /// One lane at one moment.
@@ -104,6 +105,8 @@ pub struct LaneMoment {
     pub view: View,
     /// Where the lane parts from the first one, as far as is known.
     pub parted: Option<Difference>,
+    /// Its settings that have no effect.
+    pub notes: Rc<[Note]>,
     pub(crate) session: Rc<RefCell<Session>>,
 }
 
@@ -127,9 +130,9 @@ impl Lanes {
     /// The same for lanes that differ in anything.
     pub(crate) fn of(scenario: &Scenario, settings: &[Setting]) -> Result<Self, Refused> {
         let lane = |lane: race::Lane| {
-            let name = lane.setting.name;
+            let (name, notes) = (lane.setting.name, lane.scenario.notes().into());
             let session = Session::keeping(lane.scenario, EVENTS).map_err(|problem| Refused { lane: name, problem })?;
-            Ok(Lane { session: Rc::new(RefCell::new(session)), next: Seq(0), divergence: Divergence::default() })
+            Ok(Lane { session: Rc::new(RefCell::new(session)), next: Seq(0), divergence: Divergence::default(), notes })
         };
         let lanes = race::lanes(scenario, settings)?.into_iter().map(lane).collect::<Result<_, _>>()?;
         let mut lanes = Self { lanes, shown: Rc::new([]) };
@@ -204,6 +207,7 @@ impl Lanes {
         let moment = |lane: &Lane| LaneMoment {
             view: lane.session.borrow().view(),
             parted: lane.divergence.found(),
+            notes: Rc::clone(&lane.notes),
             session: Rc::clone(&lane.session),
         };
         self.shown = self.lanes.iter().map(moment).collect();

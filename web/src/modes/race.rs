@@ -14,7 +14,7 @@ use crate::browser;
 use crate::state::race::{LaneRequest, Race, RaceTab};
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
-use crate::widgets::plot;
+use crate::widgets::{notes, plot};
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::race::{Work, shortfalls};
@@ -121,6 +121,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
                             }
                             if let Some(halted) = lane::halted(scene, place, moment) { { halted } }
                             else if let Some(work) = shortfalls[place] { { lane::undone(scene, place, moment, work) } }
+                            { notes::list(scene.ui.lang, &moment.notes, &format!("notes-{place}")) }
                         }
                     </li>
                 }) }

@@ -2,7 +2,9 @@
 
 use crate::state::{Command, Scene, Sheet};
 use crate::widgets::field::field_link;
+use crate::widgets::notes;
 use crate::widgets::sheet::Leaf;
+use switchyard::scenario::Scenario;
 use switchyard_picture::caret::field_at;
 use switchyard_picture::library::{self, describe_refusal};
 use switchyard_picture::text::Text;
@@ -44,7 +46,9 @@ impl Component for Editor {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let error = library::parse(&self.text).err();
+        let parsed = library::parse(&self.text);
+        let notes = parsed.as_ref().map(Scenario::notes).unwrap_or_default();
+        let error = parsed.err();
         let bad_line = error.as_ref().and_then(|error| error.place).map(|place| place.0 as usize);
         let lines = self.text.split('\n').count();
         let update = cx.link().callback(|()| ());
@@ -70,6 +74,7 @@ impl Component for Editor {
                             value={self.text.clone()} onscroll={follow(&self.numbers)}
                             oninput={update.reform(drop)} onkeyup={update.reform(drop)} onclick={update.reform(drop)} />
                     </div>
+                    { notes::list(scene.ui.lang, &notes, "editor-notes") }
                     <footer>
                         <p class={if bad_line.is_some() || said != scene.say(Text::Valid) { "bad" } else { "good" }} role="status"
                             data-testid="editor-error">{ &said }</p>

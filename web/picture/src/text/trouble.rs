@@ -22,6 +22,7 @@ const PLACES: &[(&str, &str)] = &[
     ("{} ({} times)", "{0}（{1} 次）"),
     ("lane {}: {}", "赛道 {0}：{1}"),
     ("has no effect, because {}", "不起作用，因为{0}"),
+    ("was skipped at {}, because {}", "在 {0} 被跳过，因为{1}"),
     ("at load {}: {}", "负载为 {0} 时：{1}"),
     ("service {}: {}", "服务 {0}：{1}"),
     ("the {} script stopped the run at {}: {}", "{0} 脚本出错，运行停在 {1}：{2}"),

@@ -10,6 +10,7 @@ sections! { $ files:
     Apply: "Apply", "应用";
     Cancel: "Cancel", "取消";
     Valid: "Valid.", "有效。";
+    NoEffect: "Without effect", "未生效的设置";
     AtPlace: "line {0}, column {1}", "第 {0} 行，第 {1} 列";
     FileFailed: "{0} was not opened.", "未能打开 {0}。";
     LinkFailed: "The link could not be opened; the page shows its default scenario.", "无法打开该链接，显示的是默认场景。";

@@ -13,6 +13,8 @@ pub const LINES: &[(&str, &str)] = &[
     ("no client waits for an answer without policies.client", "没有设置 policies.client，也就没有等待应答的客户端"),
     ("a daemon is never evicted", "守护服务不会被驱逐"),
     ("there is no start_period", "没有设置 start_period"),
+    ("a liveness probe does not decide readiness", "存活探针不决定容器是否就绪"),
+    ("a readiness probe never restarts a container", "就绪探针不会重启容器"),
     ("the script of policies.autoscaler recommends the replicas", "副本数由 policies.autoscaler 的脚本给出"),
     ("only the central queue of late binding reclaims", "只有晚绑定的中央队列才会回收资源"),
     ("it is not read while {} is {}", "当 {0} 为 {1} 时用不到它"),

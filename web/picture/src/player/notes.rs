@@ -1,0 +1,50 @@
+//! The notes of the moment that is shown. Their rules read every task, so they are kept until the policies may have changed.
+
+use std::rc::Rc;
+use switchyard::scenario::Note;
+use switchyard::session::Session;
+
+#[derive(Default)]
+pub(super) struct Notes {
+    /// The run, the edition of its branch, and the numbers of steps that were due and skipped.
+    key: Option<(u32, u64, usize, usize)>,
+    notes: Rc<[Note]>,
+}
+
+impl Notes {
+    pub fn of(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
+        let (scenario, inputs, now) = (session.scenario(), session.inputs(), session.now());
+        let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
+        let skipped = session.world().skipped_steps();
+        let key = Some((run, session.edition(), due, skipped.len()));
+        if self.key != key {
+            *self = Self { key, notes: [&scenario.notes_at(now, inputs), skipped].concat().into() };
+        }
+        Rc::clone(&self.notes)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::library;
+    use crate::player::Player;
+    use switchyard::clock::Time;
+
+    #[test]
+    fn a_note_is_shown_while_its_cause_is_in_force() {
+        let scenario = "{version: 1, until: 9s, nodes: [{}], workload: [{tasks: [{work: 1}]}],
+            policies: {binding: late, place: best_fit}, script: [{at: 2s, set_queue: easy}, {at: 4s, set_queue: sjf}]}";
+        let mut player = Player::new(library::parse(scenario).unwrap()).unwrap();
+        for (seconds, paths) in [(1, &[][..]), (3, &["policies.place"]), (5, &[]), (3, &["policies.place"])] {
+            player.session.borrow_mut().seek(Time(seconds * 1_000_000));
+            assert_eq!(player.frame().notes.iter().map(|note| &*note.path).collect::<Vec<_>>(), paths, "{seconds} s");
+        }
+    }
+
+    #[test]
+    fn no_built_in_scenario_has_a_note() {
+        for (index, (key, _)) in library::builtins().enumerate() {
+            assert_eq!(library::builtin(index).unwrap().notes(), [], "{key}");
+        }
+    }
+}

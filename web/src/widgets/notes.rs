@@ -1,0 +1,44 @@
+//! Notes about settings that have no effect: as a list, and as a bar above the page that unfolds to that list.
+
+use crate::state::{Mode, Scene};
+use switchyard::scenario::Note;
+use switchyard_picture::text::{Lang, Text, Told as _};
+use yew::{Html, html};
+
+/// The bar. A race has the notes in its lanes, and the reader of a figure cannot act on them.
+pub fn bar(scene: &Scene) -> Html {
+    let is_shown = !scene.frame.notes.is_empty()
+        && scene.ui.embed.is_none()
+        && matches!(Mode::of(&scene.frame, &scene.ui), Mode::Run | Mode::Script(_) | Mode::Protocols);
+    if is_shown {
+        folded(scene)
+    } else {
+        html! {}
+    }
+}
+
+/// Out of line: most runs have no note.
+#[inline(never)]
+fn folded(scene: &Scene) -> Html {
+    let paths: Vec<_> = scene.frame.notes.iter().map(|note| note.path.as_str()).collect();
+    html! {
+        <aside class="notes-bar" aria-label={scene.say(Text::NoEffect)}>
+            <details>
+                <summary data-testid="notes-bar"><b>{ scene.say(Text::NoEffect) }</b><code>{ paths.join(", ") }</code></summary>
+                { list(scene.ui.lang, &scene.frame.notes, "notes") }
+            </details>
+        </aside>
+    }
+}
+
+/// Each setting with the reason; nothing without notes.
+#[inline(never)]
+pub fn list(lang: Lang, notes: &[Note], testid: &str) -> Html {
+    let item = |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ lang.told(&note.reason) }</li> };
+    html! {
+        if !notes.is_empty() {
+            // It may scroll, so keys must reach it.
+            <ul class="notes" tabindex="0" data-testid={testid.to_owned()}>{ for notes.iter().map(item) }</ul>
+        }
+    }
+}
