@@ -1,0 +1,57 @@
+//! What a run did, apart from how it was described.
+//!
+//! The fingerprint would not do: events repeat settings, such as the policy that an input sets, even where nothing reads them.
+
+use serde_json::{Value, json};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::mem::discriminant;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::trace::{Candidate, Event, EventKind, Sink};
+use switchyard::world::World;
+
+/// A value that asks for more counts as refused.
+const STEPS_MAX: u64 = 200_000;
+
+#[derive(Default)]
+struct Behaviour(DefaultHasher);
+
+impl Sink for Behaviour {
+    fn emit(&mut self, event: Event, _: &[Candidate]) {
+        match event.kind {
+            EventKind::PolicyChanged { .. } => {}
+            EventKind::TaskStarted { task, node, .. } => (event.at, task, node).hash(&mut self.0),
+            ref kind => (event.at, discriminant(kind)).hash(&mut self.0),
+        }
+    }
+}
+
+/// A hash of the times and kinds of the events, the metrics, and where the containers are.
+pub fn outcome(scenario: &Scenario) -> Result<u64, String> {
+    let (mut world, mut behaviour) =
+        (World::new(scenario).map_err(|problem| problem.to_string())?, Behaviour::default());
+    if !world.run_some(Time::NEVER, STEPS_MAX, &mut behaviour) {
+        return Err("the run is too long".to_owned());
+    }
+    world.check_scripts().map_err(|halt| halt.to_string())?;
+    if let Some(skipped) = world.skipped_steps().iter().find(|note| !note.reason.ends_with("in force already")) {
+        return Err(skipped.to_string());
+    }
+    let mut view = world.view();
+    view.metrics.series = Default::default();
+    if let Some(resilience) = &mut view.metrics.resilience {
+        resilience.clients.take_if(|clients| clients.requests == 0);
+    }
+    let nodes: Vec<_> = view.containers.iter().map(|container| container.node.map_or(0, |node| node.0 + 1)).collect();
+    hash_numbers(&json!([view.metrics, view.tally, view.control_tally, nodes]), &mut behaviour.0);
+    Ok(behaviour.0.finish())
+}
+
+/// Leaves out names and zeros: a section of metrics that is merely there is no effect.
+fn hash_numbers(value: &Value, hasher: &mut DefaultHasher) {
+    match value {
+        Value::Array(items) => items.iter().for_each(|item| hash_numbers(item, hasher)),
+        Value::Object(map) => map.values().for_each(|item| hash_numbers(item, hasher)),
+        _ => value.as_f64().filter(|number| *number != 0.0).iter().for_each(|number| number.to_bits().hash(hasher)),
+    }
+}
