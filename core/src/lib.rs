@@ -64,7 +64,7 @@ pub use switchyard_solve::solve;
 /// Scripted policies. With the feature `script`, a program calls `install` once to run them.
 pub mod script {
     pub use switchyard_playground::script::{
-        Example, Fault, Halt, INDEX, KEY, Name, Role, Script, Slider, number, sliders,
+        Example, Fault, Halt, INDEX, KEY, Name, Printed, Role, Script, Slider, number, sliders,
     };
     #[cfg(feature = "script")]
     pub use switchyard_script::install;

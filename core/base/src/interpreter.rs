@@ -1,10 +1,17 @@
 //! The seam between scripted policies and the interpreter that runs them: plain data in, plain data out.
 //!
-//! A request carries the source and the state, and the reply carries the new state. So the interpreter remembers nothing that
-//! matters, state is copied with the world, and the interpreter may be another wasm program that is loaded lazily.
+//! A request lends the interpreter the state, and the reply gives it back with the edits that were made. So the interpreter
+//! remembers nothing that matters, state is cloned with the world, and the interpreter may be another wasm program that is
+//! loaded lazily ([`remote`]).
+
+mod state;
+pub mod remote;
+
+pub use state::{Cell, Change, Edit, Key, State, cells_read};
 
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 use std::sync::OnceLock;
 
@@ -14,6 +21,9 @@ pub type Interpreter = fn(Request<'_>) -> Reply;
 /// The deadline of a task without one, in seconds: after the end of every run. It is finite, because Rhai compares real numbers
 /// by their relative difference, which infinity does not have.
 pub const NEVER: f64 = 1e10;
+
+/// The most lines that a run keeps of what its scripts print.
+pub const PRINTED_MAX: usize = 1_000;
 
 static INSTALLED: OnceLock<Interpreter> = OnceLock::new();
 
@@ -50,7 +60,8 @@ pub struct Call<'a> {
     /// Its arguments.
     pub arguments: Vec<Datum>,
     /// The values of the top-level variables, in the order of [`Outline::state`].
-    pub state: Cow<'a, [Datum]>,
+    #[serde(skip)]
+    pub state: State,
     /// The seed of `random`. Without one the call is pure: it can neither draw random numbers nor change the state.
     pub chance: Option<u64>,
     /// The most operations that it may take.
@@ -64,7 +75,9 @@ pub enum Reply {
     Outline(Outline),
     /// The function returned.
     Returned(Returned),
-    /// Neither.
+    /// The function failed, after it printed these lines. The state is lost.
+    Aborted(Fault, Vec<String>),
+    /// Nothing was called.
     Failed(Fault),
 }
 
@@ -77,6 +90,21 @@ pub struct Outline {
     pub sliders: Vec<Slider>,
     /// The first values of its top-level variables.
     pub state: Vec<Datum>,
+    /// The lines that its top level prints.
+    pub printed: Vec<String>,
+    /// Its functions and top-level names that it never uses itself, in the order of their lines.
+    pub unused: Vec<Unused>,
+}
+
+/// A function or a top-level name that no expression of its script mentions.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Unused {
+    /// The name.
+    pub name: String,
+    /// The line that defines it.
+    pub line: u32,
+    /// False for a variable or a constant.
+    pub is_function: bool,
 }
 
 /// A function that a script defines.
@@ -119,8 +147,15 @@ impl Slider {
 pub struct Returned {
     /// The function's value.
     pub value: Datum,
-    /// The state afterwards; empty after a pure call.
-    pub state: Vec<Datum>,
+    /// The state afterwards.
+    #[serde(skip)]
+    pub state: State,
+    /// How the state came to that, in order.
+    pub edits: Vec<Edit>,
+    /// What a pure call has read of the state. Its value holds until an edit changes one of these.
+    pub reads: Vec<Cell>,
+    /// The lines of `print` and `debug`.
+    pub printed: Vec<String>,
     /// The line that ran last, which gave the value.
     pub line: u32,
     /// How many operations it took.
@@ -130,7 +165,7 @@ pub struct Returned {
 }
 
 /// A value of a script.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub enum Datum {
     Unit,
@@ -138,10 +173,27 @@ pub enum Datum {
     Integer(i64),
     Real(f64),
     Text(String),
-    List(Vec<Datum>),
-    Map(Vec<(String, Datum)>),
+    List(VecDeque<Datum>),
+    Map(BTreeMap<String, Datum>),
     /// The values of [`Record::fields`], in their order.
     Record(Record, Vec<Datum>),
+}
+
+/// Equal values are those that no script can tell apart, so 0 differs from −0.
+impl PartialEq for Datum {
+    fn eq(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Unit, Self::Unit) => true,
+            (Self::Flag(a), Self::Flag(b)) => a == b,
+            (Self::Integer(a), Self::Integer(b)) => a == b,
+            (Self::Real(a), Self::Real(b)) => a.to_bits() == b.to_bits(),
+            (Self::Text(a), Self::Text(b)) => a == b,
+            (Self::List(a), Self::List(b)) => a == b,
+            (Self::Map(a), Self::Map(b)) => a == b,
+            (Self::Record(kind, a), Self::Record(other, b)) => kind == other && a == b,
+            _ => false,
+        }
+    }
 }
 
 /// The kinds of things that the simulation shows to a script.
@@ -183,6 +235,9 @@ impl Record {
                 "class",
                 "cpu",
                 "memory",
+                "tenant",
+                "period",
+                "key",
                 "id",
             ],
             Self::Node => &[

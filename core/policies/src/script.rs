@@ -11,8 +11,10 @@
 //! | `role` | the five families that take scripts, and their functions |
 //! | `names`, `examples` | what a script can use; scripts to start from |
 //! | `records` | tasks, nodes and metrics as a script sees them |
-//! | `meter` | the operations and the first error of one step of the simulation |
+//! | `meter` | the operations, printed lines and first error of one step of the simulation |
 //! | `runner` | one script with its state |
+//! | `unused` | what a script defines and nothing calls |
+//! | `readers` | what the keys of a queue have read of the state |
 //! | `queue`, `balance`, `place`, `retry`, `autoscaler` | the policies that call a runner |
 
 mod role;
@@ -23,6 +25,8 @@ pub mod records;
 #[doc(hidden)]
 pub mod meter;
 mod runner;
+mod unused;
+mod readers;
 pub(crate) mod queue;
 pub(crate) mod balance;
 pub(crate) mod place;
@@ -36,6 +40,8 @@ pub use crate::policy::script::{INDEX, KEY, Script};
 pub use examples::Example;
 pub use names::Name;
 pub use role::Role;
+#[doc(hidden)]
+pub use unused::unused;
 
 use crate::clock::Time;
 use crate::policy::{Entry, Measure};
@@ -81,6 +87,18 @@ impl fmt::Display for Halt {
 }
 
 impl std::error::Error for Halt {}
+
+/// A line that a script has written with `print` or `debug`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Printed {
+    /// Whose script it is.
+    pub role: Role,
+    /// Its first 200 characters, which may be control characters.
+    pub text: String,
+    /// When it was written.
+    pub at: Time,
+}
 
 /// The entry of a family's scripted policy.
 const fn entry<T: ?Sized>(summary: &'static str) -> Entry<T> {

@@ -1,10 +1,16 @@
 //! The context of the call that runs, which Rhai's callbacks and the library read and change.
 
+use crate::access::Accesses;
+use crate::store::Store;
 use rhai::{Dynamic, EvalAltResult, ImmutableString, Position};
 use std::cell::RefCell;
 use std::rc::Rc;
-use switchyard_base::interpreter::Slider;
+use switchyard_base::hint::cut;
+use switchyard_base::interpreter::{PRINTED_MAX, Slider};
 use switchyard_base::rng::Rng;
+
+/// The most characters of a printed line.
+const LINE_MAX: usize = 200;
 
 #[derive(Default)]
 pub struct Context {
@@ -14,12 +20,15 @@ pub struct Context {
     pub position: Position,
     /// `None` in a pure call.
     pub rng: Option<Rng>,
-    /// The top-level constants. Rhai hides them from functions.
-    pub constants: Rc<[(String, Dynamic)]>,
+    /// `None` while the top level runs.
+    pub tables: Option<Rc<Tables>>,
     /// The name of the function's last argument, until that is read.
     pub unread: Option<ImmutableString>,
     /// `Some` while the top level runs.
     pub top: Option<Top>,
+    pub store: Store,
+    /// At most 1 more than a run keeps, which tells it that some are left out.
+    pub printed: Vec<String>,
 }
 
 impl Context {
@@ -30,6 +39,24 @@ impl Context {
             false => Ok(()),
         }
     }
+
+    /// Takes back the operations that Rhai counts for a call of a place, and not for the same use of a list or map.
+    pub fn refund(&mut self, operations: u64) {
+        self.spent = self.spent.saturating_sub(operations);
+    }
+
+    pub fn print(&mut self, text: &str) {
+        if self.printed.len() <= PRINTED_MAX {
+            self.printed.push(cut(text, LINE_MAX));
+        }
+    }
+}
+
+/// What all calls of a script share.
+pub struct Tables {
+    /// The top-level constants. Rhai hides them from functions.
+    pub constants: Vec<(String, Dynamic)>,
+    pub accesses: Accesses,
 }
 
 /// What the top level declares.

@@ -2,7 +2,7 @@
 
 use rhai::{Array, Dynamic, ImmutableString, Map};
 use std::rc::Rc;
-use switchyard_base::interpreter::{Datum, Record};
+use switchyard_base::interpreter::{Datum, Fault, Record};
 
 /// The most nested calls.
 pub const CALLS: usize = 24;
@@ -11,7 +11,7 @@ pub const ENTRIES: usize = 20_000;
 /// The deepest that lists and maps may nest: copying and dropping them recurse.
 const DEPTH: usize = 16;
 /// So many entries of a list are copied in the time of one operation.
-const ENTRIES_PER_OPERATION: u64 = 16;
+pub const ENTRIES_PER_OPERATION: u64 = 16;
 
 /// A task, a node or metrics. It cannot be changed, so a copy is a pointer.
 #[derive(Clone)]
@@ -47,8 +47,12 @@ pub fn dynamic(datum: Datum) -> Dynamic {
     }
 }
 
-/// `None` for a function or a range.
-pub fn datum(value: &Dynamic) -> Option<Datum> {
+/// A value that leaves the interpreter.
+pub fn kept(value: &Dynamic) -> Result<Datum, Fault> {
+    datum(value).ok_or_else(|| Fault::new(0, "a function or a range can be neither returned nor kept as state"))
+}
+
+fn datum(value: &Dynamic) -> Option<Datum> {
     let plain = (value.as_float().map(Datum::Real))
         .or_else(|_| value.as_int().map(Datum::Integer))
         .or_else(|_| value.as_bool().map(Datum::Flag))
@@ -72,7 +76,12 @@ pub fn weight(value: &Dynamic) -> Option<u64> {
     entries(value, DEPTH).map(|entries| entries / ENTRIES_PER_OPERATION)
 }
 
-/// The entries of a value at all depths. Those of a map count twice, and 8 bytes of text as 1.
+/// True when a value cannot be stored inside so many lists and maps.
+pub fn is_too_deep(value: &Dynamic, parents: usize) -> bool {
+    DEPTH.checked_sub(parents).and_then(|depth| entries(value, depth)).is_none()
+}
+
+/// The [`Datum::size`] that a value would have.
 pub fn size(value: &Dynamic) -> u64 {
     entries(value, DEPTH + 1).unwrap_or(u32::MAX.into())
 }

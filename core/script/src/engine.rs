@@ -1,10 +1,11 @@
 //! Rhai with its bounds, and without what would escape them or differ between hosts.
 
 use crate::data::{CALLS, ENTRIES};
-use crate::faults::refusal;
-use crate::{context, data, library};
+use crate::faults::{NESTED, refusal};
+use crate::place::{self, Place};
+use crate::{access, context, data, library};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
-use rhai::{Dynamic, Engine, EvalAltResult};
+use rhai::{ASTNode, Dynamic, Engine, EvalAltResult, Scope};
 use switchyard_base::interpreter::Fault;
 
 /// `this` and `curry` reach values past their weighing, `**` is the host's `powf`, and `try` could hide a refusal.
@@ -16,6 +17,7 @@ pub fn new() -> Engine {
     let _ = rhai::config::hashing::set_hashing_seed(Some([1, 2, 3, 4]));
     let mut engine = Engine::new_raw();
     library::register(&mut engine);
+    place::register(&mut engine);
     for symbol in DISABLED {
         engine.disable_symbol(symbol);
     }
@@ -24,9 +26,15 @@ pub fn new() -> Engine {
     engine.on_progress(|_| context::with(|context| context.spend(1)).is_err().then_some(Dynamic::UNIT));
     engine.register_debugger(
         |_, debugger| debugger,
-        |_, event, _, _, position| {
+        |mut cx, event, node, _, position| {
             if matches!(event, DebuggerEvent::Start | DebuggerEvent::Step) && !position.is_none() {
-                context::with(|context| context.position = position);
+                let has_accesses = context::with(|context| {
+                    context.position = position;
+                    context.tables.as_ref().is_some_and(|tables| !tables.accesses.is_empty())
+                });
+                if has_accesses {
+                    announce(node, cx.scope_mut());
+                }
             }
             Ok(DebuggerCommand::StepInto)
         },
@@ -40,18 +48,47 @@ pub fn new() -> Engine {
         });
         Ok(true)
     });
-    engine.on_var(|name, _, cx| use_variable(name, cx.scope().get(name)));
+    engine.on_var(|name, _, mut cx| match cx.scope().get(name) {
+        Some(variable) if variable.is_variant() && variable.is::<Place>() => {
+            load(cx.scope_mut().get_mut(name))?;
+            use_variable(name, cx.scope().get(name))
+        }
+        local => use_variable(name, local),
+    });
+    engine.on_print(|text| context::with(|context| context.print(text)));
+    engine.on_debug(|text, _, _| context::with(|context| context.print(text)));
     engine
+}
+
+/// Tells the place of a state variable how the node that starts is going to use it.
+fn announce(node: ASTNode, scope: &mut Scope) {
+    if let Some((name, position)) = access::subject(node)
+        && let Some(access) = context::with(|context| context.tables.as_ref()?.accesses.get(&position).copied())
+        && let Some(mut place) = scope.get_mut(name).and_then(Dynamic::write_lock::<Place>)
+    {
+        place.announce(access);
+    }
+}
+
+/// Puts the value of a state variable in the scope for the rest of the call, if its place cannot serve this use.
+fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
+    let Some(variable) = variable else { return Ok(()) };
+    let loaded = variable.write_lock::<Place>().map(|mut place| context::with(|context| place.load(context)));
+    if let Some(value) = loaded.transpose()?.flatten() {
+        *variable = value;
+    }
+    Ok(())
 }
 
 /// Counts the use of a variable by its weight, and supplies a top-level constant where no variable has the name.
 fn use_variable(name: &str, local: Option<&Dynamic>) -> Result<Option<Dynamic>, Box<EvalAltResult>> {
     context::with(|context| {
         context.unread.take_if(|unread| *unread == name);
-        let constant = context.constants.iter().rfind(|(known, _)| local.is_none() && known == name);
+        let tables = context.tables.as_ref().filter(|_| local.is_none());
+        let constant = tables.and_then(|tables| tables.constants.iter().rfind(|(known, _)| known == name));
         let constant = constant.map(|(_, value)| value);
         let weight = local.or(constant).map_or(Some(0), data::weight);
-        let weight = weight.ok_or_else(|| refusal(Fault::new(0, "lists and maps are nested too deeply")))?;
+        let weight = weight.ok_or_else(|| refusal(Fault::new(0, NESTED)))?;
         let constant = constant.cloned();
         context.spend(weight).map(|()| constant)
     })

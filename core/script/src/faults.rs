@@ -21,6 +21,13 @@ const PYTHON: [(&str, &str); 7] = [
 const NAMES: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
     random,param,len,is_empty,push,pop,shift,remove,contains,get,keys,values,filter,map,sort,starts_with,to_string";
 
+pub const NESTED: &str = "lists and maps are nested too deeply";
+pub const STATE_IS_READ_ONLY: &str = "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
+
+pub fn too_large(max: u64) -> Fault {
+    Fault::new(0, format!("the state has more than {max} entries"))
+}
+
 /// An error of our own, on its way through Rhai, which adds the place.
 pub fn refusal(fault: Fault) -> Box<EvalAltResult> {
     EvalAltResult::ErrorRuntime(Dynamic::from(fault), Position::NONE).into()
@@ -120,7 +127,7 @@ impl Source<'_> {
 
     fn constant(&self, name: &str) -> Fault {
         match self.state.iter().any(|known| known == name) {
-            true => Fault::new(0, "the state cannot be changed here; a queue changes it in fn enqueued(task, now)"),
+            true => Fault::new(0, STATE_IS_READ_ONLY),
             false => Fault::new(0, "a constant cannot be changed: declare it with let"),
         }
     }

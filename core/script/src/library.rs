@@ -12,7 +12,7 @@ use rhai::{Array, Dynamic, Engine, EvalAltResult, FnPtr, NativeCallContext};
 use switchyard_base::hint::nearest;
 use switchyard_base::interpreter::{Fault, Record, Slider};
 
-type Answer<T> = Result<T, Box<EvalAltResult>>;
+pub type Answer<T> = Result<T, Box<EvalAltResult>>;
 
 pub fn register(engine: &mut Engine) {
     ArithmeticPackage::new().register_into_engine(engine);

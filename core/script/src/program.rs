@@ -1,21 +1,23 @@
 //! A compiled script. Its top level runs once: its `const` are constants and parameters, and its `let` the first state.
 
-use crate::context::{self, Context, Top};
-use crate::data::{datum, dynamic, size, weight};
-use crate::faults::{Source, words};
-use rhai::{AST, CallFnOptions, Dynamic, Engine, ImmutableString, Scope};
+use crate::access;
+use crate::context::{self, Context, Tables, Top};
+use crate::data::{dynamic, kept, size};
+use crate::faults::{Source, too_large, words};
+use crate::place::Place;
+use crate::store::Store;
+use rhai::{AST, ASTNode, CallFnOptions, Dynamic, Engine, Expr, ImmutableString, Scope, Stmt};
 use std::rc::Rc;
 use switchyard_base::hint::{nearest, short};
-use switchyard_base::interpreter::{Call, Datum, Fault, Function, NEVER, Outline, Returned};
+use switchyard_base::interpreter::{Call, Fault, Function, NEVER, Outline, Reply, Returned, State, Unused};
 use switchyard_base::rng::Rng;
 
 /// The most bytes of a script.
 const SOURCE_MAX: usize = 20_000;
 /// The most operations of the top level.
 const TOP_OPERATIONS: u64 = 10_000;
-/// The most entries of the state, at first and later. Every queue and every checkpoint has a copy.
+/// The most entries of the state at first.
 const FIRST_STATE_MAX: u64 = 1_000;
-const STATE_MAX: u64 = 40_000;
 /// A call takes about as long as so many operations.
 const CALL_OPERATIONS: u64 = 20;
 
@@ -23,12 +25,14 @@ pub struct Program {
     source: String,
     params: Vec<(String, f64)>,
     ast: AST,
-    constants: Rc<[(String, Dynamic)]>,
+    tables: Rc<Tables>,
     /// The names of [`Outline::state`].
     state: Vec<String>,
     /// Each function's name, and those of its arguments.
     arguments: Vec<(String, Vec<ImmutableString>)>,
     pub outline: Outline,
+    /// [`Outline::state`].
+    pub first: State,
 }
 
 impl Program {
@@ -49,7 +53,10 @@ impl Program {
         let context = Context { allowed: TOP_OPERATIONS, top, ..Context::default() };
         let (ran, context) = context::within(context, || engine.run_ast_with_scope(&mut scope, &ast));
         ran.map_err(|error| source.failure(&error, &context))?;
-        check_state(&scope, FIRST_STATE_MAX)?;
+        let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
+        if variables.map(|(.., value)| size(value)).sum::<u64>() > FIRST_STATE_MAX {
+            return Err(too_large(FIRST_STATE_MAX));
+        }
         let sliders = context.top.unwrap_or_default().sliders;
         let declared: Vec<_> = sliders.iter().map(|slider| slider.name.as_str()).collect();
         if let Some((name, _)) = params.iter().find(|(name, _)| !declared.contains(&name.as_str())) {
@@ -80,60 +87,88 @@ impl Program {
         functions.sort_by(|a, b| (a.line, &a.name, a.arguments).cmp(&(b.line, &b.name, b.arguments)));
         // Now that the top-level names are known, a misspelt one is found even on a line that never runs.
         engine.set_strict_variables(true).compile_with_scope(&scope, code).map_err(|error| source.syntax(error))?;
-        let outline = Outline { functions, sliders, state };
-        let (source, params, constants) = (text.to_owned(), params.to_vec(), constants.into());
-        Ok(Self { source, params, ast, constants, state: names, arguments, outline })
+        let (first, unused) = (State::new(state.clone()), unused(&ast, &functions));
+        let outline = Outline { functions, sliders, state, printed: context.printed, unused };
+        let tables = Rc::new(Tables { constants, accesses: access::find(&ast, &names) });
+        let (source, params) = (text.to_owned(), params.to_vec());
+        Ok(Self { source, params, ast, tables, state: names, arguments, outline, first })
     }
 
-    pub fn call(&self, engine: &Engine, call: Call<'_>) -> Result<Returned, Fault> {
+    pub fn call(&self, engine: &Engine, call: Call<'_>) -> Reply {
         let Call { function, arguments, state, chance, operations: allowed } = call;
         let mut scope = Scope::new();
-        let mut spent = CALL_OPERATIONS;
-        for (name, value) in self.state.iter().zip(state.into_owned()) {
-            let value = dynamic(value);
-            // Passing the state copies it 3 times.
-            spent += 3 * weight(&value).unwrap_or(0);
-            match chance {
-                Some(_) => scope.push_dynamic(name.as_str(), value),
-                None => scope.push_constant_dynamic(name.as_str(), value),
-            };
+        for (index, name) in self.state.iter().enumerate() {
+            scope.push(name.as_str(), Place::of_variable(index));
         }
         let own = self.arguments.iter().find(|(name, names)| name == function && names.len() == arguments.len());
         let context = Context {
-            spent,
+            spent: CALL_OPERATIONS,
             allowed,
             rng: chance.map(|chance| Rng::at(chance, [0, 0])),
-            constants: Rc::clone(&self.constants),
+            tables: Some(Rc::clone(&self.tables)),
             unread: own.and_then(|(_, names)| names.last().cloned()),
+            store: Store::new(state, chance.is_none()),
             ..Context::default()
         };
         let arguments: Vec<_> = arguments.into_iter().map(dynamic).collect();
         let options = CallFnOptions::new().eval_ast(false);
-        let (value, context) = context::within(context, || {
+        let (value, mut context) = context::within(context, || {
             engine.call_fn_with_options::<Dynamic>(options, &mut scope, &self.ast, function, arguments)
         });
-        let value =
-            value.map_err(|error| Source { text: &self.source, state: &self.state }.failure(&error, &context))?;
-        check_state(&scope, STATE_MAX)?;
-        let changed = scope.into_iter().filter(|_| chance.is_some()).map(|(_, value, _)| kept(&value));
-        Ok(Returned {
-            value: kept(&value)?,
-            state: changed.collect::<Result<_, _>>()?,
-            line: context.position.line().unwrap_or(0) as u32,
-            operations: context.spent,
-            read_last: context.unread.is_none(),
+        let value = value.map_err(|error| Source { text: &self.source, state: &self.state }.failure(&error, &context));
+        // `Scope::iter_raw` starts with the newest variable.
+        let variables = scope.iter_raw().zip((0..scope.len()).rev()).map(|((.., value), index)| (index, value));
+        let loaded: Vec<_> = variables.filter(|(_, value)| chance.is_some() && !value.is::<Place>()).collect();
+        match value.and_then(|value| context.store.finish(&loaded).and_then(|()| kept(&value))) {
+            Err(fault) => Reply::Aborted(fault, context.printed),
+            Ok(value) => Reply::Returned(Returned {
+                value,
+                reads: context.store.take_reads(),
+                state: context.store.state,
+                edits: context.store.edits,
+                printed: context.printed,
+                line: context.position.line().unwrap_or(0) as u32,
+                operations: context.spent,
+                read_last: context.unread.is_none(),
+            }),
+        }
+    }
+}
+
+fn unused(ast: &AST, functions: &[Function]) -> Vec<Unused> {
+    let mut used = Vec::new();
+    ast.walk(&mut |path: &[ASTNode]| mention(path, &mut used));
+    // A closure is a function whose name no script can write.
+    let named = functions.iter().filter(|function| !function.name.contains('$'));
+    let functions =
+        named.map(|function| Unused { name: function.name.clone(), line: function.line, is_function: true });
+    let variables = ast.statements().iter().filter_map(|statement| {
+        let Stmt::Var(variable, _, position) = statement else { return None };
+        Some(Unused {
+            name: variable.0.name.to_string(),
+            line: position.line().unwrap_or(0) as u32,
+            is_function: false,
         })
-    }
+    });
+    let mut all: Vec<_> = functions.chain(variables).filter(|it| !used.iter().any(|name| *name == it.name)).collect();
+    all.sort_by_key(|it| it.line);
+    all
 }
 
-fn check_state(scope: &Scope, most: u64) -> Result<(), Fault> {
-    let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
-    match variables.map(|(.., value)| size(value)).sum::<u64>() > most {
-        true => Err(Fault::new(0, format!("the state has more than {most} entries"))),
-        false => Ok(()),
+/// Adds the name that the last node of a path reads or calls.
+fn mention(path: &[ASTNode], used: &mut Vec<ImmutableString>) -> bool {
+    match path.last() {
+        Some(ASTNode::Expr(Expr::Variable(named, ..))) => used.push(named.1.clone()),
+        Some(
+            ASTNode::Expr(Expr::FnCall(call, _) | Expr::MethodCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _)),
+        ) => {
+            used.push(call.name.clone());
+        }
+        // Rhai's walk leaves the value of a `break` out.
+        Some(ASTNode::Stmt(Stmt::BreakLoop(Some(value), ..))) => {
+            value.walk(&mut Vec::new(), &mut |path: &[ASTNode]| mention(path, used));
+        }
+        _ => {}
     }
-}
-
-fn kept(value: &Dynamic) -> Result<Datum, Fault> {
-    datum(value).ok_or_else(|| Fault::new(0, "a function or a range can be neither returned nor kept as state"))
+    true
 }

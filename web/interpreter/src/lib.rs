@@ -5,6 +5,7 @@
 
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::{Cell, RefCell};
+use switchyard_base::interpreter::remote::{self, Answer, Message};
 use switchyard_base::interpreter::{self, Fault, Reply, Request};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -48,7 +49,9 @@ fn serve(request: Request<'_>) -> Reply {
         return failed("the interpreter of scripts could not be loaded");
     };
     // After a trap its memory is in no known state, and the next request loads it anew.
-    let Some(reply) = loaded.ask(&request) else { return failed("the script exhausted the interpreter") };
+    let Some(reply) = remote::ask(request, |message| loaded.send(message)) else {
+        return failed("the script exhausted the interpreter");
+    };
     LOADED.set(Some(loaded));
     reply
 }
@@ -70,7 +73,7 @@ impl Loaded {
         Ok(Self { memory: get(&exports, "memory")?, buffer: "buffer".into(), functions })
     }
 
-    fn ask(&self, request: &Request<'_>) -> Option<Reply> {
+    fn send(&self, message: &Message<'_>) -> Option<Answer> {
         let [reserve, serve, reply] = &self.functions;
         let number = |function: &Function, argument: u32| {
             Some(function.call1(&JsValue::UNDEFINED, &argument.into()).ok()?.as_f64()? as i32 as u32)
@@ -80,7 +83,7 @@ impl Loaded {
             let buffer = Reflect::get(&self.memory, &self.buffer).ok()?;
             Some(Uint8Array::new_with_byte_offset_and_length(&buffer, address, length))
         };
-        let request = postcard::to_allocvec(request).ok()?;
+        let request = postcard::to_allocvec(message).ok()?;
         bytes(number(reserve, request.len() as u32)?, request.len() as u32)?.copy_from(&request);
         let length = number(serve, 0)?;
         postcard::from_bytes(&bytes(number(reply, 0)?, length)?.to_vec()).ok()

@@ -24,7 +24,7 @@ pub extern "C" fn reserve(length: usize) -> *mut u8 {
 #[unsafe(no_mangle)]
 pub extern "C" fn serve() -> usize {
     MESSAGE.with_borrow_mut(|message| {
-        let reply = postcard::from_bytes(message).map(switchyard_script::serve);
+        let reply = postcard::from_bytes(message).map(switchyard_script::serve_remote);
         *message = reply.and_then(|reply| postcard::to_allocvec(&reply)).unwrap_or_default();
         message.len()
     })

@@ -32,6 +32,12 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         Policy::new(key).or_else(spelt).ok_or_else(|| {
             let known: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
             let (meant, key) = (meant::<F>(key, &known), short(key));
+            if known.is_empty() {
+                return E::custom(format!(
+                    "there is no {} policy {key:?}: expected a script, {{script: {{source: ...}}}}",
+                    F::NAME
+                ));
+            }
             E::custom(format!("there is no {} policy {key:?}: expected one of {}{meant}", F::NAME, known.join(", ")))
         })
     }

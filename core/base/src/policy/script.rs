@@ -33,6 +33,8 @@ pub struct Script {
     params: Arc<[(String, f64)]>,
     /// The names of the classes of a run, by their ids.
     classes: Arc<[String]>,
+    /// The same for its tenants.
+    tenants: Arc<[String]>,
 }
 
 /// Policy written as a script in Rhai.
@@ -74,17 +76,23 @@ impl Script {
         &self.params
     }
 
-    /// The same for a run with these classes: a policy sees ids, and a script their names.
+    /// The same for a run with these classes and tenants: a policy sees ids, and a script their names.
     #[doc(hidden)]
     #[must_use]
-    pub fn knowing(&self, classes: &[String]) -> Self {
-        Self { classes: classes.into(), ..self.clone() }
+    pub fn knowing(&self, classes: &[String], tenants: &[String]) -> Self {
+        Self { classes: classes.into(), tenants: tenants.into(), ..self.clone() }
     }
 
     #[doc(hidden)]
     #[must_use]
     pub fn class(&self, index: usize) -> &str {
         self.classes.get(index).map_or("", String::as_str)
+    }
+
+    #[doc(hidden)]
+    #[must_use]
+    pub fn tenant(&self, index: usize) -> &str {
+        self.tenants.get(index).map_or("", String::as_str)
     }
 }
 

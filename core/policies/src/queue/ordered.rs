@@ -9,26 +9,32 @@ use crate::ids::TaskId;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-#[derive(Clone, Default)]
-pub(crate) struct Ordered {
-    heap: BinaryHeap<Waiting>,
+#[derive(Clone)]
+pub(crate) struct Ordered<K = i64> {
+    heap: BinaryHeap<Waiting<K>>,
 }
 
 /// A waiting task and its place in the order.
 #[derive(Clone)]
-pub(crate) struct Waiting {
-    pub(crate) key: i64,
+pub(crate) struct Waiting<K = i64> {
+    pub(crate) key: K,
     pub(crate) tie: i64,
     pub(crate) item: Item,
 }
 
-impl Ordered {
-    pub(crate) fn push(&mut self, key: i64, tie: i64, item: Item) {
+impl<K: Ord + Copy> Default for Ordered<K> {
+    fn default() -> Self {
+        Self { heap: BinaryHeap::new() }
+    }
+}
+
+impl<K: Ord + Copy> Ordered<K> {
+    pub(crate) fn push(&mut self, key: K, tie: i64, item: Item) {
         self.heap.push(Waiting { key, tie, item });
     }
 
     /// Enters at its key; ties go to the earlier arrival.
-    pub(crate) fn push_by_arrival(&mut self, key: i64, item: Item) {
+    pub(crate) fn push_by_arrival(&mut self, key: K, item: Item) {
         self.push(key, item.arrival.0 as i64, item);
     }
 
@@ -53,28 +59,28 @@ impl Ordered {
     }
 
     /// In any order.
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Waiting> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Waiting<K>> {
         self.heap.iter()
     }
 }
 
-impl Ord for Waiting {
+impl<K: Ord + Copy> Ord for Waiting<K> {
     /// The greatest is the first, as `BinaryHeap` has it.
     fn cmp(&self, other: &Self) -> Ordering {
         (other.key, other.tie, other.item.task).cmp(&(self.key, self.tie, self.item.task))
     }
 }
 
-impl PartialOrd for Waiting {
+impl<K: Ord + Copy> PartialOrd for Waiting<K> {
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl PartialEq for Waiting {
+impl<K: Ord + Copy> PartialEq for Waiting<K> {
     fn eq(&self, other: &Self) -> bool {
         self.cmp(other).is_eq()
     }
 }
 
-impl Eq for Waiting {}
+impl<K: Ord + Copy> Eq for Waiting<K> {}

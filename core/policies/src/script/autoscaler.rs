@@ -68,7 +68,7 @@ impl Recommender {
     /// The replicas that it asks for; `None` after an error.
     pub fn recommend(&mut self, metrics: Metrics) -> Option<u32> {
         let record = self.metrics.insert(metrics).record();
-        let value = self.runner.call("replicas", vec![record], self.rng.bits())?;
+        let value = self.runner.call("replicas", vec![record], self.rng.bits())?.value;
         let replicas = self.runner.number("replicas", &value, f64::NEG_INFINITY, "a number")?;
         Some(u32::from(libm::ceil(replicas) as u16))
     }

@@ -31,7 +31,7 @@ impl Balancer for ScriptedBalancer {
         offered().next()?;
         let task = records::requested(&self.runner.script, request, self.shown.as_ref(), cx.now);
         let arguments = vec![task, Datum::List(offered().map(records::node).collect())];
-        let name = match self.runner.call("pick", arguments, cx.rng.bits())? {
+        let name = match self.runner.call("pick", arguments, cx.rng.bits())?.value {
             Datum::Record(Record::Node, mut fields) => fields.swap_remove(0),
             other => other,
         };

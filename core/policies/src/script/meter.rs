@@ -1,16 +1,30 @@
-//! The meter of one step of the simulation: how many operations its scripts took, and their first error.
+//! The meter of one step of the simulation: how many operations its scripts took, what they printed, and their first error.
 //!
-//! The traits of policies are released, and return neither. So the meter is ambient: it belongs to the thread, and holds
-//! nothing between steps. A view of the world is metered as a step is, and its error is dropped.
+//! The traits of policies are released, and return none of these. So the meter is ambient: it belongs to the thread, and holds
+//! nothing between steps. A view of the world is metered as a step is, and its error and lines are dropped.
 
-use super::{Fault, Halt, Role};
+use super::{Fault, Halt, Printed, Role};
 use crate::clock::Time;
+use crate::interpreter::PRINTED_MAX;
 use std::cell::RefCell;
 
 struct Meter {
     allowed: u64,
     spent: u64,
     failed: Option<(Role, Fault)>,
+    /// `None` in a view. At most 1 more than a run keeps, which tells it that some are left out.
+    printed: Option<Vec<(Role, String)>>,
+}
+
+/// What the scripts of a step did.
+#[derive(Default)]
+pub struct Reading {
+    /// Their operations.
+    pub spent: u64,
+    /// The error that stops the run.
+    pub halt: Option<Halt>,
+    /// Their lines, in order.
+    pub printed: Vec<Printed>,
 }
 
 thread_local! {
@@ -19,18 +33,19 @@ thread_local! {
 
 /// Starts a step whose scripts may take so many operations.
 pub fn start(allowed: u64) {
-    METER.set(Some(Meter { allowed, spent: 0, failed: None }));
+    METER.set(Some(Meter { allowed, spent: 0, failed: None, printed: Some(Vec::new()) }));
 }
 
-/// Ends the step: the operations that it took, and the error that stops the run.
-pub fn stop(at: Time) -> (u64, Option<Halt>) {
-    METER.take().map_or((0, None), |meter| (meter.spent, meter.failed.map(|(role, fault)| Halt { role, fault, at })))
+/// Ends the step.
+pub fn stop(at: Time) -> Reading {
+    let Some(Meter { spent, failed, printed, .. }) = METER.take() else { return Reading::default() };
+    let printed = printed.into_iter().flatten().map(|(role, text)| Printed { role, text, at }).collect();
+    Reading { spent, halt: failed.map(|(role, fault)| Halt { role, fault, at }), printed }
 }
 
 /// Meters what only looks at a run, apart from any step that is under way.
 pub fn aside<T>(allowed: u64, look: impl FnOnce() -> T) -> T {
-    let outer = METER.take();
-    start(allowed);
+    let outer = METER.replace(Some(Meter { allowed, spent: 0, failed: None, printed: None }));
     let seen = look();
     METER.set(outer);
     seen
@@ -43,6 +58,15 @@ pub(super) fn spend(operations: u64) -> bool {
             meter.spent += operations;
             meter.spent <= meter.allowed
         })
+    })
+}
+
+/// Keeps the lines of a script; false outside a step, where nobody sees them.
+pub(super) fn print(role: Role, lines: &[String]) -> bool {
+    METER.with_borrow_mut(|meter| {
+        let Some(Meter { printed: Some(printed), .. }) = meter else { return false };
+        printed.extend(lines.iter().take(PRINTED_MAX + 1 - printed.len()).map(|line| (role, line.clone())));
+        true
     })
 }
 

@@ -30,7 +30,7 @@ impl Placer for ScriptedPlacer {
         let task = records::requested(&self.runner.script, request, self.shown.as_ref(), cx.now);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.can_take(request)) {
-            let value = self.runner.call("score", vec![task.clone(), records::node(node)], cx.rng.bits())?;
+            let value = self.runner.call("score", vec![task.clone(), records::node(node)], cx.rng.bits())?.value;
             if value == Datum::Unit {
                 continue;
             }

@@ -1,15 +1,17 @@
 //! A scripted queue discipline: the smallest `key(task, now)` runs first; ties go to the earlier arrival, then to the lower id.
 //!
-//! A key is computed when its task enters, and kept in a heap. Only once `key` has read `now`, or another function may have changed
-//! the state, are all keys computed again before a decision. Nothing is decided between events: a waiting task whose key falls
-//! below that of a running one takes its place at the next arrival or completion.
+//! A key is computed when its task enters, and kept in a heap. All keys are computed again before a decision only if time has
+//! passed and `key` has ever read `now`, or if another function has edited a part of the state that a waiting key has read.
+//! Nothing is decided between events: a waiting task whose key falls below that of a running one takes its place at the next
+//! arrival or completion.
 
+use super::readers::Readers;
 use super::runner::Runner;
 use super::{Role, Script, entry, meter, records, score};
 use crate::candidate::CANDIDATES;
 use crate::clock::{Duration, LONGEST, Time};
 use crate::ids::TaskId;
-use crate::interpreter::Datum;
+use crate::interpreter::{Datum, Returned};
 use crate::policy::script::Scripted;
 use crate::queue::ordered::Ordered;
 use crate::queue::{Entrance, Item, QueueDiscipline};
@@ -21,17 +23,22 @@ pub(crate) const SCRIPTED: Scripted<dyn QueueDiscipline> = Scripted {
     build: |script| Box::new(ScriptedQueue::new(script)),
 };
 
+/// The numbers of a key, each [`flipped`]. Those that a shorter list lacks are the smallest.
+type Key = [i64; 4];
+
 #[derive(Clone)]
 struct ScriptedQueue {
     runner: Runner,
     rng: Rng,
     /// The mark of a task is its turn, here and while it runs.
-    waiting: Ordered,
+    waiting: Ordered<Key>,
+    /// `None` when the script has no function that could change the state.
+    readers: Option<Readers>,
     turns: i64,
     /// The last moment that it was told, for `remove`, which is told none.
     latest: Time,
     reads_now: bool,
-    /// When the oldest key in `waiting` was computed; `None` when the state may have changed since.
+    /// When the oldest key in `waiting` was computed; `None` when what one has read was edited since.
     keyed_at: Option<Time>,
 }
 
@@ -44,6 +51,7 @@ impl ScriptedQueue {
     fn new(script: &Script) -> Self {
         let (runner, rng) = (Runner::new(Role::Queue, script), Rng::at(0, [0, 0]));
         Self {
+            readers: (runner.has("enqueued") || runner.has("dequeued")).then(Readers::default),
             runner,
             rng,
             waiting: Ordered::default(),
@@ -58,16 +66,38 @@ impl ScriptedQueue {
         vec![records::task(&self.runner.script, item, item.mark), records::seconds(now.0)]
     }
 
-    /// The key of a task as [`Ordered`] takes it, and whether it depends on the time.
-    fn compute(&self, now: Time, item: &Item) -> Option<(i64, bool)> {
+    /// The key of a task, and the call that tells what it depends on.
+    fn compute(&self, now: Time, item: &Item) -> Option<(Key, Returned)> {
         let returned = self.runner.ask("key", self.arguments(now, item))?;
-        let key = self.runner.number("key", &returned.value, f64::NEG_INFINITY, "a number")?;
-        Some((flipped(key.to_bits().cast_signed()), returned.read_last))
+        let ordered = |value: &Datum, expected: &str| {
+            let number = self.runner.number("key", value, f64::NEG_INFINITY, expected)?;
+            Some(flipped(number.to_bits().cast_signed()))
+        };
+        let mut key = [i64::MIN; 4];
+        match &returned.value {
+            Datum::List(list) if (1..=key.len()).contains(&list.len()) => {
+                for (part, value) in key.iter_mut().zip(list) {
+                    *part = ordered(value, "a number")?;
+                }
+            }
+            value @ Datum::List(_) => return self.runner.refuse("key", value, "a list of 1 to 4 numbers"),
+            value @ Datum::Unit if self.runner.has("dequeued") && self.runner.script.source().contains(".id") => {
+                let expected = "a number; attempts of one task share task.id, so keep state under task.turn";
+                return self.runner.refuse("key", value, expected);
+            }
+            value => key[0] = ordered(value, "a number")?,
+        }
+        Some((key, returned))
     }
 
     fn push(&mut self, now: Time, item: Item) {
-        let (key, reads_now) = self.compute(now, &item).unwrap_or_default();
-        self.reads_now |= reads_now;
+        let Some((key, returned)) = self.compute(now, &item) else {
+            return self.waiting.push_by_arrival(Key::default(), item);
+        };
+        self.reads_now |= returned.read_last;
+        if let Some(readers) = &mut self.readers {
+            readers.insert(item.mark, returned.reads);
+        }
         self.waiting.push_by_arrival(key, item);
     }
 
@@ -75,10 +105,19 @@ impl ScriptedQueue {
         self.keyed_at.is_some_and(|at| at == now || !self.reads_now)
     }
 
+    fn on_leave(&mut self, item: &Item) {
+        if let Some(readers) = &mut self.readers {
+            readers.remove(item.mark);
+        }
+        self.notify("dequeued", item);
+    }
+
     /// Calls `enqueued` or `dequeued`, if the script has it.
     fn notify(&mut self, function: &str, item: &Item) {
-        if self.runner.has(function) {
-            self.runner.call(function, self.arguments(self.latest, item), self.rng.bits());
+        if self.runner.has(function)
+            && let Some(returned) = self.runner.call(function, self.arguments(self.latest, item), self.rng.bits())
+            && self.readers.as_ref().is_some_and(|readers| returned.edits.iter().any(|edit| readers.see(edit)))
+        {
             self.keyed_at = None;
         }
     }
@@ -96,6 +135,7 @@ impl QueueDiscipline for ScriptedQueue {
     fn peek(&mut self, now: Time) -> Option<&Item> {
         self.latest = now;
         if !self.is_current(now) {
+            self.readers.iter_mut().for_each(Readers::clear);
             std::mem::take(&mut self.waiting).iter().for_each(|waiting| self.push(now, waiting.item));
             self.keyed_at = Some(now);
         }
@@ -104,11 +144,11 @@ impl QueueDiscipline for ScriptedQueue {
 
     fn dequeue(&mut self, now: Time) -> Option<Item> {
         self.peek(now)?;
-        self.waiting.pop().inspect(|item| self.notify("dequeued", item))
+        self.waiting.pop().inspect(|item| self.on_leave(item))
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
-        self.waiting.remove(task).inspect(|item| self.notify("dequeued", item))
+        self.waiting.remove(task).inspect(|item| self.on_leave(item))
     }
 
     fn len(&self) -> usize {
@@ -130,10 +170,14 @@ impl QueueDiscipline for ScriptedQueue {
 
     /// A decision asks for the first few that wait, whose keys are known, and for running tasks. Only a view asks for others.
     fn key(&self, now: Time, item: &Item) -> i64 {
-        let waiting = self.waiting.iter().take(CANDIDATES + 1).find(|waiting| waiting.item.task == item.task);
+        let waiting = self
+            .waiting
+            .iter()
+            .take(CANDIDATES + 1)
+            .find(|waiting| waiting.item.mark == item.mark && waiting.item.task == item.task);
         let known = waiting.filter(|_| self.is_current(now)).map(|waiting| waiting.key);
-        let key = known.unwrap_or_else(|| self.compute(now, item).unwrap_or_default().0);
-        score(f64::from_bits(flipped(key).cast_unsigned()))
+        let key = known.unwrap_or_else(|| self.compute(now, item).map(|(key, _)| key).unwrap_or_default());
+        score(f64::from_bits(flipped(key[0]).cast_unsigned()))
     }
 
     fn set_chance(&mut self, chance: Rng) {

@@ -19,9 +19,13 @@ fn units(thousandths: impl Into<u64>) -> Datum {
     Datum::Real(thousandths.into() as f64 / 1e3)
 }
 
-/// A task that entered its queue as number `turn`.
+/// A task that entered its queue as number `turn`. A queue is not told its key.
 #[must_use]
 pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
+    keyed_task(script, item, turn, Datum::Unit)
+}
+
+fn keyed_task(script: &Script, item: &Item, turn: i64, key: Datum) -> Datum {
     let fields = vec![
         seconds(item.work.0),
         seconds(item.remaining.0),
@@ -34,6 +38,9 @@ pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
         Datum::Text(script.class(item.left.class().index()).to_owned()),
         units(item.demand.cpu),
         units(item.demand.memory),
+        Datum::Text(script.tenant(item.tenant.0.into()).to_owned()),
+        if item.period == Duration::LONGEST { Datum::Real(NEVER) } else { seconds(item.period.0) },
+        key,
         Datum::Integer(item.task.0.into()),
     ];
     Datum::Record(Record::Task, fields)
@@ -59,7 +66,8 @@ pub(super) fn requested(script: &Script, request: &Request, shown: Option<&Item>
         mark: 0,
         unspent: Duration::ZERO,
     };
-    task(script, shown.filter(|item| item.task == request.task).unwrap_or(&bare), request.task.0.into())
+    let item = shown.filter(|item| item.task == request.task).unwrap_or(&bare);
+    keyed_task(script, item, request.task.0.into(), Datum::Text(request.key.to_string()))
 }
 
 /// A node.

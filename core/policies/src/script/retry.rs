@@ -28,9 +28,9 @@ impl Delays {
     /// As [`Schedule::delay`].
     pub fn delay(&mut self, turn: Turn, left: f64) -> Option<f64> {
         Schedule::ENDLESS.delay(turn, left)?;
-        let value = self.0.call("delay", vec![Datum::Integer(turn.retry.into())], turn.draw.to_bits());
+        let value = self.0.call("delay", vec![Datum::Integer(turn.retry.into())], turn.draw.to_bits())?.value;
         let seconds =
-            self.0.number("delay", &value.filter(|it| *it != Datum::Unit)?, 0.0, "seconds from 0 up, or ()")?;
+            self.0.number("delay", &Some(value).filter(|it| *it != Datum::Unit)?, 0.0, "seconds from 0 up, or ()")?;
         Some(score(seconds) as f64).filter(|delay| *delay < left.min(crate::clock::LONGEST as f64))
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Fault, Role, Script, meter};
 use crate::hint::{nearest, short};
-use crate::interpreter::{self, Call, Datum, Function, Outline, Reply, Request, Returned};
+use crate::interpreter::{self, Call, Datum, Function, Outline, Reply, Request, Returned, State};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::sync::Arc;
@@ -15,8 +15,11 @@ const OPERATIONS_PER_ENTRY: u64 = 200;
 pub(super) struct Runner {
     role: Role,
     pub script: Script,
-    functions: Arc<Result<Vec<Function>, Fault>>,
-    state: Vec<Datum>,
+    outline: Arc<Result<Outline, Fault>>,
+    /// `None` once a call that may change it has failed, which ends the run.
+    state: Option<State>,
+    /// True until the lines that the top level prints were passed on.
+    is_new: Cell<bool>,
     /// The line that gave the last value, for the error if that is refused.
     returned_at: Cell<u32>,
 }
@@ -26,10 +29,10 @@ pub(super) fn outline(role: Role, script: &Script) -> Result<Outline, Fault> {
     let outline = match interpreter::ask(request(script, None)) {
         Reply::Outline(outline) => outline,
         Reply::Failed(fault) => return Err(fault),
-        Reply::Returned(_) => unreachable!("no function was called"),
+        Reply::Returned(_) | Reply::Aborted(..) => unreachable!("no function was called"),
     };
     for (place, (name, arguments)) in role.functions().iter().enumerate() {
-        let signature = format!("fn {name}({})", arguments.join(", "));
+        let signature = signature(name, arguments);
         let near = |function: &&Function| nearest(&function.name, &[name]).is_some();
         let named = || outline.functions.iter().filter(|function| function.name == *name);
         match named().next() {
@@ -46,17 +49,21 @@ pub(super) fn outline(role: Role, script: &Script) -> Result<Outline, Fault> {
     Ok(outline)
 }
 
+pub(super) fn signature(name: &str, arguments: &[&str]) -> String {
+    format!("fn {name}({})", arguments.join(", "))
+}
+
 fn request<'a>(script: &'a Script, call: Option<Call<'a>>) -> Request<'a> {
     Request { source: script.source(), params: Cow::Borrowed(script.params()), call }
 }
 
 impl Runner {
     pub fn new(role: Role, script: &Script) -> Self {
-        let (functions, state) = match outline(role, script) {
-            Ok(Outline { functions, state, .. }) => (Ok(functions), state),
-            Err(fault) => (Err(fault), Vec::new()),
-        };
-        Self { role, script: script.clone(), functions: Arc::new(functions), state, returned_at: Cell::new(0) }
+        let mut outline = outline(role, script);
+        let first = outline.as_mut().map(|outline| std::mem::take(&mut outline.state));
+        let state = Some(State::new(first.unwrap_or_default()));
+        let (is_new, returned_at) = (Cell::new(true), Cell::new(0));
+        Self { role, script: script.clone(), outline: Arc::new(outline), state, is_new, returned_at }
     }
 
     pub fn has(&self, function: &str) -> bool {
@@ -64,37 +71,43 @@ impl Runner {
     }
 
     fn line(&self, function: &str) -> Option<u32> {
-        Some(self.functions.as_deref().ok()?.iter().find(|it| it.name == function)?.line)
+        Some(self.outline.as_ref().as_ref().ok()?.functions.iter().find(|it| it.name == function)?.line)
     }
 
     /// Calls a function that may change the state and draw random numbers; `None` after an error.
-    pub fn call(&mut self, function: &str, arguments: Vec<Datum>, chance: u64) -> Option<Datum> {
-        let Returned { value, state, .. } = self.run(function, arguments, Some(chance))?;
-        self.state = state;
-        Some(value)
+    pub fn call(&mut self, function: &str, arguments: Vec<Datum>, chance: u64) -> Option<Returned> {
+        // The interpreter edits the state in place only if it has the one reference.
+        let state = self.state.take_if(|_| !meter::has_failed())?;
+        let mut returned = self.run(function, arguments, state, Some(chance))?;
+        self.state = Some(std::mem::take(&mut returned.state));
+        Some(returned)
     }
 
     /// Calls a function that may do neither.
     pub fn ask(&self, function: &str, arguments: Vec<Datum>) -> Option<Returned> {
-        self.run(function, arguments, None)
+        self.run(function, arguments, self.state.clone().filter(|_| !meter::has_failed())?, None)
     }
 
-    fn run(&self, function: &str, arguments: Vec<Datum>, chance: Option<u64>) -> Option<Returned> {
-        if meter::has_failed() {
-            return None;
+    fn run(&self, function: &str, arguments: Vec<Datum>, state: State, chance: Option<u64>) -> Option<Returned> {
+        match &*self.outline {
+            Ok(outline) if self.is_new.get() => self.is_new.set(!meter::print(self.role, &outline.printed)),
+            Ok(_) => {}
+            Err(fault) => return self.fail(function, fault.clone()),
         }
         let entries = arguments.iter().map(|it| if let Datum::List(list) = it { list.len() as u64 } else { 0 });
         let operations = OPERATIONS + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
-        let call = Call { function, arguments, state: Cow::Borrowed(&self.state), chance, operations };
-        let fault = match self.functions.as_ref().as_ref().map(|_| interpreter::ask(request(&self.script, Some(call))))
-        {
-            Ok(Reply::Returned(returned)) if meter::spend(returned.operations) => {
+        let call = Call { function, arguments, state, chance, operations };
+        let reply = interpreter::ask(request(&self.script, Some(call)));
+        if let Reply::Returned(Returned { printed, .. }) | Reply::Aborted(_, printed) = &reply {
+            meter::print(self.role, printed);
+        }
+        let fault = match reply {
+            Reply::Returned(returned) if meter::spend(returned.operations) => {
                 self.returned_at.set(returned.line);
                 return Some(returned);
             }
-            Ok(Reply::Failed(fault)) => fault,
-            Ok(_) => Fault::new(0, format!("{function} took too many operations at one moment of simulated time")),
-            Err(fault) => fault.clone(),
+            Reply::Aborted(fault, _) | Reply::Failed(fault) => fault,
+            _ => Fault::new(0, format!("{function} took too many operations at one moment of simulated time")),
         };
         self.fail(function, fault)
     }

@@ -6,12 +6,13 @@
 use super::World;
 use super::scheduler::policies::Choice;
 use crate::clock::Time;
-use crate::interpreter::Datum;
+use crate::interpreter::{Datum, PRINTED_MAX};
 use crate::policy::{Family, Policy};
 use crate::queue::{Item, QueueDiscipline};
 use crate::scenario::Problem;
-use crate::script::{Halt, Role, meter, records};
+use crate::script::{Halt, Printed, Role, meter, records};
 use crate::trace::AnySink;
+use std::sync::Arc;
 
 /// So many operations take about as long as a step without a script.
 const OPERATIONS_PER_STEP: u64 = 16;
@@ -30,21 +31,23 @@ pub(super) struct Scripts {
     /// Operations at that moment, and the tasks that had arrived before it.
     spent: u64,
     arrived: u64,
+    /// The first lines, and 1 more if there were more. Checkpoints share them.
+    printed: Arc<Vec<Printed>>,
 }
 
-/// Tells the script of a policy the names of the classes.
-pub(super) fn name_classes<F: Family>(policy: &mut Policy<F>, classes: &[String]) {
+/// Tells the script of a policy the names of the classes and tenants.
+pub(super) fn name_classes<F: Family>(policy: &mut Policy<F>, classes: &[String], tenants: &[String]) {
     if let Some(script) = policy.slot_mut() {
-        *script = script.knowing(classes);
+        *script = script.knowing(classes, tenants);
     }
 }
 
 impl Choice {
-    pub(super) fn name_classes(&mut self, classes: &[String]) {
+    pub(super) fn name_classes(&mut self, classes: &[String], tenants: &[String]) {
         match self {
-            Self::Queue(policy) => name_classes(policy, classes),
-            Self::Balance(policy) => name_classes(policy, classes),
-            Self::Place(policy) => name_classes(policy, classes),
+            Self::Queue(policy) => name_classes(policy, classes, tenants),
+            Self::Balance(policy) => name_classes(policy, classes, tenants),
+            Self::Place(policy) => name_classes(policy, classes, tenants),
             Self::Predict(_) => {}
         }
     }
@@ -65,6 +68,18 @@ impl World {
         self.script_fault().map_or(Ok(()), |halt| Err(Problem { path: String::new(), message: halt.to_string() }))
     }
 
+    /// The first 1,000 lines that scripts have written with `print` and `debug`. They are no part of the trace.
+    #[must_use]
+    pub fn script_output(&self) -> &[Printed] {
+        self.scripts.as_ref().map_or(&[], |scripts| &scripts.printed[..scripts.printed.len().min(PRINTED_MAX)])
+    }
+
+    /// True when scripts have written more than [`World::script_output`] keeps.
+    #[must_use]
+    pub fn is_script_output_cut(&self) -> bool {
+        self.scripts.as_ref().is_some_and(|scripts| scripts.printed.len() > PRINTED_MAX)
+    }
+
     /// Bounds the scripts that a view calls.
     pub(super) fn viewing<T>(look: impl FnOnce() -> T) -> T {
         meter::aside(OPERATIONS_PER_VIEW, look)
@@ -79,10 +94,13 @@ impl World {
             meter::start((OPERATIONS_PER_MOMENT + OPERATIONS_PER_ARRIVAL * arrivals).saturating_sub(scripts.spent));
             // With its scripts taken out, the world steps as any other.
             let (before, stepped) = (self.counts.arrived, self.go(until, 1, sink) == 1);
-            let (spent, halt) = meter::stop(self.now);
+            let meter::Reading { spent, halt, printed } = meter::stop(self.now);
             self.scripts = None; // an alarm may have scheduled another script
             if self.now != scripts.moment {
-                *scripts = Scripts { moment: self.now, arrived: before, ..Scripts::default() };
+                (scripts.moment, scripts.spent, scripts.arrived) = (self.now, 0, before);
+            }
+            for line in printed.into_iter().take(PRINTED_MAX + 1 - scripts.printed.len()) {
+                Arc::make_mut(&mut scripts.printed).push(line);
             }
             scripts.spent += spent;
             scripts.halt = halt;
@@ -99,7 +117,13 @@ impl World {
     /// first node, and of the first autoscaler's last look. A name without a value is left out.
     #[must_use]
     pub fn script_values(&self, role: Role) -> Vec<(&'static str, String)> {
-        let script = self.regime.policies.script(role).cloned().unwrap_or_default().knowing(&self.setup.classes);
+        let script = self
+            .regime
+            .policies
+            .script(role)
+            .cloned()
+            .unwrap_or_default()
+            .knowing(&self.setup.classes, &self.setup.tenants);
         let task = Self::viewing(|| self.next_item()).map(|item| records::task(&script, &item, item.mark));
         let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node);
         let shown: Vec<_> = task.into_iter().chain(node).chain(self.scripted_metrics()).collect();

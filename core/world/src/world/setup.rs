@@ -149,9 +149,9 @@ impl Setup {
             let fetch = |vertex| setup.crossing(setup.listed(vertex).1.output);
             setup.fetch = (0..setup.vertices.len()).map(fetch).collect();
         }
-        name_classes(&mut setup.policies.queue, &setup.classes);
-        name_classes(&mut setup.policies.balance, &setup.classes);
-        name_classes(&mut setup.policies.place, &setup.classes);
+        name_classes(&mut setup.policies.queue, &setup.classes, &setup.tenants);
+        name_classes(&mut setup.policies.balance, &setup.classes, &setup.tenants);
+        name_classes(&mut setup.policies.place, &setup.classes, &setup.tenants);
         Ok(setup)
     }
 

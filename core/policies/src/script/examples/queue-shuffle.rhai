@@ -2,13 +2,13 @@
 let drawn = #{};
 
 fn enqueued(task, now) {
-    drawn[`${task.id}`] = random();
+    drawn[`${task.turn}`] = random();
 }
 
 fn dequeued(task, now) {
-    drawn.remove(`${task.id}`);
+    drawn.remove(`${task.turn}`);
 }
 
 fn key(task, now) {
-    drawn[`${task.id}`]
+    drawn[`${task.turn}`]
 }

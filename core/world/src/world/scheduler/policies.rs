@@ -100,7 +100,7 @@ impl World {
 
     /// Proposes the policy change of an input.
     pub(in crate::world) fn choose(&mut self, mut choice: Choice, sink: &mut AnySink<'_>) {
-        choice.name_classes(&self.setup.classes);
+        choice.name_classes(&self.setup.classes, &self.setup.tenants);
         let family = choice.family();
         let number = self.choices.len() as u16;
         self.choices.push(choice);

@@ -1,0 +1,172 @@
+//! The state of a script: its top-level variables, which a call changes entry by entry.
+//!
+//! Clones share their values until one of them is edited, so a checkpoint costs one copy, and a call none.
+
+use super::Datum;
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// The values of a script's top-level variables.
+#[derive(Clone, Debug, Default)]
+pub struct State {
+    variables: Arc<[Datum]>,
+    /// Invariant: the sum of the variables' [`Datum::size`].
+    size: u64,
+    /// Names these values to an interpreter in another program; 0 names the script's first state.
+    pub(super) version: u64,
+}
+
+/// The key of an entry in a list or map. A path of keys starts with the index of a variable.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[allow(missing_docs)]
+pub enum Key {
+    Index(usize),
+    Name(String),
+}
+
+/// A change of one variable or entry.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Edit {
+    /// Which one.
+    pub path: Vec<Key>,
+    /// What happens to it.
+    pub change: Change,
+}
+
+/// What an [`Edit`] does.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum Change {
+    /// Replaces the entry, or adds it to a map or to the end of a list.
+    Set(Datum),
+    /// Takes it from a map or from the end of a list.
+    Unset,
+    /// Puts it into a list, whose later entries move.
+    Insert(Datum),
+    /// Takes it from a list, whose later entries move.
+    Remove,
+}
+
+impl State {
+    /// With the variables in the order of their declarations.
+    #[must_use]
+    pub fn new(variables: Vec<Datum>) -> Self {
+        Self { size: variables.iter().map(Datum::size).sum(), variables: variables.into(), version: 0 }
+    }
+
+    /// The values, in the order of their declarations.
+    #[must_use]
+    pub fn variables(&self) -> &[Datum] {
+        &self.variables
+    }
+
+    /// The entries of all variables, as [`Datum::size`] counts them.
+    #[must_use]
+    pub fn size(&self) -> u64 {
+        self.size
+    }
+
+    /// The variable or entry at a path.
+    #[must_use]
+    pub fn get(&self, path: &[Key]) -> Option<&Datum> {
+        let [Key::Index(variable), keys @ ..] = path else { return None };
+        keys.iter().try_fold(self.variables.get(*variable)?, |parent, key| match (parent, key) {
+            (Datum::List(list), Key::Index(index)) => list.get(*index),
+            (Datum::Map(map), Key::Name(name)) => map.get(name),
+            _ => None,
+        })
+    }
+
+    /// Returns the value that the edit displaces. An edit whose path leads nowhere changes nothing.
+    pub fn apply(&mut self, Edit { path, change }: Edit) -> Option<Datum> {
+        let [Key::Index(variable), keys @ ..] = &path[..] else { return None };
+        let variable = Arc::make_mut(&mut self.variables).get_mut(*variable)?;
+        let size = |value: &Datum| keys.last().map_or(0, Key::size) + value.size();
+        let added = if let Change::Set(value) | Change::Insert(value) = &change { size(value) } else { 0 };
+        let old = match (keys.split_last(), change) {
+            (None, Change::Set(value)) => Some(std::mem::replace(variable, value)),
+            (None, _) => return None,
+            (Some((key, parents)), change) => match (parents.iter().try_fold(variable, entry_mut)?, key, change) {
+                (Datum::Map(map), Key::Name(name), Change::Set(value)) => map.insert(name.clone(), value),
+                (Datum::Map(map), Key::Name(name), Change::Unset) => map.remove(name),
+                (Datum::List(list), Key::Index(index), Change::Unset | Change::Remove) => list.remove(*index),
+                (Datum::List(list), Key::Index(index), Change::Set(value)) if *index < list.len() => {
+                    Some(std::mem::replace(&mut list[*index], value))
+                }
+                (Datum::List(list), Key::Index(index), Change::Set(value) | Change::Insert(value)) => {
+                    list.insert(list.len().min(*index), value);
+                    None
+                }
+                _ => return None,
+            },
+        };
+        self.size = self.size + added - old.as_ref().map_or(0, size);
+        old
+    }
+}
+
+fn entry_mut<'a>(parent: &'a mut Datum, key: &Key) -> Option<&'a mut Datum> {
+    match (parent, key) {
+        (Datum::List(list), Key::Index(index)) => list.get_mut(*index),
+        (Datum::Map(map), Key::Name(name)) => map.get_mut(name),
+        _ => None,
+    }
+}
+
+impl Key {
+    /// What an entry with this key adds to [`Datum::size`], besides its value.
+    #[must_use]
+    pub fn size(&self) -> u64 {
+        match self {
+            Self::Index(_) => 1,
+            Self::Name(name) => 2 + name.len() as u64 / 8,
+        }
+    }
+}
+
+impl Datum {
+    /// Its entries at all depths. Those of a map count twice, and 8 bytes of text as 1.
+    #[must_use]
+    pub fn size(&self) -> u64 {
+        match self {
+            Self::List(list) => list.iter().map(|entry| 1 + entry.size()).sum(),
+            Self::Map(map) => map.iter().map(|(name, entry)| 2 + name.len() as u64 / 8 + entry.size()).sum(),
+            Self::Text(text) => text.len() as u64 / 8,
+            _ => 0,
+        }
+    }
+}
+
+/// The hash of a part of the state. An edit can change what a read saw only if their cells intersect.
+///
+/// Each path has 2 cells: its content, which changes with every edit at or below it, and its identity, which changes when it is
+/// replaced. A read sees the content of its path and the identities of that path's parents. A collision of hashes makes a
+/// result be computed again, and never keeps a stale one.
+pub type Cell = u64;
+
+/// The cells of a read of the value at a path. The empty path reads the whole state.
+pub fn cells_read(path: &[Key]) -> impl Iterator<Item = Cell> {
+    contents(path).enumerate().map(|(depth, content)| if depth == path.len() { content } else { !content })
+}
+
+impl Edit {
+    /// The cells that it changes.
+    pub fn cells(&self) -> impl Iterator<Item = Cell> {
+        let moves_entries = matches!(self.change, Change::Insert(_) | Change::Remove);
+        let path = &self.path[..self.path.len().saturating_sub(moves_entries.into())];
+        contents(path).chain(contents(path).last().map(|content| !content))
+    }
+}
+
+/// FNV-1a of each prefix of a path, from the empty one on.
+fn contents(path: &[Key]) -> impl Iterator<Item = Cell> {
+    const START: u64 = 0xcbf2_9ce4_8422_2325;
+    let mix = |hash: u64, part: u64| (hash ^ part).wrapping_mul(0x0000_0100_0000_01b3);
+    let longer = path.iter().scan(START, move |hash, key| {
+        *hash = match key {
+            Key::Index(index) => mix(mix(*hash, 256), *index as u64),
+            Key::Name(name) => name.bytes().map(u64::from).fold(mix(*hash, 257), mix),
+        };
+        Some(*hash)
+    });
+    std::iter::once(START).chain(longer)
+}

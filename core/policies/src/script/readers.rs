@@ -1,0 +1,35 @@
+//! What the keys of waiting tasks have read of a script's state, which tells whether an edit outdates any of them.
+
+use crate::interpreter::{Cell, Edit};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Default)]
+pub(super) struct Readers {
+    by_turn: BTreeMap<i64, Vec<Cell>>,
+    /// Invariant: how often each cell occurs in `by_turn`, and never 0.
+    counts: BTreeMap<Cell, u32>,
+}
+
+impl Readers {
+    pub fn insert(&mut self, turn: i64, cells: Vec<Cell>) {
+        cells.iter().for_each(|cell| *self.counts.entry(*cell).or_default() += 1);
+        self.by_turn.insert(turn, cells);
+    }
+
+    pub fn remove(&mut self, turn: i64) {
+        for cell in self.by_turn.remove(&turn).into_iter().flatten() {
+            if let Some(count @ 2..) = self.counts.remove(&cell) {
+                self.counts.insert(cell, count - 1);
+            }
+        }
+    }
+
+    pub fn clear(&mut self) {
+        *self = Self::default();
+    }
+
+    /// True when the edit changes what one of them has read.
+    pub fn see(&self, edit: &Edit) -> bool {
+        edit.cells().any(|cell| self.counts.contains_key(&cell))
+    }
+}

@@ -1,0 +1,145 @@
+//! The uses of state variables that touch single entries, such as `seen[name] = now` or `recent.len()`.
+//!
+//! They are found in the syntax tree. Any other use loads its whole variable, which is always right and takes linear time.
+
+use rhai::{AST, ASTFlags, ASTNode, Expr, FnCallExpr, Position, Stmt};
+use std::collections::BTreeMap;
+
+/// The methods that `place` implements, with their numbers of arguments.
+pub const METHODS: [(&str, usize); 10] = [
+    ("len", 0),
+    ("is_empty", 0),
+    ("contains", 1),
+    ("get", 1),
+    ("set", 2),
+    ("push", 1),
+    ("pop", 0),
+    ("shift", 0),
+    ("insert", 2),
+    ("remove", 1),
+];
+
+/// The prefixes of the names of Rhai's other methods that take a list or map for changing it.
+const MUTATORS: &str =
+    "append,pad,clear,truncate,chop,reverse,splice,split,for_each,dedup,sort,order,drain,retain,mixin,fill_with,call";
+
+/// How an expression uses a variable: it follows `depth` keys, and then does something.
+#[derive(Clone, Copy)]
+pub struct Access {
+    pub depth: usize,
+    pub action: Action,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub enum Action {
+    Read,
+    Assign,
+    /// `+=`, which appends to a list.
+    Add,
+    /// One of [`METHODS`].
+    Method,
+}
+
+/// By the position of the variable's name.
+pub type Accesses = BTreeMap<Position, Access>;
+
+pub fn find(ast: &AST, state: &[String]) -> Accesses {
+    let own: Vec<_> = ast.iter_functions().map(|function| function.name).collect();
+    let mut all = Accesses::new();
+    ast.walk(&mut |path: &[ASTNode]| {
+        if let [parents @ .., ASTNode::Expr(variable @ Expr::Variable(named, _, position))] = path
+            && state.iter().any(|name| *name == *named.1)
+            && let Some(access) = classify(variable, &named.1, parents, &own)
+        {
+            all.insert(*position, access);
+        }
+        true
+    });
+    all
+}
+
+/// The variable whose access begins when a node starts to run. Rhai reports no start of a variable that is assigned to.
+pub fn subject<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
+    let expression = match node {
+        ASTNode::Expr(expression) => expression,
+        ASTNode::Stmt(Stmt::Assignment(assignment)) => &assignment.1.lhs,
+        _ => return None,
+    };
+    if let Expr::Variable(named, _, position) = expression { Some((&named.1, *position)) } else { None }
+}
+
+/// `own` names the script's functions, which hide Rhai's.
+fn classify(variable: &Expr, name: &str, parents: &[ASTNode], own: &[&str]) -> Option<Access> {
+    let (operand, parents, (depth, method)) = match parents {
+        [outer @ .., ASTNode::Expr(chain @ (Expr::Index(parts, ..) | Expr::Dot(parts, ..)))]
+            if std::ptr::eq(&parts.lhs, variable) =>
+        {
+            // In `a[b][c]`, the tree has `b` on the left of a link, although it is a key.
+            let is_link = matches!(outer.last(), Some(ASTNode::Expr(outer)) if next_link(outer).is_some_and(|link| std::ptr::eq(link, *chain)));
+            if is_link {
+                return None;
+            }
+            (*chain, outer, follow(chain))
+        }
+        _ => (variable, parents, (0, None)),
+    };
+    let is_implemented = |name: &str, count: usize| METHODS.contains(&(name, count)) && !own.contains(&name);
+    let action = match (method, parents.last()) {
+        (Some(method), _) if is_implemented(&method.name, method.args.len()) => Action::Method,
+        (Some(method), _) => {
+            let mut mutators = MUTATORS.split(',').chain(METHODS.map(|(name, _)| name));
+            (!mutators.any(|prefix| method.name.starts_with(prefix))).then_some(Action::Read)?
+        }
+        (None, Some(ASTNode::Stmt(Stmt::Assignment(assignment)))) if std::ptr::eq(&assignment.1.lhs, operand) => {
+            let is_add = assignment.0.get_op_assignment_info().is_some_and(|(_, _, _, syntax, ..)| syntax == "+=");
+            if is_add && (depth > 0 || is_apart(&assignment.1.rhs, name)) { Action::Add } else { Action::Assign }
+        }
+        // `key in map` is `contains(map, key)`.
+        (None, Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))))
+            if ["contains", "len"].contains(&&*call.name)
+                && std::ptr::eq(&call.args[0], operand)
+                && is_implemented(&call.name, call.args.len() - 1)
+                && call.args[1..].iter().all(|argument| is_apart(argument, name)) =>
+        {
+            Action::Method
+        }
+        _ => Action::Read,
+    };
+    (depth > 0 || matches!(action, Action::Add | Action::Method)).then_some(Access { depth, action })
+}
+
+/// The rest of a chain of keys and methods, if more than one follows.
+fn next_link(chain: &Expr) -> Option<&Expr> {
+    let (Expr::Index(parts, flags, _) | Expr::Dot(parts, flags, _)) = chain else { return None };
+    let continues = matches!(parts.rhs, Expr::Index(..) | Expr::Dot(..)) && !flags.intersects(ASTFlags::BREAK);
+    continues.then_some(&parts.rhs)
+}
+
+/// The number of keys before a chain's first method, and that method.
+fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
+    let mut depth = 0;
+    loop {
+        let next = next_link(chain);
+        let step = match (chain, next) {
+            (Expr::Dot(..), Some(Expr::Index(parts, ..) | Expr::Dot(parts, ..))) => Some(&parts.lhs),
+            (Expr::Dot(parts, ..), None) => Some(&parts.rhs),
+            _ => None,
+        };
+        if let Some(Expr::MethodCall(method, _)) = step {
+            return (depth, Some(method));
+        }
+        depth += 1;
+        let Some(next) = next else { return (depth, None) };
+        chain = next;
+    }
+}
+
+/// True when an operand can run in the middle of an access: it neither reaches the variable nor leaves a loop.
+fn is_apart(operand: &Expr, name: &str) -> bool {
+    operand.walk(&mut Vec::new(), &mut |path: &[ASTNode]| match path.last() {
+        Some(ASTNode::Expr(Expr::Variable(named, ..))) => named.1 != name,
+        Some(ASTNode::Expr(Expr::FnCall(call, _)) | ASTNode::Stmt(Stmt::FnCall(call, _))) => !call.capture_parent_scope,
+        Some(ASTNode::Stmt(Stmt::BreakLoop(..))) => false,
+        _ => true,
+    })
+}

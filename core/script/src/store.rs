@@ -1,0 +1,89 @@
+//! The state during one call, with what the call has read and edited.
+
+use crate::data::{ENTRIES, is_too_deep, kept, size};
+use crate::faults::{NESTED, STATE_IS_READ_ONLY, too_large};
+use rhai::Dynamic;
+use switchyard_base::interpreter::{Cell, Change, Datum, Edit, Fault, Key, State, cells_read};
+
+/// The most entries of the state. Every queue and every checkpoint has a copy.
+pub const STATE_MAX: u64 = 40_000;
+/// A call that reads more cells counts as one that reads the whole state.
+const READS_MAX: usize = 32;
+
+#[derive(Default)]
+pub struct Store {
+    pub state: State,
+    pub is_pure: bool,
+    pub edits: Vec<Edit>,
+    /// The entries in `edits`.
+    logged: u64,
+    /// Of a pure call; at most 1 more than [`READS_MAX`].
+    reads: Vec<Cell>,
+}
+
+impl Store {
+    pub fn new(state: State, is_pure: bool) -> Self {
+        Self { state, is_pure, ..Self::default() }
+    }
+
+    /// Records that the call's result depends on the value at a path.
+    pub fn note_read(&mut self, path: &[Key]) {
+        if self.is_pure {
+            for cell in cells_read(path) {
+                if self.reads.len() <= READS_MAX && !self.reads.contains(&cell) {
+                    self.reads.push(cell);
+                }
+            }
+        }
+    }
+
+    pub fn take_reads(&mut self) -> Vec<Cell> {
+        if self.reads.len() > READS_MAX { cells_read(&[]).collect() } else { std::mem::take(&mut self.reads) }
+    }
+
+    /// True once the edits are as long as a list may be. Variables are then loaded whole, which bounds the log and the state.
+    pub fn is_log_full(&self) -> bool {
+        self.logged > ENTRIES as u64
+    }
+
+    pub fn check_writable(&self) -> Result<(), Fault> {
+        if self.is_pure { Err(Fault::new(0, STATE_IS_READ_ONLY)) } else { Ok(()) }
+    }
+
+    /// Stores a value by [`Change::Set`] or [`Change::Insert`].
+    pub fn put(&mut self, path: Vec<Key>, value: &Dynamic, change: fn(Datum) -> Change) -> Result<(), Fault> {
+        if is_too_deep(value, path.len() - 1) {
+            return Err(Fault::new(0, NESTED));
+        }
+        // Rhai shares equal texts and the state does not, so the size is checked before the copy is made.
+        let size = size(value);
+        if size > STATE_MAX {
+            return Err(too_large(STATE_MAX));
+        }
+        self.logged += size;
+        self.edit(path, change(kept(value)?));
+        Ok(())
+    }
+
+    /// Returns the value that the edit displaces.
+    pub fn edit(&mut self, path: Vec<Key>, change: Change) -> Option<Datum> {
+        self.logged += path.iter().map(Key::size).sum::<u64>();
+        let edit = Edit { path, change };
+        self.edits.push(edit.clone());
+        self.state.apply(edit)
+    }
+
+    /// Ends a call: stores the variables that it has loaded and changed, by their indices, and checks the bound of the state.
+    pub fn finish(&mut self, loaded: &[(usize, &Dynamic)]) -> Result<(), Fault> {
+        if loaded.iter().map(|(_, value)| size(value)).sum::<u64>() > STATE_MAX {
+            return Err(too_large(STATE_MAX));
+        }
+        for &(index, value) in loaded {
+            let value = kept(value)?;
+            if self.state.variables().get(index) != Some(&value) {
+                self.edit(vec![Key::Index(index)], Change::Set(value));
+            }
+        }
+        if self.state.size() > STATE_MAX { Err(too_large(STATE_MAX)) } else { Ok(()) }
+    }
+}

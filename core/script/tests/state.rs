@@ -1,0 +1,263 @@
+//! The state of a script: its entries behave as those of Rhai's own lists and maps, and a call does not cost its size.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![allow(clippy::unwrap_used)]
+#![allow(unsafe_code)] // an allocator that counts
+
+use std::alloc::{GlobalAlloc, Layout, System};
+use std::borrow::Cow;
+use std::cell::Cell;
+use switchyard_base::interpreter::{Call, Datum, Reply, Request, Returned, State, remote};
+use switchyard_script::{serve, serve_remote};
+
+/// Counts the bytes that a thread allocates, which include every copy that Rhai makes.
+struct Counting;
+
+thread_local! {
+    static ALLOCATED: Cell<usize> = const { Cell::new(0) };
+    static SENT: Cell<usize> = const { Cell::new(0) };
+}
+
+// SAFETY: the system's allocator does all the work.
+unsafe impl GlobalAlloc for Counting {
+    unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
+        ALLOCATED.set(ALLOCATED.get() + layout.size());
+        // SAFETY: as the caller promises.
+        unsafe { System.alloc(layout) }
+    }
+
+    unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
+        // SAFETY: as the caller promises.
+        unsafe { System.dealloc(pointer, layout) }
+    }
+}
+
+#[global_allocator]
+static ALLOCATOR: Counting = Counting;
+
+type Interpreter = fn(Request<'_>) -> Reply;
+
+/// As the page asks.
+fn through_bytes(request: Request<'_>) -> Reply {
+    let send = |message: &remote::Message<'_>| {
+        let there = postcard::to_allocvec(message).unwrap();
+        let back = postcard::to_allocvec(&serve_remote(postcard::from_bytes(&there).unwrap())).unwrap();
+        SENT.set(SENT.get() + there.len() + back.len());
+        postcard::from_bytes(&back).ok()
+    };
+    remote::ask(request, send).unwrap()
+}
+
+#[derive(Clone)]
+struct Instance {
+    ask: Interpreter,
+    source: String,
+    state: State,
+}
+
+impl Instance {
+    fn new(ask: Interpreter, source: String) -> Self {
+        match ask(Request { source: &source, params: Cow::default(), call: None }) {
+            Reply::Outline(outline) => Self { ask, source, state: State::new(outline.state) },
+            other => panic!("{source}: {other:?}"),
+        }
+    }
+
+    /// Calls a function of 1 argument. One whose name starts with `peek` is pure.
+    fn call(&mut self, function: &str, argument: i64) -> Result<Returned, String> {
+        let (state, chance) = (std::mem::take(&mut self.state), (!function.starts_with("peek")).then_some(1));
+        let call =
+            Some(Call { function, arguments: vec![Datum::Integer(argument)], state, chance, operations: 100_000 });
+        match (self.ask)(Request { source: &self.source, params: Cow::default(), call }) {
+            Reply::Returned(mut returned) => {
+                self.state = std::mem::take(&mut returned.state);
+                Ok(returned)
+            }
+            Reply::Aborted(fault, _) => Err(fault.message),
+            other => panic!("{other:?}"),
+        }
+    }
+}
+
+const VARIABLES: &str =
+    r#"let l = [10, 20, 30]; let e = []; let m = #{a: 1, b: "xy", l: [3, 1, [2]], m: #{c: 2.5}}; let n = 5;"#;
+
+const READS: &[&str] = &[
+    "[l[0], l[-1], l[n - 4], l.len(), l.len, l.is_empty, e.is_empty(), len(l), m.len(), m.is_empty(), m.len]",
+    "[l.get(1), l.get(3), l.get(-2), l.get(-9), e.get(0), e.get(-1)]",
+    r#"[m.a, m["a"], m.z, m.get("b"), m.get("z"), m.l[2][0], m["m"]["c"], m.m.c, m.l, m.b[1], m?.z?.y, n[0]]"#,
+    r#"["a" in m, "z" in m, "z" !in m, "c" in m.m, 20 in l, 7 in l, m.contains("l"), m.l.contains(1)]"#,
+    "[m.l[m.a], m.l[l.len() - 2], l[m.l[1]], m.l[[2][0]][0], m.l[l[0] - 9]]",
+    "[m.a.to_string(), m.m.keys(), m.l.get(2).len(), m.l.map(|x| type_of(x)), type_of(m.l), m.l.type_of(), `${m.m}`]",
+    "let sum = 0; for x in l { sum += x; } sum + l[0] + l.len()",
+    "let l = [1]; l.push(2); l",
+    "let copy = m.l; copy.push(9); [copy, m.l.len()]",
+];
+
+const WRITES: &[&str] = &[
+    r#"l[0] = 1; l[-1] += 2; m.a *= 3; m["z"] = [1]; m.m.d = 4; m.l[2][0] -= 1; m.b += "z"; m.b[0] = 'q'; n[1] = true;"#,
+    r#"l.push(4); l += 5; l += [6, 7]; m.l += [[8]]; m.l[2].push(9); m += #{a: 2, k: 3}; m.m += #{j: 1}; m.a += 1;"#,
+    "[l.pop(), l.shift(), e.pop(), e.shift(), m.l.pop(), m.l.shift()]",
+    r#"[l.remove(1), l.remove(-1), l.remove(5), l.remove(-5), m.remove("a"), m.remove("z"), m.m.remove("c")]"#,
+    "l.insert(1, 1); l.insert(-1, 2); l.insert(99, 3); l.insert(-99, 4); e.insert(-1, 5);",
+    r#"l.set(1, 1); l.set(-1, 2); l.set(3, 3); l.set(-9, 4); e.set(0, 5); m.set("z", 6);"#,
+    "l.push(1); l.reverse(); l.push(2); m.l.pop(); m.l.sort(); m.m.clear(); m.l.push(0);",
+    "m.l.split(1)[0]",
+    "m.l.pop().push(7); m.get(\"l\").push(8); push(m.l, 9); push(l, 9);",
+    "l += l; l += l.len(); l.push(l.pop() + l[0]); m.l += m.l; m.l.pop() in m.l",
+    "for i in 0..3 { l += if i == 1 { continue } else { i }; } l",
+    "m.z = m; m.z.a = 7; m = m.z; m.a += 1;",
+];
+
+const MISTAKES: &[&str] = &[
+    "l[3]",
+    "l[-4]",
+    "l[0.5]",
+    "m[1]",
+    r#""x" in m.b"#,
+    "m.z.y",
+    "m.get(1)",
+    r#"l.get("a")"#,
+    "m.z += 1",
+    "m.z.y = 1",
+    "l[3] = 1",
+    "m.push(1)",
+    "m += 1",
+    "m.f = 0..2;",
+];
+
+/// The value of some statements and the variables after them, or their error.
+fn outcome(ask: Interpreter, top: &str, local: &str, body: &str) -> Result<Datum, String> {
+    let source =
+        format!("{top}\nfn f(x) {{ {local} let value = {{ {body} }}; if x == 0 {{ value }} else {{ [l, e, m, n] }} }}");
+    let mut instance = Instance::new(ask, source);
+    let value = instance.call("f", 0)?.value;
+    let state = &instance.state;
+    assert_eq!(state.size(), state.variables().iter().map(Datum::size).sum::<u64>(), "{body}");
+    let after = match top {
+        "" => instance.call("f", 1)?.value,
+        _ => Datum::List(state.variables().iter().cloned().collect()),
+    };
+    Ok(Datum::List([value, after].into()))
+}
+
+#[test]
+fn state_variables_behave_as_local_ones() {
+    for body in READS.iter().chain(WRITES).chain(MISTAKES) {
+        let local = outcome(serve, "", VARIABLES, body);
+        assert_eq!(local.is_err(), MISTAKES.contains(body), "{body}: {local:?}");
+        for ask in [serve, through_bytes] {
+            assert_eq!(outcome(ask, VARIABLES, "", body), local, "{body}");
+        }
+    }
+}
+
+#[test]
+fn a_pure_call_reads_the_same_and_cannot_write() {
+    let peek = |body: &str| Instance::new(serve, format!("{VARIABLES} fn peek(x) {{ {body} }}")).call("peek", 0);
+    for body in READS {
+        let impure = Instance::new(serve, format!("{VARIABLES} fn f(x) {{ {body} }}")).call("f", 0);
+        assert_eq!(peek(body).map(|it| it.value), impure.map(|it| it.value), "{body}");
+    }
+    for body in ["n = 1", "l[0] = 1", "m.m.c += 1", "l += 1", "l.push(1)", "e.pop()", "m.l.clear()", "m.b[0] = 'q'"] {
+        assert!(peek(body).unwrap_err().starts_with("the state cannot be changed here"), "{body}");
+    }
+}
+
+#[test]
+fn a_function_of_the_script_gets_the_list_itself() {
+    let source = "let l = [1, 2]; fn contains(list, x) { list + [x] } fn f(x) { contains(l, x) }";
+    let expected = Datum::List([1, 2, 3].map(Datum::Integer).into());
+    assert_eq!(Instance::new(serve, source.to_owned()).call("f", 3).unwrap().value, expected);
+}
+
+#[test]
+fn a_call_costs_at_most_twice_as_much_with_100_times_the_state() {
+    let source = r#"let m = #{}; let l = []; let deep = #{m: #{}, l: [[]]};
+        fn fill(i) { m[`${i}`] = i; l.push(i); deep.m[`${i}`] = i; deep.l[0] += i; }
+        fn churn(i) {
+            let k = `${i}`;
+            m[k] += 1; m.x = m.remove(k); m.set(k, l.shift()); l += i; l[0] = l.pop(); l.push(l[-1]);
+            deep.m[k] = deep.l[0].shift(); deep.l[0].push(i);
+        }
+        fn peek(i) { let k = `${i}`; [m[k], m.get(k), k in m, k in deep.m, m.len(), l[i], l.len, deep.l[0][i].abs()] }"#;
+    for ask in [serve, through_bytes] {
+        let cost = |entries: i64| {
+            let mut instance = Instance::new(ask, source.to_owned());
+            (0..entries).for_each(|index| drop(instance.call("fill", index).unwrap()));
+            let before = [ALLOCATED.get(), SENT.get()];
+            let calls = (0..20).flat_map(|index| [("churn", index), ("peek", index)]);
+            let operations: u64 = calls.map(|(name, index)| instance.call(name, index).unwrap().operations).sum();
+            [operations as usize, ALLOCATED.get() - before[0], SENT.get() - before[1]]
+        };
+        let (small, large) = (cost(30), cost(3_000));
+        assert!(small.iter().zip(large).all(|(small, large)| large <= 2 * small), "{small:?} and {large:?}");
+    }
+}
+
+#[test]
+fn clones_of_a_state_go_their_own_ways() {
+    let source = "let l = []; fn add(x) { l.push(x); } fn peek(x) { l }";
+    for ask in [serve, through_bytes] {
+        let mut first = Instance::new(ask, source.to_owned());
+        let mut unused = first.clone();
+        first.call("add", 1).unwrap();
+        let (mut second, mut checkpoint) = (first.clone(), first.clone());
+        for number in [2, 3] {
+            first.call("add", number).unwrap();
+            second.call("add", -number).unwrap();
+        }
+        for (instance, expected) in
+            [(&mut first, &[1, 2, 3][..]), (&mut second, &[1, -2, -3]), (&mut checkpoint, &[1]), (&mut unused, &[])]
+        {
+            assert_eq!(
+                instance.call("peek", 0).unwrap().value,
+                Datum::List(expected.iter().copied().map(Datum::Integer).collect())
+            );
+        }
+    }
+}
+
+#[test]
+fn an_edit_that_changes_the_value_of_a_pure_call_meets_its_reads() {
+    let terms =
+        ["l[0]", "l[-1]", "l.get(3)", "l.len", "m.z", "m.m", "m.l[1]", r#""z" in m"#, "m.keys()", "n", "7 in l"];
+    let edits = [
+        "l.shift()",
+        "l.pop()",
+        "l.push(7)",
+        "l[2] = 0",
+        "m.z = 1",
+        "m.m.c = 0",
+        "m.l = [0, 0]",
+        "m.l.insert(0, 5)",
+        "n += 1",
+    ];
+    let mut independent = 0;
+    for (term, edit) in terms.into_iter().flat_map(|term| edits.map(|edit| (term, edit))) {
+        let mut instance = Instance::new(serve, format!("{VARIABLES} fn peek(x) {{ {term} }} fn f(x) {{ {edit}; }}"));
+        let (before, edits) = (instance.call("peek", 0).unwrap(), instance.call("f", 0).unwrap().edits);
+        if !edits.iter().any(|edit| edit.cells().any(|cell| before.reads.contains(&cell))) {
+            assert_eq!(instance.call("peek", 0).unwrap().value, before.value, "{term} after {edit}");
+            independent += 1;
+        }
+    }
+    assert!(independent > 60, "{independent}");
+}
+
+#[test]
+fn the_state_stays_within_its_bounds() {
+    let long = format!("for i in 0..5000 {{ m[`${{i}}`] = \"{}\"; }}", "a".repeat(10_000));
+    for (body, expected) in [
+        ("for i in 0..5000 { l.push(i); }", "a text, list or map is longer than 20000"),
+        ("for i in 0..5000 { m[`${x} ${i}`] = i; }", "the state has more than 40000 entries"),
+        (&long, "more than 100000 operations"),
+        ("l.pad(19000, 0); m.a = l; m.b = l;", "the state has more than 40000 entries"),
+        ("m.a = [m.a];", "lists and maps are nested too deeply"),
+        ("if x == 0 { l.pad(19000, 0); m.l = l; } else { loop { let copy = m.l; } }", "more than 100000 operations"),
+    ] {
+        let mut instance = Instance::new(serve, format!("let l = []; let m = #{{}}; fn f(x) {{ {body} }}"));
+        let error = (0..20).find_map(|round| instance.call("f", round).err()).expect(body);
+        assert!(error.starts_with(expected), "{}: {error}", &body[..body.len().min(60)]);
+    }
+}
