@@ -19,6 +19,7 @@ mod notes;
 mod output;
 mod progress;
 mod race;
+mod scripts;
 #[cfg(test)]
 mod reference;
 mod run;

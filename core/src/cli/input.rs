@@ -6,6 +6,7 @@ mod several;
 pub use several::files;
 
 use super::memory;
+use super::scripts::ScriptFile;
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
 use std::fs::{self, File};
@@ -18,7 +19,6 @@ use switchyard::import::{self, Format, Imported, Incoming};
 use switchyard::link::{self, Link};
 use switchyard::race;
 use switchyard::scenario::{Scenario, TEXT_LIMIT};
-use switchyard::script::{Role, Script, sliders};
 
 /// What errors call a file.
 pub fn name(file: &str) -> String {
@@ -115,52 +115,45 @@ pub struct Overrides {
     until: Option<String>,
     /// Override a field of the scenario, such as nodes.0.count=4 or queue=sjf (short for policies.queue=sjf). Repeatable
     #[arg(long = "set", value_name = "PATH=VALUE", value_parser = assignment)]
-    sets: Vec<(String, String)>,
+    sets: Vec<Assignment>,
     /// Use a Rhai script as a policy, such as queue=mine.rhai; the families are queue, balance, place, retry and autoscaler.
     /// Repeatable
-    #[arg(long = "script", value_name = "FAMILY=FILE", value_parser = script)]
-    scripts: Vec<Scripted>,
+    #[arg(long = "script", value_name = "FAMILY=FILE", value_parser = ScriptFile::parse)]
+    pub scripts: Vec<ScriptFile>,
 }
 
-/// The overrides that put a script in force. What a scenario expects is about its own policies, and is dropped.
 #[derive(Clone)]
-struct Scripted(Vec<(String, String)>);
-
-fn script(text: &str) -> Result<Scripted, String> {
-    let (family, file) = text.split_once('=').unwrap_or_default();
-    let role =
-        Role::of_key(family.trim()).ok_or("expected queue, balance, place, retry or autoscaler, then = and a file")?;
-    let script = Script::new(&saved_text(file).map_err(|error| format!("{error:#}"))?);
-    sliders(role, &script).map_err(|fault| fault.to_string())?;
-    let needed = match role {
-        Role::Balance => Some(("policies.place", "balancer")),
-        Role::Place => Some(("policies.binding", "late")),
-        _ => None,
-    };
-    let (path, policy) = (format!("policies.{}", role.key()), serde_json::json!({ "script": script }).to_string());
-    let all = [(&*path, &*policy), ("expect", "{}")].into_iter().chain(needed);
-    Ok(Scripted(all.map(|(path, value)| (path.to_owned(), value.to_owned())).collect()))
+struct Assignment {
+    path: String,
+    value: String,
+    /// The script that `value` names.
+    file: Option<ScriptFile>,
 }
 
-fn assignment(text: &str) -> Result<(String, String), String> {
-    match text.split_once('=') {
-        Some((path, value)) => Ok((race::full_path(path.trim()), value.to_owned())),
-        None => Err("expected path=value, such as policies.queue=sjf".to_owned()),
-    }
+fn assignment(text: &str) -> Result<Assignment, String> {
+    let (path, value) = text.split_once('=').ok_or("expected path=value, such as policies.queue=sjf")?;
+    let path = race::full_path(path.trim());
+    let file = ScriptFile::named(&path, value, saved_text).map_err(|error| format!("{error:#}"))?;
+    Ok(Assignment { path, value: value.to_owned(), file })
 }
 
 impl Overrides {
     /// Paths and values.
     pub fn pairs(&self) -> Vec<(&str, &str)> {
-        let sets = self
-            .scripts
-            .iter()
-            .flat_map(|scripted| &scripted.0)
-            .chain(&self.sets)
-            .map(|(path, value)| (path.as_str(), value.as_str()));
+        let sets =
+            self.sets.iter().map(|set| (&*set.path, &**set.file.as_ref().map_or(&set.value, |file| &file.policy)));
+        self.scripts.iter().flat_map(ScriptFile::pairs).chain(sets).chain(self.run_pairs()).collect()
+    }
+
+    /// The same for a reader: a script file by its name.
+    pub fn shown_pairs(&self) -> Vec<(&str, &str)> {
+        let scripts = self.scripts.iter().flat_map(|file| [(&*file.path, &*file.name)].into_iter().chain(file.needs()));
+        scripts.chain(self.sets.iter().map(|set| (&*set.path, &*set.value))).chain(self.run_pairs()).collect()
+    }
+
+    fn run_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         let until = self.until.as_deref().map(|until| ("until", until));
-        let seed = self.seed.as_deref().map(|seed| ("seed", seed));
-        sets.chain(until).chain(seed).collect()
+        until.into_iter().chain(self.seed.as_deref().map(|seed| ("seed", seed)))
     }
 }
 

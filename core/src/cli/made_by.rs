@@ -11,12 +11,17 @@ use switchyard::scenario::Scenario;
 /// The library's, with the places that it has in the command line's formats.
 #[derive(Serialize)]
 #[serde(transparent)]
-pub struct MadeBy<'a>(pub document::MadeBy<'a>);
+pub struct MadeBy<'a>(
+    pub document::MadeBy<'a>,
+    /// The overrides in a line of text, which has no room for the sources of scripts.
+    #[serde(skip)]
+    pub Vec<(&'a str, &'a str)>,
+);
 
 impl<'a> MadeBy<'a> {
     /// `scenario` is `None` for an experiment of the laboratory, which has no policies.
     pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
-        Self(document::MadeBy::new(source, overrides.pairs(), scenario))
+        Self(document::MadeBy::new(source, overrides.pairs(), scenario), overrides.shown_pairs())
     }
 
     /// The same table of CSV with one more column, `made_by`, which has JSON in its first row. Readers of CSV know no comments.
@@ -34,7 +39,7 @@ impl<'a> MadeBy<'a> {
 /// One line for the end of a text.
 impl fmt::Display for MadeBy<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let line = self.0.line(&super::input::name(self.0.source));
+        let line = document::MadeBy::new(self.0.source, self.1.clone(), None).line(&super::input::name(self.0.source));
         f.write_str(&output::harmless(&line).replace('\n', " "))
     }
 }

@@ -2,7 +2,7 @@
 
 use super::input::{self, Overrides};
 use super::made_by::MadeBy;
-use super::{backlog, memory, notes, output, progress};
+use super::{backlog, memory, notes, output, progress, scripts};
 use anyhow::{Context as _, Result};
 use clap::error::ErrorKind;
 use clap::{Args, CommandFactory as _, ValueEnum};
@@ -17,7 +17,7 @@ pub struct Options {
     /// A file (scenario, SWF, CSV, WfCommons, DOT, Compose, Kubernetes), `-` for standard input, the key of a built-in
     /// scenario, or a shared link
     scenario: String,
-    /// Add a lane for each value, such as queue=fcfs,sjf. If repeated, a lane for each combination; at most 6 lanes
+    /// Add a lane for each value, such as queue=fcfs,sjf,mine.rhai. If repeated, a lane for each combination; at most 6 lanes
     /// [default: the lanes of a shared race, the scenario's `lanes`, or the protocols under its `compare`]
     #[arg(long = "policy", value_name = "PATH=VALUES", value_parser = race::axis)]
     axes: Vec<Axis>,
@@ -66,10 +66,12 @@ const PARTS: u64 = 1_000;
 pub fn race(options: &Options) -> Result<ExitCode> {
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
-    let found = input::scenario(&options.scenario, &options.overrides.pairs())?;
+    let mut found = input::scenario(&options.scenario, &options.overrides.pairs())?;
     let scenario = found.scenario;
     let name = || input::name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
+    // Only the user's own flags name files: the lanes of a link or a scenario may come from anyone.
+    settings.iter_mut().try_for_each(|setting| scripts::inline(setting, input::saved_text))?;
     if settings.is_empty() {
         settings = found.lanes;
     }
@@ -87,19 +89,21 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         super::Cli::command().error(ErrorKind::MissingRequiredArgument, message).exit();
     }
     let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&scenario));
-    let notes = {
-        let lanes = race::lanes(&scenario, &settings).with_context(name)?;
-        notes::of_lanes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.scenario)))
-    };
+    let lanes = race::lanes(&scenario, &settings).with_context(name)?;
+    let scenarios = lanes.iter().map(|lane| &lane.scenario);
+    found.notes.extend(scripts::replaced(&options.overrides.scripts, scenarios.clone()));
+    found.notes.extend(scripts::silenced(scenarios).filter(|_| options.sweep.is_some()));
+    let notes = notes::of_lanes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.scenario)));
     let mut out;
     match &options.sweep {
         None => {
-            let race = Race::new(&scenario, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
             if backlog::check_offered(&scenario).is_err() {
                 // The lanes may shed the load that the scenario does not.
-                let lanes = race::lanes(&scenario, &settings).with_context(name)?;
                 lanes.iter().try_for_each(|lane| backlog::check_offered(&lane.scenario)).with_context(name)?;
             }
+            scripts::show_output_of_lanes(&lanes).with_context(name)?;
+            drop(lanes); // each has a copy of the tasks
+            let race = Race::new(&scenario, &settings, options.seeds.unwrap_or(1)).with_context(name)?;
             let table = watched(|tell| race.finish(tell)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
@@ -109,6 +113,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             }
         }
         Some(Loads(rhos)) => {
+            drop(lanes);
             let sweep = Sweep::new(&scenario, &settings, rhos.clone(), options.seeds.unwrap_or(5));
             let sweep = sweep.with_context(name)?;
             let curves = watched(|tell| sweep.finish(tell)).with_context(name)?;

@@ -7,7 +7,7 @@ use super::made_by::MadeBy;
 use super::store::Keeper;
 use super::watch::otlp::Traces;
 use super::watch::{self, Watch};
-use super::{lab, notes, output, progress};
+use super::{lab, notes, output, progress, scripts};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
 use drive::Run;
@@ -111,6 +111,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return experiment(options, source);
     }
     let mut found = input::scenario_of_all(&options.sources, &options.overrides.pairs())?;
+    found.notes.extend(scripts::replaced(&options.overrides.scripts, std::iter::once(&found.scenario)));
     let notes = notes::of_run(&found.notes, &found.scenario);
     let world = World::new(&found.scenario).with_context(|| input::name(source))?;
     if options.stop_when.is_none() {

@@ -16,6 +16,7 @@ mod work;
 
 use super::made_by::MadeBy;
 use super::notes::Noted;
+use super::scripts::ScriptFile;
 use super::{memory, output, store};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, ValueEnum};
@@ -34,6 +35,10 @@ const PARTS_MAX: u32 = 100_000;
 pub struct Options {
     /// The plan: a YAML file that names a scenario, the fields to vary, and the number of seeds
     plan: PathBuf,
+    /// Use a Rhai script as a policy in every setting, such as queue=mine.rhai. To compare scripts, name their files under the
+    /// plan's `vary`. Repeatable
+    #[arg(long = "script", value_name = "FAMILY=FILE", value_parser = ScriptFile::parse)]
+    scripts: Vec<ScriptFile>,
     /// The SQLite database. Trials that it already has are not run again [default: the plan's name with .db]
     #[arg(long, value_name = "FILE")]
     store: Option<PathBuf>,
@@ -118,7 +123,7 @@ fn part(text: &str) -> Result<Part, String> {
 pub fn sweep(options: &Options) -> Result<ExitCode> {
     let threads = options.threads.map_or_else(super::cores, NonZeroUsize::get);
     memory::allow_threads(threads);
-    let sweep = Sweep::read(&options.plan)?;
+    let sweep = Sweep::read(&options.plan, &options.scripts)?;
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {
         output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
         return Ok(ExitCode::SUCCESS);
@@ -142,7 +147,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let conclusion = conclusion::of(&sweep.design, &trials).context("trials are missing")?;
     conclusion.keep(&mut db, trials.sweep).with_context(named)?;
     let plan = options.plan.to_string_lossy();
-    let made_by = MadeBy(document::MadeBy::new(&plan, Vec::new(), None));
+    let made_by = MadeBy(document::MadeBy::new(&plan, Vec::new(), None), Vec::new());
     let signed = |table: String| -> Result<String> {
         let mut signed = Vec::new();
         made_by.in_csv(&mut signed)?.write_all(table.as_bytes())?;

@@ -25,6 +25,7 @@ mod pipes_cli;
 mod released;
 mod resilience;
 mod schema;
+mod scripts_cli;
 mod shiviz_cli;
 mod slurm_cli;
 mod store_cli;

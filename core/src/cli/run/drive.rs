@@ -48,6 +48,7 @@ impl Run {
         self.go_watched(Time::NEVER, sink, &mut pause)?;
         self.watch.finish(&self.world);
         self.progress.finish_and_clear();
+        crate::cli::scripts::show_output(&self.world, None);
         Ok(self.world.check_scripts()?)
     }
 
@@ -78,7 +79,9 @@ impl Run {
                 break;
             }
             self.go(look, sink, pause)?;
-            self.world.check_scripts()?;
+            if self.world.script_fault().is_some() {
+                return Ok(());
+            }
             self.watch.look(&self.world);
         }
         self.go(to, sink, pause)

@@ -1,11 +1,12 @@
 //! A sweep's plan: its file format, and the scenarios that it expands to.
 
+use crate::cli::scripts::{self, ScriptFile};
 use crate::cli::{input, memory, notes};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
 use switchyard::export::database::{Design, SETTINGS_MAX, Stop};
@@ -31,6 +32,9 @@ struct Plan {
     figures: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     stop: Option<Stop>,
+    /// The texts of script files by their names, for a plan that travels without them.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    scripts: BTreeMap<String, String>,
 }
 
 pub struct Sweep {
@@ -45,10 +49,11 @@ pub struct Sweep {
 }
 
 impl Sweep {
-    pub fn read(file: &Path) -> Result<Self> {
+    /// `files` are put in force before what the plan sets.
+    pub fn read(file: &Path, files: &[ScriptFile]) -> Result<Self> {
         let name = file.to_str().context("the plan's name is not in UTF-8")?;
         let text = input::text(name)?;
-        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")));
+        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), files);
         read().with_context(|| name.to_owned())
     }
 
@@ -62,13 +67,25 @@ impl Sweep {
         self.design.key(&self.scenario)
     }
 
-    fn of(plan: Plan, folder: &Path) -> Result<Self> {
+    fn of(mut plan: Plan, folder: &Path, files: &[ScriptFile]) -> Result<Self> {
         ensure!(plan.version == 1, "version: this program reads plans of version 1, not {}", plan.version);
         let beside = folder.join(&plan.scenario);
         let source = beside.to_str().filter(|_| beside.is_file()).unwrap_or(&plan.scenario);
-        let common = setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
-        let input::Found { scenario: base, notes, .. } =
-            input::scenario(source, &pairs(&common)).context("scenario")?;
+        let mut read = |name: &str| {
+            if let Some(text) = plan.scripts.get(name) {
+                return Ok(text.clone());
+            }
+            let text = input::saved_text(&folder.join(name).to_string_lossy())?;
+            plan.scripts.insert(name.to_owned(), text.clone());
+            Ok(text)
+        };
+        let mut common = setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
+        scripts::inline(&mut common, &mut read).context("set")?;
+        // The design has the scripts' texts, so an edited script starts a new sweep.
+        let mut settings = settings(&plan.vary).context("vary")?;
+        settings.iter_mut().try_for_each(|setting| scripts::inline(setting, &mut read)).context("vary")?;
+        let sets: Vec<_> = files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
+        let input::Found { scenario: base, mut notes, .. } = input::scenario(source, &sets).context("scenario")?;
         let title = [&plan.title, &base.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
         // The design has the released keys, so that both spellings are the same sweep.
         let released = |name: &String| figure(name).map_or_else(|_| name.clone(), |it| it.key.to_owned());
@@ -76,7 +93,7 @@ impl Sweep {
         let design = Design {
             title: title.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
-            settings: settings(&plan.vary).context("vary")?,
+            settings,
             figures: if keys.is_empty() { vec!["turnaround_mean".to_owned()] } else { keys },
             first_seed: base.seed.to_string(),
             seeds: plan.seeds,
@@ -88,6 +105,8 @@ impl Sweep {
         let figures = design.figures.iter().map(|key| figure(key)).collect::<Result<_>>()?;
         let under = |setting: &Setting| under(&base, setting).with_context(|| format!("vary: {}", setting.name));
         let scenarios = design.settings.iter().map(under).collect::<Result<Vec<_>>>()?;
+        notes.extend(scripts::replaced(files, scenarios.iter()));
+        notes.extend(scripts::silenced(scenarios.iter()));
         let notes = notes::of_lanes(&notes, design.settings.iter().map(|setting| &setting.name).zip(&scenarios));
         Ok(Self { design, scenario: base.to_yaml(), scenarios, figures, notes, plan })
     }

@@ -1,0 +1,126 @@
+//! Script files as policies, and what scripts print.
+
+use super::{input, output};
+use anyhow::{Context as _, Result};
+use switchyard::clock::Time;
+use switchyard::race::{Lane, Setting};
+use switchyard::scenario::Scenario;
+use switchyard::script::{Printed, Role, Script, sliders};
+use switchyard::world::World;
+
+/// Steps between 2 looks at whether a run has printed all that is kept.
+const STEPS: u64 = 20_000;
+
+/// A script file that replaces a policy.
+#[derive(Clone)]
+pub struct ScriptFile {
+    role: Role,
+    script: Script,
+    pub name: String,
+    pub path: String,
+    /// The policy, as the value of `path`.
+    pub policy: String,
+}
+
+impl ScriptFile {
+    /// Compiles the text of a file.
+    pub fn new(role: Role, name: &str, source: &str) -> Result<Self> {
+        let script = Script::new(source);
+        sliders(role, &script).with_context(|| input::name(name))?;
+        let policy = serde_json::json!({ "script": script }).to_string();
+        Ok(Self { role, script, name: name.to_owned(), path: format!("policies.{}", role.key()), policy })
+    }
+
+    /// Reads the value of `--script`.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let (family, name) = text.split_once('=').unwrap_or_default();
+        let role = Role::of_key(family.trim())
+            .ok_or("expected queue, balance, place, retry or autoscaler, then = and a file")?;
+        input::saved_text(name).and_then(|source| Self::new(role, name, &source)).map_err(|error| format!("{error:#}"))
+    }
+
+    /// The file that an override such as `policies.queue=mine.rhai` names, with the text that `read` gives for its name.
+    pub fn named(path: &str, value: &str, read: impl FnOnce(&str) -> Result<String>) -> Result<Option<Self>> {
+        let name = serde_json::from_str(value).unwrap_or_else(|_| value.trim().trim_matches('\'').to_owned());
+        let role = path.strip_prefix("policies.").and_then(Role::of_key).filter(|_| name.ends_with(".rhai"));
+        role.map(|role| Self::new(role, &name, &read(&name)?)).transpose()
+    }
+
+    /// What else the script needs in order to be called.
+    pub fn needs(&self) -> Option<(&'static str, &'static str)> {
+        match self.role {
+            Role::Balance => Some(("policies.place", "balancer")),
+            Role::Place => Some(("policies.binding", "late")),
+            _ => None,
+        }
+    }
+
+    /// The overrides of `--script`. What a scenario expects is about its own policies, and is dropped.
+    pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+        [(&*self.path, &*self.policy), ("expect", "{}")].into_iter().chain(self.needs())
+    }
+}
+
+/// Replaces the names of script files in a setting by their scripts. The setting keeps its name.
+pub fn inline(setting: &mut Setting, mut read: impl FnMut(&str) -> Result<String>) -> Result<()> {
+    for (path, value) in &mut setting.sets {
+        if let Some(file) = ScriptFile::named(path, value, &mut read)? {
+            *value = file.policy;
+        }
+    }
+    Ok(())
+}
+
+/// A note for each file of `--script` that none of the scenarios runs.
+pub fn replaced<'a>(files: &[ScriptFile], scenarios: impl Iterator<Item = &'a Scenario> + Clone) -> Vec<String> {
+    let is_replaced = |file: &&ScriptFile| {
+        let mut in_force = scenarios.clone().filter_map(|scenario| scenario.policies.script(file.role));
+        in_force.all(|script| script.source() != file.script.source())
+    };
+    let note = |file: &ScriptFile| {
+        let (family, name) = (file.role.key(), &file.name);
+        output::harmless(&format!(
+            "--script {family}={name} has no effect, because {} is replaced in every run; to compare it, \
+             name the file among the values of {family}",
+            file.path
+        ))
+    };
+    files.iter().filter(is_replaced).map(note).collect()
+}
+
+/// Writes what the scripts of a run have printed to standard error.
+pub fn show_output(world: &World, lane: Option<&str>) {
+    let lane = lane.map(|name| format!("{name}, ")).unwrap_or_default();
+    for Printed { role, text, at, .. } in world.script_output() {
+        output::say(output::harmless(&format!("[{lane}{} at {at}] {text}", role.key())).replace('\n', "\\n"));
+    }
+    if world.is_script_output_cut() {
+        output::note(format_args!("only the first {} lines of print and debug are shown", world.script_output().len()));
+    }
+}
+
+/// The same for the first seed of each lane. A race keeps no worlds, so a lane that may print is run once more.
+pub fn show_output_of_lanes(lanes: &[Lane]) -> Result<()> {
+    for lane in lanes.iter().filter(|lane| may_print(&lane.scenario)) {
+        let mut world = World::new(&lane.scenario)?;
+        while !world.is_script_output_cut() && !world.run_some(Time::NEVER, STEPS, &mut ()) {}
+        show_output(&world, Some(&lane.setting.name));
+    }
+    Ok(())
+}
+
+/// The note of a command that has too many runs to show what they print.
+pub fn silenced<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
+    scenarios.any(may_print).then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())
+}
+
+fn may_print(scenario: &Scenario) -> bool {
+    let first = Role::ALL.into_iter().filter_map(|role| scenario.policies.script(role));
+    let of_sources = scenario.workload.iter().filter_map(|source| source.retry.as_ref()?.script());
+    let steps = scenario.script.iter().chain(scenario.alarms.iter().flat_map(|alarm| &alarm.then));
+    let later = steps.filter_map(|step| step.input.replaced()?.1);
+    let lines = first.chain(of_sources).chain(later).flat_map(|script| script.source().lines());
+    lines
+        .filter(|line| !line.trim_start().starts_with("//"))
+        .any(|line| line.contains("print(") || line.contains("debug("))
+}

@@ -1,0 +1,216 @@
+//! Scripts on the command line: their cost, notes and printed lines, and their files in races and sweeps.
+
+#![cfg(not(target_arch = "wasm32"))]
+#![cfg(feature = "cli")]
+
+use serde_json::Value;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use switchyard::clock::Time;
+use switchyard::scenario::Scenario;
+use switchyard::script::{Role, Script};
+use switchyard::trace::Fingerprint;
+use switchyard::world::World;
+
+const THREE: &str = "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 9s}, {work: 2s}]}]}";
+const SJF: &str = "fn key(task, now) { task.work }";
+const LJF: &str = "fn key(task, now) { -task.work }";
+
+/// A new folder with these files and `three.yaml`.
+fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("scripts").join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).unwrap();
+    files.iter().chain(&[("three.yaml", THREE)]).for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
+    folder
+}
+
+/// Standard output and standard error.
+fn switchyard(folder: &Path, line: &str) -> (String, String) {
+    let output =
+        Command::new(env!("CARGO_BIN_EXE_switchyard")).args(line.split(' ')).current_dir(folder).output().unwrap();
+    (String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap())
+}
+
+fn scripted(scenario: &str, role: Role, source: &str) -> Scenario {
+    switchyard::script::install();
+    Scenario::parse(scenario).unwrap().scripted(role, Script::new(source))
+}
+
+fn finished(scenario: &Scenario) -> (World, Fingerprint) {
+    let (mut world, mut fingerprint) = (World::new(scenario).unwrap(), Fingerprint::default());
+    world.run(Time::NEVER, &mut fingerprint);
+    assert_eq!(world.script_fault(), None);
+    (world, fingerprint)
+}
+
+fn backlog(tasks: u32) -> String {
+    let source = format!(
+        "{{limit: {tasks}, arrivals: {{deterministic: {{every: 1ms}}}}, service: {{exponential: {{mean: 1s}}}}}}"
+    );
+    format!("{{version: 1, nodes: [{{}}], workload: [{source}]}}")
+}
+
+fn shuffle() -> &'static str {
+    Role::Queue.examples().find(|example| example.key == "shuffle").unwrap().source
+}
+
+/// The operations of scripts count as steps.
+#[test]
+fn a_queue_with_an_entry_for_each_task_takes_linear_time() {
+    let [few, many] = [40, 400].map(|tasks| finished(&scripted(&backlog(tasks), Role::Queue, shuffle())).0.steps());
+    assert!(many <= 11 * few, "{few} and {many} steps");
+}
+
+#[test]
+fn kept_keys_give_the_schedule_of_keys_that_are_always_computed_again() {
+    let hooks = "let served = #{}; let order = []; let tick = 0;
+        fn enqueued(task, now) { tick += 1; order.push(task.turn); }
+        fn dequeued(task, now) { tick += 1; order.shift(); served[`${task.id % 3}`] = (served[`${task.id % 3}`] ?? 0) + task.work; }";
+    for key in
+        ["served[`${task.id % 3}`] ?? 0", "(task.turn * order.len()) % 7", "(task.turn * (order.get(1) ?? 1)) % 5"]
+    {
+        let fingerprint = |first: &str| {
+            let source = format!("{hooks} fn key(task, now) {{ {first} {key} }}");
+            finished(&scripted(&backlog(30), Role::Queue, &source)).1.value()
+        };
+        assert_eq!(fingerprint(""), fingerprint("tick;"), "{key}");
+    }
+}
+
+#[test]
+fn attempts_of_one_task_may_wait_in_one_queue() {
+    let twins = "version: 1
+until: 40s
+nodes: [{count: 2}]
+workload: [{limit: 20, arrivals: {poisson: {rate: 3}}, service: {fixed: 1s}}]
+policies: {detect: {heartbeat: 200ms, timeout: 1s}}
+network: {latency: {exponential: {mean: 100ms}}, loss: 0.2}
+script: [{at: 2s, crash: w1}, {at: 2.2s, restart: w1}, {at: 4s, crash: w2}, {at: 4.1s, restart: w2}]";
+    let faults = |source: &str| {
+        let fault = |seed| {
+            let mut world = World::new(&Scenario { seed, ..scripted(twins, Role::Queue, source) }).unwrap();
+            world.run(Time::NEVER, &mut ());
+            world.script_fault().map(ToString::to_string)
+        };
+        (1..=20).filter_map(fault).collect::<String>()
+    };
+    assert_eq!(faults(shuffle()), "");
+    assert!(faults(&shuffle().replace("task.turn", "task.id")).contains("keep state under task.turn"));
+}
+
+#[test]
+fn a_list_as_a_key_breaks_ties_and_a_task_has_its_tenant_period_and_key() {
+    let tasks = "[{work: 1s}, {work: 1s, tenant: b}, {work: 2s, tenant: a}, {work: 3s, tenant: b, period: 4s, key: k}]";
+    let scenario = format!("{{version: 1, nodes: [{{}}], workload: [{{tasks: {tasks}}}]}}");
+    let printed = |role, source| {
+        let (world, _) = finished(&scripted(&scenario, role, source));
+        world.script_output().iter().map(|line| line.text.clone()).collect::<Vec<_>>()
+    };
+    let queue = r#"fn key(task, now) { [if task.tenant == "a" { 1 } else { 0 }, -task.work] } fn dequeued(task, now) { print(task.work); }"#;
+    assert_eq!(printed(Role::Queue, queue).last().unwrap(), "2.0");
+    let balance = "fn pick(task, nodes) { print(`${task.tenant} ${min(task.period, 99.0)} ${task.key}`); nodes[0] }";
+    assert_eq!(printed(Role::Balance, balance)[2..], ["a 99.0 T3", "b 4.0 k"]);
+}
+
+#[test]
+fn what_is_never_called_gets_a_note_with_the_likely_function() {
+    let never = |name: &str| format!("the function {name:?} in line 2 is never called");
+    let meant = |name: &str, meant: &str| format!("{}; the simulation calls {meant}", never(name));
+    for (line, expected) in [
+        ("fn preemtive() { true }", meant("preemtive", "fn preemptive()")),
+        ("fn is_preemptive() { true }", meant("is_preemptive", "fn preemptive()")),
+        ("fn onEnqueue(task, now) {}", meant("onEnqueue", "fn enqueued(task, now)")),
+        ("fn dequeue(task, now) {}", meant("dequeue", "fn dequeued(task, now)")),
+        ("fn pick(task, nodes) { nodes[0] }", never("pick")),
+        (
+            "const preemptive = true;",
+            "the value \"preemptive\" in line 2 is never read; the simulation calls fn preemptive()".to_owned(),
+        ),
+        ("const quantum = 2; const spare = 1; fn quantum(task) { quantum }", String::new()),
+        ("fn a(x) { x } fn b() { 1 } fn quantum(task) { loop { break [b()].map(a).map(|x| x)[0]; } }", String::new()),
+    ] {
+        let notes = scripted(THREE, Role::Queue, &format!("{SJF}\n{line}")).notes();
+        assert!(notes.iter().all(|note| note.path == "policies.queue"));
+        assert_eq!(notes.into_iter().map(|note| note.reason).collect::<String>(), expected);
+    }
+    let both = format!("{SJF} fn pick(task, nodes) {{ nodes[0] }}");
+    assert_eq!(scripted(THREE, Role::Queue, &both).scripted(Role::Balance, Script::new(&both)).notes(), []);
+}
+
+#[test]
+fn printed_lines_go_to_standard_error_bounded_and_harmless() {
+    let folder = folder(
+        "print",
+        &[
+            ("quiet.rhai", SJF),
+            (
+                "loud.rhai",
+                &format!(r#"print("top"); {SJF} fn dequeued(task, now) {{ debug(task.work); print("\x1b[2J\nx"); }}"#),
+            ),
+            ("endless.rhai", "fn key(task, now) { loop { print(1); } }"),
+        ],
+    );
+    let run = |file: &str| switchyard(&folder, &format!("run three.yaml --script queue={file}"));
+    let ((quiet, _), (loud, said)) = (run("quiet.rhai"), run("loud.rhai"));
+    assert_eq!(loud.replace("loud", "quiet"), quiet);
+    assert!(quiet.ends_with("from three.yaml, policies.queue=quiet.rhai\n"), "{quiet}");
+    assert!(
+        said.starts_with("[queue at 0s] top\n") && said.ends_with("[queue at 3s] 9.0\n[queue at 3s] \\u001b[2J\\nx\n"),
+        "{said}"
+    );
+    let (_, said) = run("endless.rhai");
+    assert_eq!(said.matches("] 1\n").count(), 1_000);
+    assert!(said.contains("only the first 1000 lines") && said.contains("does a loop never end?"));
+    let (_, said) = switchyard(&folder, "race three.yaml --policy queue=loud.rhai,fcfs --seeds 3");
+    assert_eq!(said.matches("[loud.rhai, queue at 3s] 9.0").count(), 1, "{said}");
+}
+
+#[test]
+fn script_files_are_lanes_of_a_race() {
+    let folder = folder("race", &[("sjf.rhai", SJF), ("ljf.rhai", LJF), ("bad.rhai", "fn kye(task, now) { 0 }")]);
+    let (json, _) =
+        switchyard(&folder, "race three.yaml --policy queue=sjf.rhai,ljf.rhai --lane queue=sjf --format json");
+    let lanes = serde_json::from_str::<Value>(&json).unwrap()["lanes"].take();
+    assert_eq!([&lanes[0]["name"], &lanes[1]["name"]], ["sjf.rhai", "ljf.rhai"]);
+    assert!(lanes[0]["figures"] == lanes[2]["figures"] && lanes[0]["figures"] != lanes[1]["figures"]);
+    for (line, expected) in [
+        ("race three.yaml --policy queue=bad.rhai,sjf", "bad.rhai: line 1 of the script"),
+        ("race three.yaml --policy queue=none.rhai,sjf", "none.rhai cannot be opened"),
+        (
+            "race three.yaml --script queue=sjf.rhai --policy queue=fcfs,sjf",
+            "note: --script queue=sjf.rhai has no effect",
+        ),
+        ("run three.yaml --script queue=sjf.rhai --set queue=ljf.rhai", "note: --script queue=sjf.rhai has no effect"),
+        (
+            "run three.yaml --script queue=sjf.rhai --set script=[{\"at\":0,\"set_queue\":\"fcfs\"}]",
+            "replaces it at time 0",
+        ),
+        ("run three.yaml --set autoscaler=hpa", "there is no autoscaler policy \"hpa\": expected a script"),
+    ] {
+        let (_, said) = switchyard(&folder, line);
+        assert!(said.contains(expected), "{line}: {said}");
+    }
+    assert_eq!(switchyard(&folder, "race three.yaml --script queue=sjf.rhai --lane as-is --lane queue=fcfs").1, "");
+}
+
+#[test]
+fn a_sweep_of_script_files_depends_on_their_texts_and_travels_with_them() {
+    let plan = "{version: 1, scenario: three.yaml, seeds: 2, vary: {queue: [mine.rhai, fcfs]}}";
+    let speeds = "{version: 1, scenario: three.yaml, seeds: 2, vary: {nodes.0.speed: [1, 2]}}";
+    let folder = folder("sweep", &[("plan.yaml", plan), ("speeds.yaml", speeds), ("mine.rhai", SJF)]);
+    for line in ["sweep plan.yaml", "sweep speeds.yaml --script queue=mine.rhai"] {
+        let ran = |source: &str| {
+            fs::write(folder.join("mine.rhai"), source).unwrap();
+            switchyard(&folder, line).1.split(',').next().unwrap().to_owned()
+        };
+        assert_eq!([SJF, SJF, LJF].map(ran), ["ran 4 trials", "ran 0 trials", "ran 4 trials"], "{line}");
+    }
+    let (manifest, _) = switchyard(&folder, "sweep plan.yaml --on kubernetes --image i --volume v");
+    let objects: Value = switchyard::scenario::from_text(&manifest).unwrap();
+    let data = &objects["items"][0]["data"];
+    let away = self::folder("away", &["plan.yaml", "scenario.yaml"].map(|name| (name, data[name].as_str().unwrap())));
+    fs::copy(folder.join("plan.db"), away.join("plan.db")).unwrap();
+    assert!(switchyard(&away, "sweep plan.yaml").1.starts_with("ran 0 trials"));
+}
