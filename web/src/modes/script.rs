@@ -15,6 +15,7 @@ use code::Code;
 use rivals::Comparison;
 use std::rc::Rc;
 use switchyard::script::{self, Role, Script, Slider};
+use switchyard_picture::numbers::stamp;
 use switchyard_picture::script::words;
 use switchyard_picture::text::{Text, example_title};
 use wasm_bindgen_futures::spawn_local;
@@ -23,6 +24,9 @@ use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with,
 
 /// Its styles come with its code, so a first view fetches neither.
 const SHEET: &str = include_str!("../../../static/script.css");
+
+/// How many printed lines the editor shows.
+const PRINTED_LINES: usize = 50;
 
 /// The desk.
 #[inline(never)]
@@ -94,8 +98,27 @@ fn editor(scene: &Scene, writing: &Writing, script: Option<&Script>, sliders: &[
             </header>
             <Code key={writing.role.key()} source={Rc::clone(&writing.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
             <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
+            { printed(scene, writing.role) }
             { names::sliders(scene, sliders) }
         </section>
+    }
+}
+
+/// The last lines that the script has printed up to the moment that is shown.
+fn printed(scene: &Scene, role: Role) -> Html {
+    let session = scene.frame.session();
+    let world = session.world();
+    let own: Vec<_> = world.script_output().iter().filter(|line| line.role == role).collect();
+    let last = &own[own.len().saturating_sub(PRINTED_LINES)..];
+    let lines: Vec<_> = last.iter().map(|line| format!("{}  {}", stamp(line.at), line.text)).collect();
+    let (is_empty, is_cut, text) = (lines.is_empty(), world.is_script_output_cut(), lines.join("\n"));
+    html! {
+        if !is_empty {
+            <div class="desk-printed" data-testid="script-printed" role="group" aria-label={scene.say(Text::ScriptPrinted)} tabindex="0">
+                if is_cut { <p>{ scene.say(Text::ScriptPrintedCut) }</p> }
+                <pre>{ text }</pre>
+            </div>
+        }
     }
 }
 
