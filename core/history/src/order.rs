@@ -11,6 +11,7 @@ mod automaton;
 mod memory;
 mod items;
 mod search;
+mod registers;
 mod misfit;
 mod key;
 

@@ -7,11 +7,14 @@
 //! - a read whose every source is overwritten in plain sight, which takes one pass however many clients there are;
 //! - a second search in which writes without an answer can happen any number of times. It allows more, and need not
 //!   tell apart which of them are used up.
+//!
+//! Before these, transactions get the search of [`registers`], with half as much work again.
 
 use super::Keeps;
 use super::misfit::{gives, leaves, needs};
+use super::registers;
 use super::search::{End, Search};
-use crate::{Action, History, Value, Work};
+use crate::{Action, History, Model, Value, Work};
 use std::collections::BTreeMap;
 
 /// A short key gets the turn of so many operations, which is enough to try all of a textbook's history.
@@ -41,6 +44,11 @@ impl<'h> Key<'h> {
             return Some(end);
         }
         if !std::mem::replace(&mut self.is_hard, true) {
+            if history.model == Model::Transactions
+                && let Some(order) = registers::order(history, self.chosen, Work(work.0 / 2))
+            {
+                return Some(End::Found(order));
+            }
             self.wall = overwritten(history, self.chosen);
             self.generous = Search::new(history, self.chosen, Keeps::RealTime).generous().map(Box::new);
         }

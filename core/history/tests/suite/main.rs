@@ -5,6 +5,7 @@ mod cases;
 mod order;
 mod weaker;
 mod transactions;
+mod registers;
 mod reading;
 mod describing;
 mod stores;

@@ -1,0 +1,249 @@
+//! A serial order of transactions on registers that keeps real time.
+//!
+//! The general search learns of a wrong order of two writes only when a read fails, which can be much later. This one
+//! looks ahead, at the reads that still wait for each *version*, a key with a value:
+//!
+//! 1. A version that is waited for is not overwritten, unless it can be written again.
+//! 2. A version is not written for the last time while another write of its key has to come before one of its reads.
+//! 3. A transaction that neither writes nor overwrites a version that is waited for is placed at once.
+//! 4. Positions that differ only in versions that nobody waits for are one.
+//!
+//! With values that are written once, a position is thus the set of placed transactions. Only orders are found here: the
+//! general search explains a violation.
+
+use super::Keeps;
+use super::automaton::Automaton;
+use super::items::{Items, NONE};
+use super::memory::{Memory, Print, print};
+use crate::{Access, History, Value, Work};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Indices in the history, in an order that explains them. `None` when there is none, when the work runs out, and for
+/// appends.
+pub(super) fn order(history: &History, chosen: &[usize], mut work: Work) -> Option<Vec<usize>> {
+    let mut search = Search::new(history, chosen)?;
+    // Each move is an item, with the length of the path that it continues.
+    let (mut memory, mut moves) = (Memory::default(), Vec::new());
+    while let Some(front) = search.items.heads.iter().copied().min().filter(|front| *front != NONE) {
+        let mut cost = 0;
+        if memory.is_new(search.print, &[], &mut cost) {
+            let depth = search.path.len();
+            moves.extend(search.moves(front, &mut cost).into_iter().rev().map(|item| (depth, item)));
+        }
+        let (depth, item) = moves.pop()?;
+        work.spend(cost + 16 * search.transactions[item].size()).ok()?;
+        while search.path.len() > depth {
+            search.take_back();
+        }
+        search.place(item);
+    }
+    Some(search.path.iter().map(|item| search.items.all[*item].operation).collect())
+}
+
+/// The versions that a transaction needs from others, and those that it leaves.
+#[derive(Default)]
+struct Transaction {
+    reads: Vec<usize>,
+    writes: Vec<usize>,
+}
+
+struct Version {
+    key: usize,
+    /// The transactions that read it, and those that write it, which are not placed.
+    readers: usize,
+    writers: usize,
+    /// The latest call of a reader.
+    last_read: i64,
+}
+
+struct Register {
+    /// Its versions along the path, from the initial one. Invariant: not empty.
+    versions: Vec<usize>,
+    /// The items that write it and are not placed. The first has the earliest deadline.
+    writers: BTreeSet<usize>,
+}
+
+struct Search {
+    items: Items,
+    /// One for each item.
+    transactions: Vec<Transaction>,
+    versions: Vec<Version>,
+    registers: Vec<Register>,
+    /// The items without an answer that are not placed, and of which something is read.
+    optional: BTreeSet<usize>,
+    path: Vec<usize>,
+    print: Print,
+}
+
+impl Transaction {
+    fn size(&self) -> usize {
+        1 + self.reads.len() + self.writes.len()
+    }
+}
+
+impl Search {
+    fn new(history: &History, chosen: &[usize]) -> Option<Self> {
+        let items = Items::new(history, chosen, Keeps::RealTime, &mut Automaton::new(history, chosen));
+        let (transactions, versions, registers, optional, path) = Default::default();
+        let mut search = Self { items, transactions, versions, registers, optional, path, print: 0 };
+        let (mut keys, mut numbers) = (BTreeMap::new(), BTreeMap::new());
+        for item in 0..search.items.all.len() {
+            let operation = &history.operations[search.items.all[item].operation];
+            let (mut reads, mut writes) = (BTreeSet::new(), BTreeMap::new());
+            for access in operation.accesses() {
+                let key = *keys.entry(access.key()).or_insert(search.registers.len());
+                if key == search.registers.len() {
+                    let initial = search.number(&mut numbers, key, history.initial_of(access.key()));
+                    search.registers.push(Register { versions: vec![initial], writers: BTreeSet::new() });
+                }
+                match access {
+                    Access::Append(..) => return None,
+                    Access::Write(_, value) => drop(writes.insert(key, search.number(&mut numbers, key, value))),
+                    Access::Read(..) if operation.answer().is_none() => {}
+                    Access::Read(_, value) => match (search.number(&mut numbers, key, value), writes.get(&key)) {
+                        (read, None) => drop(reads.insert(read)),
+                        (read, Some(own)) if read == *own => {}
+                        _ => return None,
+                    },
+                }
+            }
+            search
+                .add(item, Transaction { reads: reads.into_iter().collect(), writes: writes.into_values().collect() });
+        }
+        Some(search)
+    }
+
+    /// The number of a version. All empty values are one, as they are to a read.
+    fn number<'h>(&mut self, numbers: &mut BTreeMap<(usize, &'h Value), usize>, key: usize, value: &'h Value) -> usize {
+        *numbers.entry((key, if value.is_empty() { &Value::Nil } else { value })).or_insert_with(|| {
+            self.versions.push(Version { key, readers: 0, writers: 0, last_read: i64::MIN });
+            self.versions.len() - 1
+        })
+    }
+
+    /// The answered items come first, so all readers are known when one without an answer is added.
+    fn add(&mut self, item: usize, transaction: Transaction) {
+        for read in &transaction.reads {
+            let version = &mut self.versions[*read];
+            version.readers += 1;
+            version.last_read = version.last_read.max(self.items.all[item].called);
+        }
+        for write in &transaction.writes {
+            self.versions[*write].writers += 1;
+            self.registers[self.versions[*write].key].writers.insert(item);
+        }
+        self.transactions.push(transaction);
+        if item >= self.items.answered && self.is_awaited(item) {
+            self.optional.insert(item);
+        }
+    }
+
+    /// The items that can be next, the one whose answer is due first at the front.
+    fn moves(&self, front: usize, cost: &mut usize) -> Vec<usize> {
+        let all = &self.items.all;
+        let is_called = |item: &usize| all.get(*item).is_some_and(|it| it.called <= all[front].deadline);
+        let answered = self.items.heads.iter().copied().filter(is_called);
+        let mut moves = Vec::new();
+        *cost += self.items.heads.len();
+        for item in answered.chain(self.optional.iter().copied().take_while(is_called)) {
+            *cost += 2 * self.transactions[item].size();
+            let follows_client = all.get(all[item].after).is_none_or(|it| self.items.heads[it.lane] > all[item].after);
+            if !follows_client || !self.fits(item) {
+                continue;
+            }
+            let Transaction { writes, .. } = &self.transactions[item];
+            match (self.is_awaited(item), item < self.items.answered) {
+                (false, false) => {}
+                (false, true) if !writes.iter().any(|write| self.hides(item, *write)) => return vec![item],
+                _ => moves.push(item),
+            }
+        }
+        moves.sort_unstable();
+        moves
+    }
+
+    /// Its reads find their versions, and rules 1 and 2 allow its writes.
+    fn fits(&self, item: usize) -> bool {
+        let is_allowed = |write: &usize| {
+            let (version, current) = (&self.versions[*write], self.current(*write));
+            let rival = self.registers[version.key].writers.iter().find(|other| **other != item);
+            let is_early = rival.is_some_and(|rival| self.items.all[*rival].deadline < version.last_read);
+            !(self.hides(item, *write) && self.versions[current].writers == 0 || is_early && version.writers == 1)
+        };
+        let Transaction { reads, writes } = &self.transactions[item];
+        reads.iter().all(|read| self.current(*read) == *read) && writes.iter().all(is_allowed)
+    }
+
+    fn is_awaited(&self, item: usize) -> bool {
+        self.transactions[item].writes.iter().any(|write| self.versions[*write].readers > 0)
+    }
+
+    /// True when a write of an item replaces a version that others wait for.
+    fn hides(&self, item: usize, write: usize) -> bool {
+        let current = self.current(write);
+        self.versions[current].readers > usize::from(self.transactions[item].reads.binary_search(&current).is_ok())
+    }
+
+    /// The present version of the key of `version`.
+    fn current(&self, version: usize) -> usize {
+        *self.registers[self.versions[version].key].versions.last().expect("the initial version stays")
+    }
+
+    fn place(&mut self, item: usize) {
+        self.path.push(item);
+        match self.items.all[item] {
+            it if item < self.items.answered => self.items.heads[it.lane] = it.next,
+            _ => drop(self.optional.remove(&item)),
+        }
+        self.apply(
+            item,
+            |version| version.readers -= 1,
+            |register, version, write| {
+                register.versions.push(write);
+                register.writers.remove(&item);
+                version.writers -= 1;
+            },
+        );
+    }
+
+    fn take_back(&mut self) {
+        let Some(item) = self.path.pop() else { return };
+        match self.items.all[item] {
+            it if item < self.items.answered => self.items.heads[it.lane] = item,
+            _ => drop(self.optional.insert(item)),
+        }
+        self.apply(
+            item,
+            |version| version.readers += 1,
+            |register, version, _| {
+                register.versions.pop();
+                register.writers.insert(item);
+                version.writers += 1;
+            },
+        );
+    }
+
+    /// Changes what an item reads and writes, and the fingerprint with it.
+    fn apply(&mut self, item: usize, on_read: fn(&mut Version), on_write: impl Fn(&mut Register, &mut Version, usize)) {
+        let transaction = std::mem::take(&mut self.transactions[item]);
+        self.print ^= print(item as u64);
+        for &read in &transaction.reads {
+            self.print ^= self.print_of_key(read);
+            on_read(&mut self.versions[read]);
+            self.print ^= self.print_of_key(read);
+        }
+        for &write in &transaction.writes {
+            self.print ^= self.print_of_key(write);
+            let version = &mut self.versions[write];
+            on_write(&mut self.registers[version.key], version, write);
+            self.print ^= self.print_of_key(write);
+        }
+        self.transactions[item] = transaction;
+    }
+
+    /// Rule 4: what the key of `version` adds to the fingerprint.
+    fn print_of_key(&self, version: usize) -> Print {
+        let current = self.current(version);
+        if self.versions[current].readers > 0 { print(1 << 32 | current as u64) } else { 0 }
+    }
+}
