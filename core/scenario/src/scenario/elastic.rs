@@ -118,7 +118,10 @@ pub enum PaceSelect {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
 pub struct PacePolicy {
-    /// Maximum change: a number of replicas, or a percentage (up to 100%) of the replicas at the start of the period.
+    /// Maximum change: a number of replicas, or a percentage of the replicas at the start of the period (at most 255% up
+    /// and 100% down).
+    #[serde(deserialize_with = "Portion::deserialize_change")]
+    #[cfg_attr(feature = "schema", schemars(schema_with = "super::schema::change"))]
     pub by: Portion,
     /// Length of the period.
     pub per: Duration,

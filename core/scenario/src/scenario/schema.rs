@@ -34,6 +34,12 @@ impl JsonSchema for Portion {
     }
 }
 
+/// The schema of a change of the replicas: a portion, or 101% to 255%.
+pub(super) fn change(generator: &mut SchemaGenerator) -> Schema {
+    let portion = generator.subschema_for::<Portion>().to_value();
+    json_schema!({"anyOf": [portion, {"type": "string", "pattern": "^(1[0-9]{2}|2[0-4][0-9]|25[0-5])%$"}]})
+}
+
 impl JsonSchema for EvictionDelay {
     fn schema_name() -> Cow<'static, str> {
         "EvictionDelay".into()

@@ -4,8 +4,8 @@ use super::parts::{named, positive, range};
 use super::{CONTAINERS, Checked, NODES, Problem};
 use crate::clock::Duration;
 use crate::scenario::{
-    Autoscale, Binding, Data, HOSTNAME, Horizontal, NodeScaling, NodeSpec, Pace, Pool, REGION, ScaleMetric, Scenario,
-    ServiceKind,
+    Autoscale, Binding, Data, HOSTNAME, Horizontal, NodeScaling, NodeSpec, Pace, PacePolicy, Pool, Portion, REGION,
+    ScaleMetric, Scenario, ServiceKind,
 };
 
 /// The most nodes that hold data; nodes that join beyond that get none.
@@ -64,8 +64,8 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizont
     range("target", scaler.target, if scaler.metric == ScaleMetric::Cpu { 1.0 } else { 0.001 }, 1e6)?;
     range("tolerance", scaler.tolerance, 0.0, 1.0)?;
     range("every", every.as_secs_f64(), 0.1, 1e6)?;
-    check_pace(&scaler.up, *every).map_err(|problem| problem.within("up"))?;
-    check_pace(&scaler.down, *every).map_err(|problem| problem.within("down"))?;
+    check_pace(&scaler.up, *every, u8::MAX).map_err(|problem| problem.within("up"))?;
+    check_pace(&scaler.down, *every, 100).map_err(|problem| problem.within("down"))?;
     each("schedule", schedule.len(), &|place| {
         let entry = &schedule[place];
         positive("for", entry.length)?;
@@ -77,10 +77,13 @@ fn check_horizontal(scenario: &Scenario, scaler: &Horizontal, before: &[Horizont
     remembered("predict.season", predict.season.unwrap_or(*every), *every)
 }
 
-fn check_pace(pace: &Pace, every: Duration) -> Checked {
+fn check_pace(pace: &Pace, every: Duration, percent_max: u8) -> Checked {
     remembered("window", pace.window.unwrap_or_default(), every)?;
     each("policies", pace.policies.len(), &|place| {
-        let per = pace.policies[place].per;
+        let PacePolicy { by, per } = pace.policies[place];
+        if let Portion::Percent(percent) = by {
+            range("by", percent.into(), 0.0, percent_max.into())?;
+        }
         positive("per", per).and(remembered("per", per, every))
     })
 }

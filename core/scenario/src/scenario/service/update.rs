@@ -9,7 +9,7 @@ use std::fmt;
 pub enum Portion {
     /// Absolute number.
     Count(u16),
-    /// Percentage, from 0 to 100.
+    /// Percentage, from 0 to 100; in a scale-up policy, to 255.
     Percent(u8),
 }
 
@@ -116,21 +116,36 @@ impl Serialize for Portion {
 
 impl<'de> Deserialize<'de> for Portion {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct PortionVisitor;
-        impl Visitor<'_> for PortionVisitor {
-            type Value = Portion;
-            fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a number of containers such as 2, or a percentage such as 25%")
-            }
-            fn visit_u64<E: de::Error>(self, count: u64) -> Result<Portion, E> {
-                u16::try_from(count).map(Portion::Count).map_err(|_| E::custom(format!("{count} containers")))
-            }
-            fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
-                let percent = text.strip_suffix('%').and_then(|number| number.parse().ok());
-                let wrong = || E::custom(format!("{text:?} is not a percentage: expected 0% to 100%, or a number"));
-                percent.filter(|percent| *percent <= 100).map(Portion::Percent).ok_or_else(wrong)
-            }
-        }
-        deserializer.deserialize_any(PortionVisitor)
+        deserializer.deserialize_any(PortionVisitor { max: 100 })
+    }
+}
+
+impl Portion {
+    /// Reads a change of the replicas, which may be more than all of them.
+    pub(crate) fn deserialize_change<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(PortionVisitor { max: u8::MAX })
+    }
+}
+
+struct PortionVisitor {
+    /// The largest percentage.
+    max: u8,
+}
+
+impl Visitor<'_> for PortionVisitor {
+    type Value = Portion;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a number of containers such as 2, or a percentage such as 25%")
+    }
+
+    fn visit_u64<E: de::Error>(self, count: u64) -> Result<Portion, E> {
+        u16::try_from(count).map(Portion::Count).map_err(|_| E::custom(format!("{count} containers")))
+    }
+
+    fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
+        let (percent, max) = (text.strip_suffix('%').and_then(|number| number.parse().ok()), self.max);
+        let wrong = || E::custom(format!("{text:?} is not a percentage: expected 0% to {max}%, or a number"));
+        percent.filter(|percent| *percent <= max).map(Portion::Percent).ok_or_else(wrong)
     }
 }

@@ -2,6 +2,7 @@
 
 use super::{Run, built_in, parse};
 use serde_json::Value;
+use switchyard::scenario::Scenario;
 use switchyard::trace::{Adjustment, EventKind, ScaleBasis, ScaleLimit};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
@@ -82,6 +83,23 @@ fn policies_and_bounds_pace_the_way_up() {
     let doubling = [(5, Some(Policy)), (10, Some(Policy)), (20, Some(Policy)), (40, Some(Policy)), (50, None)];
     assert_eq!(steps("max: 100"), doubling);
     assert_eq!(steps("max: 6, up: {policies: [{by: 3, per: 1m}]}"), [(4, Some(Policy)), (6, Some(Bounds))]);
+    let fast = [(3, Some(Policy)), (8, Some(Policy)), (20, Some(Policy)), (50, None)];
+    assert_eq!(steps("max: 100, up: {policies: [{by: 150%, per: 15s}]}"), fast);
+}
+
+#[test]
+fn only_a_policy_for_the_way_up_may_exceed_all_replicas() {
+    let error = |pace: &str, by: &str| {
+        let scaler = format!(
+            "{{service: web, class: c, max: 9, metric: backlog, target: 1, {pace}: {{policies: [{{by: {by}, per: 15s}}]}}}}"
+        );
+        let rest =
+            "version: 1\nuntil: 1s\nnodes: [{}]\nworkload: [{class: c, tasks: [{work: 1s}]}]\nservices: [{name: web}]";
+        Scenario::parse(&format!("{rest}\nautoscale: {{services: [{scaler}]}}")).err().map(|error| error.message)
+    };
+    assert_eq!((error("up", "255%"), error("down", "100%")), (None, None));
+    assert_eq!(error("down", "101%").unwrap(), "101 is out of range: expected 0 to 100");
+    assert!(error("up", "256%").unwrap().contains("expected 0% to 255%"));
 }
 
 #[test]

@@ -270,7 +270,7 @@ lines! {
     "{:?} is not an index in a list of {count}: indexes start at 0", "“{0}”不是长度为 {1} 的列表中的位置：位置从 0 开始";
     "a number of containers such as 2, or a percentage such as 25%", "容器数，如 2，或者百分比，如 25%";
     "{count} containers", "{0} 个容器";
-    "{text:?} is not a percentage: expected 0% to 100%, or a number", "“{0}”不是比例：应为 0% 到 100%，或者数";
+    "{text:?} is not a percentage: expected 0% to {max}%, or a number", "“{0}”不是比例：应为 0% 到 {1}%，或者数";
     "the name of an image, or its name and size", "镜像名，或者镜像名及其大小";
     "services wait for each other: {named}", "服务互相等待：{0}";
     "a step needs something to do beside `at`, such as crash: w1", "除了 `at`，还要写明做什么，如 crash: w1";
