@@ -35,7 +35,8 @@ pub fn ending(frame: &Frame, lang: Lang) -> Story {
     }
     let room = FINDINGS_MAX.saturating_sub(all.len());
     all.extend(findings(frame, lang).into_iter().take(room));
-    all.extend(tasks(&frame.view, lang));
+    let cancelled = if frame.side == Side::Here { frame.session().world().cancelled() } else { 0 };
+    all.extend(tasks(&frame.view, cancelled, lang));
     all.extend(under_way.map(|unfinished| unfinished_sentence(lang, &unfinished)));
     match all.split_first() {
         Some((said, more)) => Story { said: said.clone(), more: joined(lang, more) },
@@ -99,8 +100,8 @@ fn elections(frame: &Frame, lang: Lang) -> String {
     joined(lang, &[leadership(frame, lang), course])
 }
 
-/// What became of the tasks, where there were any.
-fn tasks(view: &View, lang: Lang) -> Option<String> {
+/// What became of the tasks, where there were any. The tally counts the `cancelled` ones as rejected.
+fn tasks(view: &View, cancelled: u64, lang: Lang) -> Option<String> {
     let (tally, metrics) = (&view.tally, &view.metrics);
     let (span, wait) = (seconds(metrics.makespan), seconds(metrics.all.wait.mean));
     let mut all = vec![match tally.completed {
@@ -108,7 +109,8 @@ fn tasks(view: &View, lang: Lang) -> Option<String> {
         0 => filled(lang, Text::EndNoneDone, &[&tally.arrived]),
         done => filled(lang, Text::EndTasks, &[&done, &tally.arrived, &span, &wait]),
     }];
-    all.extend((tally.rejected > 0).then(|| lang.count(tally.rejected, Text::EndRejectedOne, Text::EndRejected)));
+    let rejected = tally.rejected.saturating_sub(cancelled);
+    all.extend((rejected > 0).then(|| lang.count(rejected, Text::EndRejectedOne, Text::EndRejected)));
     all.extend((tally.requeued > 0).then(|| lang.count(tally.requeued, Text::EndRequeuedOne, Text::EndRequeued)));
     Some(joined(lang, &all))
 }
