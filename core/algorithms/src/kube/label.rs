@@ -117,6 +117,22 @@ impl Requirement {
 pub struct Selector(Vec<Requirement>);
 
 impl Selector {
+    /// Its requirements, each as the arguments of [`Requirement::new`].
+    #[doc(hidden)]
+    pub fn parts(&self) -> impl Iterator<Item = (&str, Operator, Vec<String>)> {
+        self.0.iter().map(|Requirement { key, test }| {
+            let (operator, values) = match test {
+                Test::In(values) => (Operator::In, values.clone()),
+                Test::NotIn(values) => (Operator::NotIn, values.clone()),
+                Test::Exists => (Operator::Exists, Vec::new()),
+                Test::DoesNotExist => (Operator::DoesNotExist, Vec::new()),
+                Test::Above(bound) => (Operator::Gt, vec![bound.to_string()]),
+                Test::Below(bound) => (Operator::Lt, vec![bound.to_string()]),
+            };
+            (key.as_str(), operator, values)
+        })
+    }
+
     /// True when these labels meet every requirement.
     #[must_use]
     pub fn matches(&self, labels: &Labels) -> bool {

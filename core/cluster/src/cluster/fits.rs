@@ -119,10 +119,11 @@ impl Snapshot {
         verdicts: &[Verdict],
         (room, nodes): (usize, usize),
     ) -> (usize, Sentence, Option<Sentence>) {
-        if let Some((quota, left)) = quota::tightest(&self.quotas, pod).filter(|(_, left)| *left < room as i64) {
+        if let Some((quota, left)) = quota::tightest(&self.quotas, &pod.charge).filter(|(_, left)| *left < room as i64)
+        {
             let mut spent = [quota.clone()];
-            quota::charge(&mut spent, pod, left);
-            return (left as usize, Phrase::FitByQuota.with(&[&left, &room]), Some(spent[0].refusal(pod)));
+            quota::charge(&mut spent, &pod.charge, left);
+            return (left as usize, Phrase::FitByQuota.with(&[&left, &room]), Some(quota::refusal(&spent[0], pod)));
         }
         if pod.hold.is_none() && verdicts.iter().any(|it| it.rejections.is_empty()) {
             return (room, Phrase::FitAtLeast.with(&[&room]), None);

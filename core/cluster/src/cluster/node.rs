@@ -1,7 +1,9 @@
 //! Well-known labels and taints of nodes: zones, pools, cordons.
 
-use crate::kube::{Cluster, Effect, Node, NodeId, NodeTerm, PodTemplate, Requirement, Scheduler, Taint, TemplateId};
+use crate::kube::{Cluster, Effect, Node, NodeId, NodeTerm, PodTemplate, Scheduler, Taint, TemplateId};
 
+pub(super) use crate::import::kubernetes::node::UNSCHEDULABLE;
+pub(super) use crate::import::kubernetes::spec::{UNREACHABLE, node_named as named};
 pub(super) use crate::kube::HOSTNAME;
 
 pub(super) const ZONES: [&str; 2] = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
@@ -18,8 +20,6 @@ pub(super) const POOLS: [&str; 8] = [
     "node.kubernetes.io/instance-type",
 ];
 pub(super) const CONTROL_PLANE: [&str; 2] = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
-pub(super) const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
-pub(super) const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 
 pub(super) fn zone(node: &Node) -> Option<&str> {
     ZONES.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
@@ -57,11 +57,6 @@ pub(super) fn untolerated<'a>(node: &'a Node, pod: &'a PodTemplate) -> impl Iter
 pub(super) fn taint_text(Taint { key, value, effect }: &Taint) -> String {
     let effect = Effect::ALL.iter().find(|(_, known)| known == effect).map_or("", |(name, _)| name);
     format!("{key}{}{value}:{effect}", if value.is_empty() { "" } else { "=" })
-}
-
-/// The term that only the node of this name meets.
-pub(super) fn named(name: &str) -> NodeTerm {
-    NodeTerm { fields: [Requirement::equals("metadata.name", name)].into_iter().collect(), ..NodeTerm::default() }
 }
 
 /// Terms in the syntax of selectors, with `|` between those of which one has to be met.

@@ -3,14 +3,9 @@
 use super::budget::Count;
 use super::quota::Charge;
 use super::sentence::{Phrase, Sentence};
+pub(super) use crate::import::kubernetes::object::{OWN_LABELS, REVISION};
 use crate::kube::{NodeId, PodId, TemplateId};
 use std::sync::Arc;
-
-/// The label that tells the ReplicaSets of a Deployment apart.
-pub(super) const REVISION: &str = "pod-template-hash";
-/// The labels in which the pods of a StatefulSet differ: name, ordinal and revision.
-pub(super) const OWN_LABELS: [&str; 3] =
-    ["statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash"];
 
 /// What becomes of a pod that is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,24 +1,19 @@
 //! The reader of dumps. Objects refer to each other across files, so all are parsed first and then read kind by kind.
 
 mod admission;
-mod amounts;
 mod assemble;
 mod draft;
 mod family;
-mod limits;
 mod owner;
-mod placement;
 mod pod;
 mod prune;
 mod rules;
 pub(super) mod shape;
 mod status;
 mod storage;
-mod value;
 
 pub(super) use admission::Admission;
 pub(super) use draft::SECURITY;
-pub(super) use value::{at, list, word};
 
 use super::pod::Pod;
 use super::sentence::Phrase;
@@ -123,7 +118,7 @@ impl Snapshot {
                 let ordinal = (object.kind == "StatefulSet").then_some(NEW_ORDINAL);
                 let Some(mut spec) = Owner::of(object)?.next(None, ordinal) else { return Ok(None) };
                 // The node of a pod that kubectl printed was the scheduler's choice.
-                spec.node_name.take_if(|_| spec.was_admitted);
+                spec.pod.node_name.take_if(|_| spec.pod.was_admitted);
                 snapshot.admit_new(&spec).map(Some)
             };
             for item in items {

@@ -48,12 +48,28 @@ pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<R
 
 /// `None` when another line of a quota would refuse the pod as well.
 pub(super) fn raise_quota(quotas: &[Quota], quota: &Quota, pod: &Pod, node: &str) -> Option<Remedy> {
-    let needed = quota.used.saturating_add(quota.asked(pod)?);
+    let needed = quota.used.saturating_add(quota.asked(&pod.charge)?);
     let others: Vec<Quota> = quotas.iter().filter(|other| !std::ptr::eq(*other, quota)).cloned().collect();
-    quota::refusing(&others, pod).is_none().then(|| Remedy {
+    quota::refusing(&others, &pod.charge).is_none().then(|| Remedy {
         change: Phrase::RaiseQuota.with(&[&quota.resource, &quota.name, &at_least(&quota.resource, needed)]),
         effect: Phrase::OneMorePod.with(&[]),
         node: Some(node.to_owned()),
+    })
+}
+
+/// The preemption that is under way, if the pod fits on its nominated node once the victims are gone.
+pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
+    let ((node, victims), mut scheduler) = (snapshot.victims(pod)?, snapshot.scheduler.clone());
+    for victim in &victims {
+        scheduler.unbind(victim.bound?);
+    }
+    scheduler.filter(pod.template).find(|(id, rejections)| *id == node && rejections.is_empty())?;
+    let highest = victims.iter().map(|it| snapshot.cluster().pod_template(it.template).priority).max()?;
+    let names = distinct(victims.iter().map(|it| node::short_key(&it.name)));
+    Some(Remedy {
+        change: Phrase::Preempt.with(&[&names, &highest]).and(Detail::ByItself, &[&names]),
+        effect: Phrase::StopsPods.with(&[&victims.len()]),
+        node: Some(snapshot.node(node).name.clone()),
     })
 }
 

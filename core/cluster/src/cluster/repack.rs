@@ -144,8 +144,8 @@ impl Snapshot {
     fn refusal_of_replacement(&self, pod: &Pod) -> Option<Sentence> {
         let next = pod.replica();
         let mut quotas: Vec<_> = self.quotas.iter().filter(|it| it.namespace == pod.namespace()).cloned().collect();
-        quota::charge(&mut quotas, pod, -1);
-        quota::refusing(&quotas, &next).map(|quota| quota.refusal(&next)).or(next.hold)
+        quota::charge(&mut quotas, &pod.charge, -1);
+        quota::hold(&quotas, &next).or(next.hold)
     }
 
     /// Moves all pods of a node and leaves it cordoned, or changes nothing.

@@ -169,11 +169,11 @@ impl<'a> State<'a> {
         (self.rollout.change)(&mut pod);
         pod.labels.entry(REVISION.to_owned()).and_modify(|revision| revision.push('+'));
         let is_raised = pod.priority > priority;
-        let is_refused = quota::refusing(&self.quotas, like).is_some();
+        let is_refused = quota::refusing(&self.quotas, &like.charge).is_some();
         let Some(template) = self.scheduler.template(pod).ok().filter(|_| !is_refused) else { return false };
         let free = self.scheduler.schedule(template).node;
         let Some(node) = free.or_else(|| is_raised.then(|| self.preempt(template))?) else { return false };
-        quota::charge(&mut self.quotas, like, 1);
+        quota::charge(&mut self.quotas, &like.charge, 1);
         self.new.push(node);
         self.scheduler.bind(template, node, self.rollout.snapshot.now).is_ok()
     }
@@ -200,7 +200,7 @@ impl<'a> State<'a> {
 
     fn release(&mut self, pod: &Pod) {
         if !self.rollout.snapshot.is_uncreated(pod) {
-            quota::charge(&mut self.quotas, pod, -1);
+            quota::charge(&mut self.quotas, &pod.charge, -1);
         }
     }
 }

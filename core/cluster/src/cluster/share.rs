@@ -6,9 +6,10 @@
 use super::node::{CONTROL_PLANE, POOLS, REGIONS, ZONES};
 use super::pod::OWN_LABELS;
 use super::read::shape::{NO_PROVISIONER, OBJECT, Shape};
-use super::read::{File, Item, KINDS, SECURITY, at, list, with_items, word};
+use super::read::{File, Item, KINDS, SECURITY, with_items};
 use super::sentence::Phrase;
 use super::snapshot::Refusal;
+use crate::import::kubernetes::value::{at, list, word};
 use crate::import::tree::{entries, text};
 use crate::kube::image::with_tag;
 use crate::limit::LINK_LIMIT;

@@ -120,6 +120,7 @@ impl Snapshot {
         why.remedies = match (&node, quota) {
             (Some(node), Some(quota)) => remedy::raise_quota(&self.quotas, quota, pod, node).into_iter().collect(),
             (None, _) if hold.is_none() => remedy::all(self, pod, &verdicts),
+            (None, _) if pod.hold.is_none() => remedy::await_victims(self, pod).into_iter().collect(),
             _ => Vec::new(),
         };
         let obstacles = Obstacles { cluster: self.cluster(), pod, name: &|id| &self.pods[id.0 as usize].name };
@@ -145,18 +146,24 @@ impl Snapshot {
             return (pod.hold.clone().or_else(|| self.awaits_victims(pod)), None);
         };
         let admission = workload.next.hold.as_ref().filter(|hold| hold.phrase == Phrase::Gated);
-        let quota = quota::refusing(&self.quotas, pod).filter(|_| admission.is_none());
+        let quota = quota::refusing(&self.quotas, &pod.charge).filter(|_| admission.is_none());
         let is_ahead = |other: &&Pod| workload.is_ordered && other.ordinal < pod.ordinal && other.phase != Phase::Ready;
         let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
         let order = ahead.map(|other| not_created().and(Detail::AwaitsOrdinal, &[&short_key(&other.name)]));
-        (quota.map(|quota| quota.refusal(pod)).or_else(|| pod.hold.clone()).or(order), quota)
+        (quota.map(|quota| quota::refusal(quota, pod)).or_else(|| pod.hold.clone()).or(order), quota)
     }
 
-    /// A nominated pod preempts no further while pods of lower priority are leaving its node.
-    fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
+    /// The node that a pod is nominated for and the pods of lower priority that are leaving it, if there are any.
+    pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
         let (node, priority) = (pod.nominated?, |pod: &Pod| self.cluster().pod_template(pod.template).priority);
         let victims = self.pods_on(node).filter(|it| it.phase == Phase::Terminating && priority(it) < priority(pod));
-        let victims = Some(distinct(victims.map(|it| short_key(&it.name)))).filter(|names| !names.is_empty())?;
+        Some((node, victims.collect::<Vec<_>>())).filter(|(_, victims)| !victims.is_empty())
+    }
+
+    /// A nominated pod preempts no further while its victims are leaving.
+    fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
+        let (node, victims) = self.victims(pod)?;
+        let victims = distinct(victims.iter().map(|it| short_key(&it.name)));
         let said = gate::sentence(self.cluster(), &Verdict::all(&self.scheduler, pod.template));
         (said.phrase != Phrase::FitsNow).then(|| said.and(Detail::AwaitsVictims, &[&self.node(node).name, &victims]))
     }

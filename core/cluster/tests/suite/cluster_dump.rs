@@ -7,6 +7,7 @@ mod rules;
 mod why;
 mod volumes;
 mod admission;
+mod both_ways;
 mod status;
 mod rollouts;
 mod what_if;

@@ -8,45 +8,60 @@
 //!   containers and sidecars, probes, restarts, priorities, tolerations, affinities and spreads have the meaning that
 //!   the kubelet, the scheduler and the controllers give them, with the same defaults. Pods of a node that is gone are
 //!   replaced after 50 s and 300 s more, those of StatefulSets and bare ones never.
-//! - **Rules**: PriorityClasses, PodDisruptionBudgets, LimitRanges, and of autoscalers the fewest and most pods.
+//! - **Rules**: PriorityClasses, RuntimeClasses, LimitRanges, ResourceQuotas, PodDisruptionBudgets, and of autoscalers the
+//!   fewest and most pods.
 //! - **Nodes**, with the labels that a kubelet sets. Without any, machines are made up on which each pod finds a place.
 //! - **A live cluster**: an owner and its dependents are one service, and pods stay on their nodes (`live`).
 //!
 //! Other kinds are listed and not used. Memory and disk are counted in mebibytes. What a manifest does not say and a
 //! simulation needs is assumed, which the summary reports. Unrendered templates are refused (`source`).
+//!
+//! The public modules read pods and nodes into the scheduler's types and admit the pods, both for a run and for the
+//! questions of `cluster`. The others turn the result into a scenario, with a note for each loss.
 
+pub mod object;
+pub mod source;
+pub mod value;
+pub mod resource;
+pub mod amounts;
+pub mod placement;
+pub mod spec;
+mod limits;
+pub mod admission;
+pub mod quota;
+pub mod node;
 mod brief;
-mod container;
+mod parameters;
+mod probe;
+mod constraints;
+mod pod;
+mod workload;
 mod job;
 mod live;
-mod node;
-#[doc(hidden)]
-pub mod object;
-mod parameters;
-#[doc(hidden)]
-pub mod placement;
-mod pod;
+mod creation;
 mod rules;
-#[doc(hidden)]
-pub mod source;
-mod workload;
 
 use super::tree::{Ignored, each, misfit, read};
 use super::{Imported, assumed, counted};
 use crate::clock::{Duration, Time};
 use crate::hint::short;
+use crate::kube::{self, HOSTNAME, Labels};
+use crate::order::Gather as _;
 use crate::scenario::{Detect, NodeSpec, Policies, Scenario, ScenarioError, ServiceSpec};
 use crate::yaml::{self, Node, ReadError, Value};
+use admission::Admission;
 use object::{Key, Object};
 use pod::Made;
-use rules::{Range, Rules};
+use rules::Rules;
 pub(super) use source::{begins, claims};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The label of a namespace with its own name. Pods get it when a file has several, so that selectors tell them apart.
 const NAMESPACE: &str = "kubernetes.io/metadata.name";
 /// How many pods a node takes that does not say it.
 const PODS: u32 = 110;
+/// The most entries that a scenario takes in a list of labels, values or images.
+const ENTRIES: usize = 200;
 /// How long a run is, at least: a node that is lost early on has its pods replaced in it.
 const LENGTH: Duration = Duration::from_secs(600);
 
@@ -54,11 +69,25 @@ const LENGTH: Duration = Duration::from_secs(600);
 #[derive(Default)]
 struct Context {
     ignored: Ignored,
-    /// The namespace of the object that is read, and what its containers have by default.
+    admission: Admission,
+    nodes: BTreeMap<String, kube::Node>,
+    /// The namespaces that have pods, with their labels.
+    namespaces: BTreeMap<String, Labels>,
+    /// The namespace of the object that is read.
     namespace: String,
-    range: Range,
-    /// Whether there are pods of several namespaces.
-    has_several_namespaces: bool,
+}
+
+impl Context {
+    /// Notes an error in a field or an object that a run can do without.
+    fn leave_out(&mut self, error: ReadError) -> Result<(), ReadError> {
+        self.ignored.add(format!("left out, as it cannot be read: {}", ScenarioError::from(error)));
+        Ok(())
+    }
+
+    /// The label by which a scenario tells the node of this name.
+    fn hostname(&self, name: &str) -> String {
+        self.nodes.get(name).and_then(|node| node.labels.get(HOSTNAME)).map_or(name, String::as_str).to_owned()
+    }
 }
 
 /// A service with its namespace.
@@ -95,44 +124,40 @@ fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, Read
             rest.push(object);
         }
     }
-    let mut services = read_workloads(&rest, &rules, &nodes, &mut cx)?;
+    cx.admission.is_partial = nodes.is_empty();
+    let mut services = read_workloads(&rest, &mut cx)?;
     if services.is_empty() {
         return Err(nothing(&rest));
     }
     rules.apply(&mut services, &mut cx);
-    rename(&mut services);
-    let services = services.into_iter().map(|placed| placed.made.service).collect();
-    Ok(finish(name, services, nodes, cx.ignored))
+    let (mut all, mut names) = (Vec::new(), BTreeSet::new());
+    for Placed { mut made, key } in services {
+        let rest = creation::split(&mut made, &mut cx);
+        for service in [made.service].into_iter().chain(rest) {
+            all.push(ServiceSpec { name: unique_name(&service.name, &key, &mut names), ..service });
+        }
+    }
+    Ok(finish(name, all, nodes, cx.ignored))
 }
 
 /// What is there to run.
-fn read_workloads(
-    objects: &[Object],
-    rules: &Rules,
-    nodes: &[NodeSpec],
-    cx: &mut Context,
-) -> Result<Vec<Placed>, ReadError> {
-    let names: BTreeSet<String> = nodes.iter().filter_map(|node| node.name.clone()).collect();
+fn read_workloads(objects: &[Object], cx: &mut Context) -> Result<Vec<Placed>, ReadError> {
     let cluster = live::sort(objects)?;
     let mut namespaces = BTreeSet::new();
     for (object, _) in cluster.roots.iter().filter(|(object, _)| live::makes_pods(object)) {
         namespaces.insert(object.namespace().map_err(|error| object.locate(error))?);
     }
     namespaces.extend(cluster.orphans.keys().map(|maker| maker.namespace.clone()));
-    cx.has_several_namespaces = namespaces.len() > 1;
+    cx.namespaces = label_namespaces(namespaces, objects);
     if cluster.finished > 0 {
         cx.ignored.add(format!("pods and jobs that have finished hold no room: {}", cluster.finished));
     }
     let (mut services, mut others, mut bare) = (Vec::new(), BTreeSet::new(), Vec::new());
-    let enter = |namespace: &str, cx: &mut Context| {
-        namespace.clone_into(&mut cx.namespace);
-        cx.range = rules.ranges.get(namespace).cloned().unwrap_or_default();
-    };
     for (object, pods) in &cluster.roots {
         let mut read_one = || {
-            enter(&object.namespace()?, cx);
+            cx.namespace = object.namespace()?;
             let Some(all) = workload::workload(object, cx)? else {
-                others.insert(short(&object.kind));
+                others.extend((object.kind != "Namespace" || cx.nodes.is_empty()).then(|| short(&object.kind)));
                 return Ok(());
             };
             if object.kind == "Pod" {
@@ -140,7 +165,7 @@ fn read_workloads(
             }
             for mut made in all {
                 source::check(&made.service, object.node.mark)?;
-                live::settle(&mut made, object, pods, &names, cx)?;
+                live::settle(&mut made, object, pods, cx)?;
                 services.push(Placed { made, key: object.key()? });
             }
             Ok(())
@@ -149,12 +174,24 @@ fn read_workloads(
     }
     note_unused_and_bare(others, &bare, &mut cx.ignored);
     for (maker, pods) in cluster.orphans {
-        enter(&maker.namespace, cx);
-        for made in live::adopt(&maker, pods, &names, cx)? {
+        cx.namespace.clone_from(&maker.namespace);
+        for made in live::adopt(&maker, pods, cx)? {
             services.push(Placed { made, key: maker.clone() });
         }
     }
     Ok(services)
+}
+
+/// Namespaces with the labels of their objects, and the label of their name.
+fn label_namespaces(names: BTreeSet<String>, objects: &[Object]) -> BTreeMap<String, Labels> {
+    let labelled = |object: &Object| Some((object.name().ok()?, value::own_labels(object.node).ok()?));
+    let mut stated: BTreeMap<_, _> = objects.iter().filter(|it| it.kind == "Namespace").filter_map(labelled).gather();
+    let with_labels = |name: String| {
+        let mut labels = stated.remove(&name).unwrap_or_default();
+        labels.insert(NAMESPACE.to_owned(), name.clone());
+        (name, labels)
+    };
+    names.into_iter().map(with_labels).gather()
 }
 
 /// Kinds that make no pods, and pods without a controller.
@@ -190,15 +227,11 @@ fn nothing(objects: &[Object]) -> ReadError {
 }
 
 /// Names are one service's only: `web`, `web (staging)`, `web (2)`, ...
-fn rename(services: &mut [Placed]) {
-    let mut known = BTreeSet::new();
-    for Placed { made: Made { service, .. }, key } in services {
-        let name = service.name.clone();
-        let mut names = std::iter::once(name.clone())
-            .chain((key.namespace != "default").then(|| format!("{name} ({})", key.namespace)))
-            .chain((2..).map(|times| format!("{name} ({times})")));
-        service.name = names.find(|name| known.insert(name.clone())).expect("numbers do not end");
-    }
+fn unique_name(name: &str, key: &Key, taken: &mut BTreeSet<String>) -> String {
+    let mut names = std::iter::once(name.to_owned())
+        .chain((key.namespace != "default").then(|| format!("{name} ({})", key.namespace)))
+        .chain((2..).map(|times| format!("{name} ({times})")));
+    names.find(|name| taken.insert(name.clone())).expect("numbers do not end")
 }
 
 fn finish(name: &str, mut services: Vec<ServiceSpec>, mut nodes: Vec<NodeSpec>, mut ignored: Ignored) -> Imported {
@@ -252,7 +285,7 @@ fn forget_absent(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     }
 }
 
-pub fn priority(node: &Node) -> Result<i32, ReadError> {
+fn priority(node: &Node) -> Result<i32, ReadError> {
     let value = match node.value {
         Value::Unsigned(value) => i32::try_from(value).ok(),
         Value::Negative(value) => i32::try_from(value).ok(),

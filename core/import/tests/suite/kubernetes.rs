@@ -308,6 +308,7 @@ fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
         (hpa, "", true),
         (hpa, ", behavior: null", true),
         (hpa, ", behavior: {}", false),
+        (hpa, ", behavior: {scaleUp: {policies: [{type: Percent, value: 900, periodSeconds: 60}]}}", false),
         (keda, ", advanced: {}", true),
         (keda, ", advanced: {horizontalPodAutoscalerConfig: {behavior: {}}}", false),
     ] {

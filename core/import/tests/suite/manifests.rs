@@ -397,8 +397,8 @@ fn a_bad_manifest_is_refused_at_its_place() {
 fn what_only_shows_in_the_end_is_told_at_the_object_it_is_about() {
     wrong(
         "k.yaml",
-        &format!("kind: ConfigMap\n---\n{}", pod(", resources: {requests: {cpu: 1e22}}", "")),
-        "line 3, column 1, Pod a.requests.cpu: 10000000000000000000000 is out of range: expected 0 to 4000000",
+        &format!("kind: ConfigMap\n---\n{}", pod(", resources: {requests: {cpu: 1e9}}", "")),
+        "line 3, column 1, Pod a.requests.cpu: 1000000000 is out of range: expected 0 to 4000000",
     );
     wrong(
         "k.yaml",

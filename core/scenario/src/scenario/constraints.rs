@@ -1,4 +1,4 @@
-//! A service's placement rules in the kube-scheduler's types, for runs and for the reader of a cluster's dump.
+//! A service's placement rules in the kube-scheduler's types.
 
 use crate::kube::{
     Effect, Invalid, NodeAffinity, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector,
@@ -9,7 +9,7 @@ use crate::scenario::{self, Expression, NodeAffinityPolicy, NodeTaintsPolicy, Se
 /// A template with nothing but the rules. A spread that names no labels counts the pods that `own` selects.
 ///
 /// # Errors
-/// As for [`requirement`].
+/// When a key is empty, or the values are not what their operator wants.
 pub fn constraints(spec: &ServiceSpec, own: &Selector) -> Result<PodTemplate, Invalid> {
     let affinity = &spec.affinity;
     let required = affinity.node.required.iter().map(|all| node_term(all));
@@ -62,9 +62,7 @@ fn toleration(toleration: &scenario::Toleration) -> Toleration {
     }
 }
 
-/// # Errors
-/// When the key is empty or the values are not what the operator wants.
-pub fn requirement(one: &Expression) -> Result<Requirement, Invalid> {
+fn requirement(one: &Expression) -> Result<Requirement, Invalid> {
     let operator = match one.operator {
         scenario::Operator::In => Operator::In,
         scenario::Operator::NotIn => Operator::NotIn,

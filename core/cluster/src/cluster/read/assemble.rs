@@ -1,18 +1,18 @@
 //! Assembly of a snapshot: pods on their nodes, under their workloads, budgets and quotas.
 
-use super::draft::Stage;
 use super::family::Family;
 use super::owner::{Model, Owner};
 use super::pod::{Spec, phase};
 use super::shape::{DO_NOT_DISRUPT, NO_SCALE_DOWN};
-use super::value::{annotation, at, condition, holds, invalid, moment, number, own_labels, word};
 use super::{Admission, Item, rules, status};
 use crate::cluster::detail::Detail;
-use crate::cluster::pod::{Controller, Phase, Pod, REVISION};
+use crate::cluster::pod::{Controller, Phase, Pod};
 use crate::cluster::sentence::Phrase;
 use crate::cluster::snapshot::{Refusal, Snapshot};
+use crate::import::kubernetes::admission::Stage;
 use crate::import::kubernetes::object::{Key, Object};
-use crate::import::tree::text;
+use crate::import::kubernetes::quota;
+use crate::import::kubernetes::value::{annotation, condition, holds, invalid, moment, number, own_labels, word};
 use crate::kube::{Labels, Profile, Scheduler, Search};
 use crate::yaml::{Node, ReadError};
 use std::collections::BTreeMap;
@@ -21,6 +21,16 @@ use std::sync::Arc;
 
 /// Four times what Kubernetes supports.
 const NODES_MAX: usize = 20_000;
+
+/// How far a pod without a node has come.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Unbound {
+    /// It is a manifest, which admission has yet to see.
+    Unsubmitted,
+    Waiting,
+    /// The cluster's scheduler has found no node for it.
+    Rejected,
+}
 
 struct Assembly {
     snapshot: Snapshot,
@@ -32,8 +42,8 @@ struct Assembly {
     families: Vec<Family>,
     /// The workloads that the files have as objects, until they join their pods.
     owners: BTreeMap<Key, Owner>,
-    /// The pods without nodes, each with whether the cluster's scheduler has rejected it.
-    unbound: Vec<(Pod, bool)>,
+    /// The pods without nodes.
+    unbound: Vec<(Pod, Unbound)>,
     /// Pods on nodes that are not in the files.
     strays: usize,
     scoped_quotas: usize,
@@ -104,8 +114,8 @@ impl Assembly {
                 self.owners.insert(object.key()?, Owner::of(object)?);
             }
             "PodDisruptionBudget" => snapshot.budgets.push(rules::budget(object)?),
-            "ResourceQuota" if rules::has_unknown_scopes(node) => self.scoped_quotas += 1,
-            "ResourceQuota" => snapshot.quotas.extend(rules::quotas(object)?),
+            "ResourceQuota" if quota::has_unknown_scopes(node) => self.scoped_quotas += 1,
+            "ResourceQuota" => snapshot.quotas.extend(quota::quotas(object)?),
             _ => snapshot.admission.take(object)?,
         }
         Ok(())
@@ -117,7 +127,8 @@ impl Assembly {
             return Ok(());
         }
         let Some(spec) = Spec::of(object)? else { return Ok(()) };
-        let (mut pod, on) = (self.existing(&spec, node)?, spec.node_name.clone());
+        let (mut pod, on) = (self.existing(&spec, node)?, spec.pod.node_name.clone());
+        let is_unsubmitted = spec.is_unsubmitted();
         let model = Model { spec, is_edited: number(node, &["metadata", "generation"]) > Some(1) };
         pod.workload = self.owner(object)?.filter(|owner| owner.kind != "Node").map(|key| self.family(key));
         let mut next = match pod.workload {
@@ -139,8 +150,12 @@ impl Assembly {
             Some(None) => self.strays += 1,
             None if pod.phase == Phase::Terminating => {}
             None => {
-                let is_rejected = condition(node, "PodScheduled").is_some_and(|it| !holds(it));
-                self.unbound.push((Pod { phase: Phase::Pending, ..pod }, is_rejected));
+                let state = match condition(node, "PodScheduled") {
+                    Some(scheduled) if !holds(scheduled) => Unbound::Rejected,
+                    _ if is_unsubmitted => Unbound::Unsubmitted,
+                    _ => Unbound::Waiting,
+                };
+                self.unbound.push((Pod { phase: Phase::Pending, ..pod }, state));
             }
         }
         Ok(())
@@ -148,8 +163,10 @@ impl Assembly {
 
     /// A pod as it is, with its status.
     fn existing(&mut self, spec: &Spec, node: &Node) -> Result<Pod, ReadError> {
-        let mut resized = Spec { node_name: None, ..spec.clone() };
-        resized.amounts.resize(node)?;
+        let mut resized = spec.clone();
+        // Replicas on different nodes are admitted as one.
+        resized.pod.node_name = None;
+        resized.pod.amounts.resize(node)?;
         let (pod, cluster) = (self.admit(resized, Stage::Existing)?, self.snapshot.cluster());
         let ordinal = spec.name.rsplit_once('-').and_then(|(_, number)| number.parse().ok());
         Ok(Pod {
@@ -166,11 +183,11 @@ impl Assembly {
     fn admit(&mut self, mut spec: Spec, stage: Stage) -> Result<Pod, ReadError> {
         let Snapshot { admission, scheduler, .. } = &mut self.snapshot;
         // What admission knows of claims and runtime classes depends on the pods that came before.
-        if !spec.claims.is_empty() || !spec.runtime_class.is_empty() {
+        if !spec.claims.is_empty() || !spec.pod.runtime_class.is_empty() {
             return admission.admit(scheduler, &spec, stage);
         }
         let (name, startup) =
-            (format!("{}/{}", spec.template.namespace, take(&mut spec.name)), take(&mut spec.startup));
+            (format!("{}/{}", spec.pod.template.namespace, take(&mut spec.name)), take(&mut spec.startup));
         let pod = match &mut self.admitted[stage as usize] {
             Some((last, pod)) if *last == spec => pod,
             other => {
@@ -193,19 +210,9 @@ impl Assembly {
         }
     }
 
-    /// A ReplicaSet that is not in the files is named after its Deployment and the hash of its template.
     fn owner(&self, pod: &Object) -> Result<Option<Key>, ReadError> {
         let Some(owner) = pod.owner()? else { return Ok(None) };
-        let hash = at(pod.node, &["metadata", "labels", REVISION]).and_then(|hash| text(hash).ok());
-        let stem = hash
-            .and_then(|hash| owner.name.strip_suffix(&hash)?.strip_suffix('-'))
-            .filter(|_| owner.kind == "ReplicaSet");
-        let named = stem.map(|name| Key {
-            namespace: owner.namespace.clone(),
-            kind: "Deployment".to_owned(),
-            name: name.to_owned(),
-        });
-        Ok(self.parents.get(&owner).cloned().or(named).or(Some(owner)))
+        Ok(self.parents.get(&owner).cloned().or_else(|| pod.deployment(&owner)).or(Some(owner)))
     }
 
     fn family(&mut self, key: Key) -> usize {
@@ -217,9 +224,10 @@ impl Assembly {
     }
 
     fn finish(self) -> Result<Snapshot, ReadError> {
-        let (mut snapshot, mut rejected) = (self.snapshot, Vec::new());
-        for (pod, is_rejected) in self.unbound {
-            rejected.extend(is_rejected.then_some(snapshot.pods.len()));
+        let (mut snapshot, mut rejected, mut unsubmitted) = (self.snapshot, Vec::new(), Vec::new());
+        for (pod, state) in self.unbound {
+            rejected.extend((state == Unbound::Rejected).then_some(snapshot.pods.len()));
+            unsubmitted.extend((state == Unbound::Unsubmitted).then_some(snapshot.pods.len()));
             snapshot.pods.push(pod);
         }
         for family in &self.families {
@@ -229,7 +237,7 @@ impl Assembly {
         snapshot.admission.equip_all(&mut snapshot.scheduler);
         status::select_budgets(&mut snapshot);
         status::count_budgets(&mut snapshot);
-        status::count_quotas(&mut snapshot);
+        status::count_quotas(&mut snapshot, &unsubmitted);
         status::hold_unschedulable(&mut snapshot, &rejected);
         let mut absent = 0_usize;
         for (place, Family { owner, pods, .. }) in self.families.iter().enumerate() {

@@ -1,29 +1,16 @@
-//! A pod during admission, and the steps that need no other objects: default spread constraints, a named node, and what
-//! it counts for in quotas.
+//! A pod between admission and the scheduler: default spread constraints, gates, and what its claims count for in quotas.
 
-use super::amounts::{Amounts, merge};
 use super::pod::Spec;
-use crate::cluster::node::{self, HOSTNAME, ZONES};
+use crate::cluster::node::{HOSTNAME, ZONES};
 use crate::cluster::pod::{OWN_LABELS, REVISION, Traits};
-use crate::cluster::quota::{Charge, REQUIRED};
 use crate::cluster::sentence::{Phrase, Sentence};
-use crate::kube::{
-    Cluster, Container, Effect, NodeTerm, PodTemplate, Quantities, Requirement, SpreadConstraint, Toleration,
-    TolerationOperator, WhenUnsatisfiable,
-};
+use crate::import::kubernetes::admission::Stage;
+use crate::import::kubernetes::quota::Charge;
+use crate::kube::{Cluster, PodTemplate, Quantities, Requirement, SpreadConstraint, WhenUnsatisfiable};
 
 /// The label of a namespace by which Pod Security Admission refuses pods.
 pub const SECURITY: &str = "pod-security.kubernetes.io/enforce";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Stage {
-    /// The pod is in the cluster.
-    Existing,
-    /// It is about to be created.
-    New,
-}
-
-/// A pod on its way through admission.
 pub struct Draft<'a> {
     pub spec: &'a Spec,
     pub stage: Stage,
@@ -43,7 +30,7 @@ impl Draft<'_> {
     pub fn spread_by_default(&mut self) {
         let is_spread =
             ["Deployment", "ReplicaSet", "ReplicationController", "StatefulSet"].contains(&&*self.spec.owner);
-        if !is_spread || !self.template.spread.is_empty() {
+        if !is_spread || !self.template.spread.is_empty() || self.spec.pod.node_name.is_some() {
             return;
         }
         let shared =
@@ -66,46 +53,15 @@ impl Draft<'_> {
         let spec = self.spec;
         if self.stage == Stage::Existing {
             let gated = spec.gate.as_ref().map(|gate| Phrase::Gated.with(&[gate]));
-            return gated.or_else(|| Some(Phrase::OtherScheduler.with(&[spec.scheduler.as_ref()?])));
+            return gated.or_else(|| Some(Phrase::OtherScheduler.with(&[spec.pod.scheduler.as_ref()?])));
         }
-        let security = cluster.namespace(&spec.template.namespace).and_then(|labels| labels.get(SECURITY));
-        let security = security.filter(|level| *level != "privileged" && !spec.was_admitted);
-        let fields = [("schedulingGates", spec.gate.as_ref()), ("schedulerName", spec.scheduler.as_ref())];
+        let security = cluster.namespace(&spec.pod.template.namespace).and_then(|labels| labels.get(SECURITY));
+        let security = security.filter(|level| *level != "privileged" && !spec.pod.was_admitted);
+        let fields = [("schedulingGates", spec.gate.as_ref()), ("schedulerName", spec.pod.scheduler.as_ref())];
         for (field, value) in fields.into_iter().chain([(SECURITY, security)]) {
             value.into_iter().for_each(|value| self.lacks(field, value));
         }
-        if let Some(name) = &spec.node_name {
-            pin(&mut self.template, name);
-        }
         None
-    }
-
-    pub fn charge(&mut self, amounts: &Amounts, mut total: Container) {
-        let (pod, charge) = (&self.template, &mut self.charge);
-        let states = |amounts: &Container, key: &str| match key.split_once('.') {
-            Some(("requests", name)) => amounts.requests.contains_key(name),
-            other => other.is_some_and(|(_, name)| amounts.limits.contains_key(name)),
-        };
-        let unstated = |key| Some((key, amounts.parts.iter().find(|it| !states(&it.amounts, key))?.name.clone()));
-        charge.unstated.extend(REQUIRED.into_iter().filter(|_| amounts.whole.is_none()).filter_map(unstated));
-        let is_best_effort = ["cpu", "memory"].iter().all(|name| total.requests.get(*name).is_none_or(|it| *it == 0));
-        let required = pod.affinity.iter().chain(&pod.anti_affinity);
-        let preferred = pod.preferred_affinity.iter().chain(&pod.preferred_anti_affinity).map(|it| &it.term);
-        let crosses = required.chain(preferred).any(|it| !it.namespaces.is_empty() || it.namespace_selector.is_some());
-        let scopes = [
-            Some(if is_best_effort { "BestEffort" } else { "NotBestEffort" }),
-            Some(if self.spec.has_deadline { "Terminating" } else { "NotTerminating" }),
-            crosses.then_some("CrossNamespacePodAffinity"),
-            (!self.spec.priority_class.is_empty()).then_some("PriorityClass"),
-        ];
-        charge.scopes.extend(scopes.into_iter().flatten().map(|it| (it.to_owned(), self.spec.priority_class.clone())));
-        let mut overhead =
-            Container { requests: pod.overhead.clone(), limits: pod.overhead.clone(), image: String::new() };
-        overhead.limits.retain(|name, _| total.limits.contains_key(name));
-        merge(&mut total, &overhead, i64::saturating_add);
-        let requests = total.requests.into_iter().map(|(name, amount)| (format!("requests.{name}"), amount));
-        let limits = total.limits.into_iter().map(|(name, amount)| (format!("limits.{name}"), amount));
-        charge.amounts.extend(requests.chain(limits).chain([("pods".to_owned(), 1)]));
     }
 
     /// A claim that is created with the pod counts in quotas.
@@ -118,13 +74,4 @@ impl Draft<'_> {
             }
         }
     }
-}
-
-/// A pod that names its node passes no scheduler. The kubelet checks room, ports, labels and `NoExecute` taints.
-fn pin(pod: &mut PodTemplate, name: &str) {
-    let terms = pod.node_affinity.required.get_or_insert_with(|| vec![NodeTerm::default()]);
-    terms.iter_mut().for_each(|term| term.fields = node::named(name).fields);
-    let (operator, effect) = (TolerationOperator::Exists, Some(Effect::NoSchedule));
-    pod.tolerations.push(Toleration { operator, effect, ..Toleration::default() });
-    (pod.spread, pod.affinity, pod.anti_affinity, pod.never_preempts) = (Vec::new(), Vec::new(), Vec::new(), true);
 }

@@ -1,11 +1,11 @@
 //! A workload and its pods: how many there are, and which it creates next.
 
-use super::draft::Stage;
 use super::owner::{Model, Owner};
 use super::pod::{Spec, controller};
 use crate::cluster::budget::Count;
 use crate::cluster::pod::{Controller, Phase, Pod, Update, Workload};
 use crate::cluster::snapshot::Snapshot;
+use crate::import::kubernetes::admission::Stage;
 use crate::import::kubernetes::object::Key;
 use crate::yaml::ReadError;
 use std::collections::BTreeSet;

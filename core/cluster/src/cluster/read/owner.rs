@@ -5,11 +5,11 @@
 use super::pod::Spec;
 use super::rules::count;
 use super::storage::{Claim, Storage, Wanted};
-use super::value::{at, condition, holds, number, word};
 use crate::cluster::budget::Count;
 use crate::cluster::pod::{OWN_LABELS, REVISION, Update};
 use crate::import::kubernetes::object::Object;
 use crate::import::kubernetes::objects;
+use crate::import::kubernetes::value::{at, condition, holds, number, word};
 use crate::import::tree::{read, whole};
 use crate::yaml::{Node, ReadError};
 
@@ -73,8 +73,9 @@ impl Owner {
         match &self.template {
             Some(template) if !is_kept && !self.is_current(pod) => {
                 let mut spec = self.with_claims(revised(template, Some(&pod.spec)), ordinal);
-                let own = pod.spec.template.labels.iter().filter(|(key, _)| OWN_LABELS[..2].contains(&key.as_str()));
-                spec.template.labels.extend(own.map(|(key, value)| (key.clone(), value.clone())));
+                let own =
+                    pod.spec.pod.template.labels.iter().filter(|(key, _)| OWN_LABELS[..2].contains(&key.as_str()));
+                spec.pod.template.labels.extend(own.map(|(key, value)| (key.clone(), value.clone())));
                 spec
             }
             _ => self.copy(&pod.spec),
@@ -93,7 +94,7 @@ impl Owner {
             if spec.claims.len() < pod.claims.len() && self.claims.is_empty() {
                 spec.unchecked.push("volumeClaimTemplates".to_owned());
             }
-            spec.template.labels.retain(|key, _| !OWN_LABELS[..2].contains(&key.as_str()));
+            spec.pod.template.labels.retain(|key, _| !OWN_LABELS[..2].contains(&key.as_str()));
         }
         Some(self.with_claims(spec, ordinal))
     }
@@ -103,19 +104,21 @@ impl Owner {
         self.claims.iter().any(|(stem, _)| storage.has_claim(namespace, &format!("{stem}{ordinal}")))
     }
 
-    fn is_current(&self, Model { spec: pod, is_edited }: &Model) -> bool {
+    fn is_current(&self, Model { spec, is_edited }: &Model) -> bool {
         let Some(template) = &self.template else { return true };
-        match (&self.progress, pod.template.labels.get(OWN_LABELS[2])) {
+        match (&self.progress, spec.pod.template.labels.get(OWN_LABELS[2])) {
             (Progress::Rolling { updated: 0 }, _) => false,
             (Progress::Revision(present), Some(own)) if present != own => false,
             (Progress::Done, _) | (Progress::Revision(_), Some(_)) if !is_edited => true,
-            _ => pod.covers(template),
+            _ => spec.covers(template),
         }
     }
 
     /// The node of a pod is the scheduler's choice, unless the template names it.
     fn copy(&self, pod: &Spec) -> Spec {
-        Spec { node_name: self.template.as_ref().and_then(|template| template.node_name.clone()), ..pod.clone() }
+        let mut copy = pod.clone();
+        copy.pod.node_name = self.template.as_ref().and_then(|template| template.pod.node_name.clone());
+        copy
     }
 
     fn with_claims(&self, mut spec: Spec, ordinal: Option<u32>) -> Spec {
@@ -138,10 +141,10 @@ pub struct Model {
 fn revised(template: &Spec, older: Option<&Spec>) -> Spec {
     let mut spec = template.clone();
     if spec.owner == "Deployment" {
-        spec.template.labels.insert(REVISION.to_owned(), "next".to_owned());
+        spec.pod.template.labels.insert(REVISION.to_owned(), "next".to_owned());
     }
-    let parts = older.into_iter().flat_map(|pod| &pod.amounts.parts);
-    let added = parts.filter(|part| template.amounts.parts.iter().all(|own| own.name != part.name));
+    let parts = older.into_iter().flat_map(|older| &older.pod.amounts.parts);
+    let added = parts.filter(|part| template.pod.amounts.parts.iter().all(|own| own.name != part.name));
     spec.unchecked.extend(added.map(|part| format!("MutatingWebhook ({})", part.name)));
     spec
 }

@@ -52,11 +52,21 @@ pub fn count_budgets(snapshot: &mut Snapshot) {
     budgets.iter_mut().for_each(Budget::heed_status);
 }
 
-/// A quota's status also counts pods that are not in the files; a manifest of a quota has no status.
-pub fn count_quotas(snapshot: &mut Snapshot) {
-    let reported: Vec<i64> = snapshot.quotas.iter_mut().map(|quota| std::mem::take(&mut quota.used)).collect();
-    snapshot.pods.iter().for_each(|pod| quota::charge(&mut snapshot.quotas, pod, 1));
-    snapshot.quotas.iter_mut().zip(reported).for_each(|(quota, reported)| quota.used = quota.used.max(reported));
+/// `unsubmitted` are the ascending indices of the pods that quotas have yet to admit.
+pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
+    let Snapshot { pods, quotas, .. } = snapshot;
+    let existing = pods.iter().enumerate().filter(|(index, _)| unsubmitted.binary_search(index).is_err());
+    quota::count(quotas, existing.map(|(_, pod)| (&*pod.charge, 1)));
+    for index in unsubmitted {
+        let pod = &mut pods[*index];
+        if pod.hold.as_ref().is_some_and(|hold| hold.values.starts_with(&not_created().values)) {
+            continue;
+        }
+        match quota::hold(quotas, pod) {
+            None => quota::charge(quotas, &pod.charge, 1),
+            hold => pod.hold = hold,
+        }
+    }
 }
 
 /// Holds those of the pods with `PodScheduled=False` for which the files show room.
@@ -95,7 +105,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
 /// Adds a pod that stands for those that a workload wants and does not get; false when nothing is known to refuse them.
 pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
     let next = &snapshot.workloads[workload].next;
-    let over_quota = quota::refusing(&snapshot.quotas, next).map(|quota| quota.refusal(next));
+    let over_quota = quota::hold(&snapshot.quotas, next);
     let explained = next.hold.clone().filter(|hold| hold.phrase == Phrase::Gated).or(over_quota);
     let (pod, message) = (next.clone(), failure.map(str::to_owned));
     let hold = explained.or_else(|| {

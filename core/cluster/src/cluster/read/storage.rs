@@ -7,12 +7,13 @@ mod objects;
 
 pub use objects::{Claim, Wanted};
 
-use super::draft::{Draft, Stage};
+use super::draft::Draft;
 use crate::cluster::detail::Detail;
 use crate::cluster::node::{self, HOSTNAME};
 use crate::cluster::pod::{Mount, Tie};
 use crate::cluster::resource::{PLENTY, VOLUME};
 use crate::cluster::sentence::{Phrase, Sentence};
+use crate::import::kubernetes::admission::Stage;
 use crate::import::kubernetes::object::Object;
 use crate::kube::{Cluster, Node, NodeTerm, PodTerm, Requirement};
 use crate::yaml::ReadError;

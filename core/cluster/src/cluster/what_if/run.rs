@@ -160,7 +160,7 @@ impl<'a> Run<'a> {
             Event::Back(node) => self.on_back(node),
             Event::Gone(place) => {
                 let tracked = &mut self.pods[place];
-                quota::charge(&mut self.quotas, &tracked.pod, -1);
+                quota::charge(&mut self.quotas, &tracked.pod.charge, -1);
                 self.uncreated.extend(tracked.successor.take());
                 let is_confirmed = !tracked.is_cut_off;
                 if let Some(bound) =
@@ -244,10 +244,13 @@ impl<'a> Run<'a> {
     fn create(&mut self) {
         for place in std::mem::take(&mut self.uncreated) {
             let pod = &self.pods[place].pod;
-            if self.ahead_of(pod).is_some() || pod.hold.is_some() || quota::refusing(&self.quotas, pod).is_some() {
+            if self.ahead_of(pod).is_some()
+                || pod.hold.is_some()
+                || quota::refusing(&self.quotas, &pod.charge).is_some()
+            {
                 self.uncreated.push(place);
             } else {
-                quota::charge(&mut self.quotas, pod, 1);
+                quota::charge(&mut self.quotas, &pod.charge, 1);
                 self.queue.push(self.scheduler.cluster(), pod.template, place);
             }
         }

@@ -72,6 +72,13 @@ fn a_nominated_pod_holds_its_room_and_waits_for_its_victim() {
     ];
     assert!(cause(&items, "web-1").ends_with("at most 0 free (n1). Room is reserved for nominated pods: pay-1."));
     assert_eq!(cause(&items, "pay-1"), "It is nominated for n1, and waits there for old-1 to stop.");
+    let remedies = |items: &[Value]| cluster(items).why("pay-1").unwrap().remedies;
+    let [wait] = &remedies(&items)[..] else { panic!("the preemption under way is the only remedy") };
+    assert_eq!(
+        (&*wait.change.text, wait.node.as_deref()),
+        ("Wait: the scheduler preempts old-1 by itself", Some("n1"))
+    );
+    assert_eq!(remedies(&[&items[..], &[pod("db-1", "n1", 1_000, 64)]].concat()), [], "waiting does not suffice");
     assert_eq!(cluster(&items).fits_like("web").unwrap().count, 0);
 }
 

@@ -30,6 +30,8 @@ pub fn brief(text: &str) -> Option<String> {
     }
     let mut kept = String::with_capacity(text.len() / 2);
     let mut above = None;
+    // During a resize the statuses of containers say what they hold.
+    let is_resizing = text.contains("PodResize") || text.contains(" resize: ");
     for line in text.split_inclusive('\n') {
         let indent = line.len() - line.trim_start_matches(' ').len();
         let is_item = line[indent..].starts_with("- ");
@@ -41,7 +43,9 @@ pub fn brief(text: &str) -> Option<String> {
         kept.push_str(line);
         let start = indent + if is_item { 2 } else { 0 };
         let (key, value) = line[start..].split_once(':').unwrap_or_default();
-        let is_unread = matches!(value.trim(), "" | "|" | "|-" | ">" | ">-") && UNREAD.contains(&key);
+        let is_unread = matches!(value.trim(), "" | "|" | "|-" | ">" | ">-")
+            && UNREAD.contains(&key)
+            && !(is_resizing && key.ends_with("Statuses"));
         above = is_unread.then_some(start);
     }
     Some(kept)

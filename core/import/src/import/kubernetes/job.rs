@@ -2,7 +2,7 @@
 
 use super::Context;
 use super::object::Object;
-use super::pod::Made;
+use super::pod::{Made, from_spec, read_spec};
 use super::workload::{count, template};
 use crate::clock::Duration;
 use crate::import::assumed;
@@ -113,14 +113,12 @@ fn tasks(object: &Object, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
     let name = object.name()?;
     cx.ignored.add(format!("the pods of the Volcano job {name} start one by one, not as a gang"));
     need(object.node, "spec", |spec| {
-        let class = read(spec, "priorityClassName", text)?.filter(|class| !class.is_empty());
+        let class = read(spec, "priorityClassName", text)?.unwrap_or_default();
         let mut made = Vec::new();
         for (place, task) in need(spec, "tasks", |tasks| Ok(items(tasks)?.to_vec()))?.iter().enumerate() {
             let own = read(task, "name", text)?.unwrap_or_else(|| format!("task{place}"));
-            let one = part(format!("{name}-{own}"), task, cx);
-            let mut one = one.map_err(|error| error.within_list(place).within("tasks"))?;
-            one.class = one.class.or_else(|| class.clone());
-            made.push(one);
+            let one = part(format!("{name}-{own}"), task, &class, cx);
+            made.push(one.map_err(|error| error.within_list(place).within("tasks"))?);
         }
         Ok(made)
     })
@@ -133,17 +131,23 @@ fn roles(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, ReadErr
     let name = object.name()?;
     let mut made = Vec::new();
     for role in entries(&specs.node)? {
-        let one = part(format!("{name}-{}", role.key.to_lowercase()), &role.node, cx);
+        let one = part(format!("{name}-{}", role.key.to_lowercase()), &role.node, "", cx);
         made.push(one.map_err(|error| error.within(&role.key).within(&specs.key).within("spec"))?);
     }
     read(spec, "runPolicy", |policy| hold(&mut made, policy, cx)).map_err(|error| error.within("spec"))?;
     Ok(Some(made))
 }
 
-/// Pods alike of a job that has others too.
-fn part(name: String, node: &Node, cx: &mut Context) -> Result<Made, ReadError> {
+/// Pods alike of a job that has others too. `class` is the priority class of pods that name none.
+fn part(name: String, node: &Node, class: &str, cx: &mut Context) -> Result<Made, ReadError> {
     let pods = read(node, "replicas", count)?.unwrap_or(1);
-    let mut made = template(name, node, cx)?;
+    let mut made = need(node, "template", |template| {
+        let mut spec = read_spec(template, cx)?;
+        if spec.priority_class.is_empty() {
+            class.clone_into(&mut spec.priority_class);
+        }
+        from_spec(name, template, spec, cx)
+    })?;
     work(&mut made, pods);
     Ok(made)
 }

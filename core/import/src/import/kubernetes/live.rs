@@ -3,10 +3,13 @@
 //! An owner and its dependents are merged: a Deployment, its ReplicaSets and their pods are one service, whose
 //! containers are placed where the pods are. Pods whose owner is not in the file are grouped by its name.
 
-use super::Context;
-use super::object::{Key, Object};
-use super::pod::{Made, labels, pin, pod};
-use super::{job, workload};
+use super::admission::{Admitted, Stage};
+use super::constraints::one_of;
+use super::object::{Key, OWN_LABELS, Object, REVISION};
+use super::pod::{Made, from_spec, is_held, read_spec, set_demand};
+use super::spec::PodSpec;
+use super::value::{at, word};
+use super::{Context, ENTRIES, job, workload};
 use crate::import::tree::{field, items, read, text, whole};
 use crate::scenario::{EvictionDelay, HOSTNAME, Match, Portion, ServiceKind, UpdateStrategy};
 use crate::yaml::{Node, ReadError, Value};
@@ -26,9 +29,6 @@ const MAKERS: [&str; 10] = [
     "StatefulSet",
 ];
 
-/// The most names that a label may be one of.
-const NAMES: usize = 200;
-
 /// The objects of a file that make pods, and the pods that there are.
 #[derive(Default)]
 pub struct Cluster<'o, 'n, 'a> {
@@ -45,6 +45,22 @@ pub struct Pod<'o, 'n, 'a> {
     object: &'o Object<'n, 'a>,
     /// Where it is; without it, it waits for a node.
     node: Option<String>,
+}
+
+impl Pod<'_, '_, '_> {
+    /// Its spec without its node, which was the scheduler's choice.
+    fn spec(&self, cx: &mut Context) -> Result<PodSpec, ReadError> {
+        let spec = read_spec(self.object.node, cx).map_err(|error| self.object.locate(error))?;
+        Ok(PodSpec { node_name: None, ..spec })
+    }
+
+    fn service(&self, name: &str, cx: &mut Context) -> Result<Made, ReadError> {
+        from_spec(name.to_owned(), self.object.node, self.spec(cx)?, cx).map_err(|error| self.object.locate(error))
+    }
+
+    fn revision(&self) -> Option<&str> {
+        [REVISION, OWN_LABELS[2]].iter().find_map(|key| word(self.object.node, &["metadata", "labels", key]))
+    }
 }
 
 /// Finds out what belongs to what.
@@ -85,15 +101,18 @@ pub fn sort<'o, 'n, 'a>(objects: &'o [Object<'n, 'a>]) -> Result<Cluster<'o, 'n,
         let pod = Pod { object, node: node.flatten().filter(|name| !name.is_empty()) };
         match &owners[place] {
             None if field(object.node, "status").is_none() => {}
+            None if pod.node.is_none() && at(object.node, &["status", "phase"]).is_none() => {}
             None => cluster.roots[places[&place]].1.push(pod),
-            Some(owner) => match makers.get(owner).map(|maker| root(*maker)) {
-                Some(maker) => {
-                    if let Some(place) = places.get(&maker) {
-                        cluster.roots[*place].1.push(pod);
+            Some(owner) => {
+                match makers.get(owner).or_else(|| makers.get(&object.deployment(owner)?)).map(|it| root(*it)) {
+                    Some(maker) => {
+                        if let Some(place) = places.get(&maker) {
+                            cluster.roots[*place].1.push(pod);
+                        }
                     }
+                    None => cluster.orphans.entry(maker_of(object, owner, pod.node.as_deref())?).or_default().push(pod),
                 }
-                None => cluster.orphans.entry(maker_of(object, owner, pod.node.as_deref())?).or_default().push(pod),
-            },
+            }
         }
     }
     Ok(cluster)
@@ -141,59 +160,70 @@ fn is_replaced(object: &Object, owned: &BTreeSet<&Key>) -> bool {
     }
 }
 
-/// What made a pod that is owned by something that is not in the file. A ReplicaSet is called after its Deployment and a
-/// hash; a pod that a node runs by itself is called after the node too.
+/// What made a pod that is owned by something that is not in the file. A pod that a node runs by itself is called after the
+/// node.
 fn maker_of(pod: &Object, owner: &Key, node: Option<&str>) -> Result<Key, ReadError> {
-    let before =
-        |name: &str, end: &str| name.strip_suffix(end).and_then(|name| name.strip_suffix('-')).map(str::to_owned);
-    let mut maker = owner.clone();
-    match owner.kind.as_str() {
-        "ReplicaSet" => {
-            let labels = labels(pod.node)?;
-            if let Some(name) = labels.get("pod-template-hash").and_then(|hash| before(&owner.name, hash)) {
-                maker.name = name;
-            }
-        }
+    let name = match owner.kind.as_str() {
         "Node" => {
             let name = pod.name()?;
-            maker.name = node.and_then(|node| before(&name, node)).unwrap_or(name);
+            node.and_then(|node| name.strip_suffix(node)?.strip_suffix('-')).unwrap_or(&name).to_owned()
         }
-        _ => {}
-    }
-    Ok(maker)
+        _ => pod.deployment(owner).map_or_else(|| owner.name.clone(), |deployment| deployment.name),
+    };
+    Ok(Key { name, ..owner.clone() })
 }
 
 /// Puts the containers of a service where its pods are.
-pub fn settle(
-    made: &mut Made,
-    object: &Object,
-    pods: &[Pod],
-    nodes: &BTreeSet<String>,
-    cx: &mut Context,
-) -> Result<(), ReadError> {
+pub fn settle(made: &mut Made, object: &Object, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
     let status = field(object.node, "status");
     let done = status.map(|status| read(status, "succeeded", |it| whole(it, u16::MAX.into()))).transpose()?.flatten();
     let service = &mut made.service;
     match object.kind.as_str() {
         "Job" => service.replicas = service.replicas.saturating_sub(done.unwrap_or(0) as u16),
         // Between two of its runs it has no pods.
-        "CronJob" if !pods.is_empty() || !nodes.is_empty() => service.replicas = pods.len() as u16,
+        "CronJob" if !pods.is_empty() || !cx.nodes.is_empty() => service.replicas = pods.len() as u16,
         _ => {}
     }
-    let Some(first) = pods.first() else { return Ok(()) };
-    // What admission has added to pods is in them and not in the template.
-    let real = pod(first.object.name()?, first.object.node, cx).map_err(|error| first.object.locate(error))?.service;
-    (service.requests, service.priority) = (real.requests, real.priority);
-    place(made, pods, nodes, cx);
+    if !pods.is_empty() {
+        observe(made, pods, cx)?;
+        place(made, pods, cx);
+    }
     Ok(())
 }
 
-fn place(made: &mut Made, pods: &[Pod], nodes: &BTreeSet<String>, cx: &mut Context) {
+/// Takes requests and priorities from existing pods, which have what admission added to their template. Replicas are alike
+/// but for their revision, so one with a node stands for all with one, and one without for the others.
+fn observe(made: &mut Made, pods: &[Pod], cx: &mut Context) -> Result<(), ReadError> {
+    let (bound, pending): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| pod.node.is_some());
+    made.existing.clear();
+    made.is_held = pending.first().is_some_and(|pod| is_held(pod.object.node));
+    for group in [&bound, &pending].into_iter().filter(|group| !group.is_empty()) {
+        let spec = group[0].spec(cx).or_else(|_| pods[0].spec(cx))?;
+        let pod = cx.admission.admit(&spec, Stage::Existing);
+        let other = group.iter().find(|other| other.revision() != group[0].revision());
+        if let Some(other) = other.and_then(|other| other.spec(cx).ok())
+            && cx.admission.admit(&other, Stage::Existing).charge.requests().ne(pod.charge.requests())
+        {
+            let (name, model) = (&made.service.name, group[0].object.name().unwrap_or_default());
+            cx.ignored.add(format!("the pods of {name} ask for different amounts: those of {model} are used"));
+        }
+        if spec.covers(&made.spec) {
+            let admitted = cx.admission.admit(&spec, Stage::New);
+            // The node affinity of a daemon's pod names only its own node.
+            made.next = Admitted { template: std::mem::take(&mut made.next.template), ..admitted };
+        }
+        made.existing.push((pod, group.len()));
+    }
+    set_demand(&mut made.service, &made.existing[0].0);
+    Ok(())
+}
+
+fn place(made: &mut Made, pods: &[Pod], cx: &mut Context) {
     let service = &mut made.service;
     let mut placed: Vec<String> = pods.iter().filter_map(|pod| pod.node.clone()).collect();
-    if !nodes.is_empty() {
+    if !cx.nodes.is_empty() {
         let before = placed.len();
-        placed.retain(|name| nodes.contains(name));
+        placed.retain(|name| cx.nodes.contains_key(name));
         if placed.len() < before {
             cx.ignored
                 .add(format!("pods of {} are on nodes that are not in the file: they wait for others", service.name));
@@ -202,11 +232,11 @@ fn place(made: &mut Made, pods: &[Pod], nodes: &BTreeSet<String>, cx: &mut Conte
     if service.kind == ServiceKind::Daemon {
         let mut known = BTreeSet::new();
         placed.retain(|name| known.insert(name.clone()));
-    } else if placed.len() > service.replicas.into() {
+    } else if pods.len() > service.replicas.into() {
         cx.ignored.add(format!(
             "{} has {} pods, but replicas is {}: the others are left out",
             service.name,
-            placed.len(),
+            pods.len(),
             service.replicas
         ));
         placed.truncate(service.replicas.into());
@@ -215,15 +245,25 @@ fn place(made: &mut Made, pods: &[Pod], nodes: &BTreeSet<String>, cx: &mut Conte
 }
 
 /// The services of pods whose maker is not in the file: one for all that are alike.
-pub fn adopt(maker: &Key, pods: Vec<Pod>, nodes: &BTreeSet<String>, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
+pub fn adopt(maker: &Key, pods: Vec<Pod>, cx: &mut Context) -> Result<Vec<Made>, ReadError> {
     let mut groups: Vec<(Made, Vec<Pod>)> = Vec::new();
     let is_known = MAKERS.contains(&maker.kind.as_str()) || maker.kind == "Node";
+    let mut has_pending = false;
     for one in pods {
-        if is_known && let Some((_, pods)) = groups.first_mut() {
+        if is_known && let Some((made, pods)) = groups.first_mut() {
+            // The constraints of a pod that waits for a node are those that a run tests.
+            if one.node.is_none()
+                && !has_pending
+                && let Ok(pending) = one.service(&maker.name, cx)
+            {
+                *made = pending;
+            }
+            has_pending |= one.node.is_none();
             pods.push(one);
             continue;
         }
-        let made = pod(maker.name.clone(), one.object.node, cx).map_err(|error| one.object.locate(error))?;
+        has_pending = one.node.is_none();
+        let made = one.service(&maker.name, cx)?;
         match groups.iter_mut().find(|(known, _)| known.service.requests == made.service.requests) {
             Some((_, pods)) => pods.push(one),
             None => groups.push((made, vec![one])),
@@ -234,8 +274,8 @@ pub fn adopt(maker: &Key, pods: Vec<Pod>, nodes: &BTreeSet<String>, cx: &mut Con
         let service = &mut made.service;
         service.replicas = pods.len().min(u16::MAX.into()) as u16;
         // Each pod has these of its own.
-        for own in ["apps.kubernetes.io/pod-index", "statefulset.kubernetes.io/pod-name"] {
-            service.labels.remove(own);
+        for own in &OWN_LABELS[..2] {
+            service.labels.remove(*own);
         }
         match maker.kind.as_str() {
             "StatefulSet" => {
@@ -248,16 +288,19 @@ pub fn adopt(maker: &Key, pods: Vec<Pod>, nodes: &BTreeSet<String>, cx: &mut Con
                 service.replicas = 1;
                 service.update = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
                 service.eviction_delay = EvictionDelay::Never;
+                // Without its template, no node is known to lack a pod.
+                made.next.template.node_affinity.required = Some(Vec::new());
                 forget_names(&mut service.affinity.node.required);
-                let at: BTreeSet<_> = pods.iter().filter_map(|pod| pod.node.clone()).collect();
-                if maker.kind == "Node" && at.len() <= NAMES {
-                    pin(service, at.into_iter().collect());
+                let hosts: BTreeSet<_> = pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
+                if maker.kind == "Node" && hosts.len() <= ENTRIES {
+                    service.affinity.node.required = vec![vec![one_of(HOSTNAME, hosts.into_iter().collect())]];
                 }
             }
             "Job" | "CronJob" => job::work(&mut made, pods.len().min(u16::MAX.into()) as u16),
             _ => workload::spread_by_default(&mut made),
         }
-        place(&mut made, &pods, nodes, cx);
+        observe(&mut made, &pods, cx)?;
+        place(&mut made, &pods, cx);
         all.push(made);
     }
     Ok(all)

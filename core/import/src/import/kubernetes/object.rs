@@ -2,9 +2,15 @@
 //! the maps and arrays of them that programs print.
 
 use super::source;
+use super::value::at;
 use crate::import::tree::{entries, field, items, misfit, need, read, text};
 use crate::yaml::{Node, ReadError, Value};
 
+/// The label that tells the ReplicaSets of a Deployment apart.
+pub const REVISION: &str = "pod-template-hash";
+/// The labels in which the pods of a StatefulSet differ: name, ordinal and revision.
+pub const OWN_LABELS: [&str; 3] =
+    ["statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index", "controller-revision-hash"];
 /// The deepest nesting of lists that is read.
 const DEPTH: usize = 4;
 
@@ -63,6 +69,17 @@ impl Object<'_, '_> {
             Ok(Key { namespace: self.namespace()?, kind: need(owner, "kind", text)?, name: need(owner, "name", text)? })
         };
         key(owner).map(Some).map_err(|error: ReadError| error.within("ownerReferences").within("metadata"))
+    }
+
+    /// The Deployment of a pod whose `owner` is a ReplicaSet, which is named after it and the hash of its template.
+    pub fn deployment(&self, owner: &Key) -> Option<Key> {
+        let hash = text(at(self.node, &["metadata", "labels", REVISION])?).ok()?;
+        let name = owner.name.strip_suffix(&hash)?.strip_suffix('-')?;
+        (owner.kind == "ReplicaSet").then(|| Key {
+            kind: "Deployment".to_owned(),
+            name: name.to_owned(),
+            namespace: owner.namespace.clone(),
+        })
     }
 }
 

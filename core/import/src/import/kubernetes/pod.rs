@@ -1,23 +1,29 @@
-//! Pod specs: resources, probes, restart policy, constraints and priority.
+//! The service of an admitted pod, and notes on what a service cannot express.
 
-use super::container::{self, Container, amounts, container, held};
-use super::placement::{self, Unreachable};
-use super::{Context, NAMESPACE, objects, priority};
+use super::admission::{Admitted, Stage};
+use super::placement::{PREFERRED, REQUIRED};
+use super::probe::{probes, slowest};
+use super::resource::amount;
+use super::spec::{PodSpec, confine};
+use super::value::{at, condition, holds, list, word};
+use super::{Context, constraints};
 use crate::clock::Duration;
 use crate::import::assumed;
-use crate::import::tree::{self, each, field, items, need, note_others, one_of, read, text};
-use crate::scenario::{
-    EvictionDelay, Expression, HOSTNAME, Health, Image, PodTerm, Restart, RestartPolicy, ServiceSpec,
-};
+use crate::import::quantity::MEBIBYTE;
+use crate::import::tree::{field, need, note_others, one_of, read};
+use crate::scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
 use crate::yaml::{Node, ReadError};
-use std::collections::BTreeMap;
 
-/// A service, and the name of its pods' priority class.
+/// A service, and what decides which of its pods are created.
 pub struct Made {
     pub service: ServiceSpec,
-    pub class: Option<String>,
-    /// Whether its pods take ports of their nodes for themselves.
-    takes_ports: bool,
+    pub spec: PodSpec,
+    /// The pod that is created next.
+    pub next: Admitted,
+    /// The pods that a cluster has already: one like them, and their number.
+    pub existing: Vec<(Admitted, usize)>,
+    /// True when a gate or a volume keeps its pods from getting a node.
+    pub is_held: bool,
 }
 
 /// What is read of a pod, or has no meaning for where and when it runs.
@@ -44,7 +50,9 @@ const KEYS: &[&str] = &[
     "preemptionPolicy",
     "priority",
     "priorityClassName",
+    "resources",
     "restartPolicy",
+    "runtimeClassName",
     "schedulerName",
     "securityContext",
     "serviceAccount",
@@ -58,10 +66,37 @@ const KEYS: &[&str] = &[
     "volumes",
 ];
 
+/// What is read of a container, or has no meaning for where and when it runs.
+const CONTAINER_KEYS: &[&str] = &[
+    "args",
+    "command",
+    "env",
+    "envFrom",
+    "image",
+    "imagePullPolicy",
+    "livenessProbe",
+    "name",
+    "ports",
+    "readinessProbe",
+    "resizePolicy",
+    "resources",
+    "restartPolicy",
+    "securityContext",
+    "startupProbe",
+    "stdin",
+    "stdinOnce",
+    "terminationMessagePath",
+    "terminationMessagePolicy",
+    "tty",
+    "volumeDevices",
+    "volumeMounts",
+    "workingDir",
+];
+
 /// Lists of a pod, what their items are, and which of their keys are read.
 const LISTED: [(&str, &str, &[&str]); 4] = [
-    ("containers", "a container", container::KEYS),
-    ("initContainers", "a container", container::KEYS),
+    ("containers", "a container", CONTAINER_KEYS),
+    ("initContainers", "a container", CONTAINER_KEYS),
     ("tolerations", "a toleration", &["key", "operator", "value", "effect", "tolerationSeconds"]),
     (
         "topologySpreadConstraints",
@@ -79,121 +114,131 @@ const LISTED: [(&str, &str, &[&str]); 4] = [
     ),
 ];
 
-/// How long pods stay bound to a node that is gone, when they say nothing else.
-const STAY: Duration = Duration::from_secs(300);
-
-/// The labels in an object's metadata.
-pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
-    Ok(read(node, "metadata", |metadata| read(metadata, "labels", tree::labels))?.flatten().unwrap_or_default())
-}
-
 /// A pod, or the template of one: the object with `spec`.
 pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<Made, ReadError> {
-    let mut made = need(node, "spec", |spec| read_spec(name, spec, cx))?;
-    made.service.labels = labels(node)?;
-    if made.takes_ports {
-        keep_apart(&mut made.service);
-    }
-    if cx.has_several_namespaces {
-        made.service.labels.insert(NAMESPACE.to_owned(), cx.namespace.clone());
-    }
-    Ok(made)
+    from_spec(name, node, read_spec(node, cx)?, cx)
 }
 
-fn read_spec(name: String, spec: &Node, cx: &mut Context) -> Result<Made, ReadError> {
-    let containers = need(spec, "containers", |list| each(list, |it| container(it, &cx.range)))?;
-    let Some(first) = containers.first() else {
-        return Err(ReadError::at(spec.mark, "a pod has at least one container").within("containers"));
-    };
-    let init = objects(spec, "initContainers", |it| container(it, &cx.range))?;
-    let overhead = read(spec, "overhead", container::resources)?.unwrap_or_default();
-    let (tolerations, unreachable) = placement::tolerations(spec)?;
-    let mut service = ServiceSpec {
-        replicas: 1,
-        start: assumed::START,
-        image: Image { name: first.image.clone(), size: assumed::IMAGE * containers.len() as f64 },
-        requests: amounts(held(&containers, &init, &overhead)),
-        startup: slowest(&containers, |container| &container.startup),
-        liveness: containers.iter().find_map(|container| container.liveness.clone()),
-        readiness: slowest(&containers, |container| &container.readiness),
-        node_selector: read(spec, "nodeSelector", tree::labels)?.unwrap_or_default(),
-        affinity: read(spec, "affinity", |it| placement::affinity(it, cx))?.unwrap_or_default(),
-        tolerations,
-        spread: objects(spec, "topologySpreadConstraints", |it| placement::spread(it, cx))?,
-        priority: read(spec, "priority", priority)?.unwrap_or(0),
-        preempts: read(spec, "preemptionPolicy", text)?.is_none_or(|policy| policy != "Never"),
-        eviction_delay: match unreachable {
-            Unreachable::Unsaid => EvictionDelay::After(STAY),
-            Unreachable::For(delay) => EvictionDelay::After(delay),
-            Unreachable::Always => EvictionDelay::Never,
-        },
-        name,
-        ..ServiceSpec::default()
-    };
+pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
+    let mut spec = PodSpec::read(node, cx.namespace.clone(), &mut |error| cx.leave_out(error))?;
+    spec.amounts.resize(node).or_else(|error| cx.leave_out(error))?;
+    let has_claim =
+        |volume: &Node| ["persistentVolumeClaim", "ephemeral"].iter().any(|key| field(volume, key).is_some());
+    if list(node, &["spec", "volumes"]).iter().any(has_claim) {
+        cx.ignored.add("volumes are assumed to be available on every node");
+    }
+    Ok(spec)
+}
+
+/// The service of `spec`, which was read from `node`.
+pub fn from_spec(name: String, node: &Node, spec: PodSpec, cx: &mut Context) -> Result<Made, ReadError> {
+    let mut next = cx.admission.admit(&spec, if spec.was_admitted { Stage::Existing } else { Stage::New });
+    if let Some(node) = spec.node_name.as_ref().filter(|_| spec.was_admitted) {
+        confine(&mut next.template, node);
+    }
+    let mut service = need(node, "spec", |node| service(name, node, &spec, cx))?;
+    set_demand(&mut service, &next);
+    constraints::apply(&mut service, &spec, &next.template, cx);
+    Ok(Made { service, spec, next, existing: Vec::new(), is_held: false })
+}
+
+/// Whether a Pod without a node waits for what a run does not simulate: a gate, or a volume that its scheduler names.
+pub fn is_held(pod: &Node) -> bool {
+    let message = condition(pod, "PodScheduled").filter(|it| !holds(it)).and_then(|it| word(it, &["message"]));
+    !list(pod, &["spec", "schedulingGates"]).is_empty()
+        || message.is_some_and(|message| message.contains("volume") || message.contains("Volume"))
+}
+
+/// Gives a service the requests and the priority of a pod.
+pub fn set_demand(service: &mut ServiceSpec, pod: &Admitted) {
+    service.requests = scenario_amounts(&mut pod.charge.requests());
+    (service.priority, service.preempts) = (pod.template.priority, !pod.template.never_preempts);
+}
+
+/// From millicores and bytes to processors and mebibytes. Other resources are counted: GPUs, bytes of huge pages.
+pub fn scenario_amounts(quantities: &mut dyn Iterator<Item = (&str, i64)>) -> Amounts {
+    let mut amounts = Amounts::default();
+    for (name, amount) in quantities {
+        match name {
+            "cpu" => amounts.cpu = Some(amount as f64 / 1_000.0),
+            "memory" => amounts.memory = Some(amount as f64 / MEBIBYTE),
+            "ephemeral-storage" => amounts.disk = Some(amount as f64 / MEBIBYTE),
+            _ => drop(amounts.extended.insert(name.to_owned(), amount.unsigned_abs())),
+        }
+    }
+    amounts
+}
+
+/// What only a run needs of a pod: its image, probes and restarts.
+fn service(name: String, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<ServiceSpec, ReadError> {
+    let containers = list(node, &["containers"]).len();
+    if containers == 0 {
+        return Err(ReadError::at(node.mark, "a pod has at least one container").within("containers"));
+    }
+    check_limits(node, spec)?;
+    note_losses(&name, node, spec, cx)?;
     let policies =
         [("Always", RestartPolicy::Always), ("OnFailure", RestartPolicy::OnFailure), ("Never", RestartPolicy::Never)];
-    let policy = read(spec, "restartPolicy", |it| one_of(it, &policies))?.unwrap_or(RestartPolicy::Always);
-    // A kubelet starts a container again at once, and then after 10 s, 20 s, ... 300 s.
-    service.restart = Restart { policy: Some(policy), first: Some(Duration::ZERO), ..Restart::default() };
-    note_simplifications(&service, spec, [&containers, &init], cx)?;
-    let class = read(spec, "priorityClassName", text)?.filter(|class| !class.is_empty());
-    Ok(Made { service, class, takes_ports: containers.iter().any(|container| container.takes_ports) })
+    let policy = read(node, "restartPolicy", |it| one_of(it, &policies))?.unwrap_or(RestartPolicy::Always);
+    let after = |seconds: u32| EvictionDelay::After(Duration::from_secs(seconds.into()));
+    Ok(ServiceSpec {
+        name,
+        replicas: 1,
+        start: assumed::START,
+        image: Image { name: spec.amounts.parts[0].amounts.image.clone(), size: assumed::IMAGE * containers as f64 },
+        startup: slowest(probes(node, "startupProbe")?),
+        liveness: probes(node, "livenessProbe")?.into_iter().next(),
+        readiness: slowest(probes(node, "readinessProbe")?),
+        // A kubelet starts a container again at once, and then after 10 s, 20 s, ... 300 s.
+        restart: Restart { policy: Some(policy), first: Some(Duration::ZERO), ..Restart::default() },
+        eviction_delay: spec.tolerates_loss.map_or(EvictionDelay::Never, after),
+        ..ServiceSpec::default()
+    })
 }
 
-/// What of a pod is taken for something else, or not used.
-fn note_simplifications(
-    service: &ServiceSpec,
-    spec: &Node,
-    [containers, init]: [&[Container]; 2],
-    cx: &mut Context,
-) -> Result<(), ReadError> {
-    let (name, ignored) = (&service.name, &mut cx.ignored);
-    if containers.len() > 1 {
-        ignored.add(format!("the {} containers of a pod of {name} are taken as one", containers.len()));
-    }
-    if !init.is_empty() {
-        ignored.add(format!("the init containers of {name} take no time, and hold room for the pod"));
-    }
-    if read(spec, "schedulerName", text)?.is_some_and(|name| !["", "default-scheduler"].contains(&name.as_str())) {
-        ignored.add("every pod is placed by the rules of the default scheduler");
-    }
-    let volumes = field(spec, "volumes").map_or(Ok(&[][..]), items)?;
-    if volumes.iter().any(|volume| field(volume, "persistentVolumeClaim").is_some()) {
-        ignored.add("volumes are assumed to be available on every node");
-    }
-    note_others(spec, KEYS, "a pod", ignored)?;
-    for (key, whose, used) in LISTED {
-        for item in field(spec, key).map_or(Ok(&[][..]), items)? {
-            note_others(item, used, whose, ignored)?;
+/// A stated request above a stated limit makes the manifest itself invalid.
+fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
+    let numbered = |key| list(node, &[key]).iter().enumerate().map(move |(index, container)| (key, index, container));
+    for ((key, index, container), part) in
+        numbered("containers").chain(numbered("initContainers")).zip(&spec.amounts.parts)
+    {
+        let requests = &part.amounts.requests;
+        if let Some((name, limit)) = part.amounts.limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))
+        {
+            let (request, limit) = (amount(name, requests[name]), amount(name, *limit));
+            let mark = at(container, &["resources", "requests", name]).unwrap_or(container).mark;
+            let error = ReadError::at(mark, format!("{request} is more than its limit of {limit}"));
+            return Err(error.within(name).within("requests").within("resources").within_list(index).within(key));
         }
     }
     Ok(())
 }
 
-/// Of several containers, the check that passes last: a pod is ready when all of them are.
-fn slowest(containers: &[Container], of: impl Fn(&Container) -> &Option<Health>) -> Option<Health> {
-    let time = |check: &&Health| check.delay.unwrap_or_default().0 + check.interval.0 * u64::from(check.successes - 1);
-    containers.iter().filter_map(|container| of(container).as_ref()).max_by_key(time).cloned()
-}
-
-/// Two pods that take the same port of their node cannot share one.
-fn keep_apart(service: &mut ServiceSpec) {
-    let equals = |(key, value): (&String, &String)| Expression {
-        key: key.clone(),
-        values: vec![value.clone()],
-        ..Expression::default()
-    };
-    let mut labels = service.labels.clone();
-    labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
-    let own = labels.iter().map(equals).collect();
-    service.affinity.anti.required.push(PodTerm { labels: own, ..PodTerm::default() });
-}
-
-/// The pods run on these nodes alone.
-pub fn pin(service: &mut ServiceSpec, nodes: Vec<String>) {
-    let only = Expression { key: HOSTNAME.to_owned(), values: nodes, ..Expression::default() };
-    match service.affinity.node.required.is_empty() {
-        true => service.affinity.node.required.push(vec![only]),
-        false => service.affinity.node.required.iter_mut().for_each(|all| all.push(only.clone())),
+/// What of a pod is taken for something else, or not used.
+fn note_losses(name: &str, node: &Node, spec: &PodSpec, cx: &mut Context) -> Result<(), ReadError> {
+    let (containers, ignored) = (list(node, &["containers"]).len(), &mut cx.ignored);
+    if containers > 1 {
+        ignored.add(format!("the {containers} containers of a pod of {name} are taken as one"));
     }
+    if spec.amounts.parts.len() > containers {
+        ignored.add(format!("the init containers of {name} take no time, and hold room for the pod"));
+    }
+    if spec.scheduler.is_some() {
+        ignored.add("every pod is placed by the rules of the default scheduler");
+    }
+    note_others(node, KEYS, "a pod", ignored)?;
+    for (key, whose, used) in LISTED {
+        list(node, &[key]).iter().try_for_each(|item| note_others(item, used, whose, ignored))?;
+    }
+    let Some(affinity) = field(node, "affinity") else { return Ok(()) };
+    note_others(affinity, &["nodeAffinity", "podAffinity", "podAntiAffinity"], "affinity", ignored)?;
+    let used =
+        ["labelSelector", "matchLabelKeys", "mismatchLabelKeys", "namespaceSelector", "namespaces", "topologyKey"];
+    for key in ["podAffinity", "podAntiAffinity"] {
+        let preferred = list(affinity, &[key, PREFERRED]).iter().filter_map(|it| field(it, "podAffinityTerm"));
+        for term in list(affinity, &[key, REQUIRED]).iter().chain(preferred) {
+            note_others(term, &used, "a pod affinity", ignored)?;
+        }
+    }
+    Ok(())
 }

@@ -1,15 +1,15 @@
-//! Objects that apply to workloads: PriorityClasses, PodDisruptionBudgets, LimitRanges and autoscalers.
+//! Objects that apply to workloads: PodDisruptionBudgets, ResourceQuotas and autoscalers.
 
-use super::container::{Resources, resources};
+use super::constraints::expressions;
 use super::object::{Key, Object};
 use super::placement::selector;
 use super::pod::Made;
-use super::{Context, Placed, priority};
+use super::quota::{self, Quota};
+use super::{Context, Placed, creation};
 use crate::hint::short;
-use crate::import::tree::{Ignored, each, field, flag, misfit, need, note_others, read, text, whole};
+use crate::import::tree::{Ignored, field, misfit, need, note_others, read, text, whole};
 use crate::scenario::{Budget, CONTAINERS, Match, Portion};
 use crate::yaml::{Node, ReadError, Value};
-use std::collections::BTreeMap;
 
 /// The places of a `behavior`: in `autoscaling/v2`, in `autoscaling/v1` and in a ScaledObject.
 const BEHAVIORS: [&[&str]; 3] = [
@@ -18,23 +18,11 @@ const BEHAVIORS: [&[&str]; 3] = [
     &["spec", "advanced", "horizontalPodAutoscalerConfig", "behavior"],
 ];
 
-/// What is known of a priority class.
-#[derive(Clone, Copy)]
-struct Class {
-    pub priority: i32,
-    pub preempts: bool,
-}
-
 /// The objects of a file that apply to its workloads.
 #[derive(Default)]
 pub struct Rules {
-    /// By name.
-    classes: BTreeMap<String, Class>,
-    /// The class of pods that name none.
-    default_class: Option<Class>,
     budgets: Vec<DisruptionBudget>,
-    /// By namespace: what containers are given that do not say it.
-    pub ranges: BTreeMap<String, Range>,
+    quotas: Vec<Quota>,
     scalers: Vec<Scaler>,
 }
 
@@ -44,13 +32,6 @@ struct DisruptionBudget {
     pub namespace: String,
     pub labels: Option<Match>,
     pub budget: Budget,
-}
-
-/// What a LimitRange gives to containers that do not say it.
-#[derive(Clone, Default)]
-pub struct Range {
-    pub requests: Resources,
-    pub limits: Resources,
 }
 
 /// A HorizontalPodAutoscaler, or KEDA's ScaledObject, which creates one.
@@ -69,14 +50,6 @@ impl Rules {
     pub fn take(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
         let node = object.node;
         match (object.kind.as_str(), object.group.as_str()) {
-            ("PriorityClass", _) => {
-                let never = read(node, "preemptionPolicy", text)?.is_some_and(|policy| policy == "Never");
-                let class = Class { priority: need(node, "value", priority)?, preempts: !never };
-                if read(node, "globalDefault", flag)?.unwrap_or(false) {
-                    self.default_class = Some(class);
-                }
-                self.classes.insert(object.name()?, class);
-            }
             ("PodDisruptionBudget", _) => {
                 let (labels, budget) = need(node, "spec", |spec| budget(spec, cx))?;
                 self.budgets.push(DisruptionBudget {
@@ -86,59 +59,27 @@ impl Rules {
                     budget,
                 });
             }
-            ("LimitRange", _) => {
-                let limits = need(node, "spec", |spec| read(spec, "limits", |limits| each(limits, range)))?;
-                let range = self.ranges.entry(object.namespace()?).or_default();
-                for Range { requests, limits } in limits.into_iter().flatten().flatten() {
-                    range.requests.extend(requests);
-                    range.limits.extend(limits);
-                }
+            ("ResourceQuota", "") if !quota::has_unknown_scopes(node) => match quota::quotas(object) {
+                Ok(lines) => self.quotas.extend(lines),
+                Err(error) => cx.leave_out(object.locate(error))?,
+            },
+            ("LimitRange" | "RuntimeClass", _) => {
+                cx.admission.take(object).map(drop).or_else(|error| cx.leave_out(object.locate(error)))?;
             }
             ("HorizontalPodAutoscaler", _) => self.scalers.push(scaler(object, ["minReplicas", "maxReplicas"], 1)?),
             ("ScaledObject", "keda.sh") => {
                 self.scalers.push(scaler(object, ["minReplicaCount", "maxReplicaCount"], 0)?);
             }
-            _ => return Ok(false),
+            _ => return cx.admission.take(object),
         }
         Ok(true)
     }
 
     /// Does to workloads what these say.
-    pub fn apply(&self, services: &mut [Placed], cx: &mut Context) {
-        rank(services, self, cx);
+    pub fn apply(&mut self, services: &mut [Placed], cx: &mut Context) {
         scale(services, self, cx);
+        creation::create(services, &mut self.quotas, cx);
         protect(services, &self.budgets, cx);
-    }
-
-    /// The class of this name, or that of pods that name none.
-    fn class(&self, name: Option<&str>) -> Option<Class> {
-        match name {
-            None => self.default_class,
-            Some("system-cluster-critical") => Some(Class { priority: 2_000_000_000, preempts: true }),
-            Some("system-node-critical") => Some(Class { priority: 2_000_001_000, preempts: true }),
-            Some(name) => self.classes.get(name).copied(),
-        }
-    }
-}
-
-/// Gives pods the priority of their class.
-fn rank(services: &mut [Placed], rules: &Rules, cx: &mut Context) {
-    for Placed { made: Made { service, class, .. }, .. } in services {
-        match (rules.class(class.as_deref()), class) {
-            (Some(_), None) if service.priority != 0 => {}
-            (Some(found), _) => {
-                service.priority = found.priority;
-                service.preempts &= found.preempts;
-            }
-            (None, None) => {}
-            // Pods of a cluster have been given the priority of their class.
-            (None, Some(_)) if service.priority != 0 => {}
-            (None, Some(class)) => cx.ignored.add(format!(
-                "the priority class {} is not in the file: {} has priority 0",
-                short(class),
-                service.name
-            )),
-        }
     }
 }
 
@@ -215,28 +156,10 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     }
     // Of a budget that says neither the disruption controller expects no pods, and then it lets none go.
     let max_unavailable = max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
-    let labels = read(spec, "selector", selector)?;
+    let labels = read(spec, "selector", selector)?.as_ref().map(expressions);
     let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
     note_others(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
     Ok((labels, Budget { min_available, max_unavailable }))
-}
-
-/// One entry of a LimitRange, with the defaults that the API server fills in: the limit is `default`, else `max`; the
-/// request `defaultRequest`, else the limit, else `min`.
-fn range(node: &Node) -> Result<Option<Range>, ReadError> {
-    if read(node, "type", text)?.is_some_and(|kind| kind != "Container") {
-        return Ok(None);
-    }
-    let amounts = |key| Ok::<_, ReadError>(read(node, key, resources)?.unwrap_or_default());
-    let or = |mut amounts: Resources, others: &Resources| {
-        for (name, amount) in others {
-            amounts.entry(name.clone()).or_insert(*amount);
-        }
-        amounts
-    };
-    let limits = or(amounts("default")?, &amounts("max")?);
-    let requests = or(or(amounts("defaultRequest")?, &limits), &amounts("min")?);
-    Ok(Some(Range { requests, limits }))
 }
 
 fn scaler(object: &Object, [min, max]: [&str; 2], fewest: u16) -> Result<Scaler, ReadError> {

@@ -1,7 +1,7 @@
 //! Long-running workloads: their replicas, update strategy and pod template. Those that run to completion are in `job`.
 
 use super::object::Object;
-use super::pod::{Made, pin, pod};
+use super::pod::{Made, is_held, pod};
 use super::rules::{portion, surge};
 use super::{Context, job};
 use crate::import::tree::{field, need, note_others, one_of, read, text, whole};
@@ -25,13 +25,7 @@ pub fn workload(object: &Object, cx: &mut Context) -> Result<Option<Vec<Made>>, 
 
 /// The pods that the template in `of` describes.
 pub fn template(name: String, of: &Node, cx: &mut Context) -> Result<Made, ReadError> {
-    need(of, "template", |template| {
-        let mut made = pod(name, template, cx)?;
-        if let Some(node) = field(template, "spec").map(|spec| read(spec, "nodeName", text)).transpose()?.flatten() {
-            pin(&mut made.service, vec![node]);
-        }
-        Ok(made)
-    })
+    need(of, "template", |template| pod(name, template, cx))
 }
 
 pub fn count(node: &Node) -> Result<u16, ReadError> {
@@ -42,8 +36,9 @@ pub fn count(node: &Node) -> Result<u16, ReadError> {
 fn bare(object: &Object, cx: &mut Context) -> Result<Made, ReadError> {
     let mut made = pod(object.name()?, object.node, cx)?;
     made.service.eviction_delay = EvictionDelay::Never;
-    if let Some(node) = field(object.node, "spec").map(|spec| read(spec, "nodeName", text)).transpose()?.flatten() {
-        pin(&mut made.service, vec![node]);
+    made.is_held = made.spec.node_name.is_none() && is_held(object.node);
+    if !made.spec.is_unsubmitted() {
+        made.existing.push((made.next.clone(), 1));
     }
     Ok(made)
 }

@@ -1,11 +1,11 @@
 //! The fields of PersistentVolumeClaims, PersistentVolumes and StorageClasses.
 
 use crate::cluster::node::{REGIONS, ZONES};
-use crate::cluster::read::placement::{node_terms, selector};
 use crate::cluster::read::shape::{BETA_CLASS, DEFAULT_CLASS, NO_PROVISIONER, SELECTED_NODE};
-use crate::cluster::read::value::{annotation, at, invalid, list, own_labels, quantities, word};
 use crate::import::kubernetes::object::Object;
 use crate::import::kubernetes::objects;
+use crate::import::kubernetes::placement::{node_terms, selector};
+use crate::import::kubernetes::value::{annotation, at, invalid, list, own_labels, quantities, word};
 use crate::import::tree::{need, read, text};
 use crate::kube::{Labels, NodeTerm, Operator, Requirement, Selector};
 use crate::yaml::{Node, ReadError};

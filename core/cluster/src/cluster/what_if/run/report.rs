@@ -95,7 +95,7 @@ impl Run<'_> {
     /// Why a pod does not reach the scheduler.
     fn hold(&self, pod: &Pod) -> Option<Sentence> {
         let order = self.ahead_of(pod).map(|it| not_created().and(Detail::AwaitsOrdinal, &[&short_key(&it.name)]));
-        order.or_else(|| pod.hold.clone()).or_else(|| Some(quota::refusing(&self.quotas, pod)?.refusal(pod)))
+        order.or_else(|| pod.hold.clone()).or_else(|| quota::hold(&self.quotas, pod))
     }
 
     fn setbacks(&self) -> Vec<Setback> {

@@ -1,6 +1,6 @@
 //! Readers of scalar fields: strings, quantities, timestamps, conditions.
 
-use crate::cluster::resource::is_cpu;
+use super::resource::is_cpu;
 use crate::import::quantity::quantity;
 use crate::import::tree::{entries, field, items, labels, misfit, read, whole};
 use crate::kube::{Invalid, Labels, Quantities};
@@ -56,7 +56,8 @@ pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
         let whole = if (value - value.round()).abs() <= value * 1e-15 { value.round() } else { value.ceil() };
         Ok((pair.key.to_string(), whole as i64))
     };
-    Ok(read(node, key, |map| entries(map)?.iter().map(one).try_gather())?.unwrap_or_default())
+    let is_stated = |pair: &&Pair| !matches!(pair.node.value, Value::Null);
+    Ok(read(node, key, |map| entries(map)?.iter().filter(is_stated).map(one).try_gather())?.unwrap_or_default())
 }
 
 /// Seconds, of which Kubernetes takes 64 bits; less than none are none.
@@ -64,7 +65,7 @@ pub fn seconds(node: &Node) -> Result<u32, ReadError> {
     match node.value {
         Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),
         Value::Negative(_) => Ok(0),
-        _ => Err(misfit(node, "a whole number")),
+        _ => whole(node, u32::MAX).map_err(|_| misfit(node, "a whole number")),
     }
 }
 

@@ -1,8 +1,9 @@
 //! Resource requests and limits, per container and summed for the pod.
 
+use super::objects;
+use super::spec::OnError;
 use super::value::{at, condition, list, quantities, word};
-use crate::import::kubernetes::objects;
-use crate::import::tree::{each, need, read, text};
+use crate::import::tree::{each, field, need, read, text};
 use crate::kube::{Container, PodTemplate};
 use crate::yaml::{Node, ReadError};
 
@@ -25,6 +26,7 @@ pub struct Part {
 /// The containers of a pod, and its pod-level resources.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Amounts {
+    /// The containers, then the init containers.
     pub parts: Vec<Part>,
     pub whole: Option<Container>,
 }
@@ -32,12 +34,13 @@ pub struct Amounts {
 impl Amounts {
     /// With the API server's defaults: a limit is also the request where none is stated, for the pod where no container
     /// states one.
-    pub fn of(spec: &Node) -> Result<Self, ReadError> {
+    pub(super) fn of(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
         let mut parts = need(spec, "containers", |list| each(list, |it| part(it, Role::Main)))?;
         parts.extend(objects(spec, "initContainers", |it| {
             part(it, if word(it, &["restartPolicy"]) == Some("Always") { Role::Sidecar } else { Role::Init })
         })?);
-        let mut whole = read(spec, "resources", resources)?.filter(|it| *it != Container::default());
+        let whole = read(spec, "resources", resources).or_else(|error| on_error(error).map(|()| None))?;
+        let mut whole = whole.filter(|it| *it != Container::default());
         if let Some(Container { requests, limits, .. }) = &mut whole {
             for (name, limit) in limits.iter() {
                 if !parts.iter().any(|part| part.amounts.requests.contains_key(name)) {
@@ -117,14 +120,14 @@ fn part(node: &Node, role: Role) -> Result<Part, ReadError> {
     amounts.image = read(node, "image", text)?.unwrap_or_default();
     let implied = Container { requests: amounts.limits.clone(), ..Container::default() };
     merge(&mut amounts, &implied, |own, _| own);
-    Ok(Part { name: read(node, "name", text)?.unwrap_or_default(), amounts, role })
+    Ok(Part { name: field(node, "name").and_then(|it| text(it).ok()).unwrap_or_default(), amounts, role })
 }
 
 fn resources(node: &Node) -> Result<Container, ReadError> {
     Ok(Container { image: String::new(), requests: quantities(node, "requests")?, limits: quantities(node, "limits")? })
 }
 
-pub fn merge(into: &mut Container, other: &Container, both: fn(i64, i64) -> i64) {
+pub(super) fn merge(into: &mut Container, other: &Container, both: fn(i64, i64) -> i64) {
     for (own, more) in [(&mut into.requests, &other.requests), (&mut into.limits, &other.limits)] {
         for (name, amount) in more {
             own.entry(name.clone()).and_modify(|own| *own = both(*own, *amount)).or_insert(*amount);

@@ -1,13 +1,11 @@
 //! Limit ranges, as the admission plugin LimitRanger applies them to a new pod: defaults first, then bounds.
 
+use super::admission::{Bound, Denial};
 use super::amounts::{Amounts, merge};
+use super::object::Object;
+use super::objects;
+use super::resource::{amount, named};
 use super::value::{quantities, word};
-use crate::cluster::detail::Detail;
-use crate::cluster::pod::not_created;
-use crate::cluster::resource::{amount, named};
-use crate::cluster::sentence::Sentence;
-use crate::import::kubernetes::object::Object;
-use crate::import::kubernetes::objects;
 use crate::import::quantity::quantity;
 use crate::import::tree::{entries, need, read};
 use crate::kube::{Container, Quantities};
@@ -54,7 +52,7 @@ impl Limit {
     }
 
     /// Why it refuses a pod of these containers, which have `total` together.
-    pub fn refusal(&self, amounts: &Amounts, total: &Container) -> Option<Sentence> {
+    pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
         match self.kind.as_str() {
             "Container" => amounts.parts.iter().find_map(|part| self.breach(called(&part.name), &part.amounts)),
             "Pod" => self.breach("Pod", total),
@@ -62,8 +60,8 @@ impl Limit {
         }
     }
 
-    fn breach(&self, who: &str, Container { requests, limits, .. }: &Container) -> Option<Sentence> {
-        let refusal = |detail, what: &str| not_created().and(detail, &[&self.name, &who, &what]);
+    fn breach(&self, who: &str, Container { requests, limits, .. }: &Container) -> Option<Denial> {
+        let denial = |bound, what| Denial::Range { range: self.name.clone(), who: who.to_owned(), bound, what };
         let is_below = |(name, min): &(&String, &i64)| requests.get(*name).is_none_or(|own| own < min);
         let is_above = |(name, max): &(&String, &i64)| limits.get(*name).max(requests.get(*name)) > Some(max);
         let is_unlimited = |(name, _): &(&String, &i64)| !limits.contains_key(*name);
@@ -72,26 +70,26 @@ impl Limit {
             _ => true,
         };
         if let Some((name, min)) = self.min.iter().find(is_below) {
-            return Some(refusal(Detail::BelowMinimum, &named(name, *min)));
+            return Some(denial(Bound::Min, named(name, *min)));
         }
         if let Some((name, max)) = self.max.iter().find(|it| is_above(it) || is_unlimited(it)) {
-            return Some(refusal(Detail::AboveMaximum, &named(name, *max)));
+            return Some(denial(Bound::Max, named(name, *max)));
         }
-        self.ratios.iter().find(is_apart).map(|(name, _)| refusal(Detail::AboveRatio, name))
+        self.ratios.iter().find(is_apart).map(|(name, _)| denial(Bound::Ratio, name.clone()))
     }
 }
 
 /// A default limit may be below a stated request, and then the pod is invalid.
-pub fn above_limit(amounts: &Amounts) -> Option<Sentence> {
+pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
     amounts.parts.iter().find_map(|part| {
         let Container { requests, limits, .. } = &part.amounts;
         let (name, limit) = limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
-        let (asked, limit) = (named(name, requests[name]), amount(name, *limit));
-        Some(not_created().and(Detail::AboveLimit, &[&called(&part.name), &asked, &limit]))
+        let (request, limit) = (named(name, requests[name]), amount(name, *limit));
+        Some(Denial::AboveLimit { who: called(&part.name).to_owned(), request, limit })
     })
 }
 
 /// Files that were written by hand may leave containers without names.
-pub fn called(container: &str) -> &str {
+fn called(container: &str) -> &str {
     if container.is_empty() { "Container" } else { container }
 }

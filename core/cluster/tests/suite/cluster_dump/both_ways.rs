@@ -1,0 +1,235 @@
+//! The same manifests in a run and in a question: a pod becomes ready exactly when `why` finds it a node.
+
+use super::{Edit, HOSTNAME, REQUIRED, cluster, list, node, object, pod, workload};
+use serde_json::{Value, json};
+use switchyard::clock::Time;
+use switchyard::cluster::Snapshot;
+use switchyard::import::{Imported, open};
+use switchyard_world::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+fn imported(items: &[Value]) -> Imported {
+    open("k.json", &list(items).bytes).unwrap()
+}
+
+/// The containers of `web` that are ready or have completed at the end of a run, and the notes of the import.
+fn run(items: &[Value]) -> (u64, String) {
+    let Imported { scenario, ignored } = imported(items);
+    let mut world = World::new(&scenario).unwrap();
+    world.run(Time::NEVER, &mut ());
+    let services = world.view().services;
+    let own = services.iter().filter(|service| service.name.starts_with("web"));
+    (own.map(|service| u64::from(service.ready) + u64::from(service.completed)).sum(), ignored.join("\n"))
+}
+
+fn web(millicores: u64) -> Value {
+    pod("web", "", millicores, 64)
+}
+
+fn bare(pod: &Value) -> Value {
+    pod.clone().at(&["metadata", "ownerReferences"], Value::Null)
+}
+
+fn running(pod: Value) -> Value {
+    pod.at(&["status", "phase"], json!("Running"))
+}
+
+fn cpu(amounts: &str, cores: u64) -> Value {
+    json!({"resources": {amounts: {"cpu": cores}}})
+}
+
+fn range(limit: Value) -> Value {
+    object("LimitRange", "usual").spec("limits", json!([limit]))
+}
+
+fn quota(hard: Value) -> Value {
+    object("ResourceQuota", "team").spec("hard", hard)
+}
+
+/// `web` runs beside `others` or not, as a Deployment and as a bare pod. A note of the run has `words`.
+#[track_caller]
+fn agree(others: &[Value], web: &Value, runs: bool, words: &str) {
+    for own in [workload("Deployment", web, 1), bare(web)] {
+        let items = [&[node("n1", 4, 8)], others, &[own]].concat();
+        let (why, (ready, notes)) = (cluster(&items).why("web").unwrap(), run(&items));
+        assert_eq!((why.schedulable, ready), (runs, runs.into()), "{}\n{notes}\n{}", why.cause, json!(items));
+        assert!(notes.contains(words), "{notes}");
+    }
+}
+
+#[test]
+fn requests_add_up_alike() {
+    let sidecar = |cores| cpu("requests", cores).at(&["restartPolicy"], json!("Always"));
+    for (key, fits, does_not) in [
+        ("containers", json!([cpu("limits", 4)]), json!([cpu("limits", 3), cpu("requests", 2)])),
+        ("initContainers", json!([cpu("requests", 4)]), json!([cpu("requests", 5)])),
+        ("initContainers", json!([sidecar(3)]), json!([sidecar(4)])),
+        ("initContainers", json!([cpu("requests", 4), sidecar(1)]), json!([sidecar(1), cpu("requests", 4)])),
+        ("overhead", json!({"cpu": 3}), json!({"cpu": "3001m"})),
+        ("resources", json!({"requests": {"cpu": 4}}), json!({"requests": {"cpu": 8}})),
+    ] {
+        agree(&[], &web(1_000).spec(key, fits), true, "");
+        agree(&[], &web(1_000).spec(key, does_not), false, "");
+    }
+    let sandbox = [object("RuntimeClass", "kata").at(&["overhead", "podFixed", "cpu"], json!(1))];
+    for (millicores, runs) in [(3_000, true), (3_500, false)] {
+        agree(&sandbox, &web(millicores).spec("runtimeClassName", json!("kata")), runs, "");
+    }
+}
+
+#[test]
+fn a_pod_that_admission_refuses_is_not_ready() {
+    let limited = |cores| web(0).spec("containers", json!([cpu("limits", cores)]));
+    let scoped = |scope: &str| quota(json!({"pods": 0})).spec("scopes", json!([scope]));
+    for (rule, web, words) in [
+        (
+            range(json!({"max": {"cpu": 1}})),
+            limited(2),
+            "LimitRange usual requires Container to have a limit of at most 1",
+        ),
+        (range(json!({"min": {"cpu": 1}})), web(500), "to request at least 1 cpu"),
+        (range(json!({"type": "Pod", "max": {"cpu": 1}})), web(500), "requires Pod"),
+        (range(json!({"default": {"cpu": 1}})), web(2_000), "asks for 2 cpu, and its limit is 1"),
+        (
+            range(json!({"default": {"cpu": 3}, "maxLimitRequestRatio": {"cpu": 2}})),
+            web(1_000),
+            "nearer to its request",
+        ),
+        (quota(json!({"cpu": 1})), web(2_000), "team limits requests.cpu to 1; 0 is used, and each pod needs 2"),
+        (quota(json!({"cpu": 3})).at(&["status", "used", "cpu"], json!(2)), web(2_000), "2 is used"),
+        (quota(json!({"limits.cpu": 9})), web(1_000), "requires every container to state limits.cpu"),
+        (scoped("NotBestEffort"), web(1_000), "limits pods to 0"),
+        (object("PriorityClass", "high"), web(1).spec("priorityClassName", json!("hihg")), "PriorityClass hihg"),
+    ] {
+        agree(&[rule], &web, false, words);
+    }
+    let elsewhere = quota(json!({"pods": 0})).at(&["metadata", "namespace"], json!("other"));
+    for rule in [range(json!({"max": {"cpu": 2}})), quota(json!({"cpu": 2})), scoped("BestEffort"), elsewhere] {
+        agree(&[rule], &limited(2), true, "");
+    }
+}
+
+#[test]
+fn constraints_hold_alike() {
+    let other = || running(bare(&pod("db", "n1", 100, 64)));
+    let listening =
+        |pod: Value, address: &str| pod.spec("containers", json!([{"ports": [{"hostPort": 80, "hostIP": address}]}]));
+    for (theirs, ours, runs) in
+        [("", "", false), ("10.0.0.1", "", false), ("", "10.0.0.1", false), ("10.0.0.1", "10.0.0.2", true)]
+    {
+        agree(&[listening(other(), theirs)], &listening(web(1), ours), runs, "");
+    }
+    let shop =
+        [object("Namespace", "shop").label("team", "sales"), other().at(&["metadata", "namespace"], json!("shop"))];
+    for (team, runs) in [("sales", false), ("ops", true)] {
+        let mut web = web(1).avoiding("db");
+        web["spec"]["affinity"]["podAntiAffinity"][REQUIRED][0]["namespaceSelector"] =
+            json!({"matchLabels": {"team": team}});
+        agree(&shop, &web, runs, "");
+    }
+    let large = || node("n2", 16, 8).label(HOSTNAME, "host-2");
+    let tainted = [large().spec("taints", json!([{"key": "sla", "value": "950", "effect": "NoSchedule"}]))];
+    for (operator, runs) in [("Gt", true), ("Lt", false)] {
+        let tolerations = json!([{"key": "sla", "operator": operator, "value": "900"}]);
+        agree(&tainted, &web(8_000).spec("tolerations", tolerations), runs, "");
+    }
+    let down = large().at(&["status", "conditions"], json!([{"type": "Ready", "status": "False"}]));
+    agree(&[down], &web(8_000), false, "");
+    let named = json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["n2"]}]}]);
+    for (terms, runs) in [(named, true), (json!([]), false)] {
+        let web = web(1).at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"], terms);
+        agree(&[large()], &web, runs, "");
+    }
+    let pinned = workload("Deployment", &web(1), 1).at(&["spec", "template", "spec", "nodeName"], json!("n2"));
+    let items = [tainted[0].clone(), pinned];
+    assert_eq!((cluster(&items).why("web").unwrap().schedulable, run(&items).0), (true, 1));
+}
+
+#[test]
+fn a_quota_admits_as_many_replicas_as_fit() {
+    let old = |name: &str| running(pod(name, "n1", 1_000, 64).deployed());
+    let others = [node("n1", 16, 8), quota(json!({"cpu": 4})), running(pod("db-1", "n1", 1_000, 64))];
+    for existing in [vec![], vec![old("web-1"), old("web-2")]] {
+        let items = [&others[..], &existing, &[workload("Deployment", &web(1_000), 5)]].concat();
+        let (ready, notes) = run(&items);
+        assert_eq!((ready, existing.len() + cluster(&items).fits_like("web").unwrap().count), (3, 3));
+        assert!(notes.contains("web gets only 3 of its 5 pods"), "{notes}");
+    }
+}
+
+#[test]
+fn existing_pods_outlive_a_limit_range_and_new_ones_follow_the_template() {
+    let old = running(pod("web-1", "n1", 2_000, 64).deployed());
+    let pending = pod("web-2", "", 3_000, 64).deployed().at(&["status", "phase"], json!("Pending"));
+    for (more, words) in [
+        (vec![workload("Deployment", &web(2_000), 2), range(json!({"max": {"cpu": 1}}))], "gets only 1 of its 2 pods"),
+        (vec![workload("Deployment", &web(3_000), 2)], "a service of their own"),
+        (vec![pending], "a service of their own"),
+    ] {
+        let items = [vec![node("n1", 4, 8), old.clone()], more].concat();
+        let (ready, notes) = run(&items);
+        assert_eq!((cluster(&items).why("web").unwrap().schedulable, ready), (false, 1), "{notes}");
+        assert!(notes.contains(words), "{notes}");
+    }
+}
+
+#[test]
+fn a_pod_that_waits_for_a_gate_or_a_volume_stays_pending() {
+    let message = "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims.";
+    let unbound = json!([{"type": "PodScheduled", "status": "False", "message": message}]);
+    let pending = pod("web-2", "", 100, 64).deployed().at(&["status", "phase"], json!("Pending"));
+    for held in [
+        pending.clone().spec("schedulingGates", json!([{"name": "queue"}])),
+        pending.at(&["status", "conditions"], unbound),
+    ] {
+        for (pods, running) in
+            [(vec![bare(&held)], 0), (vec![running(pod("web-1", "n1", 100, 64).deployed()), held], 1)]
+        {
+            let items = [vec![node("n1", 4, 8)], pods].concat();
+            let (ready, notes) = run(&items);
+            assert_eq!((cluster(&items).why("web-2").unwrap().schedulable, ready), (false, running));
+            assert!(notes.contains("wait for a scheduling gate or a volume"), "{notes}");
+        }
+    }
+}
+
+#[test]
+fn quotas_bound_daemons_and_the_parallelism_of_jobs() {
+    let job = workload("Job", &web(1_000).spec("restartPolicy", json!("Never")), 1);
+    let job = job.spec("completions", json!(6)).spec("parallelism", json!(3));
+    let daemon = workload("DaemonSet", &web(1_000), 1);
+    for (pods, own, done, words) in [
+        (2, &job, 6, "the parallelism of web is 2, not 3"),
+        (0, &job, 0, "no pod of web is created"),
+        (3, &daemon, 3, "quotas limit the pods at the start"),
+        (2, &daemon, 2, "web gets only 2 of its 3 pods"),
+        (0, &daemon, 0, "no pod of web is created"),
+    ] {
+        let nodes = ["n1", "n2", "n3"].map(|name| node(name, 4, 8));
+        let (ready, notes) = run(&[&nodes[..], &[quota(json!({"pods": pods})), own.clone()]].concat());
+        assert!(ready == done && notes.contains(words), "{ready}: {notes}");
+    }
+}
+
+#[test]
+fn a_run_leaves_out_what_it_can_do_without_and_cannot_read() {
+    let unfilled = json!({"cpu": "${CPU}"});
+    for items in [
+        vec![quota(unfilled.clone()), bare(&web(1))],
+        vec![range(json!({"type": "Pod", "max": unfilled})), bare(&web(1))],
+        vec![bare(&web(1).spec("resources", json!({"limits": unfilled})))],
+    ] {
+        let items = [items, vec![node("n1", 4, 8)]].concat();
+        let (ready, notes) = run(&items);
+        assert!(ready == 1 && notes.contains("left out, as it cannot be read: line 1, column"), "{notes}");
+        assert!(Snapshot::read(&[list(&items)]).is_err());
+    }
+}
+
+#[test]
+fn a_manifest_without_nodes_may_name_the_classes_of_its_cluster() {
+    let (ready, notes) =
+        run(&[object("PriorityClass", "own"), bare(&web(1).spec("priorityClassName", json!("theirs")))]);
+    assert!(ready == 1 && notes.contains("the priority class theirs is not in the file"), "{notes}");
+}
