@@ -171,20 +171,44 @@ pub fn unit(name: &str) -> Option<f64> {
     })
 }
 
+/// Seconds in a time of one or more terms, such as `90s`, `1h30m` or `1d 2h`. `term` gives a term's number, and the seconds in its
+/// unit if it has one. Of several terms each needs a unit that is smaller than the one before: `1h30` and `1m 5m` are slips.
+#[doc(hidden)]
+pub fn sum_of_terms(text: &str, bare: f64, term: &dyn Fn(&str) -> Option<(f64, Option<f64>)>) -> Option<f64> {
+    let (mut rest, mut sum, mut last_unit) = (text.trim(), 0.0, None);
+    loop {
+        let ends_unit = |before: &str| {
+            let is_exponent = before.strip_suffix(['e', 'E']).is_some_and(|it| !it.ends_with(char::is_alphabetic));
+            !is_exponent && before.trim_end().ends_with(char::is_alphabetic)
+        };
+        let mut digits = rest.match_indices(|letter: char| letter.is_ascii_digit()).map(|(index, _)| index);
+        let (first, next) = rest.split_at(digits.find(|index| ends_unit(&rest[..*index])).unwrap_or(rest.len()));
+        match term(first.trim_end())? {
+            (number, unit) if last_unit.is_none() && next.is_empty() => return Some(number * unit.unwrap_or(bare)),
+            (number, Some(unit)) if number >= 0.0 && last_unit.is_none_or(|last| unit < last) => {
+                (rest, sum, last_unit) = (next, sum + number * unit, Some(unit));
+            }
+            _ => return None,
+        }
+        if rest.is_empty() {
+            return Some(sum);
+        }
+    }
+}
+
 impl FromStr for Duration {
     type Err = BadDuration;
 
     fn from_str(text: &str) -> Result<Self, BadDuration> {
-        let bad = || BadDuration::new(text, None);
-        let trimmed = text.trim();
-        let end = trimmed.rfind(|c: char| c.is_ascii_digit() || c == '.').map_or(0, |last| last + 1);
-        let (number, name) = trimmed.split_at(end);
-        let unit = if name.is_empty() { 1.0 } else { unit(&name.trim_start().to_lowercase()).ok_or_else(bad)? };
-        if number.is_empty() || !number.bytes().all(|b| b.is_ascii_digit() || b".eE+-".contains(&b)) {
-            return Err(bad());
-        }
-        let value: f64 = number.parse().map_err(|_| bad())?;
-        Self::from_secs_f64(value * unit).ok_or_else(|| BadDuration::new(text, Some(value)))
+        let term = |term: &str| {
+            let end = term.rfind(|c: char| c.is_ascii_digit() || c == '.').map_or(0, |last| last + 1);
+            let (number, name) = term.split_at(end);
+            let unit = if name.is_empty() { None } else { Some(unit(&name.trim_start().to_lowercase())?) };
+            let is_plain = number.bytes().all(|b| b.is_ascii_digit() || b".eE+-".contains(&b));
+            Some((number.parse().ok().filter(|_| is_plain)?, unit))
+        };
+        let secs = sum_of_terms(text, 1.0, &term);
+        secs.and_then(Self::from_secs_f64).ok_or_else(|| BadDuration::new(text, secs))
     }
 }
 
@@ -280,6 +304,10 @@ mod tests {
             ("1.5", 1_500_000, "1.5s"),
             ("2m", 120_000_000, "120s"),
             ("1h", 3_600_000_000, "3600s"),
+            ("1h30m", 5_400_000_000, "5400s"),
+            ("1d 2h", 93_600_000_000, "93600s"),
+            ("1 minute30 s 500ms", 90_500_000, "90.5s"),
+            ("1e3ms", 1_000_000, "1s"),
             ("0", 0, "0s"),
             ("1.000001s", 1_000_001, "1.000001s"),
         ] {
@@ -291,7 +319,9 @@ mod tests {
 
     #[test]
     fn nonsense_is_refused() {
-        for text in ["", "-1s", "NaN", "inf", "1e400", "s", "1 parsec", "1e30h"] {
+        for text in
+            ["", "-1s", "NaN", "inf", "1e400", "s", "1 parsec", "1e30h", "1h30", "1m 5m", "5s 1m", "-1h 70m", "1h -5m"]
+        {
             assert!(text.parse::<Duration>().is_err(), "{text}");
         }
     }

@@ -12,7 +12,7 @@ fn time_schema(what: &str) -> Schema {
         "description": what,
         "anyOf": [
             {"type": "number", "minimum": 0},
-            {"type": "string", "pattern": r"^\s*[0-9.]+([eE][+-]?[0-9]+)?\s*(us|µs|ms|s|m|h|d)?\s*$"},
+            {"type": "string", "pattern": r"^\s*([0-9.]+\s*(ms|s|m|h|d)\s*)*[0-9.]+([eE][+-]?[0-9]+)?\s*(us|µs|ms|s|m|h|d)?\s*$"},
         ],
     })
 }
