@@ -46,7 +46,16 @@ pub fn kinds() -> impl Iterator<Item = &'static str> {
 /// # Errors
 /// When the kind is not among [`kinds`], or a given field is missing or makes no sense.
 pub fn solve(kind: &str, case: &Json) -> Result<Json, Problem> {
-    let case = Given::case(case);
+    solve_observed(kind, case, &|_, _| ())
+}
+
+/// Gets an object and the key that is looked up in it.
+type OnLookup<'a> = &'a dyn Fn(&Json, &str);
+
+/// The same for a caller that reports the fields that are never read.
+#[doc(hidden)]
+pub fn solve_observed(kind: &str, case: &Json, on_lookup: OnLookup) -> Result<Json, Problem> {
+    let case = Given::case(case, on_lookup);
     let found = KINDS.iter().find(|(known, _)| *known == kind);
     found.ok_or_else(|| case.problem(format!("there is no kind {}", crate::Value::from(kind))))?.1(&case)
 }

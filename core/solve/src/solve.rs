@@ -2,7 +2,8 @@
 //!
 //! A document is `{"kind": K, "cases": [...]}`; there may be several, one after the other. Each is answered by one
 //! line: an array with an answer for every case, in their order. A case that cannot be solved is answered in its
-//! place by `{"error": {"path", "message"}}`, and the others are solved all the same. Nothing is computed here that
+//! place by `{"error": {"path", "message"}}`, and the others are solved all the same. An answer lists under
+//! `notes` the parameters that had no effect on it. Nothing is computed here that
 //! the simulation computes too: scheduling cases run the world, balancing cases drive the very leaf that a scenario
 //! names. There is no file and no terminal here; that is the command line's.
 
@@ -24,11 +25,17 @@ mod quorum;
 mod raft;
 mod resilience;
 mod setting;
+mod unread;
 
+use crate::scenario::Note;
 use answer::Answer;
 use balance::{hashing, places};
 use given::Given;
 use serde_json::Value;
+use unread::{Reads, Unread};
+
+/// The most notes that are told beside the answers.
+const NOTES_MAX: usize = 50;
 
 /// The answers to some documents.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -179,12 +186,19 @@ pub fn kinds() -> impl Iterator<Item = &'static str> {
 /// ```
 #[must_use]
 pub fn solve(text: &str) -> Answers {
+    solve_with_notes(text).0
+}
+
+/// The same with the first notes of all cases, among them those on a case's own extra fields, which its answer does not list.
+#[doc(hidden)]
+pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
+    let mut notes = Vec::new();
     let mut answers = Answers { text: String::new(), all_solved: true };
     let mut documents = 0;
     for document in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
         documents += 1;
         match document {
-            Ok(document) => answers.add_document(&document),
+            Ok(document) => answers.add_document(&document, &mut notes),
             Err(error) => answers.add(&[answer::problem(&not_json(&error))], false),
         }
     }
@@ -192,17 +206,25 @@ pub fn solve(text: &str) -> Answers {
         let nothing = Problem::new("", r#"there is nothing here: expected {"kind": ..., "cases": [...]}"#);
         answers.add(&[answer::problem(&nothing)], false);
     }
-    answers
+    (answers, notes)
 }
 
 impl Answers {
-    fn add_document(&mut self, document: &Value) {
-        let document = Given::document(document);
+    fn add_document(&mut self, document: &Value, notes: &mut Vec<Note>) {
+        let reads = Reads::default();
+        let document = Given::document(document, &reads);
         match solver(&document).and_then(|solver| Ok((solver, document.list("cases")?))) {
             Ok((solver, cases)) => {
-                let solved: Vec<_> = cases.iter().map(|case| (case.label(), solve_case(solver, case))).collect();
-                let all_solved = solved.iter().all(|(_, answer)| answer.is_ok());
-                let shown: Vec<_> = solved.into_iter().map(|(label, answer)| answer::labelled(label, answer)).collect();
+                let (mut shown, mut all_solved) = (Vec::new(), true);
+                for case in &cases {
+                    let solved = solve_case(solver, case);
+                    all_solved &= solved.is_ok();
+                    let unread = solved.as_ref().map(|answer| Unread::of(case, answer)).unwrap_or_default();
+                    let mut answer = answer::labelled(case.label(), solved);
+                    answer.add_notes(&unread.inner);
+                    shown.push(answer);
+                    notes.extend(unread.outer.into_iter().chain(unread.inner).take(NOTES_MAX - notes.len()));
+                }
                 self.add(&shown, all_solved);
             }
             Err(problem) => {

@@ -88,7 +88,13 @@ pub const SOLVE: &str = r#"An input:
 
 The answer is one line: an array with an entry for each case. Ties go to the lower id, and a job that arrives as a
 slice ends is queued first unless the case says "tie_break": "preempted first". A field that is missing is named in
-the answer, and an unknown kind or policy is answered with the list of all."#;
+the answer, and an unknown kind or policy is answered with the list of all.
+
+"context_switch" in "params" is charged under every policy but processor sharing, whenever a processor turns from one
+job to another. The first dispatch is free, and a switch that a preemption cuts short is lost.
+
+A field that has no effect is named on standard error. Inside "params" or another part of a case, it is also listed
+under "notes" in the answer."#;
 
 pub fn completions(shell: Shell) -> Result<ExitCode> {
     // The generator panics when it cannot write, as into a pipe that is closed.

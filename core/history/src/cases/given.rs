@@ -1,6 +1,6 @@
 //! A JSON value of a case with its path, which errors name.
 
-use super::Problem;
+use super::{OnLookup, Problem};
 use crate::Value;
 use serde_json::Value as Json;
 
@@ -8,18 +8,20 @@ use serde_json::Value as Json;
 pub(super) struct Given<'a> {
     pub(super) json: &'a Json,
     path: String,
+    on_lookup: OnLookup<'a>,
 }
 
 impl<'a> Given<'a> {
-    pub(super) fn case(json: &'a Json) -> Self {
-        Self { json, path: String::new() }
+    pub(super) fn case(json: &'a Json, on_lookup: OnLookup<'a>) -> Self {
+        Self { json, path: String::new(), on_lookup }
     }
 
     /// A field that is missing is null.
     pub(super) fn field(&self, name: &str) -> Result<Self, Problem> {
         let fields = self.json.as_object().ok_or_else(|| self.not("an object"))?;
         let dot = if self.path.is_empty() { "" } else { "." };
-        Ok(Self { json: fields.get(name).unwrap_or(&Json::Null), path: format!("{}{dot}{name}", self.path) })
+        (self.on_lookup)(self.json, name);
+        Ok(Self { json: fields.get(name).unwrap_or(&Json::Null), path: format!("{}{dot}{name}", self.path), ..*self })
     }
 
     pub(super) fn fields(&self) -> Result<Vec<(&'a str, Self)>, Problem> {
@@ -98,7 +100,7 @@ impl<'a> Given<'a> {
     }
 
     fn item(&self, place: usize) -> Self {
-        Self { json: self.json.get(place).unwrap_or(&Json::Null), path: format!("{}[{place}]", self.path) }
+        Self { json: self.json.get(place).unwrap_or(&Json::Null), path: format!("{}[{place}]", self.path), ..*self }
     }
 }
 

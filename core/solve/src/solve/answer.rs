@@ -1,6 +1,7 @@
 //! Answers as JSON: fields in the order in which they are made, numbers to six decimals, whole ones without any.
 
 use super::Problem;
+use crate::scenario::Note;
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::Value;
 
@@ -30,6 +31,29 @@ impl Answer {
             Self::List(list) => list.iter().all(Self::is_finite),
             Self::Record(fields) => fields.iter().all(|(_, value)| value.is_finite()),
             Self::Map(fields) => fields.iter().all(|(_, value)| value.is_finite()),
+        }
+    }
+
+    pub(super) fn has(&self, key: &str) -> bool {
+        match self {
+            Self::Record(fields) => fields.iter().any(|(own, _)| *own == key),
+            Self::Map(fields) => fields.iter().any(|(own, _)| own == key),
+            _ => false,
+        }
+    }
+
+    /// Adds the field `notes` to a labelled answer, if there are any.
+    pub(super) fn add_notes(&mut self, notes: &[Note]) {
+        if notes.is_empty() || self.has("notes") {
+            return;
+        }
+        let text = |text: &String| Self::Text(text.clone());
+        let note = |note: &Note| Self::Record(vec![("path", text(&note.path)), ("reason", text(&note.reason))]);
+        let notes = Self::List(notes.iter().map(note).collect());
+        match self {
+            Self::Record(fields) => fields.push(("notes", notes)),
+            Self::Map(fields) => fields.push(("notes".to_owned(), notes)),
+            _ => {}
         }
     }
 }

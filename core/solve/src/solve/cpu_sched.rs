@@ -15,7 +15,7 @@ use crate::clock::{Duration, LONGEST, Time};
 use crate::order::Sort as _;
 use crate::policy::{ParamKind, Value};
 use crate::queue::QueuePolicy;
-use crate::scenario::{Io, Source, TaskSpec};
+use crate::scenario::{Io, Scenario, Source, TaskSpec};
 use crate::world::World;
 use bounds::check_bounds;
 use chart::{Chart, Kind};
@@ -80,12 +80,15 @@ struct Job {
 pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
     let policy = read_policy(case)?;
     let params = case.settings("params")?;
-    let servers = params.optional("servers")?.map_or(Ok(1), |servers| servers.as_whole(1, 1_000))?;
+    // Jobs that share a processor all run at once.
+    let context_switch = if policy.key() == "processor_sharing" { None } else { params.optional("context_switch")? };
+    let context_switch = context_switch.map_or(Ok(Duration::ZERO), |length| ticks(&length))?;
     if case.optional("jobs")?.is_none() && case.optional("tasks")?.is_some() {
-        return periodic::solve(case, &policy);
+        return periodic::solve(case, &policy, context_switch);
     }
+    let servers = params.optional("servers")?.map_or(Ok(1), |servers| servers.as_whole(1, 1_000))?;
     let jobs = read_jobs(case, &policy)?;
-    check_bounds(case, &policy, &jobs)?;
+    check_bounds(case, &policy, &jobs, context_switch)?;
     let scale = timeshare::scale(&policy, &jobs);
     // Ties go to the lower id, and the world numbers tasks in the order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
@@ -105,7 +108,6 @@ pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
         "processor_sharing" => setting::machine(servers as u16, policy.clone(), vec![tasks]),
         _ => setting::scenario(servers as u16, policy.clone(), vec![tasks]),
     };
-    let mut world = World::new(&scenario).map_err(|problem| case.problem(problem.to_string()))?;
     // A central queue does not tell why it gave a task out.
     let levels = (policy.key() == "mlfq" && servers == 1).then(|| policy.values().integer(0));
     let mut chart = Chart::new(order.len());
@@ -114,14 +116,21 @@ pub(super) fn solve(case: &Given) -> Result<Answer, Problem> {
         "processor_sharing" => Kind::Shared,
         _ => Kind::Plain,
     };
-    if !world.run_some(Time::NEVER, STEPS_MAX, &mut chart) {
-        return Err(case.problem(format!("this takes more than {STEPS_MAX} steps to simulate")));
-    }
+    run(case, &scenario, context_switch, &mut chart)?;
     let telling = Telling { weighted: policy.key() == "wspt", levels, scale: scale as f64 };
     Ok(match policy.key() {
         "lottery" => timeshare::lottery_answer(&jobs, &order, &chart),
         _ => answer(&jobs, &order, &chart, telling),
     })
+}
+
+fn run(case: &Given, scenario: &Scenario, context_switch: Duration, chart: &mut Chart) -> Result<(), Problem> {
+    let mut world = World::new(scenario).map_err(|problem| case.problem(problem.to_string()))?;
+    world.set_context_switch(context_switch);
+    match world.run_some(Time::NEVER, STEPS_MAX, chart) {
+        true => Ok(()),
+        false => Err(case.problem(format!("this takes more than {STEPS_MAX} steps to simulate"))),
+    }
 }
 
 fn read_policy(case: &Given) -> Result<QueuePolicy, Problem> {
@@ -147,17 +156,21 @@ fn read_policy(case: &Given) -> Result<QueuePolicy, Problem> {
     if let Some(policy) = timeshare::policy(key, &params)? {
         return Ok(policy);
     }
-    for param in policy.entry().params {
+    let named = match name {
+        "priority_nonpreemptive" => Some(("preemptive", Value::Flag(false))),
+        "priority_preemptive" | "priority_preemptive_resume" => Some(("preemptive", Value::Flag(true))),
+        "dm" | "deadline_monotonic" => Some(("by", Value::Choice(1))),
+        _ => None,
+    };
+    for param in policy.entry().params.iter().filter(|param| named.as_ref().is_none_or(|(key, _)| *key != param.key)) {
         if let Some(given) = params.optional(param.key)? {
             let value = read_param(&given, &param.kind)?;
             policy.set(param.key, value).map_err(|message| given.problem(message))?;
         }
     }
-    Ok(match name {
-        "priority_nonpreemptive" => policy.with("preemptive", Value::Flag(false)),
-        "priority_preemptive" | "priority_preemptive_resume" => policy.with("preemptive", Value::Flag(true)),
-        "dm" | "deadline_monotonic" => policy.with("by", Value::Choice(1)),
-        _ => policy,
+    Ok(match named {
+        Some((key, value)) => policy.with(key, value),
+        None => policy,
     })
 }
 
@@ -240,6 +253,7 @@ fn read_job(job: &Given, policy: &QueuePolicy) -> Result<Job, Problem> {
     if !id.value().is_number() && !id.value().is_string() {
         return Err(id.not("a number or a text"));
     }
+    job.allow(&["priority", "deadline", "period", "weight", "tickets"]);
     let length = job.field("length", "a number of ticks above 0")?;
     let ticks_long = match ticks(&length)? {
         Duration::ZERO => return Err(length.not("a number of ticks from 0.000001 up")),

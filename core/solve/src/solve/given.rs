@@ -1,6 +1,7 @@
 //! The input of a case: a JSON value with its path, so that every error has one.
 
 use super::Problem;
+use super::unread::Reads;
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
 
@@ -8,12 +9,26 @@ use std::sync::LazyLock;
 pub(super) struct Given<'a> {
     value: &'a Value,
     path: String,
+    reads: &'a Reads,
 }
 
 impl<'a> Given<'a> {
     /// A whole document, whose place needs no words.
-    pub(super) fn document(value: &'a Value) -> Self {
-        Self { value, path: String::new() }
+    pub(super) fn document(value: &'a Value, reads: &'a Reads) -> Self {
+        Self { value, path: String::new(), reads }
+    }
+
+    pub(super) fn reads(&self) -> &'a Reads {
+        self.reads
+    }
+
+    pub(super) fn path(&self) -> &str {
+        &self.path
+    }
+
+    /// Counts fields as read that similar cases read, such as a job's priority: one table of jobs serves many policies.
+    pub(super) fn allow(&self, keys: &[&str]) {
+        keys.iter().for_each(|key| self.reads.record(self.value, key));
     }
 
     pub(super) fn value(&self) -> &'a Value {
@@ -35,13 +50,14 @@ impl<'a> Given<'a> {
     /// The field `key`, when it is there and not null.
     pub(super) fn optional(&self, key: &str) -> Result<Option<Self>, Problem> {
         let found = self.object()?.get(key).filter(|value| !value.is_null());
-        Ok(found.map(|value| Self { value, path: self.path_of(key) }))
+        self.reads.record(self.value, key);
+        Ok(found.map(|value| Self { value, path: self.path_of(key), ..*self }))
     }
 
     /// The object `key`, or an empty one when it is left out.
     pub(super) fn settings(&self, key: &str) -> Result<Self, Problem> {
         static EMPTY: LazyLock<Value> = LazyLock::new(|| Value::Object(Map::new()));
-        Ok(self.optional(key)?.unwrap_or_else(|| Self { value: &EMPTY, path: self.path_of(key) }))
+        Ok(self.optional(key)?.unwrap_or_else(|| Self { value: &EMPTY, path: self.path_of(key), ..*self }))
     }
 
     fn object(&self) -> Result<&'a Map<String, Value>, Problem> {
@@ -50,7 +66,7 @@ impl<'a> Given<'a> {
 
     pub(super) fn items(&self) -> Result<Vec<Self>, Problem> {
         let items = self.value.as_array().ok_or_else(|| self.not("a list"))?;
-        let item = |(place, value)| Self { value, path: format!("{}[{place}]", self.path) };
+        let item = |(place, value)| Self { value, path: format!("{}[{place}]", self.path), ..*self };
         Ok(items.iter().enumerate().map(item).collect())
     }
 
@@ -60,7 +76,10 @@ impl<'a> Given<'a> {
 
     /// The fields of an object, in the order of their names.
     pub(super) fn fields(&self) -> Result<Vec<(String, Self)>, Problem> {
-        let field = |(key, value): (&String, &'a Value)| (key.clone(), Self { value, path: self.path_of(key) });
+        let field = |(key, value): (&String, &'a Value)| {
+            self.reads.record(self.value, key);
+            (key.clone(), Self { value, path: self.path_of(key), ..*self })
+        };
         Ok(self.object()?.iter().map(field).collect())
     }
 

@@ -17,7 +17,8 @@ pub(super) const KINDS: &[(&str, Solver)] = &[
 ];
 
 fn solve(kind: &str, case: &Given) -> Result<Answer, Problem> {
-    match switchyard_history::cases::solve(kind, case.value()) {
+    match switchyard_history::cases::solve_observed(kind, case.value(), &|object, key| case.reads().record(object, key))
+    {
         Ok(Value::Object(fields)) => {
             Ok(Answer::Map(fields.into_iter().map(|(key, value)| (key, Answer::Given(value))).collect()))
         }

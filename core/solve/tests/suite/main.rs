@@ -5,6 +5,7 @@
 extern crate switchyard_solve as switchyard;
 
 mod balancing;
+mod parameters;
 mod solve;
 mod solve_edges;
 mod solve_kube;

@@ -17,9 +17,14 @@ const SLICES_MAX: u64 = 2_000_000;
 const LOOKS_MAX: u64 = 500_000_000;
 
 /// Refuses what would take for ever, or would not end before the end of time.
-pub(super) fn check_bounds(case: &Given, policy: &QueuePolicy, jobs: &[Job]) -> Result<(), Problem> {
+pub(super) fn check_bounds(
+    case: &Given,
+    policy: &QueuePolicy,
+    jobs: &[Job],
+    context_switch: Duration,
+) -> Result<(), Problem> {
     let count = jobs.len() as u64;
-    check_slices(case, policy, count, jobs.iter().map(|job| job.length))?;
+    let ticks = check_slices(case, policy, count, jobs.iter().map(|job| job.length))?;
     if searches(policy) && jobs.len() > SEARCHED_JOBS_MAX {
         let message = format!(
             "{count} jobs are too many to be searched for every decision: expected at most {SEARCHED_JOBS_MAX}"
@@ -38,7 +43,10 @@ pub(super) fn check_bounds(case: &Given, policy: &QueuePolicy, jobs: &[Job]) -> 
     if policy.key() == "lottery" {
         check_draws(case, policy, slices, count)?;
     }
-    let lengths = jobs.iter().map(|job| taken(policy, job.length).0).fold(io_time, u64::saturating_add);
+    // An arrival may cut one switch short and cause another.
+    let switches = context_switch.0.saturating_mul(slices + ticks + count);
+    let lengths =
+        jobs.iter().map(|job| taken(policy, job.length).0).chain([io_time, switches]).fold(0, u64::saturating_add);
     if policy.key() == "mlfq" && !policy.values().duration(3).is_zero() {
         let boosts = lengths / policy.values().duration(3).0;
         if boosts > SLICES_MAX || boosts.saturating_mul(count) > LOOKS_MAX {
@@ -46,9 +54,7 @@ pub(super) fn check_bounds(case: &Given, policy: &QueuePolicy, jobs: &[Job]) -> 
         }
     }
     let last_arrival = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
-    let switch = if policy.key() == "round_robin" { policy.values().duration(1) } else { Duration::ZERO };
-    let switches = switch.0.saturating_mul(slices);
-    match last_arrival.saturating_add(lengths).saturating_add(switches) <= LONGEST {
+    match last_arrival.saturating_add(lengths) <= LONGEST {
         true => Ok(()),
         false => {
             Err(case.problem_at("jobs", format!("all together would take more than {} ticks", LONGEST / 1_000_000)))
@@ -101,20 +107,20 @@ fn check_draws(case: &Given, policy: &QueuePolicy, slices: u64, jobs: u64) -> Re
     }
 }
 
-/// A discipline that searches its queue after every tick may not have too many of both.
+/// A discipline that searches its queue after every tick may not have too many of both. Returns its ticks; 0 for any other.
 pub(super) fn check_slices(
     case: &Given,
     policy: &QueuePolicy,
     jobs: u64,
     lengths: impl Iterator<Item = Duration>,
-) -> Result<(), Problem> {
+) -> Result<u64, Problem> {
     if policy.key() != "least_laxity" {
-        return Ok(());
+        return Ok(0);
     }
     let tick = policy.values().duration(0).0;
     let ticks: u64 = lengths.map(|length| length.0.div_ceil(tick)).fold(jobs, u64::saturating_add);
     match ticks <= SLICES_MAX && ticks.saturating_mul(jobs) <= LOOKS_MAX {
-        true => Ok(()),
+        true => Ok(ticks),
         false => {
             let message = format!("{ticks} ticks of {jobs} jobs are too many: expected fewer, or a longer tick");
             Err(case.problem_at("params.tick", message))

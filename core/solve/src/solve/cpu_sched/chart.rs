@@ -22,7 +22,7 @@ pub(super) struct Bar {
 
 /// What is drawn so far.
 pub(super) struct Chart {
-    /// What was left of each task when it was last put to run.
+    /// What was left of each task when it was put to run; zero while it does not run.
     left: Vec<Duration>,
     bars: Vec<Bar>,
     /// Which task was put to run, each time.
@@ -70,7 +70,8 @@ impl Chart {
     }
 
     fn stop(&mut self, task: TaskId, end: Time, remaining: Duration) {
-        let done = self.left[task.index()] - remaining;
+        // A task that is preempted during the switch to it has not started.
+        let done = std::mem::take(&mut self.left[task.index()]).saturating_sub(remaining);
         let known = self.running.iter().position(|(other, _)| *other == task);
         let since = known.map(|place| self.running.swap_remove(place).1);
         let start = since.filter(|_| self.kind == Kind::Shared).unwrap_or(Time(end.0 - done.0));

@@ -6,7 +6,7 @@
 
 use super::bounds::check_slices;
 use super::chart::{Bar, Chart};
-use super::{JOBS_MAX, STEPS_MAX, above_zero, number, ticks};
+use super::{JOBS_MAX, above_zero, number, run, ticks};
 use crate::clock::{Duration, LONGEST, Time};
 use crate::order::Sort as _;
 use crate::queue::QueuePolicy;
@@ -15,7 +15,6 @@ use crate::solve::Problem;
 use crate::solve::answer::Answer;
 use crate::solve::given::Given;
 use crate::solve::setting;
-use crate::world::World;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
@@ -35,13 +34,15 @@ struct Job {
 }
 
 /// `tasks` and `params.horizon` → `trace_start_end_task_job`, `jobs`.
-pub(super) fn solve(case: &Given, policy: &QueuePolicy) -> Result<Answer, Problem> {
+pub(super) fn solve(case: &Given, policy: &QueuePolicy, context_switch: Duration) -> Result<Answer, Problem> {
     if !["edf", "rate_monotonic", "least_laxity"].contains(&policy.key()) {
         return Err(
             case.problem_at("jobs", "missing: expected a list; periodic tasks are scheduled by edf, rm, dm or llf")
         );
     }
     let params = case.settings("params")?;
+    // It follows from the tasks, and exercises quote it.
+    params.allow(&["utilisation"]);
     let horizon = params.field("horizon", "a number of ticks above 0")?;
     let horizon = Time(above_zero(&horizon)?.0);
     let tasks = case.list("tasks")?.iter().map(read_task).collect::<Result<Vec<_>, _>>()?;
@@ -52,21 +53,18 @@ pub(super) fn solve(case: &Given, policy: &QueuePolicy) -> Result<Answer, Proble
         case.problem_at("params.horizon", format!("more than {JOBS_MAX} jobs are released before it"))
     })?;
     let lengths = jobs.iter().map(|job| tasks[job.task].wcet.0).fold(horizon.0, u64::saturating_add);
-    if lengths > LONGEST {
+    let ticks = check_slices(case, policy, jobs.len() as u64, jobs.iter().map(|job| tasks[job.task].wcet))?;
+    if lengths.saturating_add(context_switch.0.saturating_mul(ticks + 2 * jobs.len() as u64)) > LONGEST {
         return Err(case.problem_at("tasks", "all jobs together would take longer than can be counted"));
     }
-    check_slices(case, policy, jobs.len() as u64, jobs.iter().map(|job| tasks[job.task].wcet))?;
     let spec = |job: &Job| {
         let Task { period, wcet, deadline, .. } = tasks[job.task];
         TaskSpec { deadline: Some(deadline), period: Some(period), ..setting::task(job.release, wcet, None) }
     };
     let source = Source { tasks: jobs.iter().map(spec).collect(), ..setting::source("jobs") };
     let scenario = setting::scenario(1, policy.clone(), vec![source]);
-    let mut world = World::new(&scenario).map_err(|problem| case.problem(problem.to_string()))?;
     let mut chart = Chart::new(jobs.len());
-    if !world.run_some(Time::NEVER, STEPS_MAX, &mut chart) {
-        return Err(case.problem(format!("this takes more than {STEPS_MAX} steps to simulate")));
-    }
+    run(case, &scenario, context_switch, &mut chart)?;
     Ok(answer(&tasks, &jobs, &chart.merged(), horizon))
 }
 

@@ -45,7 +45,7 @@ fn quantum(params: &Given) -> Result<Value, Problem> {
 
 /// The parameter under the name that cases give it, or under that of scenarios.
 fn either<'a>(params: &Given<'a>, name: &str, plain: &str) -> Result<Option<Given<'a>>, Problem> {
-    Ok(params.optional(name)?.or(params.optional(plain)?))
+    params.optional(name)?.map_or_else(|| params.optional(plain), |given| Ok(Some(given)))
 }
 
 fn mlfq(policy: QueuePolicy, params: &Given) -> Result<QueuePolicy, Problem> {
@@ -87,6 +87,8 @@ fn of_each<'a>(given: &Given<'a>, levels: i64) -> Result<Vec<Given<'a>>, Problem
 
 /// The quantum is a number, or words such as `1 at every level` or `2^i at level i`.
 fn feedback(policy: QueuePolicy, params: &Given) -> Result<QueuePolicy, Problem> {
+    // The book's description in words.
+    params.allow(&["rule"]);
     let given = params.field("quantum", "a number of ticks, or words such as \"2^i at level i\"")?;
     let (quantum, mut growth) = match given.value().as_str() {
         None => (above_zero(&given)?, 1),
@@ -149,6 +151,7 @@ pub(super) fn share(job: &Given, policy: &QueuePolicy) -> Result<Option<u32>, Pr
 
 /// Reads the I/O of every job.
 pub(super) fn read_io(params: &Given, given: &[Given], jobs: &mut [Job]) -> Result<(), Problem> {
+    params.allow(&["io_time"]);
     for (job, given) in jobs.iter_mut().zip(given) {
         let every = given.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| ticks(&every))?;
         if !every.is_zero() {

@@ -79,6 +79,8 @@ fn step(
 ) -> Read<Vec<Value>> {
     let mut responds = Vec::new();
     server.effects.clear();
+    // A backup drops a request unread, and a primary a duplicate.
+    event.allow(&["client", "request", "op"]);
     match event.text("type")? {
         "Request" if server.replica.status().role != Role::Leader => {}
         "Request" => match clients.stamp(event.text("client")?, event.count("request")?) {

@@ -24,6 +24,8 @@ pub(in crate::world) struct Regime {
     pub heartbeat: Option<Duration>,
     /// The queue discipline in force. Invariant: nothing waits in it.
     pub discipline: Box<dyn QueueDiscipline>,
+    /// The least time that a context switch takes, whatever the discipline.
+    pub context_switch: Duration,
 }
 
 impl Clone for Regime {
@@ -35,7 +37,12 @@ impl Clone for Regime {
 impl Regime {
     pub fn new(policies: &Policies) -> Self {
         let heartbeat = policies.detect.as_ref().map(|detect| detect.heartbeat);
-        Self { policies: policies.clone(), heartbeat, discipline: policies.queue.build() }
+        Self {
+            policies: policies.clone(),
+            heartbeat,
+            discipline: policies.queue.build(),
+            context_switch: Duration::ZERO,
+        }
     }
 
     #[inline]

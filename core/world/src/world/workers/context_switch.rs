@@ -2,6 +2,7 @@
 //!
 //! Until then the task counts as waiting and the processors as idle, as in the textbooks' Gantt charts.
 
+use crate::clock::Duration;
 use crate::ids::{Seq, TaskId};
 use crate::queue::Item;
 use crate::trace::{AnySink, Candidate, Why};
@@ -32,6 +33,12 @@ impl Server {
 }
 
 impl World {
+    /// Charges context switches under every discipline, as exercises do. In a scenario only round robin has such a parameter.
+    #[doc(hidden)]
+    pub fn set_context_switch(&mut self, length: Duration) {
+        self.regime.context_switch = length;
+    }
+
     #[cold]
     pub(super) fn begin_switch(&mut self, id: ServerId, running: Running, why: Why, cause: Option<Seq>) {
         let (server, item) = (&mut self.workers[id], running.item);

@@ -113,7 +113,8 @@ impl World {
         let discipline = if self.regime.is_late() { &self.regime.discipline } else { &server.queue };
         let slice = discipline.slice(item).filter(|_| !is_member);
         let switches = server.last_task.is_some_and(|last| last != item.task);
-        let switch = if switches { discipline.context_switch() } else { Duration::ZERO };
+        let switch =
+            if switches { discipline.context_switch().max(self.regime.context_switch) } else { Duration::ZERO };
         server.last_task = Some(item.task);
         if !switch.is_zero() {
             return self.begin_switch(id, Running::new(item, slice, now, now + switch), why, cause);

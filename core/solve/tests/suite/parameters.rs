@@ -1,0 +1,82 @@
+//! A parameter of a case takes effect, or is named.
+
+use crate::solve::answers;
+use serde_json::{Value, json};
+use switchyard::solve::solve_with_notes;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+/// The answer for jobs of (arrival, length), whose priorities and deadlines fall in their order.
+fn answer(policy: &str, params: &Value, jobs: &[(u32, u32)]) -> Value {
+    let job = |(&(arrival, length), id): (&(u32, u32), u32)| {
+        json!({"id": id, "arrival": arrival, "length": length, "priority": 9 - id, "deadline": 99 - id, "period": 99 - id,
+               "weight": 1, "tickets": 1})
+    };
+    let jobs: Vec<_> = jobs.iter().zip(1..).map(job).collect();
+    answers(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": policy, "params": params, "jobs": jobs}]}))
+        .remove(0)
+}
+
+fn noted(answer: &Value) -> Vec<&str> {
+    answer["notes"].as_array().into_iter().flatten().filter_map(|note| note["path"].as_str()).collect()
+}
+
+#[test]
+fn every_discipline_pays_for_a_switch() {
+    let plain =
+        ["fcfs", "sjf", "srtf", "priority", "priority_preemptive", "edf", "rm", "dm", "llf", "wspt", "lpt", "hrrn"];
+    let sliced = ["rr", "priority_rr", "feedback", "stride"].map(|policy| (policy, json!({"quantum": 5})));
+    let others = [
+        ("cfs", json!({"sched_latency": 10, "min_granularity": 5})),
+        ("mlfq", json!({"levels": 1, "quantum": 5, "allotment": 1})),
+        ("lottery", json!({"quantum": 3, "random_draws": [0, 0]})),
+    ];
+    for (policy, mut params) in plain.map(|policy| (policy, json!({}))).into_iter().chain(sliced).chain(others) {
+        params["context_switch"] = json!(2);
+        let answer = answer(policy, &params, &[(0, 3), (3, 3)]);
+        let end = if policy == "lottery" { &answer["finish"][1]["finish"] } else { &answer["makespan"] };
+        assert_eq!((end, noted(&answer)), (&json!(8), vec![]), "{policy}: {answer}");
+    }
+}
+
+#[test]
+fn a_preemption_cuts_a_switch_short() {
+    let answer = answer("srtf", &json!({"context_switch": 2}), &[(0, 10), (1, 5), (2, 1)]);
+    assert_eq!(answer["trace"], json!([[0, 1, 1], [4, 5, 3], [7, 12, 2], [14, 23, 1]]));
+}
+
+#[test]
+fn periodic_jobs_pay_for_switches_too() {
+    let tasks = json!([{"period": 4, "wcet": 2}, {"period": 4, "wcet": 2}]);
+    let case = json!({"policy": "edf", "params": {"horizon": 4, "context_switch": 1, "servers": 2}, "tasks": tasks});
+    let answer = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    assert_eq!(answer["trace_start_end_task_job"], json!([[0, 2, 0, 1], [3, 4, 1, 1]]));
+    assert_eq!((&answer["jobs"][1]["missed"], noted(&answer)), (&json!(true), vec!["cases[0].params.servers"]));
+}
+
+#[test]
+fn a_parameter_that_the_policy_does_not_read_is_named() {
+    for (policy, key, value) in [
+        ("fcfs", "quantum", json!(2)),
+        ("sjf", "contextswitch", json!(1)),
+        ("ps", "context_switch", json!(1)),
+        ("priority_nonpreemptive", "preemptive", json!(true)),
+    ] {
+        let jobs = [(0, 3), (1, 1)];
+        let (with, without) = (answer(policy, &json!({key: value}), &jobs), answer(policy, &json!({}), &jobs));
+        assert_eq!(noted(&with), [format!("cases[0].params.{key}")]);
+        assert_eq!((&with["trace"], without.get("notes")), (&without["trace"], None));
+    }
+    let jobs = [1, 2].map(|id| json!({"id": id, "arrival": 0, "length": 2, "io_every": 1}));
+    let answers = answers(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": "fcfs", "jobs": jobs}]}));
+    assert_eq!(noted(&answers[0]), ["cases[0].jobs[0].io_every"]);
+}
+
+#[test]
+fn an_extra_field_of_a_case_is_told_beside_its_answer() {
+    let case = json!({"weights": [1, 1], "rounds": 2, "source": "a book", "sequence_one_cycle": "ab"});
+    let document = json!({"kind": "balance/smooth_weighted_round_robin", "cases": [case]});
+    let (answers, notes) = solve_with_notes(&document.to_string());
+    assert_eq!(answers.text, "[{\"sequence_one_cycle\":\"ab\"}]\n");
+    assert_eq!(notes.iter().map(|note| note.path.as_str()).collect::<Vec<_>>(), ["cases[0].rounds"]);
+}
