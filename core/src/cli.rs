@@ -136,6 +136,8 @@ struct Import {
     format: Foreign,
     /// The file to convert, `-` for standard input
     file: String,
+    #[command(flatten)]
+    columns: input::Columns,
     /// Write the scenario to this file [default: standard output]
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
@@ -233,7 +235,7 @@ impl Import {
             Foreign::Dot => Format::Dot,
             Foreign::Dependencies => Format::Dependencies,
         };
-        let imported = input::import(format, &self.file)?;
+        let imported = self.columns.import(Some(format), &self.file)?;
         notes::of_run(&imported.ignored, &imported.scenario);
         let mut out = output::open(self.output.as_deref())?;
         let yaml = imported.scenario.to_yaml();
@@ -248,7 +250,8 @@ impl Import {
 }
 
 fn solve(file: &str) -> Result<ExitCode> {
-    let answers = switchyard::solve::solve(&input::text(file)?);
+    let (answers, notes) = switchyard::solve::solve_with_notes(&input::text(file)?);
+    notes.iter().for_each(|note| output::note(output::harmless(&note.to_string())));
     let mut out = output::open(None)?;
     out.write_all(answers.text.as_bytes())?;
     out.flush()?;

@@ -29,6 +29,7 @@ mod wfcommons;
 use crate::scenario::{Scenario, ScenarioError, TEXT_LIMIT, mended, unfenced};
 use crate::yaml;
 use std::borrow::Cow;
+use table::ColumnMap;
 
 pub use incoming::{Incoming, open_long_scenario};
 pub use several::open_several;
@@ -116,12 +117,27 @@ pub fn open_beside(
 /// # Errors
 /// As for [`open`].
 pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Imported, ScenarioError> {
-    let imported = match format {
-        // How its numbers are written is told by the whole table.
-        Format::Csv => csv::read(title(name), &decoded(&incoming.bytes(usize::MAX).map_err(incoming::fault)?)?)?,
-        _ => swf::read(title(name), &mut incoming.lines())?,
-    };
-    finish(format, "", imported)
+    match format {
+        Format::Csv => open_table(name, incoming, &ColumnMap::default()),
+        _ => finish(format, "", swf::read(title(name), &mut incoming.lines())?),
+    }
+}
+
+/// Reads a table of which the user says which heading is which column.
+#[doc(hidden)]
+pub fn open_table(name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Imported, ScenarioError> {
+    // How its numbers are written is told by the whole table.
+    let bytes = incoming.bytes(usize::MAX).map_err(incoming::fault)?;
+    let imported = csv::read(title(name), &decoded(&bytes)?, map)?;
+    drop(bytes);
+    finish(Format::Csv, "", imported)
+}
+
+/// The same for a file in memory.
+#[doc(hidden)]
+pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Imported, ScenarioError> {
+    incoming::check_unpacked(bytes)?;
+    open_table(name, Incoming::new(bytes).map_err(incoming::fault)?, map)
 }
 
 /// The format of a file: by the ending of its name, or else by what stands in it.
@@ -164,7 +180,7 @@ fn read(format: Format, name: &str, text: &str, beside: Beside) -> Result<Import
     let imported = match format {
         Format::Scenario => return Scenario::parse(text).map(|scenario| Imported { scenario, ignored: Vec::new() }),
         Format::Swf => swf::read(title, &mut text.as_bytes())?,
-        Format::Csv => csv::read(title, text)?,
+        Format::Csv => csv::read(title, text, &ColumnMap::default())?,
         Format::Compose => compose::read_file(title, text, beside)?,
         Format::Kubernetes => kubernetes::read_file(title, text)?,
         Format::Wfcommons => wfcommons::read_file(title, text)?,

@@ -12,6 +12,8 @@ use switchyard::markup::Lang;
 pub struct Options {
     /// The table of jobs, `-` for standard input
     file: String,
+    #[command(flatten)]
+    columns: input::Columns,
     /// The policies to work out: fcfs, sjf, srtf, hrrn, rr, priority, priority-preemptive, edf
     #[arg(long, value_name = "LIST", value_delimiter = ',', default_value = "fcfs,sjf,rr")]
     policy: Vec<String>,
@@ -85,7 +87,7 @@ impl From<Language> for Lang {
 
 pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut asked = HomeworkOptions::default();
-    asked.table = input::saved_text(&options.file)?;
+    asked.table = options.columns.jobs(&options.file)?;
     asked.students = options.students.as_deref().map(input::saved_text).transpose()?.unwrap_or_default();
     asked.policies.clone_from(&options.policy);
     asked.title = options.title.clone().unwrap_or_default();

@@ -1,8 +1,10 @@
 //! Reading files and standard input, and resolving the name of a scenario.
 
 mod bounds;
+mod columns;
 mod several;
 
+pub use columns::Columns;
 pub use several::files;
 
 use super::memory;
@@ -72,7 +74,7 @@ pub fn bytes(file: &str) -> Result<Vec<u8>> {
 }
 
 /// What a file of another format becomes.
-pub fn import(format: Format, file: &str) -> Result<Imported> {
+fn import(format: Format, file: &str) -> Result<Imported> {
     let incoming = open(file)?;
     let imported = match incoming.log(Some(format), file) {
         Some(format) => return log(format, file, incoming),
@@ -83,7 +85,8 @@ pub fn import(format: Format, file: &str) -> Result<Imported> {
 
 fn log(format: Format, file: &str, incoming: Incoming) -> Result<Imported> {
     let incoming = bounds::log(incoming).with_context(|| name(file))?;
-    let imported = import::open_log(format, file, incoming).with_context(|| name(file))?;
+    let imported =
+        import::open_log(format, file, incoming).map_err(columns::with_advice).with_context(|| name(file))?;
     memory::allow_tasks(&imported.scenario);
     Ok(imported)
 }
@@ -198,17 +201,9 @@ impl Found {
     }
 }
 
-/// The scenario of one source, or of several files and folders together.
-pub fn scenario_of_all(sources: &[String], sets: &[(&str, &str)]) -> Result<Found> {
-    match sources {
-        [source] => scenario(source, sets),
-        _ => Found::imported(several::import(sources)?, sets),
-    }
-}
-
 /// The scenario of a link, of standard input (`-`), of a file with a link or of any known format, of a folder, or of those
 /// built in.
-pub fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+fn scenario(source: &str, sets: &[(&str, &str)]) -> Result<Found> {
     if link::is_link(source) || source.starts_with('#') {
         return shared(source, sets);
     }

@@ -1,6 +1,6 @@
 //! Provenance: the version, source and overrides of an output, in each format.
 
-use super::input::Overrides;
+use super::input::{Columns, Overrides};
 use super::output;
 use serde::Serialize;
 use std::fmt;
@@ -17,6 +17,10 @@ impl<'a> MadeBy<'a> {
     /// `scenario` is `None` for an experiment of the laboratory, which has no policies.
     pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
         Self(document::MadeBy::new(source, overrides.pairs(), scenario))
+    }
+
+    pub fn with_columns(self, columns: &'a Columns) -> Self {
+        Self(self.0.with_columns(&columns.pairs))
     }
 
     /// The same table of CSV with one more column, `made_by`, which has JSON in its first row. Readers of CSV know no comments.

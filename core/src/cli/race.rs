@@ -32,6 +32,8 @@ pub struct Options {
     seeds: Option<u32>,
     #[command(flatten)]
     overrides: Overrides,
+    #[command(flatten)]
+    columns: input::Columns,
     /// The output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
@@ -66,7 +68,7 @@ const PARTS: u64 = 1_000;
 pub fn race(options: &Options) -> Result<ExitCode> {
     let runs = if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
     memory::allow_threads(super::cores().min(runs));
-    let found = input::scenario(&options.scenario, &options.overrides.pairs())?;
+    let found = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
     let scenario = found.scenario;
     let name = || input::name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
@@ -86,7 +88,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
         super::Cli::command().error(ErrorKind::MissingRequiredArgument, message).exit();
     }
-    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&scenario));
+    let made_by = MadeBy::new(&options.scenario, &options.overrides, Some(&scenario)).with_columns(&options.columns);
     let notes = {
         let lanes = race::lanes(&scenario, &settings).with_context(name)?;
         notes::of_lanes(&found.notes, lanes.iter().map(|lane| (&lane.setting.name, &lane.scenario)))

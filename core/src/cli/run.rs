@@ -37,6 +37,8 @@ pub struct Options {
     sources: Vec<String>,
     #[command(flatten)]
     overrides: Overrides,
+    #[command(flatten)]
+    columns: input::Columns,
     /// Stop as soon as this condition holds, such as 'two leaders', 'queue of w3 > 10' or 'on leader change'
     #[arg(long, value_name = "CONDITION")]
     stop_when: Option<String>,
@@ -108,9 +110,10 @@ fn experiment(options: &Options, source: &str) -> Result<ExitCode> {
 pub fn run(options: &Options) -> Result<ExitCode> {
     let source = &options.sources.join(" ");
     if options.format == Format::EtcdTrace || (options.sources.len() == 1 && lab::is_experiment(source)) {
+        ensure!(options.columns.is_empty(), "--column applies to a table, not to an experiment");
         return experiment(options, source);
     }
-    let mut found = input::scenario_of_all(&options.sources, &options.overrides.pairs())?;
+    let mut found = options.columns.scenario_of_all(&options.sources, &options.overrides.pairs())?;
     let notes = notes::of_run(&found.notes, &found.scenario);
     let world = World::new(&found.scenario).with_context(|| input::name(source))?;
     if options.stop_when.is_none() {
@@ -125,7 +128,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let watch = Watch::new(&options.watching, &found.scenario, source, &world)?;
     let keeper = options.keeper(source, &found.scenario)?;
     found.scenario.workload.iter_mut().for_each(|source| source.tasks = Vec::new()); // the world has them
-    let made_by = MadeBy::new(source, &options.overrides, Some(&found.scenario));
+    let made_by = MadeBy::new(source, &options.overrides, Some(&found.scenario)).with_columns(&options.columns);
     let fingerprint = Fingerprint::default();
     let has_mistake = found.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
     let is_only_output = found.scenario.expect.is_empty() && options.has_only_output() && !has_mistake;

@@ -34,6 +34,8 @@ const PARTS_MAX: u32 = 100_000;
 pub struct Options {
     /// The plan: a YAML file that names a scenario, the fields to vary, and the number of seeds
     plan: PathBuf,
+    #[command(flatten)]
+    columns: super::input::Columns,
     /// The SQLite database. Trials that it already has are not run again [default: the plan's name with .db]
     #[arg(long, value_name = "FILE")]
     store: Option<PathBuf>,
@@ -118,7 +120,7 @@ fn part(text: &str) -> Result<Part, String> {
 pub fn sweep(options: &Options) -> Result<ExitCode> {
     let threads = options.threads.map_or_else(super::cores, NonZeroUsize::get);
     memory::allow_threads(threads);
-    let sweep = Sweep::read(&options.plan)?;
+    let sweep = Sweep::read(&options.plan, &options.columns)?;
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {
         output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
         return Ok(ExitCode::SUCCESS);

@@ -320,6 +320,38 @@ fn what_is_not_there_is_named() {
 }
 
 #[test]
+fn every_command_that_reads_a_table_takes_its_columns() {
+    let table = "Tilaus,Saapui,Kesto\nA,0,2\nB,1,5\n";
+    let file = Temporary::new("orders.txt", table.as_bytes());
+    let plan = Temporary::new("orders-plan.yaml", b"version: 1\nscenario: orders.txt\nseeds: 2\nmetrics: [makespan]\n");
+    let store = Temporary::new("orders-plan.db", b"");
+    for (words, said) in [
+        (&["run", "-", "--until", "1h30m"][..], "makespan 7.000 s"),
+        (&["race", file.path(), "--policy", "queue=fcfs,sjf"], "7.0"),
+        (&["sweep", plan.path(), "--store", store.path()], "7.0"),
+        (&["import", "csv", "-"], "work: 5s"),
+        (&["homework", "-", "--format", "json", "--sheets", "1"], "\"B\""),
+    ] {
+        assert!(bad(words, table.as_bytes(), 1).contains("--column work=HEADING"), "{words:?}");
+        let columns = ["--column", "work=Kesto", "--column", "arrival=Saapui", "--column", "name=Tilaus"];
+        let printed = good(&[words, &columns].concat(), table);
+        assert!(printed.contains(said), "{words:?}: {printed}");
+    }
+    assert!(good(&["run", "-", "--column", "work=Kesto"], table).contains("from standard input, column work=Kesto"));
+    assert!(bad(&["run", "-", "--column", "wrok=Kesto"], b"", 2).contains("did you mean \"work\""));
+    for words in [&["run", "bursts"][..], &["run", plan.path()], &["import", "swf", "-"], &["run", "a", "b"]] {
+        assert!(bad(&[words, &["--column", "work=Kesto"]].concat(), b"", 1).contains("--column applies to a table"));
+    }
+}
+
+#[test]
+fn solve_names_the_fields_that_it_does_not_read() {
+    let document = br#"{"kind": "history/session", "cases": [{"sessions": {}, "order": [], "strict": true}]}"#;
+    let output = call(&["solve"], document);
+    assert!(output.status.success() && text(&output.stderr).starts_with("note: cases[0].strict: has no effect"));
+}
+
+#[test]
 fn imports_become_scenarios_that_run() {
     let scenario = good(&["import", "csv", "-"], "arrival,length,colour\n0,2\n0,3\n".replace(",colour", "").as_str());
     assert!(scenario.starts_with("version: 1\n"), "{scenario}");

@@ -10,7 +10,7 @@
 
 mod periodic;
 
-use super::table::{self, Kind, Table};
+use super::table::{self, ColumnMap, Kind, Reading, Table};
 use super::{Imported, counted};
 use crate::policy::Policy;
 use crate::scenario::{NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
@@ -19,8 +19,8 @@ use std::collections::BTreeSet;
 /// The most classes: each has a colour, and a line in every list.
 const CLASSES: usize = 100;
 
-pub(super) fn read(name: &str, text: &str) -> Result<Imported, ScenarioError> {
-    let (Table { tasks, mut notes }, kind) = table::read_with_kind(text)?;
+pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Imported, ScenarioError> {
+    let Reading { table: Table { tasks, mut notes }, kind, last_note } = table::reading(text, map)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);
     if kind == Kind::Log {
@@ -29,11 +29,15 @@ pub(super) fn read(name: &str, text: &str) -> Result<Imported, ScenarioError> {
             "the log does not say how large the machine is: it just holds the largest job, with nodes.0.cpu = {cpu}"
         ));
     }
+    if kind == Kind::Periodic {
+        notes.extend(periodic::overload(&tasks, &nodes));
+    }
     let policies = policies(&tasks, &mut notes);
     let (until, workload) = match kind {
         Kind::Periodic => (Some(periodic::horizon(&tasks, &mut notes)), periodic::sources(tasks)?),
         Kind::Tasks | Kind::Log => (None, sources(tasks)?),
     };
+    notes.extend(last_note);
     let scenario = Scenario {
         version: VERSION,
         title: name.to_owned(),

@@ -15,6 +15,7 @@
 
 mod job;
 
+use super::table::UNIX;
 use super::{Imported, counted, incoming};
 use crate::clock::{Duration, Time};
 use crate::order::Gather as _;
@@ -46,10 +47,16 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
         return Err(ScenarioError::whole("there are no jobs in this file: expected lines of 18 numbers"));
     }
     let mut ignored = Vec::new();
-    let jobs = usable(jobs, &mut ignored);
+    let mut jobs = usable(jobs, &mut ignored);
     if jobs.is_empty() {
         let why = "none of them started, or their submit and run times are unknown";
         return Err(ScenarioError::whole(format!("no job of this file can be run: {why}")));
+    }
+    // The format counts from the start of the log, but converters often leave Unix times.
+    let first = jobs.iter().filter_map(|job| job.submit).min().unwrap_or_default();
+    if UNIX.contains(&first.as_secs_f64()) {
+        jobs.iter_mut().for_each(|job| job.submit = job.submit.map(|submit| submit - first));
+        ignored.push("submit times are Unix times: they count from the first one".to_owned());
     }
     Ok(Imported { scenario: scenario(name, header, jobs, &mut ignored), ignored })
 }

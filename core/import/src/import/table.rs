@@ -6,14 +6,18 @@
 //! of averages; notes say so. Names stay as they are written.
 //!
 //! A log may give a start and an end in place of a length. Arrivals that are dates, Unix times or times of day count from the
-//! first one (`survey.rs`). Of what `sacct` prints (`slurm.rs`), steps and jobs that never started are left out.
+//! first one (`survey.rs`). Of what `sacct` prints (`slurm.rs`), steps and jobs that never started are left out;
+//! `programs.rs` knows other logs. Headings that are not known can be mapped to columns (`map.rs`, `chooser.rs`).
 //!
 //! In errors, the column is the place in the row, counted from 1, and the path is the column's name.
 
 mod calendar;
+mod chooser;
 mod columns;
+mod map;
 mod names;
 mod number;
+mod programs;
 mod remarks;
 mod row;
 mod sheet;
@@ -31,6 +35,9 @@ use std::collections::BTreeMap;
 use survey::{Epoch, Survey};
 
 pub(super) use sheet::{is_table, resembles_table};
+pub(super) use survey::UNIX;
+#[doc(hidden)]
+pub use {chooser::Chooser, map::ColumnMap, sheet::missing_column};
 
 /// What a table says.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -52,7 +59,23 @@ pub struct Table {
 /// # Errors
 /// What is wrong, at its place; or that the header row is missing, and what it would be.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
-    read_with_kind(text).map(|(table, _)| table)
+    read_mapped(text, &ColumnMap::default())
+}
+
+/// The same where the user says which heading is which column.
+#[doc(hidden)]
+pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<Table, ScenarioError> {
+    let Reading { mut table, last_note, .. } = reading(text, map)?;
+    table.notes.extend(last_note);
+    Ok(table)
+}
+
+/// A table, and what making a scenario of it takes besides.
+pub(super) struct Reading {
+    pub table: Table,
+    pub kind: Kind,
+    /// The note that matters least, to go after those about the scenario.
+    pub last_note: Option<String>,
 }
 
 /// What the rows of a table are.
@@ -66,8 +89,8 @@ pub(super) enum Kind {
     Periodic,
 }
 
-pub(super) fn read_with_kind(text: &str) -> Result<(Table, Kind), ScenarioError> {
-    let mut sheet = Sheet::find(text)?;
+pub(super) fn reading(text: &str, map: &ColumnMap) -> Result<Reading, ScenarioError> {
+    let mut sheet = Sheet::find(text, map)?;
     name_from_first_column(&mut sheet);
     let survey = Survey::of(&mut sheet);
     let mut notes = Notes::default();
@@ -94,15 +117,16 @@ pub(super) fn read_with_kind(text: &str) -> Result<(Table, Kind), ScenarioError>
     }
     let has_periods = tasks.iter().any(|task| task.period.is_some());
     let kind = match () {
-        () if survey.slurm.is_some() => Kind::Log,
+        () if survey.is_log => Kind::Log,
         () if has_periods && has_phases(&sheet, &tasks) => Kind::Periodic,
         () => Kind::Tasks,
     };
     if has_periods && kind == Kind::Tasks {
         notes.add("each row runs once, and its period only ranks it: call the column of arrivals \"phase\" for tasks that recur");
     }
+    let last_note = notes.last.take();
     let notes = notes.sentences(&tasks, &sheet, survey.epoch);
-    Ok((Table { tasks, notes }, kind))
+    Ok(Reading { table: Table { tasks, notes }, kind, last_note })
 }
 
 /// The tasks of the rows below the header.

@@ -4,6 +4,7 @@
 
 extern crate switchyard_import as switchyard;
 
+mod columns;
 mod compose;
 mod graphs;
 mod importing;

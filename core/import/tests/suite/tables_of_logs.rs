@@ -220,3 +220,108 @@ fn an_arrow_to_itself_is_left_out_and_a_cycle_names_its_task() {
     assert_eq!(reads(text, "a 0s 1s, b 0s 1s", &["self-loops are left out: 1, the first at \"b\""])[1].after, ["a"]);
     refused("digraph { a -> b -> a }", "a.after: tasks wait for each other: a after b after a");
 }
+
+/// Whether any note has these words.
+fn is_noted(text: &str, words: &str) -> bool {
+    imported(text).ignored.iter().any(|note| note.contains(words))
+}
+
+#[test]
+fn a_nextflow_task_works_for_its_realtime() {
+    let head = "task_id\thash\tname\tsubmit\tduration\trealtime\tmemory\ttime\n";
+    let written = "1\ta/1\talign\t2024-05-01 10:00:00.000\t2m 30s\t1m 5s\t2 GB\t1h\n2\ta/2\tsort\t2024-05-01 10:00:07.000\t-\t-\t-\t-\n";
+    let raw = "1\ta/1\talign\t1714557600000\t150000\t65000\t2147483648\t3600000\n2\ta/2\tsort\t-\t-\t-\t-\t-\n";
+    for rows in [written, raw] {
+        let task = &reads(&[head, rows].concat(), "align 0s 65s", &["1 of 2 jobs left out"])[0];
+        assert_eq!((task.memory, task.estimate), (Some(2_048.0), Some(Duration::from_secs(3_600))));
+    }
+    reads("name,duration,realtime\na,5,yes\n", "a 0s 5s", &[]);
+}
+
+#[test]
+fn the_logs_of_parallel_and_batsim_are_read() {
+    let parallel = "Seq\tHost\tStarttime\tJobRuntime\tSend\tReceive\tExitval\tSignal\tCommand\n\
+                    1\t:\t1700000000.250\t     3.500\t0\t0\t0\t0\tcut -d, \"a b\"\n2\t:\t1700000001.250\t     1.000\t0\t0\t1\t0\tfalse\n";
+    reads(parallel, "1 0s 3.5s, 2 1s 1s", &["each arrives when it started"]);
+    let batsim = "job_id,submission_time,requested_number_of_resources,requested_time,execution_time,allocated_resources\n\
+                  1,0.0,8,-1.000000,10.0,0-7\n2,5.0,64,100.0,,\n";
+    reads(batsim, "1 0s 10s x8", &["1 of 2 jobs left out"]);
+}
+
+#[test]
+fn bare_numbers_beside_another_unit_are_seconds_with_a_note() {
+    reads("job,AT,Burst (ms)\na,2,9\n", "a 2s 9ms", &["the arrival column \"AT\" has no unit"]);
+    reads("job,arrival,burst\na,2ms,9\n", "a 2ms 9s", &["the length column \"burst\" has no unit"]);
+    reads("job,C (ms),T\na,2,9\n", "a 0s 2ms", &["the period column \"T\" has no unit"]);
+    for text in
+        ["AT,BT (ms)\n0,9\n", "AT (s),BT (ms)\n2,9\n", "AT,BT\ns,ms\n2,9\n", "AT,BT (s)\n2,9\n", "AT,BT\n2,9s\n"]
+    {
+        assert!(!is_noted(text, "has no unit"), "{text}");
+    }
+}
+
+#[test]
+fn serial_dates_are_read_or_noted() {
+    let note = "write (date) behind";
+    reads("job,submit,runtime\na,45352.375,60\nb,45352.5,60\n", "a 45352.375s 60s, b 45352.5s 60s", &[note]);
+    reads("job,submit (date),runtime\na,45352.375,60\nb,45352.5,60\n", "a 0s 60s, b 10800s 60s", &["are dates"]);
+    reads("job,submit,runtime\na,45352.375,60\nb,45352.385417,60\n", "a 0s 60s, b 900s 60s", &["are dates"]);
+    reads("job,submit,runtime\na,45352.385411,60\n", "a 45352.385411s 60s", &[note]);
+    assert!(
+        !is_noted("submit (s),runtime\n45352.375,60\n", note) && !is_noted("submit,runtime\n45352,1\n99000,1\n", note)
+    );
+}
+
+#[test]
+fn many_unused_columns_share_the_last_note() {
+    let notes = imported("JobID|Account|Cluster|Comment|Group|QOS|WorkDir|Elapsed\n1|a|c||g|q|/|00:01:00\n").ignored;
+    assert_eq!(notes.last().unwrap(), "6 columns are not used: Account, Cluster, Comment, Group, QOS, ...");
+    assert_eq!(notes.iter().filter(|note| note.contains("not used")).count(), 1);
+}
+
+#[test]
+fn an_overloaded_periodic_set_is_told() {
+    assert!(is_noted("Task,WCET,Period,Deadline\nA,10,20,27\nB,6,10,15\n", "utilisation of 110 %"));
+    assert!(is_noted("Task,WCET,Period\nA,1,2\nB,5.0001,10\n", "utilisation of 100.1 %"));
+    assert!(!is_noted("Task,WCET,Period\nA,1,10\nB,2,10\nC,7,10\n", "utilisation"));
+    assert!(!is_noted("Task,WCET,Period,cpu\nA,3,4,1\nB,2,4,2\n", "utilisation"));
+}
+
+#[test]
+fn jobs_released_as_the_run_ends_are_not_unfinished() {
+    let unfinished = |text: &str| {
+        let mut world = World::new(&imported(text).scenario.changed(&[("policies.queue", "edf")]).unwrap()).unwrap();
+        world.run(Time::NEVER, &mut Trace::new(100));
+        world.progress().unfinished.map(|unfinished| unfinished.tasks)
+    };
+    assert_eq!(unfinished("Task,WCET,Period\nA,3,6\nB,6,12\n"), None);
+    assert_eq!(unfinished("Task,WCET,Period\nA,3,6\nB,7,12\n"), Some(1));
+}
+
+#[test]
+fn a_title_or_a_count_above_bare_rows_does_not_hide_the_table() {
+    for above in ["# three processes\n3\n", "3 2\n", "Exercise 4\n"] {
+        refused(&format!("{above}A 0 5 2\nB 2 3 1\nC 4 1 3\n"), "the header row is missing");
+    }
+}
+
+#[test]
+fn unix_times_in_swf_count_from_the_first() {
+    let job = |submit: u64| format!("1 {submit} 0 100 4 -1 -1 4 100 -1 1 1 1 1 1 1 -1 -1\n");
+    reads(&(job(1_500_000_020) + &job(1_500_000_000)), "J1 20s 100s x4, J1 0s 100s x4", &["Unix times"]);
+    reads(&job(20), "J1 20s 100s x4", &[]);
+}
+
+#[test]
+fn a_quantum_in_seconds_beside_milliseconds_is_noted() {
+    let notes =
+        |table: &str, queue: &str| imported(table).scenario.changed(&[("policies.queue", queue)]).unwrap().notes();
+    let short = "job,burst (ms)\na,5\nb,1500\n";
+    let note = notes(short, "{round_robin: {quantum: 2}}")[0].to_string();
+    assert!(
+        note.starts_with("policies.queue.round_robin.quantum: 2s is longer than every task") && note.contains("2ms")
+    );
+    assert_eq!(notes("job,burst (ms)\na,5\n", "round_robin").len(), 1);
+    assert_eq!(notes(short, "{round_robin: {quantum: 1}}"), []);
+    assert_eq!(notes("job,burst\na,5\n", "{round_robin: {quantum: 100}}"), []);
+}

@@ -5,6 +5,8 @@
 
 use super::{Job, LONGEST_NAME, Plan, Rules};
 use crate::clock::{Duration, Time};
+use crate::import::table::ColumnMap;
+use crate::scenario::ScenarioError;
 
 /// A column of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -161,6 +163,13 @@ pub fn pasted(text: &str) -> Vec<Row> {
         row
     };
     lines.iter().map(row).collect()
+}
+
+/// A table whose headings the user has mapped, as lines that [`pasted`] reads without a header.
+#[doc(hidden)]
+pub fn mapped(text: &str, map: &ColumnMap) -> Result<String, ScenarioError> {
+    let table = crate::import::table::read_mapped(text, map)?;
+    Ok(table.tasks.iter().map(|task| row(&Job::of(task)).join("\t") + "\n").collect())
 }
 
 fn split_lines(text: &str) -> Vec<&str> {

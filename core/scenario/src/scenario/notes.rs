@@ -6,6 +6,7 @@
 
 mod fields;
 mod policies;
+mod quantum;
 
 use super::{Input, Policies, Scenario, Step};
 use serde::Serialize;
@@ -15,7 +16,7 @@ use std::fmt;
 const NOTES_MAX: usize = 50;
 
 /// Each adds the notes of one kind.
-const RULES: &[fn(&Context, &mut Vec<Note>)] = &[policies::notes, fields::notes];
+const RULES: &[fn(&Context, &mut Vec<Note>)] = &[policies::notes, quantum::notes, fields::notes];
 
 /// Note about a part of the input that does not affect the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -28,6 +28,9 @@ pub struct MadeBy<'a> {
     /// The file, key or link, as it was given.
     pub source: &'a str,
     overrides: Vec<(&'a str, &'a str)>,
+    /// Columns of a table, and the headings that the user gave for them.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    columns: &'a [(String, String)],
     /// At the start.
     #[serde(skip_serializing_if = "Option::is_none")]
     policies: Option<&'a Policies>,
@@ -38,14 +41,21 @@ impl<'a> MadeBy<'a> {
     #[must_use]
     pub fn new(source: &'a str, overrides: Vec<(&'a str, &'a str)>, scenario: Option<&'a Scenario>) -> Self {
         let policies = scenario.map(|scenario| &scenario.policies);
-        Self { version: env!("CARGO_PKG_VERSION"), source, overrides, policies }
+        Self { version: env!("CARGO_PKG_VERSION"), source, overrides, columns: &[], policies }
+    }
+
+    #[doc(hidden)]
+    pub fn with_columns(self, columns: &'a [(String, String)]) -> Self {
+        Self { columns, ..self }
     }
 
     /// One line for the end of a text, which calls the source `name`.
     #[must_use]
     pub fn line(&self, name: &str) -> String {
         let sets: String = self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
-        format!("made by switchyard {} from {name}{sets}", self.version)
+        let columns: String =
+            self.columns.iter().map(|(column, heading)| format!(", column {column}={heading}")).collect();
+        format!("made by switchyard {} from {name}{columns}{sets}", self.version)
     }
 }
 

@@ -45,10 +45,10 @@ pub struct Sweep {
 }
 
 impl Sweep {
-    pub fn read(file: &Path) -> Result<Self> {
+    pub fn read(file: &Path, columns: &input::Columns) -> Result<Self> {
         let name = file.to_str().context("the plan's name is not in UTF-8")?;
         let text = input::text(name)?;
-        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")));
+        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), columns);
         read().with_context(|| name.to_owned())
     }
 
@@ -62,13 +62,13 @@ impl Sweep {
         self.design.key(&self.scenario)
     }
 
-    fn of(plan: Plan, folder: &Path) -> Result<Self> {
+    fn of(plan: Plan, folder: &Path, columns: &input::Columns) -> Result<Self> {
         ensure!(plan.version == 1, "version: this program reads plans of version 1, not {}", plan.version);
         let beside = folder.join(&plan.scenario);
         let source = beside.to_str().filter(|_| beside.is_file()).unwrap_or(&plan.scenario);
         let common = setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
         let input::Found { scenario: base, notes, .. } =
-            input::scenario(source, &pairs(&common)).context("scenario")?;
+            columns.scenario(source, &pairs(&common)).context("scenario")?;
         let title = [&plan.title, &base.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
         // The design has the released keys, so that both spellings are the same sweep.
         let released = |name: &String| figure(name).map_or_else(|_| name.clone(), |it| it.key.to_owned());

@@ -70,7 +70,11 @@ impl World {
     }
 
     fn unfinished(&self) -> Option<Unfinished> {
-        let (first, oldest) = self.tasks.open().next()?;
+        // The jobs that periodic tasks release as the run ends belong to the next hyperperiod.
+        let is_next =
+            |task: &Task| task.arrival == self.until() && task.traits.period.and(task.traits.deadline).is_some();
+        let open = || self.tasks.open().filter(|(_, task)| !is_next(task));
+        let (first, oldest) = open().next()?;
         let mut survey = Survey::new(self);
         let bound = self.progress_bound(&survey);
         // In a world that has fallen quiet the clock stands, and every wait is for ever.
@@ -78,7 +82,7 @@ impl World {
         let is_overdue = |since: Time| is_over || self.now.since(since.max(self.counts.disturbed)) > bound;
         let [mut blocked, mut behind, mut overdue] = [None; 3];
         let (mut tasks, mut dependents) = (0, 0);
-        for (id, task) in self.tasks.open() {
+        for (id, task) in open() {
             tasks += 1;
             match survey.wait_of(id, task) {
                 Wait::Blocked(cause, since) => gather(&mut blocked, cause, since, id),

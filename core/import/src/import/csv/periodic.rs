@@ -6,7 +6,7 @@
 
 use super::CLASSES;
 use crate::clock::{Duration, LONGEST, Time};
-use crate::scenario::{Arrivals, Distribution, SOURCES, ScenarioError, Source, TaskSpec};
+use crate::scenario::{Arrivals, Distribution, NodeSpec, SOURCES, ScenarioError, Source, TaskSpec};
 
 /// About the most jobs of a run whose length is not given: periods without a common divisor have a hyperperiod of years.
 const JOBS: f64 = 100_000.0;
@@ -33,6 +33,21 @@ pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
         notes.push("only the first job of a periodic task waits for other tasks".to_owned());
     }
     until
+}
+
+/// The note on a set that needs more than its nodes have. With deadlines beyond the periods, or a run that is cut short, its
+/// backlog may not yet have made a job late when the run ends.
+pub(super) fn overload(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<String> {
+    let demand = |task: &TaskSpec| Some(task.cpu.unwrap_or(1.0) * task.work.0 as f64 / task.period?.0 as f64);
+    let utilisation = tasks.iter().filter_map(demand).sum::<f64>() / nodes.iter().map(|node| node.cpu).sum::<f64>();
+    // An overload never reads as 100 %, and a sum of exactly 1 may be rounded above it.
+    let percent = (utilisation * 1_000.0 + 0.5).floor().max(1_001.0) / 10.0;
+    (utilisation > 1.0 + 1e-9).then(|| {
+        format!(
+            "the tasks overload the table's machine, at a utilisation of {percent} %: there every policy misses deadlines, if \
+             only after the run ends"
+        )
+    })
 }
 
 /// The greatest common divisor.

@@ -70,6 +70,7 @@ pub(super) const KNOWN: [(&str, &[&str]); 27] = [
             "cputimeraw",
             "worstcaseexecutiontime",
             "computation",
+            "jobruntime",
         ],
     ),
     (
@@ -106,6 +107,7 @@ pub(super) const KNOWN: [(&str, &[&str]); 27] = [
             "进程号",
             "作业号",
             "jobidraw",
+            "seq",
         ],
     ),
     (
@@ -143,6 +145,9 @@ pub(super) const KNOWN: [(&str, &[&str]); 27] = [
             "requestedcpus",
             "reqprocs",
             "vcpus",
+            "requestednumberofresources",
+            "requestednumberofprocessors",
+            "requestedcores",
         ],
     ),
     ("memory", &["memory", "mem", "ram", "memorysize", "内存", "reqmem", "memoryrequest", "memoryrequested"]),
@@ -192,8 +197,46 @@ pub(super) const KNOWN: [(&str, &[&str]); 27] = [
     ("nodes", &["nnodes", "allocnodes", "nodes", "numnodes", "nodecount", "reqnodes", "ntasks", "width", "slots"]),
 ];
 
+/// Less sure than any name in [`KNOWN`], and never proposed for a misspelt one: Chinese, Spanish, Portuguese, French and German,
+/// as [`folded`] spells them, and abbreviations.
+#[rustfmt::skip]
+pub(super) const FURTHER: [(&str, &[&str]); 11] = [
+    ("arrival", &[
+        "进入就绪队列", "到达就绪队列", "进入系统", "到达系统", "进入", "就绪", "提交", "抵达", "创建", "释放",
+        "llegada", "tllegada", "arribo", "chegada", "arrivee", "soumission", "ankunft", "ankunftszeit", "subtime",
+    ]),
+    ("length", &[
+        "运行", "执行", "服务", "处理", "计算", "突发", "区间", "cpu时间", "所需时间", "需要时间", "时长", "耗时",
+        "rafaga", "rafagadecpu", "rafagacpu", "trafaga", "duracion", "ejecucion", "tejecucion", "servicio", "tservicio",
+        "tiempodecpu", "tiempocpu", "tcpu", "duracao", "execucao", "servico", "processamento", "surto", "surtodecpu", "rajada",
+        "tempodecpu", "duree", "tempscpu", "dauer", "laufzeit", "rechenzeit", "bedienzeit", "ausfuhrungszeit",
+        "bearbeitungszeit", "realtime",
+    ]),
+    ("name", &[
+        "进程名称", "作业名", "作业名称", "任务名", "任务名称", "名称", "行程", "proceso", "procesos", "tarea", "trabajo", "nombre",
+        "processo", "processos", "tarefa", "nome", "processus", "tache", "nom", "prozess", "auftrag",
+    ]),
+    ("id", &["进程编号", "作业编号", "任务编号", "进程id", "编号", "序号"]),
+    ("priority", &["优先权", "优先顺序", "进程优先级", "prioridad", "prioridade", "priorite", "prioritat"]),
+    ("cpu", &["处理器数", "核数", "nucleos", "procesadores", "processadores", "processeurs", "prozessoren"]),
+    ("memory", &["内存大小", "主存", "memoria", "memoire", "speicher"]),
+    ("deadline", &["截止", "截止期限", "最后期限", "plazo", "prazo", "echeance", "frist"]),
+    ("period", &["periodo", "periode"]),
+    ("start", &["开始", "开始执行", "开始运行", "inicio", "comienzo", "debut", "startzeit"]),
+    ("end", &["完成", "结束", "fin", "finalizacion", "fim", "termino", "ende", "endzeit"]),
+];
+
+/// A small letter without its accent, and a traditional character of these names in its simplified form.
+pub(super) fn folded(letter: char) -> char {
+    const FROM: &str = "áàâãäçéèêíîñóôõöúûü達時間執運務優權級進業稱號緒隊處計發長開結週編數順";
+    const TO: &str = "aaaaaceeeiinoooouuu达时间执运务优权级进业称号绪队处计发长开结周编数顺";
+    let mut pairs = FROM.chars().zip(TO.chars()).take_while(|_| !letter.is_ascii());
+    pairs.find(|(from, _)| *from == letter).map_or(letter, |(_, to)| to)
+}
+
 /// What may stand before or behind a name, and the columns whose names it goes with: `Time of Arrival`, `submitted_at`.
-pub(super) const AFFIXES: [[&[&str]; 3]; 3] = [
+#[rustfmt::skip]
+pub(super) const AFFIXES: [[&[&str]; 3]; 6] = [
     [&["timeof", "lengthof"], &["time"], &["length"]],
     [
         &["timeof", "dateof"],
@@ -201,6 +244,16 @@ pub(super) const AFFIXES: [[&[&str]; 3]; 3] = [
         &["arrival", "start", "end", "deadline", "due"],
     ],
     [&["numberof", "noof", "numof", "of"], &["used", "required"], &["cpu", "nodes"]],
+    [&["进程", "作业", "任务"], &["时间", "时刻", "时间点"], &["arrival", "start", "end", "deadline"]],
+    [&["进程", "作业", "任务", "估计", "预计", "需要", "所需", "要求", "总", "cpu"], &["时间", "时长", "长度"], &["length"]],
+    [
+        &[
+            "tiempode", "tiempo", "instantede", "horade", "duracionde", "tempode", "tempo", "tempsde", "tempsd", "dureed",
+            "datede", "dated", "instantd", "heured",
+        ],
+        &[],
+        &["arrival", "length", "start", "end"],
+    ],
 ];
 
 /// The letters by which papers on real-time scheduling name the columns of a task set.
@@ -208,7 +261,7 @@ pub(super) const SYMBOLS: [(&str, &[&str]); 4] =
     [("length", &["c", "e"]), ("period", &["t", "p"]), ("deadline", &["d"]), ("phase", &["o", "φ"])];
 
 /// What a run computes, and tables of solved exercises have too.
-pub(super) const RESULTS: [&str; 33] = [
+pub(super) const RESULTS: [&str; 50] = [
     "waiting",
     "waitingtime",
     "waittime",
@@ -242,4 +295,21 @@ pub(super) const RESULTS: [&str; 33] = [
     "周转时间",
     "等待时间",
     "带权周转时间",
+    "完成时刻",
+    "开始时间",
+    "开始时刻",
+    "响应时间",
+    "espera",
+    "retorno",
+    "tespera",
+    "tretorno",
+    "tiempodeespera",
+    "tiempoderetorno",
+    "tiempoderespuesta",
+    "tempodeespera",
+    "tempoderetorno",
+    "tempsdattente",
+    "tempsdereponse",
+    "wartezeit",
+    "verweilzeit",
 ];

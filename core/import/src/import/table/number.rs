@@ -1,9 +1,9 @@
-//! Numbers as people and spreadsheets write them: `2.5`, `2,5`, `1,234.5`, `1.234,5`, `1 234`, and times with a unit.
+//! Numbers as people and spreadsheets write them: `2.5`, `2,5`, `1,234.5`, `1.234,5`, `1 234`, and times with units.
 //!
 //! What a lone comma or point before three digits means depends on who wrote the table, so it is told by its other
 //! numbers and by what separates its columns; where neither tells, the cell is refused rather than guessed.
 
-use super::calendar::{self, Date, DateOrder, HOUR};
+use super::calendar::{self, DAY, Date, DateOrder, HOUR};
 use crate::clock::{self, Duration};
 use std::borrow::Cow;
 
@@ -98,6 +98,11 @@ impl Numerals {
 
     /// Reads a number with or without a unit, in what `unit` counts; a bare one is `own` of that.
     pub fn measured(&self, cell: &str, own: f64, unit: fn(&str) -> Option<f64>) -> Result<f64, Unread> {
+        self.term(cell, unit).map(|(number, each)| number * each.unwrap_or(own))
+    }
+
+    /// A number, and the size of its unit if it has one.
+    fn term(&self, cell: &str, unit: fn(&str) -> Option<f64>) -> Result<(f64, Option<f64>), Unread> {
         let is_unit = |(at, letter): (usize, char)| {
             let exponent = matches!(letter, 'e' | 'E')
                 && cell[at + 1..].starts_with(|next: char| next.is_ascii_digit() || next == '-' || next == '+');
@@ -105,10 +110,10 @@ impl Numerals {
         };
         let end = cell.char_indices().find(|letter| is_unit(*letter)).map_or(cell.len(), |(at, _)| at);
         let each = match &cell[end..] {
-            "" => own,
-            word => unit(&word.to_lowercase()).ok_or(Unread::NoNumber)?,
+            "" => None,
+            word => Some(unit(&word.to_lowercase()).ok_or(Unread::NoNumber)?),
         };
-        Ok(self.number(cell[..end].trim_end())? * each)
+        Ok((self.number(cell[..end].trim_end())?, each))
     }
 
     /// Reads a number of processors or nodes: `1K` of Slurm is 1024, `500m` of Kubernetes is half of one, and of a range
@@ -132,7 +137,9 @@ impl Numerals {
         let read = match (calendar::clock(cell, first), Date::read(cell)) {
             (Some(clock), _) => clock,
             (None, Some(date)) => date.since_1970(self.dates).ok_or(Unread::TwoDates)?,
-            (None, None) => self.measured(cell, seconds, unit)?,
+            (None, None) => self
+                .measured(cell, seconds, unit)
+                .or_else(|why| clock::sum_of_terms(cell, seconds, &|term| self.term(term, unit).ok()).ok_or(why))?,
         };
         Duration::from_secs_f64(read).ok_or(if read > 0.0 { Unread::TooLong } else { Unread::NoNumber })
     }
@@ -143,10 +150,13 @@ impl Numerals {
     }
 }
 
+/// Megabytes in a byte.
+pub(super) const BYTE: f64 = 1.0 / 1_048_576.0;
+
 /// Megabytes in one of a unit, by its name in small letters.
 pub(super) fn size(word: &str) -> Option<f64> {
     Some(match word.trim_end_matches('b').trim_end_matches('i') {
-        _ if ["b", "byte", "bytes"].contains(&word) => 1.0 / 1_048_576.0,
+        _ if ["b", "byte", "bytes"].contains(&word) => BYTE,
         "k" => 1.0 / 1_024.0,
         "m" => 1.0,
         "g" => 1_024.0,
@@ -193,12 +203,15 @@ pub(super) enum Unread {
 /// Seconds in one of a unit, by its name in small letters: those of every time, and what courses write.
 pub(super) fn unit(word: &str) -> Option<f64> {
     match word.trim_end_matches('.') {
-        "unit" | "units" | "time units" | "tick" | "ticks" | "秒" => Some(1.0),
+        "unit" | "units" | "time units" | "tick" | "ticks" | "秒" | "seg" | "segundos" | "secondes" | "sekunden" => {
+            Some(1.0)
+        }
         "ns" | "nsec" | "nanos" | "nanosecond" | "nanoseconds" => Some(1e-9),
         "micros" | "微秒" => Some(1e-6),
-        "millis" | "msecs" | "毫秒" => Some(1e-3),
-        "mm:ss" | "m:ss" | "分钟" | "分" => Some(60.0),
-        "hh:mm" | "h:mm" | "小时" => Some(HOUR),
+        "millis" | "msecs" | "毫秒" | "milisegundos" | "milissegundos" => Some(1e-3),
+        "mm:ss" | "m:ss" | "分钟" | "分" | "minutos" | "minuten" => Some(60.0),
+        "hh:mm" | "h:mm" | "小时" | "horas" | "heures" | "stunden" => Some(HOUR),
+        "天" => Some(DAY),
         word => clock::unit(word),
     }
 }

@@ -1,7 +1,8 @@
 //! Notes on a table: the rows that are skipped, and the assumptions about the others.
 
 use super::calendar;
-use super::columns::{Head, unused};
+use super::columns::unused;
+use super::number::unit;
 use super::row::Row;
 use super::sheet::{Sheet, is_rule};
 use super::survey::{Epoch, Survey};
@@ -30,6 +31,22 @@ const REMARKS: [&str; 6] = [
     "had a truncated id, and may be a step: call sacct with -X or -P",
 ];
 
+/// The columns of times whose units are compared.
+const TIMES: [&str; 8] = ["arrival", "length", "deadline", "due", "period", "estimate", "io_every", "io_length"];
+/// How many rows tell the units.
+const UNIT_SAMPLE: usize = 1_000;
+/// The most unused columns that get a note each, and that a note about more of them names.
+const UNUSED_MAX: usize = 5;
+
+/// How a column of times is written.
+#[derive(Clone, Copy, Default)]
+struct Units {
+    /// Some number above 0 has no unit, in its cell or in the header.
+    has_none: bool,
+    has_seconds: bool,
+    has_other: bool,
+}
+
 /// The notes of a table, with each row that is passed over up to a number.
 #[derive(Default)]
 pub(super) struct Notes {
@@ -42,6 +59,11 @@ pub(super) struct Notes {
     pair: Option<String>,
     has_unnamed: bool,
     has_bare_lengths: bool,
+    rows: usize,
+    /// For each of [`TIMES`].
+    units: [Units; TIMES.len()],
+    /// The note about many unused columns, which goes after all others.
+    pub last: Option<String>,
 }
 
 impl Notes {
@@ -74,10 +96,12 @@ impl Notes {
     /// Tells which columns are not read, and which stand for others.
     pub fn of_header(&mut self, sheet: &Sheet, survey: &Survey) {
         let Sheet { header, columns, .. } = sheet;
-        for (place, head) in header.iter().enumerate().filter(|(_, head)| !head.is_empty()) {
-            if !columns.reads(place) && !survey.slurm.as_ref().is_some_and(|slurm| slurm.reads(place)) {
-                self.add(unused(head));
-            }
+        let headings: Vec<_> = survey.unused(sheet).map(|place| &header[place]).collect();
+        if headings.len() <= UNUSED_MAX {
+            headings.into_iter().for_each(|heading| self.add(unused(heading)));
+        } else {
+            let first: Vec<_> = headings.iter().copied().take(UNUSED_MAX).map(short).collect();
+            self.last = Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
         }
         let head = |column: &str| columns.get(column).map(|(place, _)| short(&header[place]));
         if let (None, Some(start), Some(end)) = (head("length"), head("start"), head("end")) {
@@ -95,9 +119,14 @@ impl Notes {
                     "in Slurm the largest priority goes first: priorities are their ranks here, 0 for the largest",
                 );
             }
-            if columns.has("start") && columns.get("start") == columns.get("arrival") {
-                self.add("no column says when jobs were submitted: each arrives when it started");
-            }
+        }
+        if survey.is_log && columns.has("start") && columns.get("start") == columns.get("arrival") {
+            self.add("no column says when jobs were submitted: each arrives when it started");
+        }
+        if let Some(arrival) = head("arrival").filter(|_| survey.may_be_serial) {
+            self.add(format!(
+                "the arrivals in {arrival:?} are read as seconds: write (date) behind that name if they are a spreadsheet's dates"
+            ));
         }
     }
 
@@ -116,6 +145,40 @@ impl Notes {
             let is_bare = row.text("length").is_some_and(|cell| row.survey.numerals.number(cell).is_ok());
             self.has_bare_lengths |= is_bare;
         }
+        self.rows += 1;
+        if self.rows <= UNIT_SAMPLE && row.survey.epoch == Epoch::Run && !row.survey.is_log {
+            self.of_units(row);
+        }
+    }
+
+    fn of_units(&mut self, row: &Row) {
+        for (units, column) in self.units.iter_mut().zip(TIMES) {
+            let (Some(cell), Some((place, each))) = (row.text(column), row.columns.get(column)) else { continue };
+            let number = row.survey.numerals.number(cell).ok();
+            let word = cell[cell.trim_end_matches(char::is_alphabetic).len()..].to_lowercase();
+            match number.and(row.columns.has_unit(place).then_some(each)).or(unit(&word)) {
+                Some(1.0) => units.has_seconds = true,
+                Some(_) => units.has_other = true,
+                None => units.has_none |= number > Some(0.0),
+            }
+        }
+    }
+
+    /// A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so. Whoever mixes them with
+    /// units in one column knows that.
+    fn of_mixed_units(&mut self, sheet: &Sheet) {
+        let head = |column: &str| sheet.columns.get(column).map(|(place, _)| short(&sheet.header[place]));
+        let all = self.units.into_iter().zip(TIMES);
+        let other =
+            all.clone().find(|(units, _)| units.has_other && !units.has_none).and_then(|(_, column)| head(column));
+        for (_, column) in all.filter(|(units, _)| units.has_none && !units.has_seconds && !units.has_other) {
+            if let (Some(bare), Some(other)) = (head(column), &other) {
+                self.add(format!(
+                    "the {column} column {bare:?} has no unit and is read as seconds, unlike {other:?}: write its unit behind its \
+                     name, such as (ms)"
+                ));
+            }
+        }
     }
 
     /// Tells what is assumed of all tasks, and gives every note.
@@ -128,6 +191,7 @@ impl Notes {
             self.add(format!("{count} of {all} jobs {what}"));
         }
         self.of_times(sheet, epoch);
+        self.of_mixed_units(sheet);
         // Books mean either; deadlines that no task could meet as instants are lengths of time.
         let is_after_end = |task: &TaskSpec| task.deadline.is_some_and(|it| it.0 >= task.arrival.0 + task.work.0);
         let is_plain = |(place, _): (usize, f64)| !sheet.header[place].to_lowercase().contains("rel");
@@ -160,10 +224,10 @@ impl Notes {
             Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
             Epoch::Overnight => self.add("arrivals are times of day and pass midnight: they count from the first one"),
         }
-        // Beside clocks a bare length is often minutes, and beside milliseconds it is often those.
-        let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Serial | Epoch::Unix("s"));
+        // Beside clocks a bare length is often minutes, and beside milliseconds or days it is often those.
+        let is_in_doubt = !matches!(epoch, Epoch::Calendar | Epoch::Unix("s"));
         if let Some((place, 1.0)) = sheet.columns.get("length").filter(|_| self.has_bare_lengths && is_in_doubt)
-            && !Head::of(&sheet.header[place]).has_unit()
+            && !sheet.columns.has_unit(place)
         {
             let head = short(&sheet.header[place]);
             self.add(format!(

@@ -16,8 +16,24 @@ pub(super) const AMOUNT: f64 = 4_000_000.0;
 const ANY_AMOUNT: &str = "a number from 0 to 4000000";
 
 /// What rows of figures about the others begin with.
-const TOTALS: [&str; 12] =
-    ["average", "averages", "avg", "mean", "total", "totals", "sum", "median", "max", "min", "平均", "合计"];
+const TOTALS: [&str; 16] = [
+    "average",
+    "averages",
+    "avg",
+    "mean",
+    "total",
+    "totals",
+    "sum",
+    "median",
+    "max",
+    "min",
+    "平均",
+    "合计",
+    "平均值",
+    "promedio",
+    "moyenne",
+    "durchschnitt",
+];
 
 /// A row below the header.
 pub(super) struct Row<'r> {
@@ -34,7 +50,8 @@ impl<'r> Row<'r> {
 
     /// The same for a column of numbers.
     fn figure(&self, column: &str) -> Option<&'r str> {
-        self.text(column).filter(|cell| !is_nothing(cell))
+        let is_unknown = |cell: &str| self.survey.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0);
+        self.text(column).filter(|cell| !is_nothing(cell) && !is_unknown(cell))
     }
 
     /// A name on one line: a spreadsheet's cell may have several.
@@ -44,11 +61,13 @@ impl<'r> Row<'r> {
 
     /// True for a row of a log that is about a job, whether that ran or not.
     pub fn is_logged(&self) -> bool {
-        let is_log = self.survey.slurm.is_some() || !self.columns.has("length");
         let has_id = || self.text("id").is_some_and(|id| id.starts_with(|first: char| first.is_ascii_digit()));
         let is_timed = || matches!(self.instant("arrival"), Ok(Some(_)));
         let has_length = || matches!(self.length(), Ok(Some(_)));
-        is_log && (self.survey.slurm.is_some() && (has_id() || has_length()) || is_timed())
+        match self.survey.is_log {
+            true => has_id() || has_length() || is_timed(),
+            false => !self.columns.has("length") && is_timed(),
+        }
     }
 
     /// Why a job of a log cannot be run. What is wrong with its cells is left for [`Self::task`] to tell.
@@ -263,7 +282,13 @@ impl<'r> Row<'r> {
 
     /// A number, or a word: high goes first.
     fn priority(&self) -> Result<Option<i32>, ScenarioError> {
-        const WORDS: [&[&str]; 5] = [&["highest"], &["high"], &["medium", "normal"], &["low"], &["lowest"]];
+        const WORDS: [&[&str]; 5] = [
+            &["highest", "最高"],
+            &["high", "高", "alta", "haute", "hoch"],
+            &["medium", "normal", "中", "media", "média", "moyenne", "mittel"],
+            &["low", "低", "baja", "baixa", "basse", "niedrig"],
+            &["lowest", "最低"],
+        ];
         let word = self.text("priority").map(str::to_lowercase);
         let place = word.and_then(|word| WORDS.iter().position(|words| words.contains(&word.as_str())));
         place.map_or_else(|| self.whole("priority"), |place| Ok(Some(place as i32)))

@@ -3,7 +3,8 @@
 //! The header is the first row that names an arrival and a length with some separator; titles and comments may stand above
 //! it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page (gaps) or `sacct`.
 
-use super::columns::{Columns, nearly};
+use super::columns::{Columns, find, nearly};
+use super::map::ColumnMap;
 use super::number::Numerals;
 use super::slurm;
 use crate::scenario::ScenarioError;
@@ -64,11 +65,11 @@ impl Separator {
                 let mut joined = String::with_capacity(line.len());
                 let mut words = line.split_whitespace().peekable();
                 while let Some(word) = words.next() {
-                    let goes_on = ["time", "id", "of"].contains(&word.to_lowercase().as_str())
+                    let goes_on = ["time", "id", "of", "de"].contains(&word.to_lowercase().as_str())
                         && words.peek() != Some(&"of")
                         || word.starts_with('(')
                         || ["AM", "PM"].contains(&word) && joined.contains(':')
-                        || [" of", "Absolute", "Relative"].iter().any(|start| joined.ends_with(start));
+                        || [" of", " de", "Absolute", "Relative"].iter().any(|start| joined.ends_with(start));
                     if !joined.is_empty() {
                         joined.push(if goes_on { ' ' } else { '\t' });
                     }
@@ -103,24 +104,23 @@ pub(super) struct Sheet<'t> {
 impl<'t> Sheet<'t> {
     /// # Errors
     /// Which column is missing; or that there is no header, and what it would be.
-    pub fn find(text: &'t str) -> Result<Self, ScenarioError> {
-        let head = head(text);
-        let sure = |columns: &Columns, _: bool| columns.has("arrival") && columns.has_length();
-        let found = search(head, |columns, commented| !commented && sure(columns, commented))
-            .or_else(|| search(head, sure))
-            // All arrive together.
-            .or_else(|| search(head, |columns, commented| !commented && columns.has("length") && !columns.lies));
-        let Some((separator, above, header, columns)) = found else {
-            let turned = turned(text).ok_or_else(|| without_header(head))?;
-            let Sheet { text, separator, above, header, columns } = Sheet::find(&turned)?;
-            return Ok(Self { text: Cow::Owned(text.into_owned()), separator, above, header, columns });
-        };
+    pub fn find(text: &'t str, map: &ColumnMap) -> Result<Self, ScenarioError> {
+        if let Some(found) = header(head(text), map) {
+            return Self::new(found.0.prepared(text), found);
+        }
+        let turned = turned(text, map).and_then(|turned| Some((header(head(&turned), map)?, turned)));
+        let (found, turned) = turned.ok_or_else(|| without_header(head(text), map))?;
+        Self::new(Cow::Owned(found.0.prepared(&turned).into_owned()), found)
+    }
+
+    fn new(text: Cow<'t, str>, (separator, above, header, columns): Found) -> Result<Self, ScenarioError> {
         if !columns.has("arrival")
+            && !columns.is_mapped("arrival")
             && let Some(hint) = nearly("arrival", &header)
         {
             return Err(missing("arrival", &header, &hint));
         }
-        Ok(Self { text: separator.prepared(text), separator, above, header, columns })
+        Ok(Self { text, separator, above, header, columns })
     }
 
     /// The rows above the header, and those below it.
@@ -134,12 +134,13 @@ impl<'t> Sheet<'t> {
 
 /// True for a text with a header that names an arrival and a length. Cells that only blanks separate could be prose.
 pub(in crate::import) fn is_table(text: &str, with_blanks: bool) -> bool {
-    let found = search(head(text), |columns, commented| !commented && columns.has("arrival") && columns.has_length());
+    let is_header = |columns: &Columns, commented: bool| !commented && columns.has("arrival") && columns.has_length();
+    let found = search(head(text), &ColumnMap::default(), is_header);
     found.is_some_and(|(separator, ..)| with_blanks || !matches!(separator, Separator::Gap | Separator::Blank))
 }
 
-/// True for rows of equal width with numbers in them, under no header or one that names some column: what is wrong with
-/// such a text is best told of a table.
+/// True for rows of equal width with numbers in them, under any header or none: what is wrong with such a text is best told of
+/// a table. Words that only blanks separate could be prose, unless one names a column or rows of numbers follow.
 pub(in crate::import) fn resembles_table(text: &str) -> bool {
     let head = head(text);
     let is_yaml = |line: &str| line.contains(": ") || line.ends_with(':') || line.starts_with(['{', '[']);
@@ -149,18 +150,21 @@ pub(in crate::import) fn resembles_table(text: &str) -> bool {
         return false;
     }
     let numbers = |row: &StringRecord| row.iter().filter(|cell| is_number(cell)).count();
-    if search(head, |columns, commented| !commented && columns.has_length() && columns.width > 1).is_some() {
+    let map = ColumnMap::default();
+    if search(head, &map, |columns, commented| !commented && columns.has_length() && columns.width > 1).is_some() {
         return true;
     }
-    let Some((_, rows)) = cells(head) else { return false };
+    let Some((separator, rows)) = cells(head) else { return false };
     let (first, rest) = (&rows[0], &rows[1..]);
-    let is_header = || (0..first.len()).any(|place| Columns::of(first.iter()).reads(place));
+    let columns = Columns::of(first, &map);
+    let may_be_prose = separator == Separator::Blank && (rest.len() < 2 || numbers(&rest[0]) < 2);
+    let is_header = || !may_be_prose || (0..first.len()).any(|place| columns.reads(place));
     // The end of the head may cut its last row.
     rest.iter().take(HEAD / 2).all(|row| numbers(row) > 0 && row.len() == first.len())
         && if rest.is_empty() { numbers(first) > 1 } else { numbers(first) > 0 || is_header() }
 }
 
-fn head(text: &str) -> &str {
+pub(super) fn head(text: &str) -> &str {
     let mut most = text.len().min(HEAD * 1_000);
     while !text.is_char_boundary(most) {
         most -= 1;
@@ -171,13 +175,34 @@ fn head(text: &str) -> &str {
 
 type Found = (Separator, usize, StringRecord, Columns);
 
+/// The row that names a length, and an arrival if any row does.
+fn header(head: &str, map: &ColumnMap) -> Option<Found> {
+    let sure = |columns: &Columns, _: bool| columns.has("arrival") && columns.has_length();
+    search(head, map, |columns, commented| !commented && sure(columns, commented))
+        .or_else(|| search(head, map, sure))
+        // All arrive together.
+        .or_else(|| search(head, map, |columns, commented| !commented && columns.has("length") && !columns.lies))
+}
+
+/// The row that is the header if the text has one, whether or not its names are known, and the first row below it.
+pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> {
+    let known = header(head, &ColumnMap::default()).map(|(separator, above, ..)| {
+        let prepared = separator.prepared(head);
+        let rows = separator.reader(&prepared).into_records().filter_map(Result::ok);
+        rows.skip(above).filter(|row| !is_rule(row)).take(2).collect()
+    });
+    let mut rows = known.or_else(|| Some(cells(head)?.1))?.into_iter();
+    let (header, first) = (rows.next()?, rows.next()?);
+    (!header.iter().any(is_number) && first.iter().any(is_number)).then_some((header, first))
+}
+
 /// The first row whose columns, and whether it is a comment, are as they should be for a header.
-fn search(head: &str, is_header: impl Fn(&Columns, bool) -> bool) -> Option<Found> {
+fn search(head: &str, map: &ColumnMap, is_header: impl Fn(&Columns, bool) -> bool) -> Option<Found> {
     Separator::ALL.into_iter().find_map(|separator| {
         let prepared = separator.prepared(head);
         let rows = separator.reader(&prepared).into_records().filter_map(Result::ok).enumerate();
-        let mut named = rows.map(|(place, row)| (separator, place, Columns::of(row.iter()), row));
-        let found = named.find(|(.., columns, row)| is_header(columns, is_comment(row)));
+        let mut named = rows.map(|(place, row)| (separator, place, Columns::of(&row, map), row));
+        let found = named.find(|(.., columns, row)| !columns.is_incomplete && is_header(columns, is_comment(row)));
         found.map(|(separator, place, columns, row)| (separator, place, row, columns))
     })
 }
@@ -194,12 +219,12 @@ pub(super) fn is_comment(row: &StringRecord) -> bool {
 }
 
 /// A small table whose rows are columns, as books print them (`Arrival Time | 0 | 1 | 2`), the usual way round.
-fn turned(text: &str) -> Option<String> {
+fn turned(text: &str, map: &ColumnMap) -> Option<String> {
     Separator::ALL.into_iter().filter(|_| text.len() < HEAD * 1_000).find_map(|separator| {
         let prepared = separator.prepared(text);
         let rows: Vec<_> = separator.reader(&prepared).into_records().filter_map(Result::ok).collect();
         let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
-        let columns = Columns::of(rows.iter().filter_map(|row| row.get(0)));
+        let columns = Columns::of(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
         let width = rows.iter().map(|row| row.len()).max().filter(|_| columns.has("length") && rows.len() > 1)?;
         let column = |place: usize| rows.iter().map(|row| row.get(place).unwrap_or("")).collect::<Vec<_>>().join("\t");
         Some((0..width).map(column).collect::<Vec<_>>().join("\n"))
@@ -213,15 +238,32 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
         let prepared = separator.prepared(head);
         let rows = separator.reader(&prepared).into_records().filter_map(Result::ok);
         let is_filled = |row: &StringRecord| row.iter().filter(|cell| !cell.is_empty()).count() > 1;
-        rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect::<Vec<_>>()
+        let mut rows: Vec<_> = rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect();
+        // A title or the number of rows is narrower than the table. A lone `#` is a heading only in a row as wide as that.
+        let width = rows.last().map_or(0, StringRecord::len);
+        let is_above = |row: &&StringRecord| if &row[0] == "#" { row.len() != width } else { row.len() < width };
+        let above = rows.iter().take_while(is_above).count();
+        if rows.len() - above > 1 && rows[above..].iter().all(|row| row.len() == width) {
+            rows.drain(..above);
+        }
+        rows
     };
     let tried = [Ruled, Semicolon, Tab, Pipe, Comma, Gap, Blank];
     tried.into_iter().map(|separator| (separator, rows(separator))).find(|(_, rows)| !rows.is_empty())
 }
 
 /// What is wrong with a text in which no row names a length.
-fn without_header(head: &str) -> ScenarioError {
+fn without_header(head: &str, map: &ColumnMap) -> ScenarioError {
     use Separator::{Blank, Comma, Gap, Pipe, Ruled, Semicolon, Tab};
+    if let Some((header, _)) = likely_header(head).filter(|_| !map.is_empty()) {
+        let unknown = map.entries().filter_map(|(_, heading)| heading).find(|heading| find(heading, &header).is_none());
+        let lower: Vec<_> = header.iter().map(str::to_ascii_lowercase).collect();
+        let names: Vec<_> = lower.iter().map(String::as_str).collect();
+        return match unknown {
+            Some(heading) => missing(&crate::hint::short(heading), &header, &crate::hint::hint(heading, &names)),
+            None => missing("length", &header, ""),
+        };
+    }
     let Some((separator, rows)) = cells(head) else {
         return ScenarioError::whole(
             "there is no table here: expected a row that names its columns, such as name,arrival,length",
@@ -268,6 +310,15 @@ fn names_for(rows: &[StringRecord]) -> Vec<&'static str> {
         _ => numeric.next().unwrap_or("other"),
     };
     (0..width).map(name).collect()
+}
+
+/// The column that an error says is missing, if that is what it says.
+#[doc(hidden)]
+#[must_use]
+pub fn missing_column(error: &ScenarioError) -> Option<&'static str> {
+    ["length", "arrival"]
+        .into_iter()
+        .find(|column| error.message.starts_with(&missing(column, &StringRecord::new(), "").message))
 }
 
 fn missing(column: &str, header: &StringRecord, hint: &str) -> ScenarioError {

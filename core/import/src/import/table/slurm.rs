@@ -73,15 +73,15 @@ impl Accounting {
         }
         let mut has_cpu_time = false;
         match find(&["elapsed", "elapsedraw"]) {
-            Some(place) if is_cpu_time => columns.put("length", Some((place, 1.0))),
-            None if is_cpu_time && columns.has("start") && columns.has("end") => columns.put("length", None),
+            Some(place) if is_cpu_time => columns.propose("length", Some((place, 1.0))),
+            None if is_cpu_time && columns.has("start") && columns.has("end") => columns.propose("length", None),
             _ => has_cpu_time = is_cpu_time,
         }
         if let Some(place) = find(&["alloccpus"]) {
-            columns.put("cpu", Some((place, 1.0)));
+            columns.propose("cpu", Some((place, 1.0)));
         }
         if let Some(place) = find(&["timelimitraw"]).filter(|_| !columns.has("estimate")) {
-            columns.put("estimate", Some((place, 60.0)));
+            columns.propose("estimate", Some((place, 60.0)));
         }
         let resources = find(&["alloctres", "reqtres"]).filter(|_| !columns.has("cpu") || !columns.has("memory"));
         Some(Self { state: find(&["state"]), resources, has_cpu_time, jobs: BTreeSet::new() })

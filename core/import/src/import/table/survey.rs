@@ -1,8 +1,9 @@
 //! A first pass over a table: its formats of numbers and dates, its epoch, and the program that printed it.
 
-use super::calendar::{self, Date, DateOrder, HOUR};
-use super::columns::{Columns, Head};
+use super::calendar::{self, DAY, Date, DateOrder, HOUR};
+use super::columns::Columns;
 use super::number::{Numerals, Sign};
+use super::programs;
 use super::row::is_nothing;
 use super::sheet::{Separator, Sheet};
 use super::slurm::Accounting;
@@ -12,7 +13,7 @@ use csv::StringRecord;
 const INSTANTS: [&str; 4] = ["arrival", "start", "end", "due"];
 const AMOUNTS: [&str; 8] = ["length", "deadline", "estimate", "period", "cpu", "memory", "io_every", "io_length"];
 /// Seconds since 1970 that are taken for a date: 1979 to 2255.
-const UNIX: std::ops::Range<f64> = 3e8..9e9;
+pub(in crate::import) const UNIX: std::ops::Range<f64> = 3e8..9e9;
 /// Days since 1900 by which a spreadsheet counts 2000 to 2099.
 const SERIAL: std::ops::Range<f64> = 36_526.0..73_051.0;
 /// After so many rows a table of plain numbers has told everything.
@@ -39,6 +40,10 @@ pub(super) enum Epoch {
 pub(super) struct Survey {
     pub numerals: Numerals,
     pub epoch: Epoch,
+    /// True when arrivals are read as seconds and could be the dates of a spreadsheet.
+    pub may_be_serial: bool,
+    /// True for what a known program printed of jobs that it ran.
+    pub is_log: bool,
     pub slurm: Option<Accounting>,
     /// The line of a row of units below the header.
     pub units: Option<u64>,
@@ -52,9 +57,11 @@ impl Survey {
             first.first().filter(|row| sheet.columns.take_units(row)).and_then(|row| Some(row.position()?.line()));
         let ids: Vec<_> = first.iter().filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned())).collect();
         let mut slurm = Accounting::of(&sheet.header, &mut sheet.columns, &ids);
-        let is_log = slurm.is_some() || !sheet.columns.has("length");
+        let is_log = slurm.is_some() || programs::recognise(&sheet.header, &mut sheet.columns);
+        let needs_instants = slurm.is_some() || !sheet.columns.has("length");
+        let has_only_starts = is_log && sheet.columns.get("start") == sheet.columns.get("arrival");
         // Beside a length, the start and the end are the results of a solved exercise.
-        for column in ["start", "end"].into_iter().filter(|_| !is_log) {
+        for column in ["start", "end"].into_iter().filter(|_| !needs_instants && !has_only_starts) {
             sheet.columns.put(column, None);
         }
         // Beside processors, nodes only tell how much memory `4Gn` is.
@@ -75,11 +82,21 @@ impl Survey {
             }
         }
         let numerals = Numerals { dates: seen.order(), ..seen.numerals(sheet.separator) };
-        let says_date = |(place, _): (usize, f64)| Head::of(&sheet.header[place]).word.contains("date");
-        let has_dates = slurm.is_some() || sheet.columns.get("arrival").is_some_and(says_date);
+        let arrival = sheet.columns.get("arrival").map(|(place, _)| place);
+        let heading = arrival.map(|place| sheet.header[place].to_lowercase()).unwrap_or_default();
+        let says_date = ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
+        let may_be_serial = arrival.is_some_and(|place| !sheet.columns.has_unit(place)) && seen.are_days();
+        let has_dates =
+            slurm.is_some() || says_date || may_be_serial && seen.has_long_fraction && !seen.splits_a_second;
         let epoch = seen.epoch(&sheet.columns, has_dates);
         seen.settle(&mut sheet.columns, epoch);
-        Self { numerals, epoch, slurm, units }
+        Self { numerals, epoch, may_be_serial: may_be_serial && epoch == Epoch::Run, is_log, slurm, units }
+    }
+
+    /// The places of the columns that have a heading and are not read.
+    pub fn unused(&self, sheet: &Sheet) -> impl Iterator<Item = usize> {
+        let is_read = |place| sheet.columns.reads(place) || self.slurm.as_ref().is_some_and(|slurm| slurm.reads(place));
+        (0..sheet.header.len()).filter(move |place| !sheet.header[*place].is_empty() && !is_read(*place))
     }
 }
 
@@ -100,6 +117,10 @@ struct Seen {
     /// The smallest arrival that is a bare number, and the smallest that is a clock.
     least_number: Option<f64>,
     least_clock: Option<f64>,
+    largest_number: f64,
+    /// Of arrivals as fractions of a day: whether any is written to a tenth of a second, and whether any is no whole second.
+    has_long_fraction: bool,
+    splits_a_second: bool,
     /// The first instant that is a clock, and whether any is in each quarter of a day, or later.
     first_clock: Option<f64>,
     quarters: [bool; 5],
@@ -132,6 +153,12 @@ impl Seen {
         let least = |known: Option<f64>, new: Option<f64>| known.into_iter().chain(new).reduce(f64::min);
         let (number, clock) = (Numerals::ENGLISH.number(arrival).ok(), calendar::clock(arrival, HOUR));
         (self.least_number, self.least_clock) = (least(self.least_number, number), least(self.least_clock, clock));
+        if let Some(number) = number {
+            let seconds = number * DAY;
+            self.largest_number = self.largest_number.max(number);
+            self.has_long_fraction |= arrival.rsplit_once(['.', ',']).is_some_and(|(_, fraction)| fraction.len() >= 6);
+            self.splits_a_second |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
+        }
         self.has_dates |= Date::read(arrival).is_some();
         if let Some(deadline) = cell("deadline") {
             let is_unix = Numerals::ENGLISH.number(deadline).is_ok_and(|it| it >= UNIX.start && Some(it) > number);
@@ -140,6 +167,11 @@ impl Seen {
             self.deadline_is_clock |= is_later;
             self.deadline_is_length |= !is_later;
         }
+    }
+
+    /// True when all arrivals are numbers that a spreadsheet has for dates.
+    fn are_days(&self) -> bool {
+        self.least_number.is_some_and(|least| SERIAL.contains(&least)) && SERIAL.contains(&self.largest_number)
     }
 
     /// True when arrivals are small numbers, and no column is in doubt.

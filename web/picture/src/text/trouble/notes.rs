@@ -16,6 +16,7 @@ pub const LINES: &[(&str, &str)] = &[
     ("the script of policies.autoscaler recommends the replicas", "副本数由 policies.autoscaler 的脚本给出"),
     ("only the central queue of late binding reclaims", "只有晚绑定的中央队列才会回收资源"),
     ("it is not read while {} is {}", "当 {0} 为 {1} 时用不到它"),
+    ("{} is longer than every task: a bare number is seconds, so write {}ms for milliseconds", "时间片 {0} 比所有任务都长：不带单位的数字按秒计，毫秒请写成 {1}ms"),
     ("transfers take no time without network.bandwidth", "没有设置 network.bandwidth，传输不耗时"),
     ("autoscale.services is empty", "没有设置 autoscale.services"),
     ("autoscale.pools is empty", "没有设置 autoscale.pools"),

@@ -1,0 +1,100 @@
+//! Tables whose headings the user maps to columns, by a flag or in a form.
+
+use switchyard::import::open_mapped;
+use switchyard::import::table::{Chooser, ColumnMap, missing_column, read, read_mapped};
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+const ORDERS: &str = "Tilaus;Saapui;Kesto (ms);Huom\nA;0;2;x\nB;1;4,5;y\n";
+
+fn map(pairs: &str) -> ColumnMap {
+    let mut map = ColumnMap::default();
+    pairs
+        .split(',')
+        .filter_map(|pair| pair.split_once('='))
+        .for_each(|(column, heading)| map.set(column, heading).unwrap());
+    map
+}
+
+/// Each task as `name arrival length`, or the error.
+fn tasks(text: &str, map: &ColumnMap) -> String {
+    let tasks = match read_mapped(text, map) {
+        Ok(table) => table.tasks,
+        Err(error) => return error.to_string(),
+    };
+    let shown =
+        tasks.iter().map(|task| format!("{} {} {}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work));
+    shown.collect::<Vec<_>>().join(", ")
+}
+
+#[test]
+fn a_mapped_heading_goes_before_every_known_name() {
+    for (text, pairs, expected) in [
+        (ORDERS, "work=kesto,arrival=Saapui,name=Tilaus", "A 0s 2ms, B 1s 4.5ms"),
+        (ORDERS, "burst=Kesto (ms)", "? 0s 2ms, ? 0s 4.5ms"),
+        ("Week 3\nid t1 t2_min\na 1 2\n", "arrival=t1,work=t2_min", "a 1s 120s"),
+        ("name,arrival,length\na,1,2\n", "work=arrival,arrival=length", "a 2s 1s"),
+        ("name,arrival,length,start\na,1,2,3\n", "arrival=", "a 0s 2s"),
+        ("name,length,von,bis\na,9,1,3\n", "start=von,end=bis", "a 1s 2s"),
+        ("Tilaus|A|B\nKesto|2|4\n", "work=Kesto,name=Tilaus", "A 0s 2s, B 0s 4s"),
+        ("JobID|Elapsed|CPUTime|AllocCPUS\n7|00:01:00|00:04:00|4\n", "work=CPUTime", "7 0s 240s"),
+        ("name,arival,length\na,1,2\n", "arrival=", "a 0s 2s"),
+    ] {
+        assert_eq!(tasks(text, &map(pairs)), expected, "{pairs} of\n{text}");
+    }
+}
+
+#[test]
+fn what_cannot_be_mapped_is_named() {
+    let said = tasks(ORDERS, &map("work=Kesto,arrival=Sapui"));
+    assert!(
+        said.starts_with("line 1, column 1: the column \"Sapui\" is missing: the header names Tilaus, Saapui"),
+        "{said}"
+    );
+    assert!(said.ends_with("(did you mean \"saapui\"?)"), "{said}");
+    assert!(tasks(ORDERS, &map("arrival=Saapui")).contains("\"length\" is missing"));
+    assert!(tasks("name,length\na,1\n", &map("cpu=cores")).contains("\"cores\" is missing"));
+    assert!(ColumnMap::default().set("wrok", "x").unwrap_err().ends_with("(did you mean \"work\"?)"));
+    let missing = |text: &str| missing_column(&read(text).unwrap_err());
+    assert_eq!(
+        [ORDERS, "arival,length\n1,2\n", "length\nx1,2\n"].map(missing),
+        [Some("length"), Some("arrival"), None]
+    );
+}
+
+#[test]
+fn a_refused_table_is_read_once_its_length_is_chosen() {
+    let mut chooser = Chooser::of_file("orders.txt", ORDERS.as_bytes()).unwrap();
+    assert_eq!(chooser.headings()[2], ("Kesto (ms)".to_owned(), "2".to_owned()));
+    assert!(chooser.is_refused() && !chooser.is_complete());
+    chooser.pick("arrival", Some(2));
+    chooser.pick("length", Some(2));
+    assert_eq!((chooser.heading_of("arrival"), chooser.is_complete()), (None, true));
+    chooser.pick("arrival", Some(1));
+    assert_eq!(tasks(ORDERS, chooser.map()), "? 0s 2ms, ? 1s 4.5ms");
+    let opened = open_mapped("orders.txt", ORDERS.as_bytes(), chooser.map()).unwrap();
+    assert_eq!(opened.scenario.workload[0].tasks.len(), 2);
+}
+
+#[test]
+fn a_chooser_begins_with_the_columns_that_are_read() {
+    let text = "Sheet 1\npid,burst,Saapui\nP1,5,2\n";
+    let mut chooser = Chooser::of(text).unwrap();
+    assert_eq!(["name", "length", "arrival"].map(|column| chooser.heading_of(column)), [Some(0), Some(1), None]);
+    assert!(!chooser.is_refused());
+    chooser.pick("arrival", Some(2));
+    chooser.pick("name", None);
+    assert_eq!(tasks(text, chooser.map()), "? 2s 5s");
+    let doubtful = "name,arival,length\na,1,2\n";
+    assert_eq!(tasks(doubtful, Chooser::of(doubtful).unwrap().map()), "a 0s 2s");
+}
+
+#[test]
+fn there_is_nothing_to_choose_without_an_unknown_heading() {
+    for text in ["pid,burst,waiting time\nP1,5,0\n", "P1 0 8\nP2 1 4\n", "P1 0 8, P2 1 4", "some words\nand more\n", ""]
+    {
+        assert_eq!(Chooser::of(text), None, "{text}");
+    }
+    assert!(Chooser::of_file("a.txt", b"Tilaus Saapui Kesto\nA 0 2\nB 1 5\n").is_some());
+    assert_eq!(Chooser::of_file("a.yaml", ORDERS.as_bytes()), None);
+}

@@ -1,0 +1,90 @@
+//! `--column`: the headings of a table that are not known by their names.
+
+use super::{Found, bounds, name, open, several};
+use crate::cli::memory;
+use anyhow::{Context as _, Error, Result, anyhow, ensure};
+use clap::Args;
+use std::path::Path;
+use switchyard::import::table::{ColumnMap, missing_column};
+use switchyard::import::{self, Format, Imported};
+use switchyard::jobs;
+use switchyard::scenario::ScenarioError;
+
+#[derive(Args)]
+pub struct Columns {
+    /// Read a column of a table from this heading, such as work=Dauer or arrival='Sent (ms)'; priority= ignores a column.
+    /// Repeatable
+    #[arg(long = "column", value_name = "COLUMN=HEADING", value_parser = pair)]
+    pub pairs: Vec<(String, String)>,
+}
+
+fn pair(text: &str) -> Result<(String, String), String> {
+    let (column, heading) = text.split_once('=').ok_or("expected column=heading, such as work=Dauer")?;
+    ColumnMap::default().set(column, heading)?;
+    Ok((column.to_owned(), heading.to_owned()))
+}
+
+impl Columns {
+    pub fn is_empty(&self) -> bool {
+        self.pairs.is_empty()
+    }
+
+    fn map(&self) -> Result<ColumnMap> {
+        let mut map = ColumnMap::default();
+        self.pairs.iter().try_for_each(|(column, heading)| map.set(column, heading)).map_err(Error::msg)?;
+        Ok(map)
+    }
+
+    /// As [`super::scenario`]. With any column, the source is read as a table whatever it is called.
+    pub fn scenario(&self, source: &str, sets: &[(&str, &str)]) -> Result<Found> {
+        match self.is_empty() {
+            true => super::scenario(source, sets),
+            false => Found::imported(self.import(None, source)?, sets),
+        }
+    }
+
+    /// The scenario of one source, or of several files and folders together.
+    pub fn scenario_of_all(&self, sources: &[String], sets: &[(&str, &str)]) -> Result<Found> {
+        if let [source] = sources {
+            return self.scenario(source, sets);
+        }
+        ensure!(self.is_empty(), "--column applies to a table, which is run alone");
+        Found::imported(several::import(sources)?, sets)
+    }
+
+    /// What a file becomes, which has to be a table if there is any column.
+    pub fn import(&self, format: Option<Format>, file: &str) -> Result<Imported> {
+        if let Some(format) = format.filter(|_| self.is_empty()) {
+            return super::import(format, file);
+        }
+        let no_table = || format!("--column applies to a table, and {} is none", switchyard::hint::short(&name(file)));
+        ensure!(file == "-" || Path::new(file).exists(), "{}: there is no such file", no_table());
+        ensure!(format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv), no_table());
+        let incoming = bounds::log(open(file)?).with_context(|| name(file))?;
+        let imported =
+            import::open_table(file, incoming, &self.map()?).map_err(with_advice).with_context(|| name(file))?;
+        memory::allow_tasks(&imported.scenario);
+        Ok(imported)
+    }
+
+    /// The text of a table of jobs, in a form that needs no columns.
+    pub fn jobs(&self, file: &str) -> Result<String> {
+        let text = super::saved_text(file)?;
+        let is_refused = || import::table::Chooser::of(&text).is_some_and(|chooser| chooser.is_refused());
+        if self.is_empty() && !is_refused() {
+            return Ok(text);
+        }
+        jobs::table::mapped(&text, &self.map()?).map_err(with_advice).with_context(|| name(file))
+    }
+}
+
+/// An error of a table, with the flag that supplies a missing column.
+pub(super) fn with_advice(error: ScenarioError) -> Error {
+    match missing_column(&error) {
+        Some("length") => anyhow!("{error}\nname the heading of the tasks' lengths with --column work=HEADING"),
+        Some(column) => {
+            anyhow!("{error}\nname its heading with --column {column}=HEADING, or go without by --column {column}=")
+        }
+        None => error.into(),
+    }
+}
