@@ -4,6 +4,7 @@ mod known;
 mod change;
 mod breadcrumb;
 mod cluster;
+mod columns;
 mod database;
 mod embedding;
 mod jobs;
@@ -28,6 +29,7 @@ use crate::modes::race::race;
 use crate::modes::script::desk;
 use crate::panels::panels;
 use crate::sheets::branches::Branches;
+use crate::sheets::columns::columns;
 use crate::sheets::database::database;
 use crate::sheets::editor::Editor;
 use crate::sheets::embed::Dialog;
@@ -49,6 +51,7 @@ use crate::stage::paint::Painter;
 use crate::stage::picture::PicturePainter;
 use crate::stage::stage;
 use crate::state::action::Situation;
+use crate::state::columns::Request as ColumnsRequest;
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Layout, Mode, Pane, Scene, Sheet, Subject, Ui};
 use crate::widgets::field::field_link;
@@ -314,6 +317,7 @@ impl Component for App {
             Sheet::Palette => html! { <Palette ..scene.clone() /> },
             Sheet::Protocols => html! { <Chooser ..scene.clone() /> },
             Sheet::Database => database(&scene),
+            Sheet::Columns => columns(&scene),
             Sheet::Saved => html! { <Saved ..scene.clone() /> },
         };
         let is_covered = self.ui.race.is_some() || self.frame.beside.is_some() || self.ui.writing.is_some();
@@ -611,6 +615,9 @@ fn across(scene: &Scene, banner: &Banner) -> Html {
         <div class={classes!("banner", banner.calm.then_some("calm"))} role={if banner.calm { "status" } else { "alert" }} data-testid="banner">
             <p><strong>{ &banner.title }</strong><span>{ &banner.detail }</span>
                 if !banner.field.is_empty() { { field_link(scene, &banner.field, "error-field") } }
+                if banner.offers_columns {
+                    <button class="plain boxed" data-testid="choose-columns" onclick={scene.on(Command::Columns(ColumnsRequest::Show))}>{ scene.say(Text::ColumnsTitle) }</button>
+                }
             </p>
             <button class="plain boxed" data-testid="dismiss" onclick={scene.on(Command::Dismiss)}>{ scene.say(Text::Dismiss) }</button>
         </div>

@@ -11,3 +11,4 @@ pub mod branches;
 pub mod stops;
 pub mod export;
 pub mod database;
+pub mod columns;

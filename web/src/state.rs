@@ -7,6 +7,7 @@ pub mod race;
 pub mod jobs;
 pub mod knob;
 pub mod cluster;
+pub mod columns;
 pub mod database;
 pub mod exercise;
 pub mod script;

@@ -140,6 +140,35 @@ async fn a_dropped_file_is_opened() -> Result<()> {
     .await
 }
 
+#[tokio::test]
+async fn the_reader_says_which_heading_is_which() -> Result<()> {
+    visit("the_reader_says_which_heading_is_which", async |page| {
+        page.open("").await?;
+        open_file(page, "orders.csv", b"Tilaus,Saapui,Kesto,Huom\nA,0,2,x\nB,1,4,y\n").await?;
+        page.says("columns-sheet", &["Kesto (first row: 2)"]).await?;
+        ensure!(!page.find("apply-columns").await?.is_enabled().await?, "a table without a length can be opened");
+        // A wrong choice is refused at its cell, and can be changed.
+        page.choose("column-length", "4").await?;
+        page.click("apply-columns").await?;
+        page.says("banner", &["orders.csv was not opened", "line 2, column 4"]).await?;
+        page.click("choose-columns").await?;
+        page.choose("column-length", "3").await?;
+        page.choose("column-arrival", "2").await?;
+        page.click("apply-columns").await?;
+        page.says("banner", &["orders.csv was opened", "\"Huom\" is not used"]).await?;
+        page.click("dismiss").await?;
+        page.set_speed("+", "20×").await?;
+        page.says("narration", &["2 of 2 tasks done"]).await?;
+        page.press(&[Key::Escape]).await?;
+        page.click("share").await?;
+        let tasks = page.link().await?.scenario.workload.swap_remove(0).tasks;
+        let times: Vec<_> = tasks.iter().map(|task| format!("{} {}", task.arrival, task.work)).collect();
+        ensure!(times == ["0s 2s", "1s 4s"], "{times:?}");
+        Ok(())
+    })
+    .await
+}
+
 /// Opens a file by the picker.
 pub async fn open_file(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {
     let path: PathBuf = scratch()?.join(name);

@@ -38,6 +38,7 @@ pub fn describe(command: &Command) -> String {
         Command::Race(_) | Command::RaceTruth | Command::Watch(_) | Command::Lanes(_) => "race",
         Command::Sweep(_) => "sweep",
         Command::Jobs(_) => "jobs",
+        Command::Columns(_) => "columns",
         Command::Script(_) => "script",
         Command::Cluster(_) => "cluster",
         Command::Present(_) => "present",

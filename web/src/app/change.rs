@@ -4,6 +4,7 @@ use super::breadcrumb::describe;
 use super::known::known;
 use super::{App, Msg, script};
 use crate::state::cluster::Dump;
+use crate::state::columns::{Mapping, Origin};
 use crate::state::exercise::Task;
 use crate::state::jobs::{Jobs, JobsRequest};
 use crate::state::offer::{Keep, Offer};
@@ -17,6 +18,7 @@ use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::exercise::Assignment;
+use switchyard::import::table::Chooser;
 use switchyard::scenario::{Input, Policies, Scenario};
 use switchyard::{cost, link};
 use switchyard_picture::library::{self, Refusal, describe_refusal};
@@ -154,6 +156,7 @@ impl App {
             Command::Apply(text) => self.apply(&text),
             Command::Browse => browser::click("open-file"),
             Command::Open(name, bytes) => self.open(cx, name, bytes),
+            Command::Columns(request) => self.change_columns(cx, request),
             Command::Unread(name, detail) => self.refuse_file(&name, &detail),
             Command::Reset => self.begin_again(),
             Command::Keep(request) => self.change_kept(cx, request),
@@ -263,19 +266,34 @@ impl App {
         if file::is_list(&bytes) {
             return self.change_kept(cx, Keep::Bring(name, bytes));
         }
-        let (opened, ignored) = match library::open(&name, &bytes) {
+        let opened = library::open(&name, &bytes);
+        let wrong = opened.as_ref().err().filter(|_| library::is_scenario(&name, &bytes));
+        let field = wrong.map(|refusal| refusal.path.clone()).unwrap_or_default();
+        self.begin_file(cx, &name, opened);
+        let ui = self.ui_mut();
+        ui.banner = ui.banner.take().map(|banner| Banner { field, ..banner });
+        let chooser = Chooser::of_file(&name, &bytes);
+        self.offer_columns(chooser.map(|chooser| Mapping { origin: Origin::File(name, Rc::new(bytes)), chooser }));
+    }
+
+    /// Begins the scenario of a file and tells what of the file is not used, or tells why it cannot begin.
+    pub(super) fn begin_file(
+        &mut self,
+        cx: &Context<Self>,
+        name: &str,
+        opened: Result<(Scenario, Vec<String>), Refusal>,
+    ) {
+        let (opened, ignored) = match opened {
             Ok((scenario, ignored)) => (Ok(scenario), ignored),
             Err(refusal) => (Err(refusal), Vec::new()),
         };
-        let wrong = opened.as_ref().err().filter(|_| library::is_scenario(&name, &bytes));
-        let field = wrong.map(|refusal| refusal.path.clone()).unwrap_or_default();
-        if !self.begin(opened, &name) {
-            let ui = self.ui_mut();
-            ui.banner = ui.banner.take().map(|banner| Banner { field, ..banner });
-        } else if ignored.is_empty() {
-            self.say(cx, self.ui.lang.fill(Text::Opened, &[&name]));
+        if !self.begin(opened, name) {
+            return;
+        }
+        if ignored.is_empty() {
+            self.say(cx, self.ui.lang.fill(Text::Opened, &[name]));
         } else {
-            let title = self.ui.lang.fill(Text::OpenedWithout, &[&name]);
+            let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
             self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
         }
     }

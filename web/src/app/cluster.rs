@@ -42,6 +42,7 @@ impl App {
                 | Command::Browse
                 | Command::Hover(_)
                 | Command::Open(..)
+                | Command::Columns(_)
                 | Command::Unread(..)
                 | Command::Keep(_)
                 | Command::Tell(_)

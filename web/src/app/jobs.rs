@@ -27,12 +27,15 @@ impl App {
                 let taken = text.is_some_and(|text| browser::copy(&text).is_some());
                 self.say(cx, self.ui.lang.say(if taken { Text::QuoteCopied } else { Text::QuoteNotCopied }).to_owned());
             }
-            request => {
-                let Some(mut jobs) = self.ui.jobs.clone() else { return };
-                jobs.change(request);
-                self.lay_out(jobs);
-            }
+            JobsRequest::Paste(row, text) => self.paste_table(row, text),
+            request => self.edit_jobs(request),
         }
+    }
+
+    pub(super) fn edit_jobs(&mut self, request: JobsRequest) {
+        let Some(mut jobs) = self.ui.jobs.clone() else { return };
+        jobs.change(request);
+        self.lay_out(jobs);
     }
 
     /// Shows this table and lets its jobs be the run; a table without jobs leaves the run as it is.

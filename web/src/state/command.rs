@@ -1,6 +1,7 @@
 //! Commands: every request that a component can send to the root.
 
 use super::cluster::Dump;
+use super::columns;
 use super::database;
 use super::direction::Direction;
 use super::jobs::JobsRequest;
@@ -90,6 +91,8 @@ pub enum Command {
     Apply(String),
     /// Begins what the bytes of a file describe.
     Open(String, Vec<u8>),
+    /// Says which heading of a table is which column.
+    Columns(columns::Request),
     /// A file could not be read.
     Unread(String, String),
     /// Copies the link.

@@ -1,6 +1,7 @@
 //! UI state: the user's choices, none of which change the run.
 
 use super::cluster::Dump;
+use super::columns::Mapping;
 use super::database::Opened;
 use super::exercise::Task;
 use super::jobs::Jobs;
@@ -55,19 +56,21 @@ pub struct Banner {
     pub field: String,
     /// True when nothing went wrong.
     pub calm: bool,
+    /// True when it is about the table in [`Ui::mapping`], and leads to the choice of its columns.
+    pub offers_columns: bool,
 }
 
 impl Banner {
     /// Something went wrong.
     #[must_use]
     pub fn error(title: String, detail: String) -> Self {
-        Self { title, detail, field: String::new(), calm: false }
+        Self { title, detail, field: String::new(), calm: false, offers_columns: false }
     }
 
     /// Something was done, and there is more to say about it than a note can hold.
     #[must_use]
     pub fn notice(title: String, detail: String) -> Self {
-        Self { title, detail, field: String::new(), calm: true }
+        Self { title, detail, field: String::new(), calm: true, offers_columns: false }
     }
 }
 
@@ -103,6 +106,8 @@ pub enum Sheet {
     Cluster,
     /// The runs and sweeps of a database.
     Database,
+    /// The headings of a table, and the columns that they are.
+    Columns,
 }
 
 /// The choices of the person before the page.
@@ -152,6 +157,8 @@ pub struct Ui {
     pub cluster: Option<Dump>,
     /// The database that was opened last.
     pub database: Option<Opened>,
+    /// The last table whose headings were not all understood.
+    pub mapping: Option<Rc<Mapping>>,
     /// The exercise that the run is for.
     pub task: Option<Rc<Task>>,
     /// The script editor, while it is open.

@@ -21,6 +21,25 @@ sections! { $ files:
     }
 
     {
+    // The columns of a table.
+    ColumnsTitle: "Choose columns", "指定各列";
+    ColumnsIntro: "Say which heading of the table is which. Only the length is required.", "请指明表格中各列的含义，只有运行时间是必选项。";
+    ColumnsHint: "Numbers without a unit are seconds.", "不带单位的数字按秒计。";
+    ColumnsUnused: "Some columns of the table are not used.", "表格中有些列没有用到。";
+    ColumnsFailed: "The table cannot be read with these columns.", "按所选的列无法读取表格。";
+    ColumnsNone: "not in the table", "表中没有";
+    ColumnsSample: "{0} (first row: {1})", "{0}（首行：{1}）";
+    ColumnsLength: "Length (burst time)", "运行时间";
+    ColumnsName: "Name", "名称";
+    ColumnsPeriod: "Period", "周期";
+    ColumnsEstimate: "Estimated length", "预计运行时间";
+    ColumnsCpu: "Processors", "处理器数";
+    ColumnsMemory: "Memory", "内存";
+    ColumnsClass: "Class", "类别";
+    ColumnsWeight: "Weight", "权重";
+    }
+
+    {
     // Saved runs.
     SavedRuns: "Saved runs", "已保存的运行";
     SaveAction: "Save this run", "保存此运行";

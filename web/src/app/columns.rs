@@ -1,0 +1,82 @@
+//! Handling of tables whose headings are not all understood.
+
+use super::App;
+use crate::state::columns::{Mapping, Origin, Request};
+use crate::state::jobs::JobsRequest;
+use crate::state::{Banner, Sheet};
+use std::rc::Rc;
+use switchyard::import::table::Chooser;
+use switchyard::{import, jobs};
+use switchyard_picture::library::{Refusal, describe_refusal};
+use switchyard_picture::text::Text;
+use yew::Context;
+
+impl App {
+    /// Asks at once about a table that was refused for its headings. For any other, the banner leads to the choice.
+    #[inline(never)]
+    pub(super) fn offer_columns(&mut self, mapping: Option<Mapping>) {
+        let ui = self.ui_mut();
+        if mapping.as_ref().is_some_and(|mapping| mapping.chooser.is_refused()) {
+            (ui.sheet, ui.banner) = (Sheet::Columns, None);
+        } else if ui.sheet == Sheet::Columns {
+            ui.sheet = Sheet::None;
+        }
+        if let Some(banner) = &mut ui.banner {
+            banner.offers_columns = mapping.is_some();
+        }
+        ui.mapping = mapping.map(Rc::new);
+    }
+
+    /// Fills the table of jobs from a row on, unless the reader has to choose first.
+    #[inline(never)]
+    pub(super) fn paste_table(&mut self, row: usize, text: String) {
+        let mapping =
+            Chooser::of(&text).map(|chooser| Mapping { origin: Origin::Paste(row, text.as_str().into()), chooser });
+        if mapping.as_ref().is_none_or(|mapping| !mapping.chooser.is_refused()) {
+            self.edit_jobs(JobsRequest::Paste(row, text));
+        }
+        if mapping.is_some() {
+            let title = self.ui.lang.say(Text::ColumnsUnused).to_owned();
+            self.ui_mut().banner = Some(Banner::notice(title, String::new()));
+        }
+        self.offer_columns(mapping);
+    }
+
+    #[inline(never)]
+    pub(super) fn change_columns(&mut self, cx: &Context<Self>, request: Request) {
+        let ui = self.ui_mut();
+        match request {
+            // A banner would lie under the sheet.
+            Request::Show => (ui.sheet, ui.banner) = (Sheet::Columns, None),
+            Request::Pick(column, heading) => {
+                if let Some(mapping) = &mut ui.mapping {
+                    Rc::make_mut(mapping).chooser.pick(column, heading);
+                }
+            }
+            Request::Apply => self.apply_columns(cx),
+        }
+    }
+
+    fn apply_columns(&mut self, cx: &Context<Self>) {
+        let Some(mapping) = self.ui.mapping.clone() else { return };
+        let (lang, map) = (self.ui.lang, mapping.chooser.map());
+        self.ui_mut().sheet = Sheet::None;
+        match &mapping.origin {
+            Origin::File(name, bytes) => {
+                let opened = import::open_mapped(name, bytes, map).map(|it| (it.scenario, it.ignored));
+                self.begin_file(cx, name, opened.map_err(Refusal::from));
+            }
+            Origin::Paste(row, text) => match jobs::table::mapped(text, map) {
+                Ok(rows) => self.edit_jobs(JobsRequest::Paste(*row, rows)),
+                Err(error) => {
+                    let detail = describe_refusal(lang, &Refusal::from(error));
+                    self.ui_mut().banner = Some(Banner::error(lang.say(Text::ColumnsFailed).to_owned(), detail));
+                }
+            },
+        }
+        // A wrong choice can be changed.
+        if let Some(banner) = &mut self.ui_mut().banner {
+            banner.offers_columns = true;
+        }
+    }
+}
