@@ -1,6 +1,6 @@
 //! Provenance: the version, source and overrides of an output, in each format.
 
-use super::input::Overrides;
+use super::input::{Columns, Overrides};
 use super::output;
 use serde::Serialize;
 use std::fmt;
@@ -13,15 +13,28 @@ use switchyard::scenario::Scenario;
 #[serde(transparent)]
 pub struct MadeBy<'a>(
     pub document::MadeBy<'a>,
-    /// The overrides in a line of text, which has no room for the sources of scripts.
+    /// For a line of text, which has no room for the sources of scripts.
     #[serde(skip)]
-    pub Vec<(&'a str, &'a str)>,
+    document::MadeBy<'a>,
 );
 
 impl<'a> MadeBy<'a> {
     /// `scenario` is `None` for an experiment of the laboratory, which has no policies.
     pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
-        Self(document::MadeBy::new(source, overrides.pairs(), scenario), overrides.shown_pairs())
+        Self::of(source, [overrides.pairs(), overrides.shown_pairs()], scenario)
+    }
+
+    pub fn of_plan(source: &'a str) -> Self {
+        Self::of(source, Default::default(), None)
+    }
+
+    fn of(source: &'a str, overrides: [Vec<(&'a str, &'a str)>; 2], scenario: Option<&'a Scenario>) -> Self {
+        let [whole, short] = overrides.map(|pairs| document::MadeBy::new(source, pairs, scenario));
+        Self(whole, short)
+    }
+
+    pub fn with_columns(self, columns: &'a Columns) -> Self {
+        Self(self.0.with_columns(&columns.pairs), self.1.with_columns(&columns.pairs))
     }
 
     /// The same table of CSV with one more column, `made_by`, which has JSON in its first row. Readers of CSV know no comments.
@@ -39,7 +52,7 @@ impl<'a> MadeBy<'a> {
 /// One line for the end of a text.
 impl fmt::Display for MadeBy<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let line = document::MadeBy::new(self.0.source, self.1.clone(), None).line(&super::input::name(self.0.source));
+        let line = self.1.line(&super::input::name(self.0.source));
         f.write_str(&output::harmless(&line).replace('\n', " "))
     }
 }

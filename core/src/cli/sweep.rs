@@ -25,7 +25,6 @@ use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::export::document;
 use trials::Trials;
 
 /// Kubernetes takes no more in an indexed Job that counts failures for each index.
@@ -39,6 +38,8 @@ pub struct Options {
     /// plan's `vary`. Repeatable
     #[arg(long = "script", value_name = "FAMILY=FILE", value_parser = ScriptFile::parse)]
     scripts: Vec<ScriptFile>,
+    #[command(flatten)]
+    columns: super::input::Columns,
     /// The SQLite database. Trials that it already has are not run again [default: the plan's name with .db]
     #[arg(long, value_name = "FILE")]
     store: Option<PathBuf>,
@@ -123,7 +124,7 @@ fn part(text: &str) -> Result<Part, String> {
 pub fn sweep(options: &Options) -> Result<ExitCode> {
     let threads = options.threads.map_or_else(super::cores, NonZeroUsize::get);
     memory::allow_threads(threads);
-    let sweep = Sweep::read(&options.plan, &options.scripts)?;
+    let sweep = Sweep::read(&options.plan, &options.scripts, &options.columns)?;
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) = (options.on, &options.image, &options.volume) {
         output::write(options.output.as_deref(), &kubernetes::manifest(&sweep, options.parts, image, volume)?)?;
         return Ok(ExitCode::SUCCESS);
@@ -148,7 +149,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let conclusion = conclusion::of(&sweep.design, &trials).context("trials are missing")?;
     conclusion.keep(&mut db, trials.sweep).with_context(named)?;
     let plan = options.plan.to_string_lossy();
-    let made_by = MadeBy(document::MadeBy::new(&plan, Vec::new(), None), Vec::new());
+    let made_by = MadeBy::of_plan(&plan).with_columns(&options.columns);
     let signed = |table: String| -> Result<String> {
         let mut signed = Vec::new();
         made_by.in_csv(&mut signed)?.write_all(table.as_bytes())?;

@@ -50,10 +50,10 @@ pub struct Sweep {
 
 impl Sweep {
     /// `files` are put in force before what the plan sets.
-    pub fn read(file: &Path, files: &[ScriptFile]) -> Result<Self> {
+    pub fn read(file: &Path, files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
         let name = file.to_str().context("the plan's name is not in UTF-8")?;
         let text = input::text(name)?;
-        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), files);
+        let read = || Self::of(scenario::from_text(&text)?, file.parent().unwrap_or(Path::new("")), files, columns);
         read().with_context(|| name.to_owned())
     }
 
@@ -67,7 +67,7 @@ impl Sweep {
         self.design.key(&self.scenario)
     }
 
-    fn of(mut plan: Plan, folder: &Path, files: &[ScriptFile]) -> Result<Self> {
+    fn of(mut plan: Plan, folder: &Path, files: &[ScriptFile], columns: &input::Columns) -> Result<Self> {
         ensure!(plan.version == 1, "version: this program reads plans of version 1, not {}", plan.version);
         let beside = folder.join(&plan.scenario);
         let source = beside.to_str().filter(|_| beside.is_file()).unwrap_or(&plan.scenario);
@@ -85,7 +85,7 @@ impl Sweep {
         let mut settings = settings(&plan.vary).context("vary")?;
         settings.iter_mut().try_for_each(|setting| scripts::inline(setting, &mut read)).context("vary")?;
         let sets: Vec<_> = files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
-        let input::Found { scenario: base, mut notes, .. } = input::scenario(source, &sets).context("scenario")?;
+        let input::Found { scenario: base, mut notes, .. } = columns.scenario(source, &sets).context("scenario")?;
         let title = [&plan.title, &base.title].into_iter().find(|it| !it.is_empty()).unwrap_or(&plan.scenario);
         // The design has the released keys, so that both spellings are the same sweep.
         let released = |name: &String| figure(name).map_or_else(|_| name.clone(), |it| it.key.to_owned());
