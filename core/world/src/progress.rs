@@ -41,7 +41,7 @@ pub struct Progress {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct Unfinished {
-    /// How many there are.
+    /// How many there are, without the periodic jobs that are released as the run ends; so it may be 0.
     pub tasks: u64,
     /// How many of them are stuck; 0 when all are being worked on or wait their turn.
     pub stuck: u64,
@@ -113,6 +113,9 @@ impl Unfinished {
     #[must_use]
     pub fn worded(&self, since: &str) -> String {
         let Self { tasks, stuck, .. } = *self;
+        if tasks == 0 {
+            return "All work is done, and the next periodic jobs are released as the run ends.".to_owned();
+        }
         let state = match stuck {
             0 if tasks == 1 => String::new(),
             0 => "the oldest ".to_owned(),

@@ -294,7 +294,7 @@ fn jobs_released_as_the_run_ends_are_not_unfinished() {
         world.run(Time::NEVER, &mut Trace::new(100));
         world.progress().unfinished.map(|unfinished| unfinished.tasks)
     };
-    assert_eq!(unfinished("Task,WCET,Period\nA,3,6\nB,6,12\n"), None);
+    assert_eq!(unfinished("Task,WCET,Period\nA,3,6\nB,6,12\n"), Some(0));
     assert_eq!(unfinished("Task,WCET,Period\nA,3,6\nB,7,12\n"), Some(1));
 }
 

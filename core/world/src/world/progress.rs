@@ -74,7 +74,7 @@ impl World {
         let is_next =
             |task: &Task| task.arrival == self.until() && task.traits.period.and(task.traits.deadline).is_some();
         let open = || self.tasks.open().filter(|(_, task)| !is_next(task));
-        let (first, oldest) = open().next()?;
+        let (first, oldest) = open().next().or_else(|| self.tasks.open().next())?;
         let mut survey = Survey::new(self);
         let bound = self.progress_bound(&survey);
         // In a world that has fallen quiet the clock stands, and every wait is for ever.

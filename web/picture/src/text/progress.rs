@@ -14,6 +14,7 @@ pub fn unfinished_sentence(lang: Lang, unfinished: &Unfinished) -> String {
     }
     let why = filled(chinese(unfinished.cause).unwrap_or(unfinished.cause.words()), &[&unfinished.subject]);
     match stuck {
+        0 if tasks == 0 => "所有任务都已完成，下一批周期作业在运行结束时刚刚释放。".to_owned(),
         0 => format!("还有 {tasks} 个任务没有完成，最早的在 {since} 到达：{why}。"),
         _ if stuck == tasks => format!("还有 {tasks} 个任务没有完成，从 {since} 起就卡住了：{why}。"),
         _ => format!("还有 {tasks} 个任务没有完成，其中 {stuck} 个从 {since} 起就卡住了：{why}。"),
