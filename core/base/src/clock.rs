@@ -171,10 +171,13 @@ pub fn unit(name: &str) -> Option<f64> {
     })
 }
 
-/// Seconds in a time of one or more terms, such as `90s`, `1h30m` or `1d 2h`. `term` gives a term's number, and the seconds in its
-/// unit if it has one. Of several terms each needs a unit that is smaller than the one before: `1h30` and `1m 5m` are slips.
+/// A number, and the seconds in its unit if it has one.
+type Term = (f64, Option<f64>);
+
+/// Seconds in a time of one or more terms, such as `90s`, `1h30m` or `1d 2h`, each of which `term` reads. Of several terms each
+/// needs a unit that is smaller than the one before: `1h30` and `1m 5m` are slips.
 #[doc(hidden)]
-pub fn sum_of_terms(text: &str, bare: f64, term: &dyn Fn(&str) -> Option<(f64, Option<f64>)>) -> Option<f64> {
+pub fn sum_of_terms(text: &str, bare: f64, term: &dyn Fn(&str) -> Option<Term>) -> Option<f64> {
     let (mut rest, mut sum, mut last_unit) = (text.trim(), 0.0, None);
     loop {
         let ends_unit = |before: &str| {

@@ -20,7 +20,7 @@ fn serial(rng: &mut Rng, count: usize, clients: usize, values: i64) -> History {
             None if operations.len() == count => None,
             None => {
                 operations.push(operation(client, Value::Nil, Action::Read, Value::Nil));
-                operations.last_mut().unwrap().called = time;
+                operations.last_mut().expect("one was added").called = time;
                 Some((operations.len() - 1, false))
             }
             Some((index, false)) => {

@@ -150,11 +150,13 @@ fn tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::Result
         let early = if max_lateness < 0.0 { "-" } else { "" };
         let (lateness, tardiness) = (seconds(max_lateness.abs()), seconds(mean_tardiness));
         let missed = count(metrics.missed, "deadline");
-        let undone = match metrics.missed - late {
-            0 => String::new(),
-            undone => format!(" ({undone} unfinished or rejected)"),
+        // The lateness of an unfinished task is a lower bound.
+        let (undone, least) = match metrics.missed - late {
+            0 => (String::new(), ""),
+            undone => (format!(" ({undone} unfinished or rejected)"), "at least "),
         };
-        writeln!(out, "{missed} missed{undone}, maximum lateness {early}{lateness}, mean tardiness {tardiness}")?;
+        let lateness = format!("maximum lateness {least}{early}{lateness}");
+        writeln!(out, "{missed} missed{undone}, {lateness}, mean tardiness {least}{tardiness}")?;
     }
     if view.predict_policy.key != "exact" {
         let error = seconds(metrics.prediction_error);

@@ -136,7 +136,7 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
     match selected.len() {
         0 => match_nothing(),
         _ if others.is_empty() => Match::new(),
-        ..=ENTRIES => vec![names(selected)],
+        1..=ENTRIES => vec![names(selected)],
         _ => vec![Expression { operator: Operator::NotIn, ..names(others) }],
     }
 }

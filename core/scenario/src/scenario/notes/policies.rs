@@ -7,7 +7,7 @@ use crate::scenario::{Binding, Input, Policies, Scenario};
 /// Why a policy decides nothing, if that is so.
 fn idle(cx: &Context, used: &Use) -> Option<&'static str> {
     Some(match (used.family, used.key) {
-        ("queue", _) if !cx.has_tasks && !(cx.scenario.batch.is_some() && cx.uses.iter().any(Use::affects_jobs)) => {
+        ("queue", _) if !(cx.has_tasks || cx.scenario.batch.is_some() && cx.uses.iter().any(Use::affects_jobs)) => {
             NO_TASKS
         }
         // Containers are always placed by these rules.
