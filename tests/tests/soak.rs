@@ -39,6 +39,15 @@ fn whatever_features_are_drawn_together_the_numbers_obey_the_laws() {
     assert!(report.never().is_empty(), "no seed had {:?}", report.never());
 }
 
+/// Requests that a container's end refuses across a healed cut; a failure on its way to the client of a dead service; a lottery in
+/// a replica whose first request follows a change of balancer.
+#[test]
+fn rare_draws_obey_the_laws() {
+    for seed in [974, 3_005, 19_469] {
+        assert_eq!(laws::run_all(seed..seed + 1, || {}).bad, [""; 0]);
+    }
+}
+
 /// An order that a container overtakes; a detector under a lease that lapses most of the time; a placement rule that gives a
 /// preempted task its room back; SWIM members that have declared each other down.
 #[test]

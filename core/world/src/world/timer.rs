@@ -32,6 +32,8 @@ pub(super) enum Timer {
     Patience(u8, u32),
     /// No leader acknowledged what a worker reported.
     Insist(NodeId),
+    /// A worker may return the requests that it has refused.
+    Refuse(NodeId),
     /// An input of the script happens.
     Script(u32),
     /// A message arrives, or is lost.
@@ -154,6 +156,7 @@ impl World {
             Timer::Offer(control) => self.on_offer(control),
             Timer::Patience(kind, number) => self.on_patience((kind, number), sink),
             Timer::Insist(node) => self.on_insist(node, sink),
+            Timer::Refuse(node) => self.must_sift(node),
             Timer::Script(place) => {
                 self.note_if_skipped(place as usize);
                 let input = self.script[place as usize].input.clone();

@@ -43,8 +43,8 @@ fn container_limits(Record { draw, events, .. }: &Record) -> Verdict {
     for run in &events.runs {
         within(draw, &[run], limit)?;
     }
-    // A container that is scaled away or taken for lost finishes its requests beside its successor.
-    if service.max > service.replicas || !draw.detect.is_empty() {
+    // A container that is scaled away, evicted or taken for lost finishes its requests beside its successor.
+    if service.max > service.replicas || !draw.detect.is_empty() || draw.script.contains("drain") {
         return Ok(false);
     }
     within(draw, &events.runs.iter().collect::<Vec<_>>(), limit * service.replicas as f64)

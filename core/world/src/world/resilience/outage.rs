@@ -115,7 +115,8 @@ impl World {
             match attempt.child.and_then(|child| state.requests.get(&child)) {
                 Some(call) => self.is_stuck(state, call, retries),
                 None if self.is_cut(Site::Client(attempt.class), Site::Gateway) => true,
-                None if attempt.stage != Stage::Open => false,
+                // Its reply is on the way.
+                None if attempt.stage != Stage::Open => retries == Retries::Stuck && attempt.failure.is_some(),
                 None => {
                     self.is_stranded(*task)
                         || has_failed && self.tasks.get(*task).is_some_and(|it| it.runs == 0 && !it.in_io)

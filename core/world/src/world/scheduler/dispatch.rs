@@ -398,7 +398,7 @@ impl World {
     }
 
     /// Lets the balancer choose among the eligible nodes, reserves the place, and has the choice recorded.
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     fn assign(
         &mut self,
         control: ReplicaId,

@@ -99,7 +99,10 @@ impl World {
         }
         // A replica that is alone on its node draws what the node would.
         let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
-        let name = format!("queue/{node}/{boot}/{}{replica}", self.choices.len());
+        // Its server is made with its first request, which may come after choices of other policies.
+        let last_queue = || self.choices.iter().rposition(|choice| matches!(choice, Choice::Queue(_)));
+        let choices = if slot == 0 { self.choices.len() } else { last_queue().map_or(0, |index| index + 1) };
+        let name = format!("queue/{node}/{boot}/{choices}{replica}");
         let mut queue = build_queue(&self.regime.policies.queue, Rng::stream(self.setup.seed, &name));
         queue.set_local();
         queue

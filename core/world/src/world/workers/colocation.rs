@@ -6,14 +6,13 @@ use crate::ids::{NodeId, Resources};
 use crate::queue::{Entrance, Item};
 use crate::trace::{AnySink, Exit};
 use crate::world::World;
-use crate::world::network::message::Stopped;
 use crate::world::workers::agent::Phase;
 use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 
 impl World {
     /// Puts a task into the queue of a server.
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(in crate::world) fn enqueue_local(&mut self, id: ServerId, item: Item, entrance: Entrance) {
         let is_misfit = id.slot == 0 && self.is_misfit(&self.workers[id.node.index()], &item);
         self.workers[id.node.index()].must_sift |= is_misfit;
@@ -38,13 +37,17 @@ impl World {
         room.fits(&worker.own.need(demand)) && (room.cpu > 0 || demand.cpu == 0)
     }
 
+    /// Lets a worker sift at its next decision.
+    pub(in crate::world) fn must_sift(&mut self, node: NodeId) {
+        self.workers[node.index()].must_sift = true;
+        self.must_schedule(node);
+    }
+
     /// Sends back the requests that found no container, and the tasks that no longer fit.
     #[inline(never)]
     pub(in crate::world) fn sift(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         self.workers[node.index()].must_sift = false;
-        for item in std::mem::take(&mut self.workers[node.index()].refused) {
-            self.send_back(ServerId::own(node), &item, Stopped::Recalled, None, sink);
-        }
+        self.return_refused(node, sink);
         let worker = &self.workers[node.index()];
         let fits = |item: &Item| self.fits_beside_containers(worker, &item.demand);
         // Where processors are shared, a container may take the last of them from tasks that run.

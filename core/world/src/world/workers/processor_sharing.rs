@@ -135,14 +135,20 @@ impl Server {
     }
 
     /// A task runs from now on.
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub fn put(&mut self, running: Running) {
-        if let Some(share) = self.share.as_mut().filter(|_| running.shares()) {
-            share.load += u64::from(running.item.demand.cpu);
-            share.stops.insert((stop(&running), key(&running)));
-            share.places.insert(key(&running), self.running.len());
-        }
         self.running.push(running);
+        if self.share.is_some() {
+            self.share_with_last();
+        }
+    }
+
+    fn share_with_last(&mut self) {
+        if let Some((share, running)) = self.share.as_mut().zip(self.running.last().filter(|it| it.shares())) {
+            share.load += u64::from(running.item.demand.cpu);
+            share.stops.insert((stop(running), key(running)));
+            share.places.insert(key(running), self.running.len() - 1);
+        }
     }
 
     /// Where the attempt whose timer is due stands among those that run.

@@ -4,14 +4,21 @@
 //! share it in proportion to their CPU requests (weighted max-min fairness, as under Linux's control groups). Plain tasks and jobs
 //! keep what they hold. All requests of a replica slow down alike.
 
+use crate::clock::Duration;
 use crate::ids::{ContainerId, NodeId, ServiceId, TaskId};
 use crate::order::sort_by_key;
+use crate::pending::Rank;
 use crate::stats::Gauge;
 use crate::trace::AnySink;
-use crate::world::World;
+use crate::world::network::message::Stopped;
 use crate::world::setup::milli;
 use crate::world::workers::agent::Phase;
 use crate::world::workers::server::{FULL_SPEED, Server, ServerId};
+use crate::world::{Timer, World};
+
+/// The least time between a worker's refusals. A dispatcher that has not heard of a container's end sends the requests again, and
+/// on a network without latency time would never pass.
+const REFUSAL_GAP: Duration = Duration::from_millis(1);
 
 #[derive(Clone)]
 pub(in crate::world) struct Replica {
@@ -84,6 +91,22 @@ impl World {
             None => replicas.push(replica),
         }
         Some(id)
+    }
+
+    /// Returns the requests that found no container to the dispatcher.
+    pub(super) fn return_refused(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+        let worker = &mut self.workers[node.index()];
+        if worker.refused.is_empty() {
+            return;
+        }
+        if self.now < worker.next_refusal {
+            self.pending.push(worker.next_refusal, Rank::Timer, Timer::Refuse(node));
+            return;
+        }
+        worker.next_refusal = self.now + REFUSAL_GAP;
+        for item in std::mem::take(&mut worker.refused) {
+            self.send_back(ServerId::own(node), &item, Stopped::Recalled, None, sink);
+        }
     }
 
     /// A container hangs or ends. Its requests move at the worker's next decision, so the dispatcher hears of the end first.

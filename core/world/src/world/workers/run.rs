@@ -153,7 +153,7 @@ impl World {
     }
 
     /// Sets the timer of a running task: to its end or its next I/O, or to the end of its slice if that comes first.
-    #[inline]
+    #[cfg_attr(any(not(target_arch = "wasm32"), fast_wasm), inline(always))]
     pub(super) fn arm(&mut self, id: ServerId, place: usize) {
         let server = &self.workers[id];
         let running = &server.running[place];

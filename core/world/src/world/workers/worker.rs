@@ -53,6 +53,8 @@ pub(in crate::world) struct Worker {
     /// Requests that found no container. They go back at its next decision: at once, the dispatcher could send them again before it
     /// has dealt with the container's end.
     pub refused: Vec<Item>,
+    /// When it may next return them.
+    pub next_refusal: Time,
     /// True when it may hold one of those, or a task that does not fit beside its containers.
     pub must_sift: bool,
     /// True while its next heartbeat is pending.
@@ -112,6 +114,7 @@ impl Worker {
             inbox: Vec::new(),
             undecided: false,
             refused: Vec::new(),
+            next_refusal: Time::ZERO,
             must_sift: false,
             beating: false,
             joined,
@@ -235,10 +238,8 @@ impl World {
         }
         if self.resilience.is_some() && self.is_request(item.task) {
             let Some(replica) = self.replica_for(node, item.task) else {
-                let worker = &mut self.workers[node.index()];
-                worker.refused.push(*item);
-                worker.must_sift = true;
-                return self.must_schedule(node);
+                self.workers[node.index()].refused.push(*item);
+                return self.must_sift(node);
             };
             id = replica;
         }
