@@ -1056,11 +1056,14 @@ export interface ClientFigures {
   latency: Stat;
   /** By source. */
   layers: LayerFigures[];
-  /** Whole seconds in which more than a tenth of the requests that ended had failed. */
+  /**
+   * Whole seconds in which more than 10 % of the requests failed or stalled, and those after them
+   * until the next answer.
+   */
   outage: number;
   /** Requests that were begun. */
   requests: number;
-  /** The share of ended requests that were answered. */
+  /** The share of answered requests among those that have ended or are stalled. */
   success: number;
   /** Counts of requests, attempts, attempts served to their end, and answers in time. */
   trend: Trend;
@@ -2120,7 +2123,7 @@ export type EventKind =
   | { container: ContainerId; due: Seconds; event: "container_pulling"; node: NodeId }
   /** A node started the container, for so many times before. */
   | { container: ContainerId; event: "container_started"; node: NodeId; restarts: number }
-  /** A health check found that the container serves. */
+  /** The container serves: a health check found so or, without one, its start-up time is over. */
   | { container: ContainerId; event: "container_healthy"; node: NodeId }
   /** A health check failed, so many in a row; 0 while failures do not count yet. */
   | {
@@ -3493,7 +3496,7 @@ export interface Metrics {
   makespan: number;
   /** Mean number of tasks in the system, waiting or running, since the start. */
   mean_in_system: number;
-  /** Mean number of waiting tasks since the start. */
+  /** Mean number of tasks that neither run nor do I/O, since the start. */
   mean_waiting: number;
   /** Tasks that missed their deadline: done after it, turned away, or past it and not done yet. */
   missed: number;
@@ -3507,7 +3510,7 @@ export interface Metrics {
   series: Series;
   /** Completed tasks per second since the start. */
   throughput: number;
-  /** Mean over the nodes of their utilisation, weighted by their processors. */
+  /** Busy processor time over the processor time of all nodes, removed ones included. */
   utilisation: number;
 }
 
@@ -3681,6 +3684,14 @@ export type NodeTaintsPolicy =
   /** Nodes count regardless of their taints. */
   | "ignore";
 
+/** Note about a part of the input that does not affect the run. */
+export interface Note {
+  /** Path of the setting, such as `policies.place`; empty for the input as a whole. */
+  path: string;
+  /** What is ignored, and why. */
+  reason: string;
+}
+
 /** How the terms, ballots, epochs or views of a protocol fit into a `Term`. */
 export type Numbering =
   /** As they are. */
@@ -3750,6 +3761,8 @@ export interface Outcome {
   metrics: Metrics;
   /** The rule of the protocol that is broken on purpose. */
   mistake?: string | null;
+  /** The settings that have no effect and the steps that were skipped, each with the reason. */
+  notes: Note[];
   /** When the run ended, or was looked at. */
   now: Seconds;
   /** False when a limit was met before the run came to its end. */
@@ -3787,10 +3800,10 @@ export interface Pace {
 /** Scaling policy: the maximum change within a period. */
 export interface PacePolicy {
   /**
-   * Maximum change: a number of replicas, or a percentage (up to 100%) of the replicas at the start of
-   * the period.
+   * Maximum change: a number of replicas, or a percentage of the replicas at the start of the period
+   * (at most 255% up and 100% down).
    */
-  by: Portion;
+  by: Portion | string;
   /** Length of the period. */
   per: Duration;
 }
@@ -5452,8 +5465,8 @@ export interface ServiceSpec {
    */
   labels?: Record<string, string>;
   /**
-   * Resource limits: they bound the requests, and `cpu` the tasks that a container serves at once.
-   * Default: no limits.
+   * Resource limits: they bound the requests, the tasks that a container serves at once, and its CPU
+   * use. Default: no limits.
    */
   limits?: Amounts;
   /**
@@ -5508,8 +5521,8 @@ export interface ServiceSpec {
    */
   spread?: Spread[];
   /**
-   * Start-up time: from the start of a container until it serves. Only a health check notices it.
-   * Default 0 s.
+   * Start-up time: from the start of a container until it serves. It is not ready before that. Default
+   * 0 s.
    */
   start?: Duration;
   /**
@@ -6410,7 +6423,8 @@ export interface Summary {
   late: number;
   /**
    * The largest lateness of those that had a deadline, seconds: completion less deadline, negative
-   * when all were in time.
+   * when all were in time. Here and in the tardiness, an open task past its deadline counts as if it
+   * ended now.
    */
   max_lateness: number;
   /**
@@ -6737,7 +6751,7 @@ export interface Unfinished {
   stuck: number;
   /** The name of the worker or the service that the cause is about, or empty. */
   subject: string;
-  /** How many there are. */
+  /** How many there are, without the periodic jobs that are released as the run ends; so it may be 0. */
   tasks: number;
 }
 

@@ -210,12 +210,18 @@ impl Sink for RuledOut {
     }
 }
 
-/// The fingerprints are those of a release that went over all nodes for each task.
+/// The fingerprints are those of a release that went over all nodes for each task. It kept one state for all sets of candidates, so
+/// wide tasks go only with balancers whose state does not depend on those.
 #[test]
 fn a_large_cluster_decides_as_a_pass_over_all_nodes_does() {
     let mut sinks = (Fingerprint::default(), RuledOut::default());
     let mut prints = Vec::new();
-    for policies in ["balance: least_connections", "balance: least_connections, binding: late", "queue_limit: 1"] {
+    for (policies, cpu) in [
+        ("balance: least_connections", 1),
+        ("balance: least_connections, binding: late", 2),
+        ("queue_limit: 1", 1),
+        ("balance: greedy", 2),
+    ] {
         sinks.0 = Fingerprint::default();
         let text = format!(
             "until: 6s
@@ -223,12 +229,12 @@ nodes: [{{count: 60, cpu: 2, weight: 2}}, {{count: 60}}, {{count: 20, cpu: 4, we
 policies: {{{policies}, detect: {{heartbeat: 200ms, timeout: 500ms}}}}
 workload:
   - {{arrivals: {{poisson: {{rate: 400}}}}, service: {{exponential: {{mean: 500ms}}}}}}
-  - {{class: wide, cpu: 2, arrivals: {{poisson: {{rate: 3}}}}, service: {{fixed: 1s}}}}
+  - {{class: wide, cpu: {cpu}, arrivals: {{poisson: {{rate: 3}}}}, service: {{fixed: 1s}}}}
 script: [{{at: 2s, crash: w7}}, {{at: 3s, remove_node: w70}}, {{at: 4s, restart: w7}}]"
         );
         run_into(&text, &mut (&mut sinks.0, &mut sinks.1));
         prints.push(sinks.0.to_string());
     }
-    assert_eq!(prints, ["7398579cb6414734", "276ea67ff2a01f01", "6eeb5e61f7796b70"]);
+    assert_eq!(prints, ["01946f39fefc102e", "276ea67ff2a01f01", "369544c1d1d79cb8", "22b40cef734bf3e6"]);
     assert!(sinks.1.0 > 0);
 }

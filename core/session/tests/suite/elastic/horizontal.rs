@@ -143,7 +143,7 @@ fn no_more_requests_run_than_containers_have_slots_whoever_leads() {
     for (control, queue) in [("none", "fcfs"), ("none", "sjf"), ("raft", "fcfs")] {
         let crash = if control == "raft" { "{at: 4s, crash: leader}" } else { "" };
         let run = Run::of(&parse(&format!(
-            "until: 12s
+            "until: 25s
 control: {control}
 nodes: [{{count: 3, cpu: 2}}]
 workload: [{{class: requests, arrivals: {{poisson: {{rate: 20}}}}, service: {{fixed: 500ms}}, limit: 40}}]
