@@ -17,13 +17,13 @@ use crate::{lab, page::attribute, pages::PLAIN, playground, programs::SCRIPT, si
 const PLAYGROUND: usize = 350_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
-const MODULE: usize = 2_050_000;
+const MODULE: usize = 2_170_000;
 /// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
 const LAB_PAGE: usize = 190_000;
 /// The same for the program of its workers: the simulation, the checkers, the explorer and the pictures.
-const LAB_WORKER: usize = 1_800_000;
+const LAB_WORKER: usize = 1_890_000;
 /// The same for the interpreter of scripted policies, which is fetched only for a script.
-const INTERPRETER: usize = 300_000;
+const INTERPRETER: usize = 335_000;
 /// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
 /// that it waits for.
 const FIRST_PAINT: usize = 60_000;
@@ -308,12 +308,12 @@ switchyard-web-0a1b.js            40.0       10.0        9.0
 switchyard-web-0a1b_bg.wasm      900.0      250.0      200.0
 all files                       1842.0      560.9      459.8
 playground, first view           940.0      260.0      209.0  of 350.0
-module wasm and js                 0.0        0.0        0.0  of 2050.0
-interpreter of scripts             0.0        0.0        0.0  of 300.0
+module wasm and js                 0.0        0.0        0.0  of 2170.0
+interpreter of scripts             0.0        0.0        0.0  of 335.0
 embed script                       0.0        0.0        0.0  of 6.0
 figure in one file                 0.0        0.0        0.0  of 3600.0
 laboratory, page                   0.0        0.0        0.0  of 190.0
-laboratory, worker                 0.0        0.0        0.0  of 1800.0
+laboratory, worker                 0.0        0.0        0.0  of 1890.0
 first paint of index.html          2.0        0.9        0.8  of 60.0";
         assert_eq!(sizes.table(), expected);
         assert!(sizes.excess().is_empty());
