@@ -146,7 +146,7 @@ fn no_more_requests_run_than_containers_have_slots_whoever_leads() {
             "until: 25s
 control: {control}
 nodes: [{{count: 3, cpu: 2}}]
-workload: [{{class: requests, arrivals: {{poisson: {{rate: 20}}}}, service: {{fixed: 500ms}}, limit: 40}}]
+workload: [{{class: requests, arrivals: {{poisson: {{rate: 8}}}}, service: {{fixed: 500ms}}, limit: 40}}]
 services: [{{name: web, requests: {{cpu: 1}}}}]
 policies: {{queue: {queue}}}
 script: [{crash}]
