@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Counts the instructions that a release build takes for a task, and fails above a bound: instructions.sh BIN. It needs Valgrind.
-# The bounds are 3 % above the counts on x86-64, and hold only there.
+# The bounds are 2 to 3 % above the counts on x86-64, and hold only there.
 set -euo pipefail
 program=${1:?usage: instructions.sh BIN}
 folder=$(mktemp -d)
