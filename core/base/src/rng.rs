@@ -10,14 +10,20 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rng(Xoshiro256PlusPlus);
 
+/// The offset basis of FNV-1a.
+pub(crate) const FNV_START: u64 = 0xcbf2_9ce4_8422_2325;
+
+/// One step of FNV-1a.
+pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
+    (hash ^ part).wrapping_mul(0x0000_0100_0000_01b3)
+}
+
 impl Rng {
     /// The stream called `name` of the run with this seed.
     #[must_use]
     pub fn stream(seed: u64, name: &str) -> Self {
         // FNV-1a over the name, then the generator's own SplitMix64 spreads seed and name over its 256 bits.
-        let name = name
-            .bytes()
-            .fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3));
+        let name = name.bytes().map(u64::from).fold(FNV_START, fnv);
         Self(Xoshiro256PlusPlus::seed_from_u64(seed ^ name.rotate_left(32)))
     }
 

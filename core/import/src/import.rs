@@ -29,7 +29,7 @@ mod wfcommons;
 use crate::scenario::{Scenario, ScenarioError, TEXT_LIMIT, mended, unfenced};
 use crate::yaml;
 use std::borrow::Cow;
-use table::ColumnMap;
+use table::{ColumnMap, TableError};
 
 pub use incoming::{Incoming, open_long_scenario};
 pub use several::open_several;
@@ -118,26 +118,26 @@ pub fn open_beside(
 /// As for [`open`].
 pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Imported, ScenarioError> {
     match format {
-        Format::Csv => open_table(name, incoming, &ColumnMap::default()),
+        Format::Csv => Ok(open_table(name, incoming, &ColumnMap::default())?),
         _ => finish(format, "", swf::read(title(name), &mut incoming.lines())?),
     }
 }
 
 /// Reads a table of which the user says which heading is which column.
 #[doc(hidden)]
-pub fn open_table(name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Imported, ScenarioError> {
+pub fn open_table(name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Imported, TableError> {
     // How its numbers are written is told by the whole table.
     let bytes = incoming.bytes(usize::MAX).map_err(incoming::fault)?;
     let imported = csv::read(title(name), &decoded(&bytes)?, map)?;
     drop(bytes);
-    finish(Format::Csv, "", imported)
+    Ok(finish(Format::Csv, "", imported)?)
 }
 
 /// The same for a file in memory.
 #[doc(hidden)]
 pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Imported, ScenarioError> {
     incoming::check_unpacked(bytes)?;
-    open_table(name, Incoming::new(bytes).map_err(incoming::fault)?, map)
+    Ok(open_table(name, Incoming::new(bytes).map_err(incoming::fault)?, map)?)
 }
 
 /// The format of a file: by the ending of its name, or else by what stands in it.

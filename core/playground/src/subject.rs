@@ -70,8 +70,6 @@ impl Subject {
     }
 }
 
-// The rules below are out of line: a first view of the page runs few of them.
-#[inline(never)]
 fn of_batch(scenario: &Scenario) -> Subject {
     let is_packed = scenario.batch.as_ref().is_some_and(|batch| {
         !batch.queues.is_empty() || batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.gang > 1)
@@ -99,7 +97,6 @@ fn compacts_early(control: &ControlPolicy) -> bool {
     place.is_some_and(|place| (1..1_000).contains(&control.values().integer(place)))
 }
 
-#[inline(never)]
 fn of_policies(scenario: &Scenario) -> Subject {
     let (policies, sources) = (&scenario.policies, &scenario.workload);
     let tasks = || sources.iter().flat_map(|source| &source.tasks);

@@ -31,6 +31,7 @@ mod scripts;
 mod service;
 mod shared;
 mod step;
+mod steps;
 mod write;
 
 pub use crate::dist::{Arrivals, Distribution, Keys};
@@ -588,8 +589,6 @@ impl Scenario {
         self.graph_of_tasks().map(Some)
     }
 
-    /// Out of line: most scenarios have none.
-    #[inline(never)]
     fn graph_of_tasks(&self) -> Result<Graph, (usize, usize, String)> {
         let tasks = self.workload.iter().flat_map(|source| &source.tasks);
         let vertices: Vec<_> = tasks.map(|task| (task.name.as_deref(), &task.after[..])).collect();

@@ -30,7 +30,6 @@ pub use watch::{Advanced, Hit, Watch};
 
 use crate::clock::Time;
 use crate::ids::{ClassId, ContainerId, NodeId, Seq, ServiceId, TaskId};
-use crate::order::sort_by_key;
 use crate::scenario::{Input, Problem, Scenario, Step};
 use crate::trace::{Event, EventKind, Fingerprint, Trace};
 use crate::view::{FunnelView, Span, TaskDetail, VertexProgress, VertexView, View};
@@ -309,7 +308,7 @@ impl Session {
     pub fn to_scenario(&self) -> Scenario {
         let mut scenario = Scenario::clone(&self.scenario);
         scenario.script.extend(self.inputs().iter().cloned());
-        sort_by_time(&mut scenario.script);
+        Step::sort_by_time(&mut scenario.script);
         scenario
     }
 
@@ -324,8 +323,4 @@ impl Session {
     pub fn run(&self) -> u32 {
         self.run
     }
-}
-
-fn sort_by_time(steps: &mut [Step]) {
-    sort_by_key(steps, |step| (step.at.0, 0));
 }

@@ -1,6 +1,5 @@
 //! The world that a session or an exercise starts with.
 
-use crate::builtin;
 use crate::scenario::{Problem, Scenario};
 use crate::world::World;
 
@@ -11,11 +10,11 @@ std::thread_local! {
     pub(crate) static OTHER_CHANCE: std::cell::Cell<u64> = const { std::cell::Cell::new(0) };
 }
 
-/// [`World::new`], but a test checks the opening scenario, so that the page's first view needs no code for checks.
+/// [`World::new`], unless a test has chosen another chance.
 pub(crate) fn world(scenario: &Scenario) -> Result<World, Problem> {
     #[cfg(test)]
     if let chance @ 1.. = OTHER_CHANCE.get() {
         return World::by_chance(scenario, chance);
     }
-    if *scenario == builtin::opening() { World::unchecked(scenario) } else { World::new(scenario) }
+    World::new(scenario)
 }

@@ -115,7 +115,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     }
     let mut found = options.columns.scenario_of_all(&options.sources, &options.overrides.pairs())?;
     found.notes.extend(scripts::replaced(&options.overrides.scripts, std::iter::once(&found.scenario)));
-    let mut notes = notes::of_run(&found.notes, &found.scenario);
+    let notes = notes::of_run(&found.notes, &found.scenario);
     let world = World::new(&found.scenario).with_context(|| input::name(source))?;
     if options.stop_when.is_none() {
         super::backlog::check_offered(&found.scenario).with_context(|| input::name(source))?;
@@ -198,7 +198,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         return Ok(if run.world.broken().is_some() { ExitCode::from(super::NO) } else { ExitCode::SUCCESS });
     }
     run.world.skipped_steps().iter().for_each(output::note);
-    notes.extend_from_slice(run.world.skipped_steps());
+    let notes = run.world.notes_after(notes);
     let view = run.world.view();
     let report = Report::new(&found.scenario, &view, &run.world, run.fingerprint);
     let undone = run.world.progress();

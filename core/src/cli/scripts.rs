@@ -115,11 +115,7 @@ pub fn silenced<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option
 }
 
 fn may_print(scenario: &Scenario) -> bool {
-    let first = Role::ALL.into_iter().filter_map(|role| scenario.policies.script(role));
-    let of_sources = scenario.workload.iter().filter_map(|source| source.retry.as_ref()?.script());
-    let steps = scenario.script.iter().chain(scenario.alarms.iter().flat_map(|alarm| &alarm.then));
-    let later = steps.filter_map(|step| step.input.replaced()?.1);
-    let lines = first.chain(of_sources).chain(later).flat_map(|script| script.source().lines());
+    let lines = scenario.scripts().flat_map(|script| script.source().lines());
     lines
         .filter(|line| !line.trim_start().starts_with("//"))
         .any(|line| line.contains("print(") || line.contains("debug("))

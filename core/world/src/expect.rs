@@ -157,8 +157,6 @@ fn walk(data: &impl Serialize, path: &str) -> Option<f64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::clock::Time;
-    use crate::world::World;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -178,16 +176,5 @@ mod tests {
             let claim = Claim { name: name.to_owned(), bounds: Bounds::exactly(bound), value: Some(value) };
             assert_eq!(claim.to_string(), expected);
         }
-    }
-
-    #[test]
-    fn a_plain_name_works_alone_and_in_a_condition() {
-        let text = "version: 1\nnodes: [{}]\nworkload: [{tasks: [{work: 1s}]}]
-expect: {tasks.completed: 1, tasks.completed above 0: true}";
-        let scenario = Scenario::parse(text).unwrap();
-        let mut world = World::new(&scenario).unwrap();
-        world.run(Time::NEVER, &mut ());
-        let met: Vec<_> = claims(&scenario, &world.view(), &world).iter().map(Claim::is_met).collect();
-        assert_eq!(met, [true, true]);
     }
 }

@@ -41,6 +41,9 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
         if !set(&mut text, field, value) {
             return Finding::Absent;
         }
+        if let Some(steps) = text.get_mut("script").and_then(Value::as_array_mut) {
+            steps.retain(|step| step.as_object().is_some_and(|keys| keys.keys().any(|key| key != "at")));
+        }
         let scenario = match Scenario::parse(&text.to_string()) {
             Ok(scenario) => scenario,
             Err(error) => {

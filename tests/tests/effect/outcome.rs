@@ -34,7 +34,7 @@ pub fn outcome(scenario: &Scenario) -> Result<u64, String> {
         return Err("the run is too long".to_owned());
     }
     world.check_scripts().map_err(|halt| halt.to_string())?;
-    if let Some(skipped) = world.skipped_steps().iter().find(|note| !note.reason.ends_with("in force already")) {
+    if let Some(skipped) = world.skipped_steps().first() {
         return Err(skipped.to_string());
     }
     let mut view = world.view();

@@ -184,11 +184,11 @@ values:
   script.0.submit.tenant: [x, y]
 
 parts:
-  # The first step does nothing, so the step that replaces it is all that differs.
-  step: {script: [{at: 2s, set_queue: fcfs}]}
+  # A step without an input is left out, unless the field that is tried gives it one.
+  step: {script: [{at: 2s}]}
   submit: {script: [{at: 1s, submit: {class: b, work: 1s, count: 6}}]}
   led:
-    script: [{at: 1s, set_queue: fcfs}, {at: 0s, timeout: n1}, {at: 0.3s, add_learner: n4}, {at: 0.5s, fill_disk: n3},
+    script: [{at: 1s}, {at: 0s, timeout: n1}, {at: 0.3s, add_learner: n4}, {at: 0.5s, fill_disk: n3},
              {at: 1.5s, crash: n2}, {at: 1.6s, restart: n2}]
   clients: {policies.client: {timeout: 1s}}
   long: {workload.0.limit: 70, workload.1.limit: 50}
@@ -228,7 +228,7 @@ parts:
     script: [{at: 1s, read: n1}, {at: 1s, read: n2}, {at: 1s, read: n3}]
   unreported:
     workload: [{tasks: [{arrival: 0.5s, work: 0.5s}]}]
-    script: [{at: 1.2s, set_queue: fcfs}, {at: 0.8s, isolate: w1}, {at: 1.3s, crash: w1}, {at: 1.4s, restart: w1}, {at: 1.5s, heal: all}]
+    script: [{at: 1.2s}, {at: 0.8s, isolate: w1}, {at: 1.3s, crash: w1}, {at: 1.4s, restart: w1}, {at: 1.5s, heal: all}]
   containers:
     workload: []
     until: 90s
@@ -499,18 +499,18 @@ situations:
 
   - {for: [script], with: [step]}
   - {for: [script], with: [plane, led]}
-  - {for: [script.0.align_timers, script.0.spread_timers], with: [plane], set: {script: [{at: 10ms, set_queue: fcfs}]}}
+  - {for: [script.0.align_timers, script.0.spread_timers], with: [plane], set: {script: [{at: 10ms}]}}
   - {for: [script.0.submit.disk, script.0.submit.memory], with: [submit], set: {workload.0.disk: 7, workload.0.memory: 4}}
   - {for: [script.0.at], set: {script: [{at: 2s, crash: w1}]}}
   - for: [script.0.restart, script.0.resume, script.0.uncordon, script.0.heal]
-    set: {script: [{at: 2s, set_queue: fcfs}, {at: 1s, crash: w1}, {at: 1s, pause: w2}, {at: 1s, drain: w3}, {at: 1s, isolate: w3}]}
+    set: {script: [{at: 2s}, {at: 1s, crash: w1}, {at: 1s, pause: w2}, {at: 1s, drain: w3}, {at: 1s, isolate: w3}]}
   - {for: [script.0.cancel], with: [step, clients]}
   - {for: [script.0.set_place], in: [late], with: [step]}
   - {for: [script.0.set_standby], with: [step, spares]}
   - {for: [script.0.drop, script.0.hold, script.0.deliver], with: [step], set: {network.latency: {fixed: 3s}}}
   - {for: [script.0.corrupt_results], with: [plane, unreported], set: {disks.results: true}}
   - {for: [script.0.down], with: [containers, step]}
-  - {for: [script.0.up], with: [containers], set: {script: [{at: 9s, set_queue: fcfs}, {at: 5s, down: all}]}}
+  - {for: [script.0.up], with: [containers], set: {script: [{at: 9s}, {at: 5s, down: all}]}}
   - {for: [script.0.scale], with: [containers], set: {script: [{at: 9s, scale: {service: web, replicas: 7}}]}}
   - {for: [script.0.update], with: [containers], set: {script: [{at: 9s, update: {service: web, image: {name: big, size: 10}}}], network.bandwidth: 1}}
   - {for: [script.0.slow], set: {script: [{at: 1s, slow: {node: w1, factor: 0.5}}]}}

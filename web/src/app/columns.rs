@@ -69,7 +69,7 @@ impl App {
             Origin::Paste(row, text) => match jobs::table::mapped(text, map) {
                 Ok(rows) => self.edit_jobs(JobsRequest::Paste(*row, rows)),
                 Err(error) => {
-                    let detail = describe_refusal(lang, &Refusal::from(error));
+                    let detail = describe_refusal(lang, &Refusal::from(error.error));
                     self.ui_mut().banner = Some(Banner::error(lang.say(Text::ColumnsFailed).to_owned(), detail));
                 }
             },

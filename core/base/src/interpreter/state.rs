@@ -3,6 +3,7 @@
 //! Clones share their values until one of them is edited, so a checkpoint costs one copy, and a call none.
 
 use super::Datum;
+use crate::rng::{FNV_START, fnv};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -159,14 +160,12 @@ impl Edit {
 
 /// FNV-1a of each prefix of a path, from the empty one on.
 fn contents(path: &[Key]) -> impl Iterator<Item = Cell> {
-    const START: u64 = 0xcbf2_9ce4_8422_2325;
-    let mix = |hash: u64, part: u64| (hash ^ part).wrapping_mul(0x0000_0100_0000_01b3);
-    let longer = path.iter().scan(START, move |hash, key| {
+    let longer = path.iter().scan(FNV_START, |hash, key| {
         *hash = match key {
-            Key::Index(index) => mix(mix(*hash, 256), *index as u64),
-            Key::Name(name) => name.bytes().map(u64::from).fold(mix(*hash, 257), mix),
+            Key::Index(index) => fnv(fnv(*hash, 256), *index as u64),
+            Key::Name(name) => name.bytes().map(u64::from).fold(fnv(*hash, 257), fnv),
         };
         Some(*hash)
     });
-    std::iter::once(START).chain(longer)
+    std::iter::once(FNV_START).chain(longer)
 }

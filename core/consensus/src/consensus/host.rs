@@ -69,7 +69,7 @@ impl<P: Protocol + Hash> Hash for Hosted<P> {
     }
 }
 
-/// Does `work` out of line: a page that shows one protocol does not fetch the others.
+/// Does `work` out of line: a run has one protocol, and the code of the others stays out of its way.
 #[inline(never)]
 pub(super) fn apart<T>(work: impl FnOnce() -> T) -> T {
     work()

@@ -40,7 +40,7 @@ impl Family for Consensus {
 /// The key of the parameter that breaks a rule.
 pub const MISTAKE: &str = "mistake";
 
-/// What the protocol with this key tells readers. Out of line: a page fetches the prose when it shows some.
+/// What the protocol with this key tells readers.
 #[inline(never)]
 #[must_use]
 pub fn profile(key: &str) -> Option<&'static Profile> {

@@ -10,7 +10,7 @@
 
 mod periodic;
 
-use super::table::{self, ColumnMap, Kind, Reading, Table};
+use super::table::{self, ColumnMap, Kind, Reading, Table, TableError};
 use super::{Imported, counted};
 use crate::policy::Policy;
 use crate::scenario::{NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION};
@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 /// The most classes: each has a colour, and a line in every list.
 const CLASSES: usize = 100;
 
-pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Imported, ScenarioError> {
+pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Imported, TableError> {
     let Reading { table: Table { tasks, mut notes }, kind, last_note } = table::reading(text, map)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);

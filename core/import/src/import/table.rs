@@ -14,6 +14,7 @@
 mod calendar;
 mod chooser;
 mod columns;
+mod error;
 mod map;
 mod names;
 mod number;
@@ -37,7 +38,7 @@ use survey::{Epoch, Survey};
 pub(super) use sheet::{is_table, resembles_table};
 pub(super) use survey::UNIX;
 #[doc(hidden)]
-pub use {chooser::Chooser, map::ColumnMap, sheet::missing_column};
+pub use {chooser::Chooser, error::TableError, map::ColumnMap};
 
 /// What a table says.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -59,12 +60,12 @@ pub struct Table {
 /// # Errors
 /// What is wrong, at its place; or that the header row is missing, and what it would be.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
-    read_mapped(text, &ColumnMap::default())
+    Ok(read_mapped(text, &ColumnMap::default())?)
 }
 
 /// The same where the user says which heading is which column.
 #[doc(hidden)]
-pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<Table, ScenarioError> {
+pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<Table, TableError> {
     let Reading { mut table, last_note, .. } = reading(text, map)?;
     table.notes.extend(last_note);
     Ok(table)
@@ -89,7 +90,7 @@ pub(super) enum Kind {
     Periodic,
 }
 
-pub(super) fn reading(text: &str, map: &ColumnMap) -> Result<Reading, ScenarioError> {
+pub(super) fn reading(text: &str, map: &ColumnMap) -> Result<Reading, TableError> {
     let mut sheet = Sheet::find(text, map)?;
     name_from_first_column(&mut sheet);
     let survey = Survey::of(&mut sheet);
@@ -105,7 +106,8 @@ pub(super) fn reading(text: &str, map: &ColumnMap) -> Result<Reading, ScenarioEr
         return Err(ScenarioError::whole(match notes.left_out() {
             0 => "there are no tasks below the header row".to_owned(),
             _ => format!("no job of this file can be run: {why}"),
-        }));
+        })
+        .into());
     }
     if survey.epoch != Epoch::Run {
         let first = tasks.iter().map(|task| task.arrival.0).min().unwrap_or_default();

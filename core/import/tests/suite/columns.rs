@@ -1,7 +1,7 @@
 //! Tables whose headings the user maps to columns, by a flag or in a form.
 
 use switchyard::import::open_mapped;
-use switchyard::import::table::{Chooser, ColumnMap, missing_column, read, read_mapped};
+use switchyard::import::table::{Chooser, ColumnMap, read_mapped};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -20,7 +20,7 @@ fn map(pairs: &str) -> ColumnMap {
 fn tasks(text: &str, map: &ColumnMap) -> String {
     let tasks = match read_mapped(text, map) {
         Ok(table) => table.tasks,
-        Err(error) => return error.to_string(),
+        Err(table) => return table.error.to_string(),
     };
     let shown =
         tasks.iter().map(|task| format!("{} {} {}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work));
@@ -55,7 +55,7 @@ fn what_cannot_be_mapped_is_named() {
     assert!(tasks(ORDERS, &map("arrival=Saapui")).contains("\"length\" is missing"));
     assert!(tasks("name,length\na,1\n", &map("cpu=cores")).contains("\"cores\" is missing"));
     assert!(ColumnMap::default().set("wrok", "x").unwrap_err().ends_with("(did you mean \"work\"?)"));
-    let missing = |text: &str| missing_column(&read(text).unwrap_err());
+    let missing = |text: &str| read_mapped(text, &ColumnMap::default()).unwrap_err().missing;
     assert_eq!(
         [ORDERS, "arival,length\n1,2\n", "length\nx1,2\n"].map(missing),
         [Some("length"), Some("arrival"), None]

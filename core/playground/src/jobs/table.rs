@@ -5,8 +5,7 @@
 
 use super::{Job, LONGEST_NAME, Plan, Rules};
 use crate::clock::{Duration, Time};
-use crate::import::table::ColumnMap;
-use crate::scenario::ScenarioError;
+use crate::import::table::{ColumnMap, TableError};
 
 /// A column of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -167,7 +166,7 @@ pub fn pasted(text: &str) -> Vec<Row> {
 
 /// A table whose headings the user has mapped, as lines that [`pasted`] reads without a header.
 #[doc(hidden)]
-pub fn mapped(text: &str, map: &ColumnMap) -> Result<String, ScenarioError> {
+pub fn mapped(text: &str, map: &ColumnMap) -> Result<String, TableError> {
     let table = crate::import::table::read_mapped(text, map)?;
     Ok(table.tasks.iter().map(|task| row(&Job::of(task)).join("\t") + "\n").collect())
 }

@@ -67,7 +67,6 @@ impl Problem {
     }
 
     #[cold]
-    #[inline(never)]
     fn within_any(mut self, outer: &dyn fmt::Display) -> Self {
         self.path = match self.path.is_empty() {
             true => outer.to_string(),

@@ -2,16 +2,16 @@
 //!
 //! A setting gets a note when the rest of the scenario rules its effect out, whatever the seed. Two kinds get none: a setting
 //! that waits for an event, as a disruption budget does for a drain, and an attribute that another policy would read, as a task's
-//! priority under `fcfs`. The law of effect, `core/tests/effect`, holds the rules against runs.
+//! priority under `fcfs`. The law of effect, `tests/tests/effect`, holds the rules against runs.
 
 mod fields;
 mod policies;
 mod quantum;
 mod scripts;
 
+use super::steps::StepPath;
 use super::{Input, Policies, Scenario, Step};
 use crate::clock::Time;
-use crate::order::sort_by_key;
 use serde::Serialize;
 use std::fmt;
 
@@ -70,24 +70,11 @@ impl Scenario {
     #[doc(hidden)]
     pub fn notes_at(&self, now: Time, inputs: &[Step]) -> Vec<Note> {
         let mut past: Vec<_> = self.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
-        sort_by_key(&mut past, |step| (step.at.0, 0));
-        let (mut policies, mut discarded) = (self.policies.clone(), Policies::default());
+        Step::sort_by_time(&mut past);
+        let mut policies = self.policies.clone();
         past.iter().for_each(|step| _ = policies.set(&step.input));
-        let mut steps = self.steps();
-        let numbered = inputs.iter().zip(self.script.len()..);
-        steps.extend(numbered.map(|(step, index)| (format!("script.{index}"), &step.input)));
-        steps.retain(|(path, input)| !(path.starts_with("script") && discarded.set(input)));
-        Context::new(self, &policies, steps).notes()
-    }
-
-    /// The inputs of the script and of the alarms, with their paths.
-    fn steps(&self) -> Vec<(String, &Input)> {
-        let mut all = Vec::new();
-        let alarms = self.alarms.iter().enumerate().map(|(index, alarm)| (format!("alarms.{index}.then"), &alarm.then));
-        for (path, steps) in [("script".to_owned(), &self.script)].into_iter().chain(alarms) {
-            all.extend(steps.iter().enumerate().map(|(index, step)| (format!("{path}.{index}"), &step.input)));
-        }
-        all
+        let others = self.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
+        Context::new(self, &policies, others.chain(self.alarm_steps())).notes()
     }
 }
 
@@ -97,7 +84,7 @@ const NO_TASKS: &str = "it applies only to the tasks of workload, and there are 
 struct Context<'a> {
     scenario: &'a Scenario,
     policies: &'a Policies,
-    steps: Vec<(String, &'a Input)>,
+    steps: Vec<(StepPath, &'a Input)>,
     /// Every policy that is ever in force.
     uses: Vec<policies::Use<'a>>,
     /// Tasks that pass the queue discipline and the balancer, which those of batch jobs do not.
@@ -112,7 +99,8 @@ struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    fn new(scenario: &'a Scenario, policies: &'a Policies, steps: Vec<(String, &'a Input)>) -> Self {
+    fn new(scenario: &'a Scenario, policies: &'a Policies, steps: impl Iterator<Item = (StepPath, &'a Input)>) -> Self {
+        let steps: Vec<_> = steps.collect();
         let has_step = |is: fn(&Input) -> bool| steps.iter().any(|(_, input)| is(input));
         let has_tasks = !scenario.workload.is_empty() || has_step(|input| matches!(input, Input::Submit(_)));
         let has_clients = scenario.has_clients() || policies.has_clients() || has_step(Input::needs_clients);

@@ -1,5 +1,6 @@
 //! The scripts of a scenario: which it has, and how one is put in force.
 
+use super::steps::StepPath;
 use super::{Binding, Input, Policies, Scenario};
 use crate::policy::{Family, Policy};
 use crate::script::{Role, Script};
@@ -90,9 +91,32 @@ impl Scenario {
     /// True when a script decides at some time of its run.
     #[must_use]
     pub fn has_script(&self) -> bool {
-        let mut steps = self.script.iter().chain(self.alarms.iter().flat_map(|alarm| &alarm.then));
-        self.policies.has_script()
-            || self.workload.iter().any(|source| source.retry.as_ref().and_then(Policy::script).is_some())
-            || steps.any(|step| step.input.has_script())
+        self.scripts().next().is_some()
+    }
+
+    /// Every script that is in force at some time of its run.
+    #[doc(hidden)]
+    pub fn scripts(&self) -> impl Iterator<Item = &Script> {
+        self.scripts_under(&self.policies, self.steps()).map(|(.., script)| script)
+    }
+
+    /// The same under other policies and steps, each with the path that puts it in force and its role.
+    pub(super) fn scripts_under<'a>(
+        &'a self,
+        policies: &'a Policies,
+        steps: impl Iterator<Item = (StepPath, &'a Input)>,
+    ) -> impl Iterator<Item = (String, Role, &'a Script)> {
+        let first = Role::ALL
+            .into_iter()
+            .filter_map(|role| policies.script(role).map(|script| (format!("policies.{}", role.key()), role, script)));
+        let of_sources = self.workload.iter().enumerate().filter_map(|(index, source)| {
+            let script = source.retry.as_ref()?.script()?;
+            Some((format!("workload.{index}.retry"), Role::Retry, script))
+        });
+        let later = steps.filter_map(|(path, input)| {
+            let (role, script) = input.replaced()?;
+            script.map(|script| (format!("{path}.set_{}", role.key()), role, script))
+        });
+        first.chain(of_sources).chain(later)
     }
 }

@@ -4,8 +4,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::Deref;
 use std::sync::Arc;
 
-/// A value behind a shared pointer, written and read as the value itself. Copying, comparing and dropping what holds it takes
-/// none of the value's code, so a page's first view does not fetch that.
+/// A value behind a shared pointer, written and read as the value itself. What holds it stays small, and is cheap to copy.
 #[derive(Clone, Debug)]
 pub struct Shared<T>(Arc<T>);
 
@@ -24,14 +23,12 @@ impl<T> Deref for Shared<T> {
 }
 
 impl<T: PartialEq> PartialEq for Shared<T> {
-    #[inline(never)]
     fn eq(&self, other: &Self) -> bool {
         *self.0 == *other.0
     }
 }
 
 impl<T: Serialize> Serialize for Shared<T> {
-    #[inline(never)]
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         T::serialize(self, serializer)
     }

@@ -3,7 +3,7 @@
 
 use super::history::{Line, Outline, Place};
 use super::tree::BranchId;
-use super::{Numbers, Session, sort_by_time};
+use super::{Numbers, Session};
 use crate::clock::Time;
 use crate::ids::Seq;
 use crate::scenario::{Problem, Scenario, Step};
@@ -157,7 +157,7 @@ impl Session {
         }
         let id = |place: usize| BranchId(u32::try_from(place).unwrap_or(u32::MAX));
         let lines = tree.branches.into_iter().enumerate().map(|(place, mut branch)| {
-            sort_by_time(&mut branch.inputs);
+            Step::sort_by_time(&mut branch.inputs);
             Line {
                 id: id(place),
                 name: branch.name.map(Rc::from),

@@ -5,10 +5,9 @@ use crate::cli::memory;
 use anyhow::{Context as _, Error, Result, anyhow, ensure};
 use clap::Args;
 use std::path::Path;
-use switchyard::import::table::{ColumnMap, missing_column};
+use switchyard::import::table::{ColumnMap, TableError};
 use switchyard::import::{self, Format, Imported};
 use switchyard::jobs;
-use switchyard::scenario::ScenarioError;
 
 #[derive(Args)]
 pub struct Columns {
@@ -79,8 +78,8 @@ impl Columns {
 }
 
 /// An error of a table, with the flag that supplies a missing column.
-pub(super) fn with_advice(error: ScenarioError) -> Error {
-    match missing_column(&error) {
+pub(super) fn with_advice(TableError { error, missing }: TableError) -> Error {
+    match missing {
         Some("length") => anyhow!("{error}\nname the heading of the tasks' lengths with --column work=HEADING"),
         Some(column) => {
             anyhow!("{error}\nname its heading with --column {column}=HEADING, or go without by --column {column}=")

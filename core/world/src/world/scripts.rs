@@ -36,18 +36,18 @@ pub(super) struct Scripts {
 }
 
 /// Tells the script of a policy the names of the classes and tenants.
-pub(super) fn name_classes<F: Family>(policy: &mut Policy<F>, classes: &[String], tenants: &[String]) {
+pub(super) fn share_names<F: Family>(policy: &mut Policy<F>, classes: &[String], tenants: &[String]) {
     if let Some(script) = policy.slot_mut() {
         *script = script.knowing(classes, tenants);
     }
 }
 
 impl Choice {
-    pub(super) fn name_classes(&mut self, classes: &[String], tenants: &[String]) {
+    pub(super) fn share_names(&mut self, classes: &[String], tenants: &[String]) {
         match self {
-            Self::Queue(policy) => name_classes(policy, classes, tenants),
-            Self::Balance(policy) => name_classes(policy, classes, tenants),
-            Self::Place(policy) => name_classes(policy, classes, tenants),
+            Self::Queue(policy) => share_names(policy, classes, tenants),
+            Self::Balance(policy) => share_names(policy, classes, tenants),
+            Self::Place(policy) => share_names(policy, classes, tenants),
             Self::Predict(_) => {}
         }
     }

@@ -1,6 +1,6 @@
 //! The immutable configuration of a run: names, sources, distances. Shared by all clones of a world.
 
-use super::scripts::name_classes;
+use super::scripts::share_names;
 use crate::balance::geoproximity::{EARTH_KM, central_angle};
 use crate::clock::{Duration, Time};
 use crate::dist::{ArrivalSampler, KeySampler, Sampler};
@@ -149,9 +149,9 @@ impl Setup {
             let fetch = |vertex| setup.crossing(setup.listed(vertex).1.output);
             setup.fetch = (0..setup.vertices.len()).map(fetch).collect();
         }
-        name_classes(&mut setup.policies.queue, &setup.classes, &setup.tenants);
-        name_classes(&mut setup.policies.balance, &setup.classes, &setup.tenants);
-        name_classes(&mut setup.policies.place, &setup.classes, &setup.tenants);
+        share_names(&mut setup.policies.queue, &setup.classes, &setup.tenants);
+        share_names(&mut setup.policies.balance, &setup.classes, &setup.tenants);
+        share_names(&mut setup.policies.place, &setup.classes, &setup.tenants);
         Ok(setup)
     }
 

@@ -157,11 +157,7 @@ impl World {
             Timer::Patience(kind, number) => self.on_patience((kind, number), sink),
             Timer::Insist(node) => self.on_insist(node, sink),
             Timer::Refuse(node) => self.must_sift(node),
-            Timer::Script(place) => {
-                self.note_if_skipped(place as usize);
-                let input = self.script[place as usize].input.clone();
-                self.on_input(&input, None, sink);
-            }
+            Timer::Script(place) => self.on_step(place as usize, sink),
             Timer::Stage(_) | Timer::Reschedule | Timer::Speculate => self.on_batch_timer(timer, sink),
             Timer::ScaleService(_)
             | Timer::ScaleNodes

@@ -7,6 +7,7 @@ extern crate switchyard_world as switchyard;
 mod cluster;
 mod combined;
 mod disciplines;
+mod expect;
 mod growth;
 mod labelled;
 mod lying;

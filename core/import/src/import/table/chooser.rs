@@ -29,7 +29,6 @@ pub struct Chooser {
 
 impl Chooser {
     /// `None` for a text without a header, and for a table whose columns are all read or are results.
-    #[inline(never)]
     #[must_use]
     pub fn of(text: &str) -> Option<Self> {
         let (head, map) = (sheet::head(text), ColumnMap::default());
@@ -49,7 +48,6 @@ impl Chooser {
     }
 
     /// The same for a file, which may be packed; `None` for one of another format.
-    #[inline(never)]
     #[must_use]
     pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
         let incoming = Incoming::new(bytes).ok().filter(|it| it.log(None, name) == Some(Format::Csv))?;

@@ -164,8 +164,8 @@ impl Notes {
         }
     }
 
-    /// A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so. Whoever mixes them with
-    /// units in one column knows that.
+    /// A table seldom has two units on purpose, but bare numbers are documented as seconds and stay so. A column that has both
+    /// bare numbers and units gets no note.
     fn of_mixed_units(&mut self, sheet: &Sheet) {
         let head = |column: &str| sheet.columns.get(column).map(|(place, _)| short(&sheet.header[place]));
         let all = self.units.into_iter().zip(TIMES);

@@ -4,6 +4,7 @@
 //! it. A table may come from a file, a spreadsheet's clipboard (tabs), Markdown (pipes), a page (gaps) or `sacct`.
 
 use super::columns::{Columns, find, nearly};
+use super::error::TableError;
 use super::map::ColumnMap;
 use super::number::Numerals;
 use super::slurm;
@@ -104,7 +105,7 @@ pub(super) struct Sheet<'t> {
 impl<'t> Sheet<'t> {
     /// # Errors
     /// Which column is missing; or that there is no header, and what it would be.
-    pub fn find(text: &'t str, map: &ColumnMap) -> Result<Self, ScenarioError> {
+    pub fn find(text: &'t str, map: &ColumnMap) -> Result<Self, TableError> {
         if let Some(found) = header(head(text), map) {
             return Self::new(found.0.prepared(text), found);
         }
@@ -113,12 +114,12 @@ impl<'t> Sheet<'t> {
         Self::new(Cow::Owned(found.0.prepared(&turned).into_owned()), found)
     }
 
-    fn new(text: Cow<'t, str>, (separator, above, header, columns): Found) -> Result<Self, ScenarioError> {
+    fn new(text: Cow<'t, str>, (separator, above, header, columns): Found) -> Result<Self, TableError> {
         if !columns.has("arrival")
             && !columns.is_mapped("arrival")
             && let Some(hint) = nearly("arrival", &header)
         {
-            return Err(missing("arrival", &header, &hint));
+            return Err(missing_column("arrival", &header, &hint));
         }
         Ok(Self { text, separator, above, header, columns })
     }
@@ -253,27 +254,28 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
 }
 
 /// What is wrong with a text in which no row names a length.
-fn without_header(head: &str, map: &ColumnMap) -> ScenarioError {
+fn without_header(head: &str, map: &ColumnMap) -> TableError {
     use Separator::{Blank, Comma, Gap, Pipe, Ruled, Semicolon, Tab};
     if let Some((header, _)) = likely_header(head).filter(|_| !map.is_empty()) {
         let unknown = map.entries().filter_map(|(_, heading)| heading).find(|heading| find(heading, &header).is_none());
         let lower: Vec<_> = header.iter().map(str::to_ascii_lowercase).collect();
         let names: Vec<_> = lower.iter().map(String::as_str).collect();
         return match unknown {
-            Some(heading) => missing(&crate::hint::short(heading), &header, &crate::hint::hint(heading, &names)),
-            None => missing("length", &header, ""),
+            Some(heading) => missing(&crate::hint::short(heading), &header, &crate::hint::hint(heading, &names)).into(),
+            None => missing_column("length", &header, ""),
         };
     }
     let Some((separator, rows)) = cells(head) else {
         return ScenarioError::whole(
             "there is no table here: expected a row that names its columns, such as name,arrival,length",
-        );
+        )
+        .into();
     };
     let first = &rows[0];
     if !first.iter().any(is_number) {
         const SACCT: &str = "; sacct prints it with --format=JobID,Submit,Elapsed,AllocCPUS,Timelimit";
         let of_sacct = || first.iter().any(|cell| cell == "AllocCPUS").then(|| SACCT.to_owned());
-        return missing("length", first, &nearly("length", first).or_else(of_sacct).unwrap_or_default());
+        return missing_column("length", first, &nearly("length", first).or_else(of_sacct).unwrap_or_default());
     }
     let between = match separator {
         Comma => ",",
@@ -286,7 +288,7 @@ fn without_header(head: &str, map: &ColumnMap) -> ScenarioError {
     let names = names_for(&rows).join(between);
     let message =
         format!("the header row is missing: put a line that names the columns above this one, such as\n{names}");
-    ScenarioError { line, column: 1, path: String::new(), message }
+    ScenarioError { line, column: 1, path: String::new(), message }.into()
 }
 
 fn is_number(cell: &str) -> bool {
@@ -312,13 +314,8 @@ fn names_for(rows: &[StringRecord]) -> Vec<&'static str> {
     (0..width).map(name).collect()
 }
 
-/// The column that an error says is missing, if that is what it says.
-#[doc(hidden)]
-#[must_use]
-pub fn missing_column(error: &ScenarioError) -> Option<&'static str> {
-    ["length", "arrival"]
-        .into_iter()
-        .find(|column| error.message.starts_with(&missing(column, &StringRecord::new(), "").message))
+fn missing_column(column: &'static str, header: &StringRecord, hint: &str) -> TableError {
+    TableError { error: missing(column, header, hint), missing: Some(column) }
 }
 
 fn missing(column: &str, header: &StringRecord, hint: &str) -> ScenarioError {

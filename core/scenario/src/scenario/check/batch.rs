@@ -12,7 +12,6 @@ const QUEUES: f64 = 200.0;
 /// The most tasks of all jobs together.
 const TASKS: f64 = 1_000_000.0;
 
-#[inline(never)]
 pub(super) fn check(scenario: &Scenario, batch: &Batch, room: &Room, regions: &Regions) -> Checked {
     if scenario.policies.binding != Binding::Late {
         return Err(Problem::new("policies.binding", "jobs wait until nodes have room: say binding: late"));

@@ -30,7 +30,6 @@ pub(super) fn check(scenario: &Scenario) -> Checked {
     scenario.compare.as_ref().map_or(Ok(()), |compare| check_lanes(scenario, compare, abilities.is_some()))
 }
 
-#[inline(never)]
 fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> Checked {
     if !is_replicated || compare.with.iter().any(|other| other.abilities().is_none()) {
         return Err(Problem::new("compare", "expected a replicated control plane in every lane"));

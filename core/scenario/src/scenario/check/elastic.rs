@@ -15,7 +15,6 @@ const LISTED: usize = 100;
 /// The most looks of an autoscaler in a window, a period or a season: it remembers them all.
 const LOOKS: f64 = 100_000.0;
 
-#[inline(never)]
 pub(super) fn check(scenario: &Scenario, workers: usize) -> Checked {
     if scenario.until.is_none() {
         return Err(Problem::new("until", "autoscalers and data never stop: set until to end the run"));

@@ -202,7 +202,6 @@ impl<'a> Roster<'a> {
     }
 
     /// Whether a node has the label at that time, or a pool may have such a node.
-    #[inline(never)]
     fn check_label(&self, path: &str, text: &str, label: Label, at: Time) -> Checked {
         if self.labelled(label, at).next().is_some() || self.pools.iter().any(|pool| label.is_on("", &pool.node)) {
             return Ok(());

@@ -14,8 +14,6 @@ pub(super) fn check(scenario: &Scenario) -> Checked {
     if scenario.services.is_empty() { Ok(()) } else { check_all(scenario) }
 }
 
-/// Out of line: most scenarios have none.
-#[inline(never)]
 fn check_all(scenario: &Scenario) -> Checked {
     let services = &scenario.services;
     if scenario.until.is_none() {

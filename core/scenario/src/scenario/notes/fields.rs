@@ -18,7 +18,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     scenario.faults.iter().for_each(|it| faults(cx, &mut top.within("faults.random"), it));
     scenario.autoscale.iter().for_each(|it| autoscale(cx, &mut top.within("autoscale"), it));
     scenario.batch.iter().for_each(|it| batch(cx, &mut top.within("batch"), it));
-    cx.steps.iter().for_each(|(path, input)| step(cx, &mut top.within(path), input));
+    cx.steps.iter().for_each(|(path, input)| step(cx, &mut top.within(&path.to_string()), input));
     top.each("services", &scenario.services, service);
     top.each("nodes", &scenario.nodes, |at, it| node(cx, at, it));
 }

@@ -2,6 +2,7 @@
 
 use super::{Context, NO_TASKS, Note};
 use crate::policy::{Family, Param, ParamKind, Policy, Stack, Value};
+use crate::scenario::steps::StepPath;
 use crate::scenario::{Binding, Input, Policies, Scenario};
 
 /// Why a policy decides nothing, if that is so.
@@ -117,7 +118,11 @@ impl<'a> Use<'a> {
     }
 }
 
-pub(super) fn uses<'a>(scenario: &'a Scenario, policies: &'a Policies, steps: &[(String, &'a Input)]) -> Vec<Use<'a>> {
+pub(super) fn uses<'a>(
+    scenario: &'a Scenario,
+    policies: &'a Policies,
+    steps: &[(StepPath, &'a Input)],
+) -> Vec<Use<'a>> {
     let mut all = vec![
         Use::of("policies.queue", &policies.queue),
         Use::of("policies.balance", &policies.balance),

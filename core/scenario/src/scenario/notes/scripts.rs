@@ -36,20 +36,11 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
 }
 
-/// Every script that is ever in force, with the path that puts it in force first.
+/// Each script once, with the path that puts it in force first.
 fn scripts<'a>(cx: &Context<'a>) -> Vec<(String, Role, &'a Script)> {
-    let first = Role::ALL.map(|role| (format!("policies.{}", role.key()), role, cx.policies.script(role)));
-    let of_sources = cx.scenario.workload.iter().enumerate().filter_map(|(index, source)| {
-        Some((format!("workload.{index}.retry"), Role::Retry, source.retry.as_ref()?.script()))
-    });
-    let later = cx.steps.iter().filter_map(|(step, input)| {
-        let (role, script) = input.replaced()?;
-        Some((format!("{step}.set_{}", role.key()), role, script))
-    });
     let mut all: Vec<(String, Role, &Script)> = Vec::new();
-    for (path, role, script) in first.into_iter().chain(of_sources).chain(later) {
-        if let Some(script) = script
-            && all.len() < NOTES_MAX
+    for (path, role, script) in cx.scenario.scripts_under(cx.policies, cx.steps.iter().copied()) {
+        if all.len() < NOTES_MAX
             && !all.iter().any(|(_, known, other)| *known == role && other.source() == script.source())
         {
             all.push((path, role, script));

@@ -14,8 +14,6 @@ impl Scenario {
         if self.services.is_empty() { Ok(Vec::new()) } else { self.waves_of_services() }
     }
 
-    /// Out of line: most scenarios have none.
-    #[inline(never)]
     fn waves_of_services(&self) -> Result<Vec<u16>, (usize, String)> {
         let places: BTreeMap<_, _> =
             self.services.iter().enumerate().map(|(place, service)| (service.name.as_str(), place)).gather();

@@ -6,7 +6,7 @@
 //! Nothing here calls the protocol while effects are being performed: commands that come of applied entries wait as
 //! drafts until everything of this instant has happened, and then enter the log as one batch.
 //!
-//! The generic functions are compiled for each protocol. They are kept out of line, so that a page fetches only those of its own.
+//! The generic functions are compiled for each protocol. They are kept out of line, since a run needs only those of its own.
 
 use crate::clock::Duration;
 use crate::consensus::{

@@ -21,17 +21,28 @@ pub const NODES_MAX: usize = 10_000;
 pub const SUBMIT_MAX: u32 = 10_000;
 
 impl World {
-    /// `cause` is the event of the alarm or the rule that set it off.
+    /// Takes an input unless it no longer makes sense. `cause` is the event of the alarm or the rule that set it off.
     pub(in crate::world) fn on_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+        let _ = self.try_input(input, cause, sink);
+    }
+
+    /// The same, with the reason for a refusal. An input for a label is refused only if it is for each of its workers.
+    pub(super) fn try_input(
+        &mut self,
+        input: &Input,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) -> Result<(), String> {
         if self.has_label(input) {
-            for one in self.by_name(input).unwrap_or_default() {
-                self.on_input(&one, cause, sink);
-            }
-            return;
+            let each = self.by_name(input)?.into_iter().map(|one| self.try_input(&one, cause, sink));
+            return each.reduce(Result::or).unwrap_or(Ok(()));
         }
-        if self.check_input(input).is_err() {
-            return; // what was allowed when it was scripted may no longer make sense
-        }
+        self.check_input(input)?;
+        self.apply_input(input, cause, sink);
+        Ok(())
+    }
+
+    fn apply_input(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         self.counts.disturbed = self.now;
         if (self.resilience.is_some() || input.resilience_key().is_some())
             && self.on_resilience_input(input, cause, sink)
@@ -190,8 +201,9 @@ impl World {
         let Err(place) = self.place_by_name(&name) else { return Err(format!("there are two nodes named {name:?}")) };
         self.by_name.insert(place, node);
         let region = self.setup.region(spec.region.as_deref());
-        let queue = self.local_queue(ServerId::own(node), 1);
-        let mut worker = Worker::new(name, spec, region, queue, self.now);
+        let queue_stream = self.choices.len();
+        let queue = self.local_queue(ServerId::own(node), 1, queue_stream);
+        let mut worker = Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
         worker.own.set_sharing(self.regime.discipline.shares(), self.now);
         self.workers.push(worker);
         for image in &spec.images {

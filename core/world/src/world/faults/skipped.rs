@@ -1,6 +1,7 @@
 //! The steps of the scenario's script that could not be taken at their time, such as the restart of a node that is up.
 
 use crate::scenario::Note;
+use crate::trace::AnySink;
 use crate::world::World;
 
 /// Later ones get no note.
@@ -26,11 +27,19 @@ impl World {
         &self.skipped.notes
     }
 
+    /// The notes of its run: those about the input, and then those of the skipped steps.
+    #[doc(hidden)]
+    pub fn notes_after(&self, mut notes: Vec<Note>) -> Vec<Note> {
+        notes.extend_from_slice(&self.skipped.notes);
+        notes
+    }
+
     #[inline(never)]
-    pub(in crate::world) fn note_if_skipped(&mut self, index: usize) {
-        if index < self.skipped.steps
+    pub(in crate::world) fn on_step(&mut self, index: usize, sink: &mut AnySink<'_>) {
+        let input = self.script[index].input.clone();
+        if let Err(cause) = self.try_input(&input, None, sink)
+            && index < self.skipped.steps
             && self.skipped.notes.len() < NOTES_MAX
-            && let Err(cause) = self.check_input(&self.script[index].input)
         {
             let reason = format!("was skipped at {}, because {cause}", self.now);
             self.skipped.notes.push(Note::new(format!("script.{index}"), reason));

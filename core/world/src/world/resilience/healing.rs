@@ -128,7 +128,7 @@ impl World {
     /// Offers a new balancer for a trial; false when no rule wants one.
     pub(super) fn tries(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
         let mut policy = policy.clone();
-        crate::world::scripts::name_classes(&mut policy, &self.setup.classes, &self.setup.tenants);
+        crate::world::scripts::share_names(&mut policy, &self.setup.classes, &self.setup.tenants);
         state!(self).healing.trial = Some(Trial { balancer: Balancers::new(&policy), percent: 0 });
         self.signal(Signal::Change, None, sink);
         state!(self).healing.trial.take_if(|trial| trial.percent == 0).is_none()

@@ -93,16 +93,14 @@ impl World {
         &self,
         ServerId { node, slot }: ServerId,
         boot: u32,
+        stream: usize,
     ) -> Box<dyn QueueDiscipline> {
         if self.regime.is_late() {
             return QueuePolicy::new("fcfs").expect("the table has fcfs").build();
         }
         // A replica that is alone on its node draws what the node would.
         let replica = if slot > 1 { format!("/{slot}") } else { String::new() };
-        // Its server is made with its first request, which may come after choices of other policies.
-        let last_queue = || self.choices.iter().rposition(|choice| matches!(choice, Choice::Queue(_)));
-        let choices = if slot == 0 { self.choices.len() } else { last_queue().map_or(0, |index| index + 1) };
-        let name = format!("queue/{node}/{boot}/{choices}{replica}");
+        let name = format!("queue/{node}/{boot}/{stream}{replica}");
         let mut queue = build_queue(&self.regime.policies.queue, Rng::stream(self.setup.seed, &name));
         queue.set_local();
         queue
@@ -110,7 +108,7 @@ impl World {
 
     /// Proposes the policy change of an input.
     pub(in crate::world) fn choose(&mut self, mut choice: Choice, sink: &mut AnySink<'_>) {
-        choice.name_classes(&self.setup.classes, &self.setup.tenants);
+        choice.share_names(&self.setup.classes, &self.setup.tenants);
         let family = choice.family();
         let number = self.choices.len() as u16;
         self.choices.push(choice);
@@ -150,6 +148,8 @@ impl World {
         self.regime.set_queue(policy);
         let shares = self.regime.discipline.shares();
         self.tasks.forget_marks();
+        let stream = self.choices.len();
+        self.workers.iter_mut().for_each(|worker| worker.queue_stream = stream);
         let servers: Vec<_> = (0..self.workers.len() as u16).flat_map(|node| self.server_ids(NodeId(node))).collect();
         for id in servers {
             if shares != shared {
@@ -157,7 +157,7 @@ impl World {
                 self.workers[id].set_sharing(shares, self.now);
             }
             if !self.regime.is_late() {
-                let queue = self.local_queue(id, self.workers[id.node.index()].boot);
+                let queue = self.local_queue(id, self.workers[id.node.index()].boot, stream);
                 move_over(&mut self.workers[id].queue, queue, self.now);
                 self.workers[id].forget_marks();
                 self.pending.cancel(std::mem::replace(&mut self.workers[id].boost, TimerId::NONE));

@@ -14,6 +14,7 @@ impl World {
         if self.batch.is_some() {
             self.roll_back_all(node, sink);
         }
+        self.workers[node.index()].queue_stream = self.choices.len();
         let tasks: usize = self.server_ids(node).map(|id| self.lose_tasks(id)).sum();
         let worker = &mut self.workers[node.index()];
         worker.replicas.clear();

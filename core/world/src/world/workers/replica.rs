@@ -79,7 +79,8 @@ impl World {
         let vacant = worker.replicas.iter().position(|replica| !replica.is_open() && !replica.server.has_tasks());
         let id = ServerId { node, slot: vacant.unwrap_or(worker.replicas.len()) as u16 + 1 };
         let capacity = endpoints.capacity_on(&worker.own.capacity);
-        let mut server = Server::new(capacity, worker.speed, self.local_queue(id, worker.boot), self.now);
+        let mut server =
+            Server::new(capacity, worker.speed, self.local_queue(id, worker.boot, worker.queue_stream), self.now);
         server.set_sharing(self.regime.discipline.shares(), self.now);
         server.is_held = hosted.run.hung;
         let state = if hosted.run.hung { State::Hung } else { State::Serving };

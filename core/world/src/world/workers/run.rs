@@ -320,7 +320,8 @@ impl World {
 
     /// A server loses what ran and what waited. Returns how many tasks that were.
     pub(super) fn lose_tasks(&mut self, id: ServerId) -> usize {
-        let queue = self.local_queue(id, self.workers[id.node.index()].boot + 1);
+        let worker = &self.workers[id.node.index()];
+        let queue = self.local_queue(id, worker.boot + 1, worker.queue_stream);
         let server = &mut self.workers[id];
         server.meter(self.now);
         let lost = server.running.len() + server.blocked.len() + std::mem::replace(&mut server.queue, queue).len();

@@ -44,6 +44,9 @@ pub(in crate::world) struct Worker {
     pub up: bool,
     /// How many times it was started.
     pub boot: u32,
+    /// Names the random streams of its queues: the number of policy choices when its own queue was made. A replica's queue is
+    /// made later, with its first request, and must not depend on the choices since.
+    pub queue_stream: usize,
     pub paused: bool,
     pub removed: bool,
     /// Messages that arrived while it was frozen.
@@ -108,6 +111,7 @@ impl Worker {
             nominal: speed,
             speed,
             up: true,
+            queue_stream: 0,
             boot: 1,
             paused: false,
             removed: false,

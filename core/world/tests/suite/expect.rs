@@ -1,0 +1,19 @@
+//! Expectations against a run. A unit test that runs a world would have all of it compiled a second time.
+
+use switchyard::clock::Time;
+use switchyard::expect::{Claim, claims};
+use switchyard::scenario::Scenario;
+use switchyard::world::World;
+#[cfg(target_arch = "wasm32")]
+use wasm_bindgen_test::wasm_bindgen_test as test;
+
+#[test]
+fn a_plain_name_works_alone_and_in_a_condition() {
+    let text = "version: 1\nnodes: [{}]\nworkload: [{tasks: [{work: 1s}]}]
+expect: {tasks.completed: 1, tasks.completed above 0: true}";
+    let scenario = Scenario::parse(text).unwrap();
+    let mut world = World::new(&scenario).unwrap();
+    world.run(Time::NEVER, &mut ());
+    let met: Vec<_> = claims(&scenario, &world.view(), &world).iter().map(Claim::is_met).collect();
+    assert_eq!(met, [true, true]);
+}
