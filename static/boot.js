@@ -24,8 +24,8 @@
     // A page without storage has the system's theme and speaks English.
   }
   const words = root.lang.startsWith("zh")
-    ? "Switchyard 无法启动：浏览器没有加载它的程序（WebAssembly 可能被禁用，或网络中断）。请重新加载页面。"
-    : "Switchyard could not start: the browser did not load its program. WebAssembly may be switched off here, or the network is down. Reload to try again.";
+    ? "Switchyard 无法启动：浏览器没有加载它的程序（WebAssembly 可能被禁用，或网络中断）。"
+    : "Switchyard could not start: the browser did not load its program. WebAssembly may be switched off here, or the network is down.";
   const old = root.lang.startsWith("zh")
     ? "此浏览器版本太旧，无法运行 Switchyard：需要 Chrome 或 Edge 111、Firefox 121、Safari 16.4 或更新的版本。"
     : "This browser is too old to run Switchyard: it takes Chrome or Edge 111, Firefox 121, Safari 16.4, or a newer one.";
@@ -40,13 +40,16 @@
     image.alt = key;
     image.src = `stills/${key}.svg`;
   };
-  const fail = (reason, box = document.getElementById("failed"), said = words) => {
+  const fail = (reason, said = words) => {
+    const box = document.getElementById("failed");
     if (!box || !box.hidden) return;
     const sentence = document.createElement("p");
     sentence.textContent = said;
     const detail = document.createElement("p");
     detail.textContent = String((reason && reason.message) || reason || "");
-    box.append(sentence, detail);
+    const retry = Object.assign(document.createElement("button"), { className: "lead-do", onclick: () => location.reload() });
+    retry.textContent = root.lang.startsWith("zh") ? "重试" : "Retry";
+    box.append(sentence, detail, said === words ? retry : "");
     picture(box);
     // A figure's page shows its still picture again, and why.
     if (parent !== window) {
@@ -56,21 +59,12 @@
   };
   addEventListener("unhandledrejection", (event) => fail(event.reason));
   addEventListener("error", (event) => fail(event.message || "a file did not load"), true);
-  // The program is running and cannot have a part of itself that it needs now: it is broken, and its page may say anything.
-  addEventListener("switchyard-cut-off", (event) => {
-    const box = document.createElement("div");
-    box.className = "failed";
-    box.setAttribute("role", "alert");
-    box.hidden = true;
-    document.body.insertBefore(box, document.body.firstChild);
-    fail(event.detail, box);
-  });
   // What styles, scripts and program need came to browsers with these last.
   const supports = (...what) => Boolean(window.CSS && CSS.supports && CSS.supports(...what));
   const young = "adoptedStyleSheets" in document && supports("color", "color-mix(in srgb, red, blue)") && supports("selector(:has(a))");
   if (!young) {
     // The program leaves such a page as it is.
     root.dataset.old = "";
-    addEventListener("DOMContentLoaded", () => fail("", undefined, old));
+    addEventListener("DOMContentLoaded", () => fail("", old));
   } else if (typeof WebAssembly !== "object") addEventListener("DOMContentLoaded", () => fail("no WebAssembly"));
 })();

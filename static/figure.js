@@ -218,6 +218,11 @@ class SwitchyardFigure extends HTMLElement {
       return data.ok ? asked?.done(read(data.state)) : asked?.refused(new Error(data.error));
     }
     switch (data.event) {
+      case "progress":
+        // The frame is allowed and will say when it fails, so a slow download goes on.
+        clearTimeout(this.#patience);
+        this.#parts.start.textContent = this.words.starting + (data.share >= 0 ? ` ${Math.floor(100 * data.share)} %` : "");
+        return;
       case "ready":
         clearTimeout(this.#patience);
         this.#show();

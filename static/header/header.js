@@ -9,6 +9,7 @@ Object.assign(window, {
     find: async (/** @type {string} */ words) => (await search()).find(words),
     handOver: async (/** @type {File[]} */ files, /** @type {string} */ folder) => (await handover()).send(files, folder),
     clip: async (/** @type {string[]} */ frames, /** @type {string} */ format) => (await import("./clip/clip.js")).start(frames, format),
+    missing: async (/** @type {string} */ address) => (await import("./version.js")).missing(address),
   },
 });
 if (new URLSearchParams(location.search).has("handover")) void handover().then((module) => module.receive());

@@ -16,13 +16,15 @@
   if (theme) root.dataset.theme = theme;
   const chinese = (asked.get("language") || stored("lang") || navigator.language).startsWith("zh");
   root.lang = chinese ? "zh-CN" : "en";
+  // A figure's element waits for as long as it hears of its frame.
+  if (parent !== window) parent.postMessage({ switchyard: 1, event: "progress" }, "*");
   if (asked.has("embed")) root.dataset.embed = "";
   // The programs are kept for times without a network once the laboratory was visited, and not before.
   else if (navigator.serviceWorker) navigator.serviceWorker.ready.then((kept) => kept.active.postMessage({ keep: "lab" }));
 
   const words = chinese
-    ? "实验室无法启动：浏览器没有加载它的程序（WebAssembly 可能被禁用，或网络中断）。请重新加载页面。"
-    : "The laboratory could not start: the browser did not load its program. WebAssembly may be switched off here, or the network is down. Reload to try again.";
+    ? "实验室无法启动：浏览器没有加载它的程序（WebAssembly 可能被禁用，或网络中断）。"
+    : "The laboratory could not start: the browser did not load its program. WebAssembly may be switched off here, or the network is down.";
   const fail = (reason) => {
     // The program takes the box away when it starts.
     const box = document.getElementById("failed");
@@ -30,6 +32,7 @@
     box.textContent = `${words} ${(reason && reason.message) || reason || ""}`.trim();
     box.hidden = false;
     if (parent !== window) parent.postMessage({ switchyard: 1, event: "error", fatal: true, message: box.textContent }, "*");
+    box.append(" ", Object.assign(document.createElement("button"), { textContent: chinese ? "重试" : "Retry", onclick: () => location.reload() }));
   };
   addEventListener("unhandledrejection", (event) => fail(event.reason));
   addEventListener("error", (event) => fail(event.message), true);

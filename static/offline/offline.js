@@ -1,24 +1,9 @@
-// Has the site kept for times without a network, by sw.js, and offers a new version where one is ready. It is never forced:
-// the page keeps its version until its reader asks for the other, or all its tabs are closed.
+// Has the site kept for times without a network, by sw.js: what was visited at once, and the rest when the line is idle or the
+// site is installed as an app. Offers a new version where one is ready.
 const workers = navigator.serviceWorker;
 const HOUR = 3_600_000;
-const style = `
-:host { position: fixed; z-index: 60; inset: auto 12px 12px auto; max-width: calc(100vw - 24px); display: flex; align-items: center;
-  gap: 4px; padding: 4px 4px 4px 14px; font: 14px/1.4 var(--face, system-ui, sans-serif); color: var(--ink, #1c2330);
-  background: var(--panel, #fff); border: 1px solid var(--line-strong, #8b8778); border-radius: 10px; box-shadow: 0 4px 16px rgb(0 0 0 / 18%); }
-/* On the playground, above its transport. */
-:host(.above) { bottom: 96px; }
-@media (max-width: 639px) { :host(.above) { bottom: 150px; } }
-:host([hidden]) { display: none; }
-button { min-width: 44px; min-height: 44px; padding: 0 12px; border: 0; border-radius: 8px; font: inherit; font-weight: 600;
-  color: var(--accent, #2f55d4); background: none; cursor: pointer; }
-button:hover { background: var(--accent-wash, #eef1fd); }
-button:focus-visible { outline: 2px solid var(--accent, #2f55d4); outline-offset: -2px; }
-@media print { :host { display: none; } }`;
-const words = {
-  en: { ready: "A new version is ready.", reload: "Reload", later: "Not now" },
-  zh: { ready: "新版本已就绪。", reload: "重新加载", later: "暂不" },
-};
+// How long the page has to fetch nothing before the rest of the site is.
+const IDLE = 30_000;
 
 const language = () => (document.documentElement.lang.startsWith("zh") ? "zh" : "en");
 
@@ -29,31 +14,16 @@ async function rest() {
   while (document.querySelector(".page.waiting"));
 }
 
-function offer(registration) {
-  if (!registration.waiting || !registration.active || document.querySelector(".new-version")) return;
-  const said = words[language()];
-  const box = document.createElement("div");
-  box.className = document.getElementById("playground") ? "new-version above" : "new-version";
-  box.setAttribute("role", "status");
-  const root = box.attachShadow({ mode: "open" });
-  const button = (text, onclick) => Object.assign(document.createElement("button"), { type: "button", textContent: text, onclick });
-  const take = () => {
+async function offer(registration) {
+  if (!registration.waiting || !registration.active) return;
+  const take = (resolve) => {
     const { waiting } = registration;
     // Another tab may have taken it.
-    if (!waiting) return location.reload();
-    waiting.addEventListener("statechange", () => waiting.state === "activated" && location.reload());
+    if (!waiting) return resolve();
+    waiting.addEventListener("statechange", () => waiting.state === "activated" && resolve());
     waiting.postMessage("take over");
   };
-  // A sheet and no element: no page's policy has to allow one.
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(style);
-  root.adoptedStyleSheets = [sheet];
-  root.append(
-    Object.assign(document.createElement("span"), { textContent: said.ready }),
-    button(said.reload, take),
-    button(said.later, () => (box.hidden = true)),
-  );
-  document.body.append(box);
+  (await import("./version.js")).offer(() => new Promise(take));
 }
 
 async function start() {
@@ -70,13 +40,22 @@ async function start() {
     asked = Date.now();
     registration.update().catch(() => {});
   });
-  const keep = async (group) => (await workers.ready).active?.postMessage({ keep: group });
-  keep(language());
-  const isInterpreter = ({ name }) => name.endsWith("_script.wasm");
-  new PerformanceObserver((all) => all.getEntries().some(isInterpreter) && keep("script")).observe({ type: "resource", buffered: true });
+  const { active } = await workers.ready;
+  const hasProgram = () => document.querySelector("#playground, switchyard-figure[running]");
   // A program that has run is kept.
-  if (document.querySelector("#playground, switchyard-figure[running]")) keep("program");
-  else document.addEventListener("ready", () => keep("program"), { capture: true, once: true });
+  if (hasProgram()) active.postMessage({ keep: "program" });
+  else document.addEventListener("ready", () => active.postMessage({ keep: "program" }), { capture: true, once: true });
+
+  const keepAll = () => active.postMessage({ keep: [...(hasProgram() ? ["engine"] : []), language(), "rare"] });
+  let idle;
+  const visited = (addresses) => {
+    active.postMessage({ visited: addresses });
+    clearTimeout(idle);
+    idle = setTimeout(keepAll, IDLE);
+  };
+  visited([location.href]);
+  new PerformanceObserver((all) => visited(all.getEntries().map(({ name }) => name))).observe({ type: "resource", buffered: true });
+  addEventListener("appinstalled", keepAll);
 }
 
 // Some browsers have no workers, some readers ask to be sent little, and some hosts have no sw.js: the page is whole without.

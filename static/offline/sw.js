@@ -1,16 +1,18 @@
 // Keeps the site in the browser, for times without a network. The build writes what there is before this: VERSION, and FILES
-// in groups, each a path with its digest. What all pages share comes at the first visit, and then the groups that a page asks
-// for: what there is to read in its language, and each program once it has run. The pages that start a program come
-// last: a kept door has its whole program behind it. All that is kept is of one version; a newer one waits until the reader
-// wants it.
+// in groups, each a path with its digest. What all pages share comes at the first visit, and what is visited as it comes. Pages
+// ask for whole groups: a program once it has run, and what there is to read in their language when the line is idle. All that
+// is kept is of one version; a newer one waits until the reader wants it.
 //
 // Its own and not Workbox's: that comes as modules for a bundler of JavaScript, which nothing else here needs.
 const { scope } = registration;
 const base = new URL(scope).pathname;
 const NAME = `switchyard ${scope} `;
 const own = NAME + VERSION;
-const known = new Set(Object.values(FILES).flatMap((group) => group.map(([path]) => path)));
-const asked = { en: ["en"], zh: ["zh"], program: ["program", "doors"], lab: ["lab", "labDoor"], module: ["module"], script: ["script"] };
+const known = new Map(Object.values(FILES).flat());
+const asked = {
+  program: ["program", "doors"], lab: ["engine", "lab", "labDoor"], engine: ["engine", "single"],
+  en: ["en"], zh: ["zh"], rare: ["rare"], module: ["module"], script: ["script"],
+};
 // The content of such a file never changes.
 const hashed = (path) => /-[0-9a-f]{16}[._]/.test(path);
 const addressOf = (path) => new URL(path, scope).href;
@@ -19,35 +21,49 @@ const others = async () => (await caches.keys()).filter((name) => name.startsWit
 // What came by a redirect as if it had not: browsers show no page of a worker that was redirected.
 const direct = (answer) => (answer.redirected ? new Response(answer.body, { headers: answer.headers }) : answer);
 
-// All of a list or an error; what came stays for the next try.
-async function keep(list) {
-  const cache = await caches.open(own);
-  const add = async ([path, integrity]) => {
-    const address = addressOf(path);
-    if (await cache.match(address, { ignoreVary: true })) return;
-    const before = hashed(path) && (await caches.match(address, { ignoreVary: true }));
-    // A page of a hotel's network or of another version is not what was built, wherever a redirect leads.
-    const how = { integrity, cache: hashed(path) ? "default" : "no-cache" };
-    await cache.put(address, before || direct(await fetch(address, how)));
-  };
-  const done = await Promise.allSettled(list.map(add));
-  const failed = done.find((one) => one.status === "rejected");
-  if (failed) throw failed.reason;
+// True when the answer is kept. A page of a hotel's network or of another version is not what was built, wherever a redirect leads.
+async function store(path, answer) {
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", await answer.clone().arrayBuffer()));
+  const isRight = known.get(path) === `sha256-${btoa(String.fromCharCode(...digest))}`;
+  if (isRight) await (await caches.open(own)).put(addressOf(path), direct(answer));
+  return isRight;
 }
 
-async function keepAsked(name) {
-  for (const group of asked[name] ?? []) await keep(FILES[group]);
+// All of the paths or an error; what came stays for the next try. One request at a time leaves the line to the pages.
+async function keep(paths) {
+  const cache = await caches.open(own);
+  for (const path of paths) {
+    const address = addressOf(path);
+    // A page or a worker that downloads a program holds this lock: see loader/download.js.
+    await navigator.locks.request(address, async () => {
+      if (await cache.match(address, { ignoreVary: true })) return;
+      const before = hashed(path) && (await caches.match(address, { ignoreVary: true }));
+      const answer = before || (await fetch(address, { cache: hashed(path) ? "default" : "no-cache", priority: "low" }));
+      if (!(await store(path, answer))) throw new Error(`${path} fails its integrity check`);
+    });
+  }
 }
+
+const pathsOf = (groups) => groups.flatMap((group) => FILES[group].map(([path]) => path));
+
+// The path within the site. What follows a question mark is for the page; some hosts leave the ending of a page out of its address.
+function pathOf(address) {
+  const { origin, pathname } = new URL(address);
+  if (origin !== new URL(scope).origin || !pathname.startsWith(base)) return undefined;
+  const named = pathname.slice(base.length).replace(/(^|\/)$/, "$1index.html");
+  return known.has(`${named}.html`) ? `${named}.html` : named;
+}
+
+const knownOf = (addresses) => addresses.map(pathOf).filter((path) => known.has(path));
 
 async function install() {
-  await keep(FILES.shared);
-  // What could be used without a network still can.
+  await keep(pathsOf(["shared"]));
+  // What could be used without a network still can. The names of programs change, so those go by a part of the name.
   for (const name of await others()) {
-    const cache = await caches.open(name);
-    for (const [wish, groups] of Object.entries(asked)) {
-      const last = FILES[groups.at(-1)].at(-1);
-      if (last && (await cache.match(addressOf(last[0]), { ignoreVary: true }))) await keepAsked(wish);
-    }
+    const kept = (await (await caches.open(name)).keys()).map(({ url }) => url);
+    const has = (part) => kept.some((url) => url.includes(part));
+    const signs = { program: "/switchyard-web-", lab: "/lab/page-", engine: "/switchyard-engine-", script: "_script.wasm" };
+    await keep([...pathsOf(Object.keys(signs).filter((wish) => has(signs[wish])).flatMap((wish) => asked[wish])), ...knownOf(kept)]);
   }
 }
 
@@ -59,18 +75,22 @@ async function activate() {
   await Promise.all(old.filter((name) => !needed.includes(name)).map((name) => caches.delete(name)));
 }
 
-async function answer(path, request) {
+async function answer(path, event) {
+  const { request } = event;
   const found = await (await caches.open(own)).match(addressOf(path), { ignoreVary: true });
   const kept = found || (hashed(path) && (await caches.match(addressOf(path), { ignoreVary: true })));
-  return kept || (request.mode === "navigate" ? fetch(request).catch(unkept) : fetch(request));
+  if (kept) return kept;
+  const fetched = await (request.mode === "navigate" ? fetch(request).catch(unkept) : fetch(request));
+  if (fetched.ok && known.has(path)) event.waitUntil(store(path, fetched.clone()).catch(() => {}));
+  return fetched;
 }
 
 // What a page that was never visited says without a network, in place of the browser's error.
 function unkept() {
   const page = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark"><title>Switchyard</title><style>main { max-width: 36em; margin: 15vh auto; padding: 0 20px; font: 17px/1.6 system-ui, sans-serif; }</style>
-<main><h1>Offline</h1><p>This page is not saved yet. The laboratory and each language are saved at their first visit with a network.</p>
-<p lang="zh-CN">此页面尚未保存。实验室和每种语言的页面，要先联网访问一次，才能离线使用。</p><p><a href="${base}">Switchyard</a></p></main>`;
+<main><h1>Offline</h1><p>This page is not saved yet. A page is saved when it is visited with a network, and the rest of its language after half a minute there.</p>
+<p lang="zh-CN">此页面尚未保存。联网访问过的页面会自动保存；在任一页面停留半分钟，同一语言的其余页面也会保存下来。</p><p><a href="${base}">Switchyard</a></p></main>`;
   return new Response(page, { headers: { "Content-Type": "text/html; charset=utf-8" } });
 }
 
@@ -80,16 +100,14 @@ addEventListener("message", (event) => {
   // Only this site's pages can say so.
   if (event.data === "take over") skipWaiting();
   // Without a network or in the middle of a new version it is for the next time.
-  if (event.data?.keep) event.waitUntil(keepAsked(event.data.keep).catch(() => {}));
+  const wished = pathsOf([event.data?.keep ?? []].flat().flatMap((wish) => asked[wish] ?? []));
+  event.waitUntil(keep([...wished, ...knownOf(event.data?.visited ?? [])]).catch(() => {}));
 });
 addEventListener("fetch", (event) => {
   const { request } = event;
-  const { origin, pathname, search } = new URL(request.url);
-  if (request.method !== "GET" || request.headers.has("range")) return;
-  if (origin !== new URL(scope).origin || !pathname.startsWith(base)) return;
-  // What follows a question mark is for the page. Some hosts leave the ending of a page out of its address.
-  const named = pathname.slice(base.length).replace(/(^|\/)$/, "$1index.html");
-  const path = known.has(`${named}.html`) ? `${named}.html` : named;
-  if (known.has(path) || hashed(path)) return event.respondWith(answer(path, request));
+  const path = pathOf(request.url);
+  if (request.method !== "GET" || request.headers.has("range") || path === undefined) return;
+  if (known.has(path) || hashed(path)) return event.respondWith(answer(path, event));
+  const { pathname, search } = new URL(request.url);
   if (known.has(`${path}/index.html`)) event.respondWith(Response.redirect(`${pathname}/${search}`));
 });

@@ -1,7 +1,6 @@
 // A SCORM 1.2 package: a page of the built site, the programs that its figures run, and a manifest, as a zip file.
 //
 // Files keep their paths, so the addresses within them stay true. The site's files.txt lists them with their digests.
-import { Zip, ZipDeflate } from "../vendor/fflate.js";
 import { manifest } from "./manifest.js";
 import { launchPage, withIndexPages, withoutSite } from "./page.js";
 
@@ -14,8 +13,6 @@ import { launchPage, withIndexPages, withoutSite } from "./page.js";
  */
 
 const site = new URL("../", import.meta.url);
-/** So many bytes are packed before the page may paint again. */
-const SLICE = 1 << 19;
 /** What every package holds besides the program. */
 const ALWAYS = ["embed/index.html", "figure.js", "logo.svg", "module/LICENSE-MIT", "module/LICENSE-APACHE", "scorm/record.js"];
 
@@ -30,27 +27,21 @@ export async function pack(wish, progress) {
   const launch = `learn/${wish.folder}/${wish.lesson}.html`;
   const { page, title, needs, usesLab, usesScript } = launchPage(await (await get(launch)).text(), wish, new URL(launch, site));
   const named = needs.map((address) => address.pathname.slice(site.pathname.length));
-  const interpreter = inGroups("script").filter((path) => usesScript && !path.startsWith("lab/"));
-  const paths = [...new Set([launch, ...named, ...interpreter, ...ALWAYS, ...inGroups("program"), ...(usesLab ? inGroups("lab", "labDoor") : [])])];
+  const interpreter = usesScript ? inGroups("script") : [];
+  const paths = [...new Set([launch, ...named, ...interpreter, ...ALWAYS, ...inGroups("program", "engine"), ...(usesLab ? inGroups("lab", "labDoor") : [])])];
   const key = wish.own ? `own-${checksum(wish.own.exercise)}` : wish.lesson + (wish.whole ? "" : "-exercise");
   const name = `switchyard-${key}-${wish.folder}`;
 
-  /** @type {BlobPart[]} */
-  const parts = [];
-  const zip = new Zip((error, bytes) => {
-    if (error) throw error;
-    parts.push(bytes);
-  });
-  await add(zip, "imsmanifest.xml", manifest({ name, title, launch, paths }));
+  /** @type {[string, string | Uint8Array][]} */
+  const files = [["imsmanifest.xml", manifest({ name, title, launch, paths })]];
   for (const [place, path] of paths.entries()) {
     progress(place + 1, paths.length);
-    await add(zip, path, path === launch ? page : await adapted(path, await get(path)));
+    files.push([path, path === launch ? page : await adapted(path, await get(path))]);
   }
-  zip.end();
-  return new File(parts, `${name}.zip`, { type: "application/zip" });
+  return new File([await zipped(files)], `${name}.zip`, { type: "application/zip" });
 }
 
-/** The files of the site by their paths: see tests/xtask/src/offline.rs. */
+/** The files of the site by their paths: see web/bundle/src/offline.rs. */
 async function siteFiles() {
   const lists = await (await fetched("files.txt")).text();
   const groups = [...lists.matchAll(/^ {2}(\w+): \[\n([^]*?)^ {2}\],$/gm)];
@@ -83,20 +74,16 @@ async function adapted(path, file) {
 }
 
 /**
- * @param {Zip} zip
- * @param {string} path
- * @param {string | Uint8Array} content
+ * @param {[string, string | Uint8Array][]} files
+ * @returns {Promise<Blob>}
  */
-async function add(zip, path, content) {
-  const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
-  const entry = new ZipDeflate(path);
-  zip.add(entry);
-  let at = 0;
-  for (; at + SLICE < bytes.length; at += SLICE) {
-    entry.push(bytes.subarray(at, at + SLICE), false);
-    await new Promise((go) => setTimeout(go));
-  }
-  entry.push(bytes.subarray(at), true);
+function zipped(files) {
+  const worker = new Worker(new URL("zip.js", import.meta.url), { type: "module" });
+  return new Promise((resolve, reject) => {
+    worker.addEventListener("message", ({ data }) => resolve(data));
+    worker.addEventListener("error", ({ message }) => reject(new Error(message ?? "zip.js")));
+    worker.postMessage(files);
+  }).finally(() => worker.terminate());
 }
 
 /** FNV-1a: course systems tell packages apart by their identifiers. @param {string} text */

@@ -1,8 +1,9 @@
 //! The gallery: every built-in scenario and experiment by topic, with a thumbnail, a sentence, its lesson and its reference page.
 //!
-//! It needs no script. Beside it lie what the search reads of it, and the links that playground and laboratory show.
+//! It needs no script. Beside it lie what the search reads of it, and the links and headlines that the programs' pages show.
 
 mod card;
+mod headlines;
 mod related;
 mod thumbnail;
 
@@ -79,6 +80,7 @@ pub fn build(out: &Path) -> Result<()> {
         let out = out.join(Place::Scenarios.folder()).join(folder);
         fs::write(out.join("search.json"), serde_json::to_vec(&found)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
+        fs::write(out.join("headlines.json"), serde_json::to_vec(&headlines::all(lang)?)?)?;
     }
     thumbnail::write_all(&out.join(Place::Scenarios.folder()))
 }

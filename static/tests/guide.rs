@@ -93,9 +93,9 @@ fn every_parameter_of_the_frame_is_named() {
 fn every_order_and_every_message_is_named_with_its_fields() {
     let expected = order("fly", "").unwrap_err();
     let (_, verbs) = expected.split_once("expected ").expect("an unknown order is answered with those there are");
-    let said = [source("../web/src/app/embedding.rs"), source("boot.js")].concat();
+    let said = [source("../web/src/app/embedding.rs"), source("boot.js"), source("loader/start.js")].concat();
     let told = quoted(&said, "(\"event\", \"").union(&quoted(&said, "event: \"")).copied().collect::<BTreeSet<_>>();
-    assert_eq!(told, BTreeSet::from(["error", "event", "height", "ready", "solved"]));
+    assert_eq!(told, BTreeSet::from(["error", "event", "height", "progress", "ready", "solved"]));
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
         for verb in verbs.replace(" or ", ", ").split(", ") {
@@ -107,7 +107,8 @@ fn every_order_and_every_message_is_named_with_its_fields() {
             let message = message.unwrap_or_else(|| panic!("{folder}: {event}"));
             let (_, fields) = message.split_once(&format!("\"{event}\", ")).expect("a message has fields");
             for field in fields.trim_end_matches('}').split(", ") {
-                let there = said.contains(&format!("(\"{field}\",")) || said.contains(&format!(" {field}:"));
+                let there = said.contains(&format!("(\"{field}\","))
+                    || [":", " }"].iter().any(|end| said.contains(&format!(" {field}{end}")));
                 assert!(there, "{folder}: {event} has no {field}");
             }
         }

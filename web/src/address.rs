@@ -3,6 +3,7 @@
 use crate::browser;
 use js_sys::Object;
 use switchyard_picture::embed::Wanted;
+use switchyard_picture::library;
 use switchyard_picture::text::Lang;
 use wasm_bindgen::JsValue;
 use web_sys::{Location, Url, UrlSearchParams};
@@ -114,6 +115,15 @@ pub fn go_to(address: &str) {
 
 fn location() -> Option<Location> {
     Some(browser::window()?.location())
+}
+
+/// Fetches the interpreter if what the address asks for has a script, so that opening it blocks nothing.
+pub async fn prepare() {
+    switchyard_interpreter::ready_for(|| match is_embedded() {
+        true => drop(wanted().map(|wanted| wanted.has_script())),
+        false => [Some(fragment()), exercise()].iter().flatten().for_each(|text| library::skim(text)),
+    })
+    .await;
 }
 
 /// True when this page is a figure in another.

@@ -7,6 +7,7 @@ mod cluster;
 mod columns;
 mod database;
 mod embedding;
+mod files;
 mod jobs;
 mod keeping;
 mod knob;
@@ -41,17 +42,18 @@ use crate::sheets::palette::Palette;
 use crate::sheets::saved::Saved;
 use crate::sheets::stops::Stops;
 use crate::shell::announcer::Announcer;
+use crate::shell::files::{carries, open_dropped};
 use crate::shell::headline::headline;
+use crate::shell::keyboard;
 use crate::shell::offer::offer;
 use crate::shell::peek::Peek;
 use crate::shell::topbar::top_bar;
 use crate::shell::transport::transport;
-use crate::shell::{files, keyboard};
 use crate::stage::paint::Painter;
 use crate::stage::picture::PicturePainter;
 use crate::stage::stage;
 use crate::state::action::Situation;
-use crate::state::columns::Request as ColumnsRequest;
+use crate::state::columns::{Mapping, Request as ColumnsRequest};
 use crate::state::tiles::Tiles;
 use crate::state::{Banner, Command, Layout, Mode, Pane, Scene, Sheet, Subject, Ui};
 use crate::widgets::field::field_link;
@@ -68,6 +70,7 @@ use std::rc::Rc;
 use switchyard::clock::Duration;
 use switchyard_picture::embed::talk::Order;
 use switchyard_picture::frame::{Frame, Side};
+use switchyard_picture::library::Opened;
 use switchyard_picture::player::Player;
 use switchyard_picture::text::{Lang, Text, pseudo};
 use switchyard_picture::theme::Theme;
@@ -101,6 +104,10 @@ pub enum Msg {
     Hidden(bool),
     /// The user changed the fragment of the address.
     Readdressed,
+    /// The page is about to be loaded again, for a new version.
+    Reloading,
+    /// The file of this name was read; with the table whose columns can be chosen, if it is one.
+    Opened(String, Box<Opened>, Option<Mapping>),
     /// The address bar should say where we are.
     Address,
     /// The browser should keep where we are.
@@ -161,6 +168,8 @@ pub struct App {
     forget: Option<Timeout>,
     /// The worker that sweeps, while one does.
     background: Option<Background>,
+    /// The name of the file that is being read. Whatever begins meanwhile goes before it.
+    reading: Option<String>,
     announcer: Announcer,
     embedding: Embedding,
     /// True when something was done to the run from the inspector: what had the focus there may be gone.
@@ -212,6 +221,7 @@ impl Component for App {
             written: address::fragment(),
             forget: None,
             background: None,
+            reading: None,
             announcer: Announcer::default(),
             embedding,
             refocus: false,
@@ -256,6 +266,13 @@ impl Component for App {
                 }
                 return false;
             }
+            Msg::Reloading => {
+                // A run too long for a link is kept, and offered afterwards.
+                let _ = self.write_address();
+                self.keep(cx);
+                return false;
+            }
+            Msg::Opened(name, opened, mapping) => self.begin_file(cx, &name, *opened, mapping),
             Msg::Keep => {
                 self.keep(cx);
                 return false;
@@ -491,7 +508,6 @@ impl App {
     }
 
     /// Draws the picture between two drawings of the page, in at most half of the time.
-    #[inline(never)]
     fn move_picture(&mut self) {
         let began = browser::now_ms();
         if let Some(document) = browser::document().filter(|_| !browser::motion_is_unwelcome()) {
@@ -574,8 +590,15 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
         link.send_message(Msg::Hidden(shown.hidden()));
     });
     let link = cx.link().clone();
-    let address = EventListener::new(&window, "hashchange", move |_| link.send_message(Msg::Readdressed));
-    let mut all = vec![keys, hiding, address];
+    let address = EventListener::new(&window, "hashchange", move |_| {
+        link.send_future(async {
+            address::prepare().await;
+            Msg::Readdressed
+        });
+    });
+    let link = cx.link().clone();
+    let leaving = EventListener::new(&window, "switchyard-reload", move |_| link.send_message(Msg::Reloading));
+    let mut all = vec![keys, hiding, address, leaving];
     all.extend(embedded.then(|| embedding::listener(cx)).flatten());
     all
 }
@@ -585,7 +608,7 @@ fn hover(scene: &Scene, over: bool) -> Callback<DragEvent> {
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
         // Leaving a part of the page for another part of it is not leaving.
-        let over = over && files::carries(&event) || !over && event.related_target().is_some() && dropping;
+        let over = over && carries(&event) || !over && event.related_target().is_some() && dropping;
         if over != dropping {
             emit.emit(Command::Hover(over));
         }
@@ -597,7 +620,7 @@ fn drop_file(scene: &Scene) -> Callback<DragEvent> {
     Callback::from(move |event: DragEvent| {
         event.prevent_default();
         emit.emit(Command::Hover(false));
-        files::open_dropped(&event, emit.clone());
+        open_dropped(&event, emit.clone());
     })
 }
 
@@ -610,7 +633,6 @@ fn banner(scene: &Scene) -> Html {
     scene.ui.banner.as_ref().map(|banner| across(scene, banner)).unwrap_or_default()
 }
 
-#[inline(never)]
 fn across(scene: &Scene, banner: &Banner) -> Html {
     html! {
         <div class={classes!("banner", banner.calm.then_some("calm"))} role={if banner.calm { "status" } else { "alert" }} data-testid="banner">

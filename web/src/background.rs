@@ -1,27 +1,24 @@
-//! The background worker, for slow or rare work: sweeps, figures and data for files. Its requests, its replies, and both ends
-//! of the channel.
+//! The page's end of the background worker, for slow or rare work: sweeps, figures, data for files, and the readers of files.
 //!
-//! The worker is a program of its own with the simulation in it (`src/worker.rs`), and is fetched when it is first needed.
-//! Both ends speak JSON texts, which the core reads anyway. Questions about a cluster with their files, their answers and
-//! all that is written travel in arrays instead: they may be longer than the core's texts. A worker does one job after the other, and is
-//! ended at any moment: so there is nothing to be tidied up, and cancelling never waits.
+//! The worker is the program in `web/engine`, and is fetched when it is first needed; [`switchyard_picture::worker`] has the
+//! messages. A worker does one job after the other, and is ended at any moment: so there is nothing to be tidied up, and
+//! cancelling never waits.
 
-pub mod cluster;
+pub use switchyard_picture::worker::{Job, News, cluster};
 
 use cluster::Question;
-use js_sys::Array;
-use serde::{Deserialize, Serialize};
+use js_sys::{Array, Promise, Uint8Array};
 use std::rc::Rc;
-use switchyard::clock::Time;
-use switchyard::race::{self, Curves, Setting};
+use switchyard::import::table::ColumnMap;
+use switchyard::race::{self, Curves};
 use switchyard::scenario::{Scenario, from_text};
 use switchyard_browser::Worker;
+use switchyard_picture::library::{self, Opened, Refusal};
 use switchyard_picture::race::{Choice, settings};
-use switchyard_picture::still::Order;
-use wasm_bindgen::closure::Closure;
+use switchyard_picture::worker::{NAME, Request, file};
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::spawn_local;
-use web_sys::{DedicatedWorkerGlobalScope, File, MessageEvent};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::File;
 use yew::Callback;
 
 /// What a sweep would do: the loads between two, and how often each is run.
@@ -51,6 +48,19 @@ impl Plan {
     pub fn loads(&self) -> Result<Vec<f64>, String> {
         race::loads_between(self.low, self.high, self.points)
     }
+
+    /// The sweep of these lanes through this scenario.
+    ///
+    /// # Errors
+    /// What is wrong with the plan, in words.
+    pub fn job(&self, scenario: Scenario, choices: &[Choice]) -> Result<Job, String> {
+        Ok(Job::Sweep {
+            scenario: Box::new(scenario),
+            settings: settings(choices),
+            rhos: self.loads()?,
+            seeds: self.seeds,
+        })
+    }
 }
 
 /// How far a sweep is.
@@ -78,61 +88,6 @@ impl Sweep {
     }
 }
 
-/// What is asked of the worker.
-#[derive(Serialize, Deserialize)]
-pub enum Job {
-    /// The figures of lanes at rising load.
-    Sweep {
-        /// What is run.
-        scenario: Box<Scenario>,
-        /// The lanes.
-        settings: Vec<Setting>,
-        /// The loads.
-        rhos: Vec<f64>,
-        /// How often each.
-        seeds: u32,
-    },
-    /// Something that leaves the page as a file.
-    Write(Order),
-    /// The frames of a clip, each told as [`News::Written`].
-    Frames {
-        /// The figure.
-        order: Order,
-        /// The moments, in microseconds.
-        moments: Vec<u64>,
-    },
-}
-
-impl Job {
-    /// The sweep of these lanes through this scenario.
-    ///
-    /// # Errors
-    /// What is wrong with the plan, in words.
-    pub fn new(scenario: Scenario, choices: &[Choice], plan: &Plan) -> Result<Self, String> {
-        Ok(Self::Sweep {
-            scenario: Box::new(scenario),
-            settings: settings(choices),
-            rhos: plan.loads()?,
-            seeds: plan.seeds,
-        })
-    }
-}
-
-/// What the worker tells.
-#[derive(Serialize, Deserialize)]
-pub enum News {
-    /// It is there, and takes a job.
-    Ready,
-    /// So much is done, 0 to 1.
-    Progress(f64, Curves),
-    /// All is done.
-    Done(Curves),
-    /// This was to be written, or is the answer about a cluster.
-    Written(String),
-    /// It came to nothing.
-    Failed(String),
-}
-
 /// The page's end: a worker with its jobs. It ends when this is dropped.
 pub struct Background(Worker);
 
@@ -154,7 +109,7 @@ impl Background {
             Some(Ok(news)) => heard.emit(news),
             Some(Err(error)) => heard.emit(News::Failed(error.to_string())),
         };
-        Worker::start(on_message, move |message| failed.emit(News::Failed(message))).map(Self)
+        Worker::start(NAME, on_message, move |message| failed.emit(News::Failed(message))).map(Self)
     }
 
     /// Asks the worker in `place`, which is started when it is not there yet.
@@ -186,103 +141,51 @@ impl Background {
         files: &[File],
         tell: &Callback<News>,
     ) -> Result<(), String> {
-        let question = JsValue::from(serde_json::to_string(question).map_err(|error| error.to_string())?);
-        let message: Array = [question].into_iter().chain(files.iter().map(JsValue::from)).collect();
         match place {
             Some(there) => there,
             None => place.insert(Self::new(tell)?),
         }
-        .0
-        .post(message.into())
+        .request(&Request::Cluster(question.clone()), files.iter().map(JsValue::from))
+    }
+
+    fn request(&self, request: &Request, attached: impl IntoIterator<Item = JsValue>) -> Result<(), String> {
+        let request = JsValue::from(serde_json::to_string(request).map_err(|error| error.to_string())?);
+        self.0.post([request].into_iter().chain(attached).collect::<Array>().into())
     }
 }
 
-/// Steps between two looks at the clock.
-const STEPS: u64 = 20_000;
-/// How often the worker tells how far it is, in milliseconds.
-const TELL_EVERY_MS: f64 = 80.0;
-
-/// The worker's end: takes jobs and does them.
-pub fn serve() {
-    std::panic::set_hook(Box::new(|info| tell(&News::Failed(info.to_string()))));
-    let on_message = Closure::<dyn FnMut(MessageEvent)>::new(|event: MessageEvent| {
-        let Some(text) = event.data().as_string() else { return spawn_local(answer(event.data().unchecked_into())) };
-        let outcome = from_text(&text).map_err(|error| error.to_string()).and_then(work);
-        match outcome.unwrap_or_else(News::Failed) {
-            News::Written(text) => post(&Array::of1(&text.into())),
-            news => tell(&news),
-        }
+/// Reads a file of any format. A worker is fetched only for one that [`library::open_light`] leaves to it.
+///
+/// # Errors
+/// What is wrong with the file, or with the worker.
+pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
+    if let Some(opened) = library::open_light(name, bytes, columns) {
+        return opened;
+    }
+    let mut settle = None;
+    let reply = Promise::new(&mut |resolve, reject| settle = Some((resolve, reject)));
+    let (resolve, reject) = settle.expect("a promise calls its executor at once");
+    let tell = Callback::from(move |news| match news {
+        News::Written(text) => drop(resolve.call1(&JsValue::NULL, &text.into())),
+        News::Failed(why) => drop(reject.call1(&JsValue::NULL, &why.into())),
+        News::Ready | News::Progress(..) | News::Done(_) => {}
     });
-    if let Some(scope) = scope() {
-        scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-    }
-    // The worker lives as long as its scope.
-    on_message.forget();
-    tell(&News::Ready);
-}
-
-fn scope() -> Option<DedicatedWorkerGlobalScope> {
-    js_sys::global().dyn_into().ok()
-}
-
-fn tell(news: &News) {
-    post(&serde_json::to_string(news).unwrap_or_default().into());
-}
-
-fn post(message: &JsValue) {
-    if let Some(scope) = scope() {
-        // A worker that is being terminated has no listener.
-        let _ = scope.post_message(message);
-    }
-}
-
-/// Answers a question about a cluster, which files may follow.
-async fn answer(message: Array) {
-    let files = message.iter().skip(1).map(JsCast::unchecked_into).collect();
-    match cluster::reply(&message.get(0).as_string().unwrap_or_default(), files).await {
-        Ok(answer) => post(&Array::of1(&answer.into())),
-        Err(why) => tell(&News::Failed(why)),
-    }
-}
-
-/// Does a job.
-fn work(job: Job) -> Result<News, String> {
-    match job {
-        Job::Sweep { scenario, settings, rhos, seeds } => sweep(&scenario, &settings, rhos, seeds).map(News::Done),
-        Job::Write(order) => order.fill().map(News::Written),
-        Job::Frames { order, moments } => {
-            order.frames(moments.into_iter().map(Time))?.for_each(|frame| post(&Array::of1(&frame.into())));
-            Ok(News::Ready)
-        }
-    }
-}
-
-/// Sweeps, and tells now and then how far it is.
-fn sweep(scenario: &Scenario, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Curves, String> {
-    let sweep = race::Sweep::new(scenario, settings, rhos, seeds);
-    let mut sweep = sweep.map_err(|refused| refused.to_string())?;
-    let mut told = js_sys::Date::now();
-    while !sweep.advance(STEPS).map_err(|refused| refused.to_string())? {
-        let now = js_sys::Date::now();
-        if now - told > TELL_EVERY_MS {
-            told = now;
-            tell(&News::Progress(sweep.progress(), sweep.curves()));
-        }
-    }
-    Ok(sweep.curves())
+    let worker = Background::new(&tell)?;
+    worker.request(&Request::Open(name.to_owned(), columns.cloned()), [Uint8Array::from(bytes).into()])?;
+    let text = |value: JsValue| value.as_string().unwrap_or_default();
+    file::decode(&JsFuture::from(reply).await.map(text).map_err(|why| Refusal::from(text(why)))?)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_picture::library;
 
     #[test]
     fn a_job_and_its_curves_survive_the_line() {
         let scenario = library::builtin(0).unwrap();
         let own = Choice::of(&scenario);
         let plan = Plan { low: 0.2, high: 0.4, points: 2, seeds: 1 };
-        let job = Job::new(scenario.clone(), &[own.clone(), own], &plan).unwrap();
+        let job = plan.job(scenario.clone(), &[own.clone(), own]).unwrap();
         let Job::Sweep { settings: asked, .. } = &job else { panic!("no sweep") };
         let asked = asked.clone();
         let Job::Sweep { scenario: read, settings, rhos, seeds } =

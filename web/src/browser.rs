@@ -1,10 +1,9 @@
 //! The browser's interfaces: those of [`switchyard_browser`], and those that only the playground needs. Everything fails softly.
 
-pub mod read;
 pub mod save;
 
 pub use switchyard_browser::{
-    Resizing, copy, document, focus_first, forget, is_dark, motion_is_unwelcome, root, store, stored, window,
+    Resizing, copy, document, focus_first, forget, is_dark, motion_is_unwelcome, read, root, store, stored, window,
 };
 
 use gloo_timers::callback::Timeout;

@@ -6,13 +6,9 @@
 //! drawn by [`stage::paint`]. A paused page writes nothing. Words, layouts and stills need no browser, and are
 //! in [`switchyard_picture`].
 //!
-//! Code splitting is by function: what a first view runs is loaded at once, everything else lazily. Constants go
-//! with the code that names them, a table as a whole: so the catalogue of texts has sections. A first view formats no float
-//! with `{}`, which would bring 6 kB; [`switchyard_picture::numbers`] does without.
-//!
 //! # The map
 //!
-//! A layer uses only those before it, and the modules within a layer form no cycle; `tests/layers.rs` holds both.
+//! A layer uses only those before it, and the modules within a layer form no cycle; `tests/tests/layers.rs` holds both.
 //!
 //! | layer | what it is |
 //! | --- | --- |
@@ -46,12 +42,13 @@ pub mod modes;
 pub mod app;
 
 /// Mounts the playground in the document.
-pub fn start() {
+pub async fn start() {
     // `boot.js` has said that this browser is too old.
     if browser::root().is_some_and(|root| root.has_attribute("data-old")) {
         return;
     }
     yew::set_custom_panic_hook(Box::new(crash_box::show));
+    address::prepare().await;
     let place = browser::document().and_then(|document| document.get_element_by_id("playground"));
     match place {
         Some(place) => yew::Renderer::<app::App>::with_root(place).render(),

@@ -2,5 +2,5 @@
 
 fn main() {
     switchyard_interpreter::install(switchyard_interpreter::beside_worker);
-    switchyard_web::start();
+    wasm_bindgen_futures::spawn_local(switchyard_web::start());
 }

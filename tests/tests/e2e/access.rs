@@ -4,16 +4,14 @@ use crate::harness::{Page, few, visit};
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
-use std::{fs, sync::Mutex};
+use std::fs;
 use xtask::{scope::needed, tools};
-
-/// Held while axe-core is fetched, which happens once.
-static FETCH: Mutex<()> = Mutex::new(());
 
 /// Scenarios that between them have every panel.
 const SCENARIOS: [&str; 4] = ["playground", "start-order", "graph-heft", "kube-funnel"];
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn axe_finds_nothing_in_light_and_english() -> Result<()> {
     nothing_is_found("axe_in_light", "light", false).await
 }
@@ -79,11 +77,7 @@ async fn nothing_is_found(name: &str, theme: &str, chinese: bool) -> Result<()> 
 
 /// The text of axe-core; nothing where it cannot be had.
 pub fn axe() -> Result<Option<String>> {
-    let found = {
-        let _one_at_a_time = FETCH.lock();
-        tools::axe()?
-    };
-    let Some(axe) = needed("axe-core", found) else { return Ok(None) };
+    let Some(axe) = needed("axe-core", tools::node_file("axe-core/axe.min.js")?) else { return Ok(None) };
     fs::read_to_string(&axe).map(Some).with_context(|| format!("cannot read {}", axe.display()))
 }
 

@@ -5,6 +5,7 @@ use crate::resilience::{is_accessible, open_at};
 use anyhow::Result;
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
     visit("jobs_show_their_stages", async |page| {
         page.as_a_newcomer_to_the_cluster().await?;

@@ -94,6 +94,7 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn everything_is_undone_and_done_again() -> Result<()> {
     visit("everything_is_undone_and_done_again", async |page| {
         page.open_and_pause().await?;
@@ -151,6 +152,7 @@ async fn everything_is_undone_and_done_again() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_stop_pauses_at_exactly_the_event() -> Result<()> {
     visit("a_stop_pauses_at_exactly_the_event", async |page| {
         page.open_and_pause().await?;

@@ -49,6 +49,7 @@ async fn plays(page: &Page, ending: &str, seconds: u32) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_clip_is_cancelled_or_saved_and_plays() -> Result<()> {
     visit("clip", async |page| {
         open(page, 30).await?;

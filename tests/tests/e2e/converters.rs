@@ -96,7 +96,7 @@ async fn edited(page: &Page, packages: &Path, html: &str) -> Result<String> {
 async fn a_snippet_lives_after_converters_and_editors() -> Result<()> {
     visit("a_snippet_lives_after_converters", async |page| {
         let text = lesson(&page.address)?;
-        let packages = needed("npm", tools::converters()?);
+        let packages = needed("npm", tools::node_modules()?.and_then(|modules| Some(modules.parent()?.to_owned())));
         let mut outputs = outputs(&text, packages.as_deref())?;
         if let Some(packages) = &packages {
             let (_, block) = text.split_once("\n\n<div").context("the snippet is a block")?;

@@ -40,6 +40,7 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
     visit("a_sweep_is_shown_with_its_intervals_and_its_winner", async |page| {
         let estimate = |setting, mean: f64, difference: [_; 3], wins| {

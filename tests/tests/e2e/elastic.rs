@@ -5,6 +5,7 @@ use crate::resilience::{is_accessible, open_at};
 use anyhow::{Result, ensure};
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn node_pools_have_their_charts_and_their_frontier() -> Result<()> {
     visit("node_pools", async |page| {
         open_at(page, "node-pools", 600).await?;

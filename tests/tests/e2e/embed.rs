@@ -89,6 +89,7 @@ async fn a_page_of_another_origin_shows_a_figure_steers_it_and_hears_of_it() -> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_frame_takes_the_same_as_parameters_and_says_how_high_it_wants_to_be() -> Result<()> {
     visit("a_frame_takes_the_same_as_parameters", async |page| {
         let frame = format!("{}embed/?scenario=three-nodes-fcfs&views=gantt&controls=no&theme=dark&language=zh", page.address);
@@ -116,6 +117,7 @@ async fn a_frame_takes_the_same_as_parameters_and_says_how_high_it_wants_to_be()
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn where_frames_are_forbidden_the_still_picture_stays_and_says_why() -> Result<()> {
     visit("where_frames_are_forbidden", async |page| {
         let policy = "<meta http-equiv=\"Content-Security-Policy\" content=\"frame-src 'none'\">";
@@ -138,6 +140,7 @@ async fn where_frames_are_forbidden_the_still_picture_stays_and_says_why() -> Re
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn an_old_browser_gets_a_sentence_and_the_still_picture() -> Result<()> {
     visit("an_old_browser", async |page| {
         // As a browser before the styles that the pages need.

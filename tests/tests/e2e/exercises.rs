@@ -209,6 +209,7 @@ async fn all(place: Place) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn every_exercise_is_solved_by_pointers_in_its_lesson() -> Result<()> {
     all(Place::Lesson).await
 }

@@ -37,6 +37,7 @@ const BAD: &[(&str, [&str; 3])] = &[
 ];
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> Result<()> {
     visit("a_setting_without_effect_is_named", async |page| {
         const NOTE: [&str; 2] = ["policies.place", "backfilling chooses the node"];
@@ -55,6 +56,7 @@ async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_bad_text_is_refused_at_its_place_while_the_run_goes_on() -> Result<()> {
     visit("a_bad_text_is_refused_at_its_place", async |page| {
         page.open("").await?;
@@ -159,6 +161,7 @@ async fn a_dropped_file_is_opened() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_reader_says_which_heading_is_which() -> Result<()> {
     visit("the_reader_says_which_heading_is_which", async |page| {
         page.open("").await?;

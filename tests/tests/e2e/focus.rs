@@ -9,6 +9,7 @@ use crate::harness::{Page, visit};
 const STOPS: usize = 80;
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn arrows_go_from_bar_to_bar() -> Result<()> {
     visit("arrows_go_from_bar_to_bar", async |page| {
         page.open_and_pause().await?;

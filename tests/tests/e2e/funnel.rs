@@ -17,6 +17,7 @@ async fn texts(page: &Page, selector: &str) -> Result<Vec<String>> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_container_says_why_it_is_where_it_is_and_another_why_it_waits() -> Result<()> {
     visit("a_container_says_why_it_is_where_it_is", async |page| {
         page.open_and_pause().await?;

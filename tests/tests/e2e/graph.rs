@@ -30,6 +30,7 @@ async fn state(page: &Page, name: &str) -> Result<Option<String>> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
     visit("a_graph_lights_up", async |page| {
         page.open_and_pause().await?;

@@ -14,7 +14,7 @@ use anyhow::{Context, Result, bail, ensure};
 use fantoccini::{Client, wd::WebDriverCompatibleCommand};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
-use xtask::{scope::is_all, server::Server, site, sizes};
+use xtask::{files::files, scope::is_all, server::Server, site};
 
 use crate::browsers::Borrowed;
 
@@ -274,7 +274,7 @@ pub fn copy_under(dist: &Path, name: &str, base: &str) -> Result<PathBuf> {
     if folder.is_dir() {
         fs::remove_dir_all(&folder)?;
     }
-    for file in sizes::files(dist)? {
+    for file in files(dist)? {
         let copy = inner.join(file.strip_prefix(dist)?);
         fs::create_dir_all(copy.parent().context("a file is in a folder")?)?;
         fs::copy(&file, copy)?;

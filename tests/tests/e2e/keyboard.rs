@@ -49,6 +49,7 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
     visit("arrows_go_from_node_to_node", async |page| {
         page.open("").await?;

@@ -77,6 +77,7 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Result<()> {
     visit("lab_history", async |page| {
         open(page, "").await?;
@@ -112,6 +113,7 @@ async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Res
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
     visit("lab_pages", async |page| {
         // A page has 80 events at any width.
@@ -137,6 +139,7 @@ async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_counterexample() -> Result<()> {
     visit("lab_hunt", async |page| {
         open(page, "#lock-with-fencing").await?;
@@ -174,6 +177,7 @@ async fn a_hunt_blocks_no_frame_can_be_cancelled_and_shows_its_counterexample() 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_explorer_counts_states_and_its_counterexample_opens_as_a_run() -> Result<()> {
     visit("lab_explore", async |page| {
         open(page, "#two-phase-commit").await?;

@@ -15,6 +15,7 @@ async fn media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_first_page_reads_without_a_script() -> Result<()> {
     visit_under("first_page_unscripted", "switchyard/", async |page| {
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
@@ -60,6 +61,7 @@ async fn the_hero_comes_alive_where_there_is_room_and_no_wish_for_calm() -> Resu
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn links_of_old_and_the_readers_language_lead_on() -> Result<()> {
     visit_under("first_page_leads", "switchyard/", async |page| {
         let here = async |expected: &str| {

@@ -53,6 +53,7 @@ pub async fn leader(page: &Page, not: Option<&Seat>) -> Result<Seat> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Result<()> {
     visit("the_leader_is_crashed", async |page| {
         page.open_calm().await?;

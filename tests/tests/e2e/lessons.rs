@@ -52,6 +52,7 @@ async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
     visit("lessons_fit", async |page| {
         reader(page, "light", "reduce").await?;
@@ -71,6 +72,7 @@ async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_first_figure_plays_by_itself_unless_motion_is_unwelcome() -> Result<()> {
     visit("lesson_opens", async |page| {
         page.virtual_clock(100).await?;
@@ -115,6 +117,7 @@ async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
     visit("lesson_runs_on", async |page| {
         page.virtual_clock(100).await?;

@@ -14,7 +14,7 @@ use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, lab::Subject, link};
 use switchyard_picture::embed::Wanted;
 use url::Url;
-use xtask::{site, sizes};
+use xtask::{files::files, site};
 
 use crate::harness::{root, scratch};
 use said::{Said, Use};
@@ -28,7 +28,7 @@ struct Site(BTreeMap<String, Said>);
 impl Site {
     fn read(folder: &Path) -> Result<Self> {
         let mut all = BTreeMap::new();
-        for file in sizes::files(folder)? {
+        for file in files(folder)? {
             if file.starts_with(folder.join(site::SHOTS)) {
                 continue;
             }

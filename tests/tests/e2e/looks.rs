@@ -11,6 +11,7 @@ use crate::{
 const SIZES: [(u32, u32); 6] = [(1440, 900), (1280, 720), (1024, 768), (768, 1024), (390, 844), (320, 640)];
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn nothing_scrolls_sideways_in_light() -> Result<()> {
     visit("nothing_scrolls_sideways_in_light", async |page| every_size(page, "light").await).await
 }
@@ -22,6 +23,7 @@ async fn nothing_scrolls_sideways_in_dark() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_division_that_was_chosen_is_there_at_the_first_paint() -> Result<()> {
     visit("division_at_the_first_paint", async |page| {
         // A frame may come before the parser has reached the page's parts.

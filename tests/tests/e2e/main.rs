@@ -1,5 +1,5 @@
 //! The built site in a real browser, as a reader meets it. `cargo xtask test` builds the site and runs this; alone:
-//! `cargo xtask build`, then `cargo test -p switchyard-tests --features e2e --test e2e`.
+//! `cargo xtask build --debug`, then `cargo test --test e2e`.
 //!
 //! Every test has a tab and an origin of its own. It waits for what it expects instead of sleeping, and fails with an error
 //! instead of a panic, so that the page at that moment is left as a picture in `target/e2e/`.
@@ -7,7 +7,7 @@
 //! The page's time passes while a test acts, and on a busy machine a test is slow. So a test that depends on a moment opens a
 //! link to it (`open_at`), takes a scenario in which nothing intervenes (`open_calm`), or holds the clock (`virtual_clock`).
 //!
-//! By default the paths of a reader run, each feature at least once. `cargo xtask test --all` adds the tests that are marked
+//! By default a reader's main paths run. `cargo xtask test --all` takes the published build, and adds the tests that are marked
 //! `#[ignore = "with --all"]`, and every width, theme and page of which `few` otherwise takes a sample.
 
 mod browsers;
@@ -19,7 +19,7 @@ mod pictures;
 mod present;
 mod jobs;
 mod opening;
-mod parts;
+mod loading;
 mod crash;
 mod leader;
 mod plane;

@@ -53,6 +53,7 @@ async fn an_exercise_made_by_clicks_is_solved_from_its_link_and_counts_in_the_cl
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_prediction_is_asked_at_the_moment_on_the_screen_and_answered_by_the_run() -> Result<()> {
     visit("maker_prediction", async |page| {
         page.open_at("leader-crash", Time(5_000_000)).await?;
@@ -64,6 +65,7 @@ async fn a_prediction_is_asked_at_the_moment_on_the_screen_and_answered_by_the_r
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_figure_takes_an_exercise_from_the_address_of_its_file() -> Result<()> {
     let file = "task: Fill the queue.\nscenario: single-queue\nset: [until=60s]\nmay: [pause]\ninputs_max: 1\nreach: [queue of server >= 10]";
     visit("maker_file", async |page| {

@@ -9,7 +9,8 @@ use std::{
 };
 use switchyard::script::{Role, Script};
 use switchyard::{builtin, clock::Time, trace::Fingerprint, world::World};
-use xtask::{module::FOLDER, scope::needed, site, step::on_path, tools};
+use switchyard_bundle::module::FOLDER;
+use xtask::{scope::needed, site, step::on_path, tools};
 
 use crate::access::{axe, look};
 use crate::harness::{Background, Page, free_port, root, scratch, visit_at, visit_under};
@@ -56,6 +57,7 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
 
 /// The interpreter is another wasm program there, which is fetched for the first script.
 #[tokio::test]
+#[ignore = "with --all"]
 async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
     switchyard_script::install();
     visit_under("module_scripts", "switchyard/", async |page| {
@@ -145,6 +147,7 @@ const THROWN: [(&str, &str); 9] = [
 ];
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_session_goes_to_and_fro_and_says_what_is_wrong() -> Result<()> {
     visit_under("module_session", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
@@ -176,6 +179,7 @@ async fn a_session_goes_to_and_fro_and_says_what_is_wrong() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_example_page_crashes_the_leader_and_tells_the_election() -> Result<()> {
     visit_under("module_example", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
@@ -260,6 +264,7 @@ fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
 
 /// The same run in Node, read from beside the script, and with the bytes given.
 #[test]
+#[ignore = "with --all"]
 fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
     let expected = fs::read_to_string(root()?.join("tests/golden/fingerprints.txt"))?;
     let expected =
@@ -281,7 +286,9 @@ fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
-    let Some((vite, npm)) = needed("Vite", tools::vite()?.zip(on_path("npm"))) else { return Ok(()) };
+    let Some((vite, npm)) = needed("Vite", tools::node_file("vite/bin/vite.js")?.zip(on_path("npm"))) else {
+        return Ok(());
+    };
     let project = scratch()?.join("vite");
     if project.is_dir() {
         fs::remove_dir_all(&project)?;
@@ -326,7 +333,7 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
 #[test]
 #[ignore = "with --all"]
 fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result<()> {
-    let Some(compiler) = needed("TypeScript", tools::typescript()?) else { return Ok(()) };
+    let Some(compiler) = needed("TypeScript", tools::node_file(tools::TYPESCRIPT)?) else { return Ok(()) };
     let shapes = root()?.join("tests/tests/e2e/module/shapes.mjs");
     let entry = folder()?.join("node.js");
     let Some(source) = node(&folder()?, &[&shapes.to_string_lossy(), &entry.to_string_lossy()])? else { return Ok(()) };

@@ -4,8 +4,9 @@ use std::{fs, path::PathBuf, time::Duration};
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
+use switchyard_bundle::offline;
 use tokio::time::sleep;
-use xtask::{offline, server::Server, site};
+use xtask::{server::Server, site};
 
 use crate::harness::{Page, copy_under, root, visit_at};
 
@@ -13,7 +14,7 @@ const BASE: &str = "switchyard/";
 /// How many files each kept version has, and whether what the tests read is among them.
 const KEPT: &str = "const done = arguments[0]; (async () => {
   const counts = [];
-  for (const name of await caches.keys()) {
+  for (const name of (await caches.keys()).filter((name) => name.startsWith('switchyard '))) {
     const kept = (await (await caches.open(name)).keys()).map((one) => one.url);
     const read = ['play/index.html', 'learn/en/queues.html', 'learn/en/search.json', 'learn/en/once.html'];
     counts.push([kept.length, read.every((path) => kept.some((url) => url.endsWith(path)))]);
@@ -60,10 +61,11 @@ async fn versions(page: &Page) -> Result<Vec<(usize, bool)>> {
     Ok(serde_json::from_value(page.client.execute_async(KEPT, Vec::new()).await?)?)
 }
 
-/// Waits until the browser has all of one version, and nothing more comes.
+/// Asks for the whole site as installing it does, and waits until the browser has all of one version and nothing more comes.
 async fn kept(page: &Page) -> Result<usize> {
     let mut before = 0;
     page.until("the site in the browser", async || {
+        page.ask::<()>("dispatchEvent(new Event('appinstalled'))", Vec::new()).await?;
         let counts = versions(page).await?;
         sleep(Duration::from_millis(700)).await;
         let count = counts.last().filter(|(_, read)| *read && counts.len() == 1).map_or(0, |(count, _)| *count);
@@ -74,12 +76,12 @@ async fn kept(page: &Page) -> Result<usize> {
 }
 
 /// What the offer says, when there is one.
-async fn offered(page: &Page) -> Result<Option<String>> {
+pub async fn offered(page: &Page) -> Result<Option<String>> {
     let script = "return document.querySelector('.new-version:not([hidden])')?.shadowRoot.querySelector('span').textContent ?? null";
     page.ask(script, Vec::new()).await
 }
 
-async fn press(page: &Page, button: usize) -> Result<()> {
+pub async fn press(page: &Page, button: usize) -> Result<()> {
     let script = "document.querySelector('.new-version').shadowRoot.querySelectorAll('button')[arguments[0]].click()";
     page.client.execute(script, vec![json!(button)]).await?;
     Ok(())
@@ -90,6 +92,50 @@ async fn title(page: &Page) -> Result<String> {
 }
 
 #[tokio::test]
+async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -> Result<()> {
+    let host = Host::of_the_site("visited")?;
+    visit_at("offline_visited", host.address(), async |page| {
+        // The rest of the site would come after a long timer.
+        page.before_pages(
+            "const set = setTimeout; setTimeout = (run, ms, ...rest) => ms >= 30_000 ? 0 : set(run, ms, ...rest)",
+        )
+        .await?;
+        let has = async |path: &str| {
+            let script = "return caches.match(arguments[0]).then(Boolean)";
+            let is_kept = async || page.ask::<bool>(script, vec![json!(format!("{}{path}", page.address))]).await;
+            page.until(path, async || Ok(is_kept().await?.then_some(()))).await
+        };
+        page.open("").await?;
+        has("play/index.html").await?;
+        page.load("learn/en/queues.html").await?;
+        has("learn/en/queues.html").await?;
+        let counts = versions(page).await?;
+        ensure!(counts.len() == 1 && counts[0].0 < 50, "{counts:?} files are kept");
+        drop(host);
+        page.open("").await?;
+        page.load("learn/en/queues.html").await?;
+        ensure!(title(page).await? != "Offline");
+        page.load("learn/en/once.html").await?;
+        ensure!(title(page).await? == "Offline");
+        page.complaints().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn an_idle_page_has_the_rest_of_its_language_kept() -> Result<()> {
+    let host = Host::of_the_site("idle")?;
+    visit_at("offline_idle", host.address(), async |page| {
+        page.load("learn/en/queues.html").await?;
+        let script = "return caches.match('once.html').then(Boolean)";
+        page.until("another lesson", async || Ok(page.ask::<bool>(script, Vec::new()).await?.then_some(()))).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
 async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Result<()> {
     let host = Host::of_the_site("reload")?;
     visit_at("offline_reload", host.address(), async |page| {
@@ -110,7 +156,7 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         page.play(true).await?;
         let before = page.moment().await?.seconds();
         page.until("time to pass", async || Ok((page.moment().await?.seconds() > before + 0.5).then_some(()))).await?;
-        // All parts of the program are there: another language, and what no first view shows.
+        // Another language, and a panel.
         page.client.execute("localStorage.setItem('switchyard.lang', 'zh-CN')", Vec::new()).await?;
         page.open("").await?;
         page.click("tab-gantt").await?;
@@ -236,6 +282,7 @@ async fn a_site_that_is_not_whole_is_not_kept_and_the_next_visit_tries_again() -
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_link_with_a_script_opens_without_a_network_once_a_script_has_run() -> Result<()> {
     let host = Host::of_the_site("script")?;
     visit_at("offline_script", host.address(), async |page| {

@@ -48,6 +48,7 @@ async fn the_policy_lets_no_inline_script_run() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Result<()> {
     visit("no_page_has_or_allows_an_inline_style", async |page| {
         for path in ["", "lab/", "embed/?scenario=leader-crash", "play/"] {
@@ -101,6 +102,7 @@ const INJECT: &str = "
     return window.injected === true";
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_frame_is_painted_without_the_program() -> Result<()> {
     visit("the_frame_is_painted_without_the_program", async |page| {
         page.as_a_newcomer().await?;

@@ -47,6 +47,7 @@ async fn closed(page: &Page) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_palette_has_every_verb_of_the_help_sheet_and_does_what_is_marked() -> Result<()> {
     visit("the_palette_has_every_verb", async |page| {
         page.open_calm().await?;

@@ -36,6 +36,7 @@ async fn shows(page: &Page, subject: &str) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn each_knob_runs_the_same_seed_again() -> Result<()> {
     visit("each_knob_runs_the_same_seed_again", async |page| {
         page.as_a_newcomer().await?;
@@ -67,6 +68,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_picture_is_touched_presented_and_one_click_from_the_cluster() -> Result<()> {
     visit("a_picture_is_touched", async |page| {
         page.as_a_newcomer().await?;

@@ -37,6 +37,7 @@ pub async fn search(page: &Page, words: &str, first: &str) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_search_finds_the_right_page_first() -> Result<()> {
     visit_under("search_first", "switchyard/", async |page| {
         page.load("scenarios/en/").await?;
@@ -87,6 +88,7 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<()> {
     visit_under("field_links", "switchyard/", async |page| {
         page.open_calm().await?;
@@ -111,6 +113,7 @@ async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
     visit_under("handover", "switchyard/", async |page| {
         page.open_calm().await?;
@@ -127,6 +130,7 @@ async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
     let axe = axe()?;
     visit("header", async |page| {

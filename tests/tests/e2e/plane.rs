@@ -29,6 +29,7 @@ return one?.dataset.testid.replace("control-", "") ?? null;"#;
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_disk_that_lies_breaks_a_promise_and_the_page_stops_and_says_why() -> Result<()> {
     visit("a_disk_that_lies", async |page| {
         page.open_at("lying-disk", Time(6_000_000)).await?;
@@ -60,6 +61,7 @@ async fn a_disk_that_lies_breaks_a_promise_and_the_page_stops_and_says_why() -> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn control_nodes_are_slowed_read_from_left_out_and_let_in() -> Result<()> {
     visit("control_nodes_are_let_in_and_out", async |page| {
         page.open_calm().await?;
@@ -111,6 +113,7 @@ return line.querySelector("span").textContent;"#;
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn messages_of_every_kind_are_dropped_and_held_while_time_stands_still() -> Result<()> {
     visit("messages_of_every_kind", async |page| {
         page.open_at("stale-leader", Time::ZERO).await?;

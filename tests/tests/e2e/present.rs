@@ -53,6 +53,7 @@ async fn next_cue(page: &Page) -> Result<String> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_remote_leads_from_the_question_to_the_answer() -> Result<()> {
     visit("a_remote_leads", async |page| {
         page.size(1280, 720).await?;

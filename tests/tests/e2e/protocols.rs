@@ -17,6 +17,7 @@ async fn count(page: &Page, selector: &str) -> Result<usize> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently() -> Result<()> {
     visit("three_protocols", async |page| {
         let mut scenario = builtin::scenario("protocols-crash").context("it is built in")?;
@@ -67,6 +68,7 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> {
     visit("a_broken_rule", async |page| {
         page.open_and_pause().await?;

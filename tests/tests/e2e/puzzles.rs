@@ -7,6 +7,7 @@ use switchyard::exercise::puzzle;
 use crate::harness::visit;
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_picture_steps_and_a_puzzle_is_solved_by_mouse() -> Result<()> {
     visit("puzzle", async |page| {
         page.client.goto(&format!("{}learn/en/quorums.html", page.address)).await?;

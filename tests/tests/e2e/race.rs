@@ -69,6 +69,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn what_a_prediction_cost_is_a_race_against_the_truth() -> Result<()> {
     visit("what_a_prediction_cost", async |page| {
         let scenario = builtin::scenario("wrong-estimates").context("wrong estimates are built in")?;

@@ -26,6 +26,7 @@ async fn at_twice_the_size_and_at_320_pixels_nothing_is_cut_off() -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn what_a_finger_presses_is_44_pixels_wide_and_high() -> Result<()> {
     visit("what_a_finger_presses", async |page| {
         let touch = json!({ "enabled": true, "maxTouchPoints": 5 });
@@ -122,6 +123,7 @@ for (const one of (over ?? document).querySelectorAll("button, a[href], select, 
 return found;"#;
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn where_motion_is_unwelcome_no_mark_travels() -> Result<()> {
     visit("where_motion_is_unwelcome", async |page| {
         // The larger the stage, the further a mark goes from frame to frame.

@@ -81,6 +81,7 @@ async fn six_lanes_show_which_cures_work() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_failed_request_tells_its_own_breaker_from_a_dead_server() -> Result<()> {
     visit("a_failed_request", async |page| {
         open_at(page, "breaker-or-outage", 7).await?;
@@ -96,6 +97,7 @@ async fn a_failed_request_tells_its_own_breaker_from_a_dead_server() -> Result<(
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Result<()> {
     visit("a_detector", async |page| {
         open_at(page, "detect-timeout", 19).await?;

@@ -104,6 +104,7 @@ async fn saved_runs_leave_as_files_and_come_back() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_crashed_tab_offers_what_it_held() -> Result<()> {
     visit("a_crashed_tab_offers_what_it_held", async |page| {
         let spare = page.client.new_window(true).await?.handle;

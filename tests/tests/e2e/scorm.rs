@@ -68,7 +68,7 @@ async fn solve(page: &Page) -> Result<()> {
 
 #[tokio::test]
 async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
-    let Some(tools) = needed("scorm-again", tools::scorm()?) else { return Ok(()) };
+    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
     visit("scorm", async |page| {
         page.load(GUIDE).await?;
         page.choose("scorm-lesson", "queues").await?;
@@ -108,7 +108,7 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn an_exercise_is_packed_alone_or_from_its_link() -> Result<()> {
-    let Some(tools) = needed("scorm-again", tools::scorm()?) else { return Ok(()) };
+    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
     visit("scorm_exercise", async |page| {
         for kind in ["exercise", "own"] {
             page.load(GUIDE).await?;
@@ -142,7 +142,7 @@ async fn an_exercise_is_packed_alone_or_from_its_link() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_packed_lesson_brings_the_laboratory_along() -> Result<()> {
-    let Some(tools) = needed("scorm-again", tools::scorm()?) else { return Ok(()) };
+    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
     visit("scorm_laboratory", async |page| {
         page.load(GUIDE).await?;
         page.choose("scorm-lesson", "linearizable").await?;

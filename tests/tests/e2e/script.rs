@@ -62,6 +62,7 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() -> Result<()> {
     visit("script_endless", async |page| {
         let endless = Script::new("fn key(task, now) {\n    let n = 0;\n    loop { n += 1; }\n}");
@@ -75,6 +76,7 @@ async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() ->
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_code_exercise_is_made_from_a_script_and_solved_by_its_tests() -> Result<()> {
     visit("script_exercise", async |page| {
         page.open("#write").await?;

@@ -74,6 +74,7 @@ async fn half_a_link_says_so_and_harms_nothing() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_run_that_ends_by_itself_is_in_the_address() -> Result<()> {
     visit("a_run_that_ends_by_itself_is_in_the_address", async |page| {
         let scenario = builtin::scenario("convoy-fcfs").context("the convoy is built in")?;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use anyhow::{Result, ensure};
 use serde::Deserialize;
 use serde_json::json;
-use xtask::{site, sizes};
+use xtask::{files::files, site};
 
 use crate::access::{axe, look};
 use crate::harness::{Page, few, root, visit};
@@ -16,7 +16,7 @@ const PROGRAMS: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.h
 /// Every page that is read, by its path in the site.
 fn pages() -> Result<Vec<String>> {
     let dist = site::dist(&root()?);
-    let files = sizes::files(&dist)?.into_iter().filter(|file| file.extension().is_some_and(|ending| ending == "html"));
+    let files = files(&dist)?.into_iter().filter(|file| file.extension().is_some_and(|ending| ending == "html"));
     let paths = files.map(|file| Ok(file.strip_prefix(&dist)?.to_string_lossy().replace('\\', "/")));
     let paths: Vec<_> = paths.collect::<Result<_>>()?;
     Ok(paths.into_iter().filter(|path| !PROGRAMS.contains(&path.as_str()) && !path.starts_with(site::SHOTS)).collect())
@@ -53,6 +53,7 @@ return {
 };"#;
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn every_page_reads_without_a_script() -> Result<()> {
     visit("pages_unscripted", async |page| {
         page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
@@ -74,6 +75,7 @@ async fn every_page_reads_without_a_script() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn axe_finds_nothing_on_any_kind_of_page_in_light() -> Result<()> {
     nothing_is_found("axe_on_pages_in_light", "light").await
 }

@@ -154,6 +154,7 @@ async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
     visit("a_figure_in_one_file", async |page| {
         let (run, [at, later]) = run()?;

@@ -13,6 +13,7 @@ const PANELS: [&str; 6] = ["queues", "gantt", "metrics", "events", "lanes", "log
 const SHEETS: [&str; 5] = ["e", "?", "p", "b", "w"];
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
     visit("stretched", async |page| {
         page.open("").await?;

@@ -57,6 +57,7 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
     let own = Assignment::parse(OWN).map_err(anyhow::Error::msg)?;
     let mine = own.code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]")?)?;

@@ -13,6 +13,7 @@ use crate::{
 };
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
     visit("a_paused_page_writes_and_paints_nothing", async |page| {
         page.open("").await?;
@@ -38,6 +39,7 @@ async fn a_paused_page_writes_and_paints_nothing() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_paused_map_of_workers_writes_and_paints_nothing() -> Result<()> {
     visit("a_paused_map_of_workers_writes_and_paints_nothing", async |page| {
         let mut scenario = builtin::scenario("playground").context("it is built in")?;

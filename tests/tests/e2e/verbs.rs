@@ -7,6 +7,7 @@ use switchyard::scenario::{Input, Step};
 use crate::harness::{Page, visit};
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
     visit("policies_and_parameters_change", async |page| {
         page.open("").await?;
@@ -55,6 +56,7 @@ async fn policies_and_parameters_change_while_the_run_goes_on() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn tasks_are_submitted_and_workers_come_and_go() -> Result<()> {
     visit("tasks_are_submitted_and_workers_come_and_go", async |page| {
         page.open_and_pause().await?;

@@ -137,6 +137,7 @@ async fn what_is_selected_in_one_view_is_selected_in_all() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn what_the_pointer_rests_on_says_why() -> Result<()> {
     visit("what_the_pointer_rests_on_says_why", async |page| {
         page.open(&moment("playground", 12_000_000)?).await?;
@@ -165,6 +166,7 @@ async fn causes(page: &Page) -> Result<Vec<String>> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
     visit("a_placed_task_leads_back_to_its_arrival", async |page| {
         page.open(&moment("playground", 12_000_000)?).await?;
@@ -217,6 +219,7 @@ async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
     visit("lanes_are_painted_and_reached_by_keyboard", async |page| {
         page.open(&moment("playground", 12_000_000)?).await?;
@@ -267,6 +270,7 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn two_panels_stand_side_by_side_and_sizes_stay() -> Result<()> {
     visit("two_panels_stand_side_by_side_and_sizes_stay", async |page| {
         page.open(&moment("playground", 12_000_000)?).await?;

@@ -62,6 +62,7 @@ async fn sized(page: &Page, width: u32, height: Option<u32>) -> Result<()> {
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
     visit("every_view_is_there_at_every_width", async |page| {
         page.size(1140, 1000).await?;

@@ -32,6 +32,7 @@ async fn means(page: &Page, word: &str, finger: bool, said: &str) -> Result<()> 
 }
 
 #[tokio::test]
+#[ignore = "with --all"]
 async fn figures_say_their_formulas_and_bars_their_names() -> Result<()> {
     visit("figures_say_their_formulas", async |page| {
         page.open("").await?;

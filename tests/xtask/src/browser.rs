@@ -1,5 +1,5 @@
-//! The test browser, for the wasm and end-to-end tests: Chrome or Chromium with its driver, found or, on Debian and Ubuntu,
-//! installed. Its options are in `tests/webdriver.json`, which the wasm test runner reads by itself.
+//! The test browser, for the wasm and end-to-end tests: Chrome or Chromium with its driver, found or, as root on Debian and
+//! Ubuntu, installed. Its options are in `tests/webdriver.json`, which the wasm test runner reads by itself.
 
 use std::{
     fs,
@@ -62,15 +62,13 @@ impl Browser {
         Ok(browser)
     }
 
-    /// Lets a command of cargo run what it compiles to wasm in this browser. Without lines of the source, that is a quarter as
-    /// large, and sooner linked and read.
+    /// Lets a command of cargo run what it compiles to wasm in this browser.
     pub fn host_wasm(&self, root: &Path, command: &mut Command) -> Result<()> {
         let capabilities = root.join("target/webdriver.json");
         fs::create_dir_all(root.join("target"))?;
         fs::write(&capabilities, serde_json::to_vec(&self.capabilities())?)?;
         command
             .env("CHROMEDRIVER", &self.driver)
-            .env("CARGO_PROFILE_DEV_DEBUG", "none")
             .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", &capabilities)
             .env("WASM_BINDGEN_TEST_TIMEOUT", "1800")
             .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "30");
@@ -138,24 +136,15 @@ impl Drop for Driver {
 fn install() -> Result<()> {
     let system = fs::read_to_string("/etc/os-release").unwrap_or_default();
     let (Some(packages), Some(_)) = (apt_packages(&system), on_path("apt-get")) else { bail!(advice()) };
-    let is_root = output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0");
-    let may_become_root = || output_of("sudo", &["-n", "true"]).is_some();
-    if !is_root && !may_become_root() {
-        bail!(advice());
-    }
+    // Only for root, as in a container: on a person's machine, what is installed is their decision.
+    ensure!(output_of("id", &["-u"]).is_some_and(|id| id.trim() == "0"), advice());
+    let apt = |arguments: &[&str]| {
+        run(Command::new("apt-get").env("DEBIAN_FRONTEND", "noninteractive").arg("-qq").args(arguments))
+    };
     step(&format!("installing {} with apt: about a minute, once", packages.join(" and ")), || {
-        run(apt(is_root).arg("update"))?;
-        run(apt(is_root).args(["install", "--yes", "--no-install-recommends"]).args(packages))
+        apt(&["update"])?;
+        apt(&[&["install", "--yes", "--no-install-recommends"], packages].concat())
     })
-}
-
-fn apt(is_root: bool) -> Command {
-    let mut command = if is_root { Command::new("env") } else { Command::new("sudo") };
-    if !is_root {
-        command.args(["-n", "env"]);
-    }
-    command.args(["DEBIAN_FRONTEND=noninteractive", "apt-get", "-qq"]);
-    command
 }
 
 /// The packages that hold browser and driver on this system, from its `/etc/os-release`; nothing when apt is not its way.

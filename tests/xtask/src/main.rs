@@ -1,4 +1,4 @@
-//! `cargo xtask`: serve the playground, build the site, run every test. Each command first installs what is missing.
+//! `cargo xtask`: serve the playground, build the site, lint, and run the tests. Each command first installs what is missing.
 
 use std::{
     path::Path,
@@ -9,12 +9,12 @@ use anyhow::{Context, Result};
 use clap::{Parser, Subcommand, ValueEnum};
 use xtask::{
     browser::Browser,
-    check::{self, Scope},
-    programs::Profile,
+    lint::lint,
+    programs::{self, Profile},
     serve::serve,
-    site::{self, Books},
+    site,
     step::run,
-    tools,
+    test, tools,
 };
 
 #[derive(Parser)]
@@ -34,19 +34,19 @@ enum Task {
         /// Do not open a browser window
         #[arg(long)]
         no_open: bool,
-        /// Make only the playground, quickly and without optimising, and again when a file changes
+        /// Make only the programs, and again when a file changes
         #[arg(long)]
         debug: bool,
     },
-    /// Leave the whole static site in dist/ and print its sizes
+    /// Leave the whole static site in dist/, optimised for publishing, and print its sizes
     Build {
-        /// Build quickly and without optimising
+        /// Build quickly, as `serve` does
         #[arg(long)]
         debug: bool,
     },
     /// Leave only the ES module for scripts, in dist/module/
     Module {
-        /// Build quickly and without optimising
+        /// Build quickly, as `serve` does
         #[arg(long)]
         debug: bool,
     },
@@ -75,17 +75,29 @@ enum Task {
         #[arg(long)]
         mistakes: bool,
     },
-    /// Run the checks: natively, in wasm in a browser, and on the built site
+    /// Run the formatters, linters and type checkers
     #[group(multiple = false)]
-    Test {
-        /// Format, lint and test only this crate: `policies`, or `switchyard-policies`
+    Lint {
+        /// Only this crate: `policies`, or `switchyard-policies`
         #[arg(value_name = "CRATE")]
+        name: Option<String>,
+        /// Add the whole core in wasm and the peers, and fail where a checker is missing
+        #[arg(long)]
+        all: bool,
+    },
+    /// Run the tests: natively, in wasm in a browser, and on the built site
+    Test {
+        /// Only this crate, natively: `policies`, or `switchyard-policies`
+        #[arg(value_name = "CRATE", conflicts_with_all = ["all", "native_only"])]
         name: Option<String>,
         /// Add what takes long or needs other programs, and fail where one is missing
         #[arg(long)]
         all: bool,
+        /// Only these parts of --all
+        #[arg(long, requires = "all", value_name = "PART", value_delimiter = ',')]
+        only: Vec<test::Part>,
         /// Leave out everything that needs wasm or a browser
-        #[arg(long)]
+        #[arg(long, conflicts_with = "all")]
         native_only: bool,
     },
 }
@@ -115,31 +127,37 @@ fn obey(task: Task) -> Result<ExitCode> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("xtask lies in tests/xtask")?;
     match task {
         Task::Serve { port, no_open, debug } => serve(root, port, !no_open, debug)?,
-        Task::Build { debug: true } => site::build(root, Profile::Quick, &Books::Compile)?,
+        Task::Build { debug: true } => site::build(root, Profile::Dev)?,
         Task::Build { debug: false } => {
-            site::build(root, Profile::Release, &Books::Compile)?;
+            site::build(root, Profile::Release)?;
             site::report(root)?;
         }
-        Task::Module { debug } => site::build_module(root, if debug { Profile::Quick } else { Profile::Release })?,
+        Task::Module { debug } => site::build_module(root, if debug { Profile::Dev } else { Profile::Release })?,
         Task::Interpreter => site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?,
         Task::Bench { only } => bench(root, only)?,
         Task::Soak { seeds, first, protocol, mistakes } => {
-            let mut command = check::soak(root);
+            let mut command = test::soak(root);
             command.args(mistakes.then_some("mistakes"));
             run(command.args([first.to_string(), seeds.to_string()]).args(protocol))?;
         }
-        Task::Test { name, all, native_only } => {
-            let scope = match name {
-                Some(name) => Scope::Crate(name),
-                None if all => Scope::All,
-                None if native_only => Scope::Native,
-                None => Scope::Default,
+        Task::Lint { name, all } => return Ok(verdict(lint(root, name.as_deref(), all))),
+        Task::Test { name: Some(name), .. } => return Ok(verdict(test::one_crate(root, &name))),
+        Task::Test { name: None, all, only, native_only } => {
+            let parts = match () {
+                () if native_only => &[test::Part::Native],
+                () if !all => &test::USUAL[..],
+                () if only.is_empty() => test::Part::value_variants(),
+                () => &only,
             };
-            // What failed is told already, and the count must be the last line.
-            return Ok(if check::test(root, &scope) { ExitCode::SUCCESS } else { ExitCode::FAILURE });
+            return Ok(verdict(test::test(root, parts, all)));
         }
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// What failed is told already, and the count must be the last line.
+fn verdict(is_green: bool) -> ExitCode {
+    if is_green { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 /// What is compared runs in one go, so that the ratio means something.
@@ -165,10 +183,9 @@ fn bench(root: &Path, only: Option<Part>) -> Result<()> {
         run(&mut command)?;
     }
     if wanted(Part::Paint) {
-        site::build(root, Profile::Release, &Books::Compile)?;
-        let program = ["run", "-q", "-p", "switchyard-tests", "--features", "e2e", "--bin", "paint"];
-        let mut command = Command::new("cargo");
-        command.args(program).current_dir(root).env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
+        site::build(root, Profile::Release)?;
+        let mut command = Command::new(programs::tool(root, "paint")?);
+        command.current_dir(root).env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
         run(&mut command)?;
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! `cargo xtask serve`: a playground that was compiled quickly is there first, and the finished site takes its place when it is
+//! `cargo xtask serve`: the playground's page is there first, and the whole site takes its place when it is
 //! made. Until then the server says of missing pages that they come, and `serve/coming.js` says it on the playground.
 
 use std::{
@@ -14,7 +14,7 @@ use serde_json::json;
 use crate::{
     programs::Profile,
     server::{COMING, Server},
-    site::{Books, Site, dist, publish},
+    site::{self, Site, dist, publish},
     sources,
 };
 
@@ -40,32 +40,25 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
         show(&address, open);
         park();
     }
-    let seen = sources::state(root, sources::PLAYGROUND)?;
-    let is_quick = made_of == quick(&seen) && dist.join("play/index.html").is_file();
-    if !is_quick && dist.exists() {
+    let coming = Coming { file: dist.join(COMING), watch };
+    if dist.exists() {
         fs::remove_dir_all(&dist)?;
     }
     fs::create_dir_all(&dist)?;
-    let coming = Coming { file: dist.join(COMING), watch };
     coming.tell(0, true)?;
-    if !is_quick {
-        write_playground(root, &dist, &seen)?;
-    }
-    coming.tell(1, !watch)?;
+    write_playground(root, Site::write_page)?;
+    coming.tell(1, true)?;
     println!("\nThe playground is at {address}play/ (Ctrl-C stops it)");
     show(&format!("{address}play/"), open);
     if watch {
         println!(
             "It is made anew when something in core, web or static changes. Without --debug, the whole site is made."
         );
-        follow(root, &dist, &coming, seen);
+        follow(root, &coming);
     }
-    println!(
-        "Next come the lessons, the laboratory, the ES module, and the program in its fast and small form: 10 to 15 minutes, once."
-    );
-    match write_rest(root, &dist) {
+    println!("Next come its worker and its interpreter, the lessons, the laboratory and the ES module.");
+    match site::build(root, Profile::Dev) {
         Ok(()) => {
-            fs::write(sources::stamp(root), state)?;
             coming.tell(2, false)?;
             println!("\nAll of Switchyard is at {address} (Ctrl-C stops it)");
         }
@@ -89,47 +82,26 @@ fn show(address: &str, open: bool) {
     }
 }
 
-/// The stamp of a playground that was made quickly of sources in this state.
-fn quick(state: &str) -> String {
-    format!("quick {state}")
-}
-
-/// Makes the playground quickly, beside what is served. `state` is that of its sources.
-fn write_playground(root: &Path, dist: &Path, state: &str) -> Result<()> {
+/// Makes the playground by `write`, beside what is served.
+fn write_playground(root: &Path, write: fn(&Site) -> Result<()>) -> Result<()> {
     let folder = root.join("target/site");
-    Site::begin(root, &folder, Profile::Quick)?.write_playground()?;
+    write(&Site::begin(root, &folder, Profile::Dev)?)?;
     let page = folder.join("play/index.html");
     let script = "<script type=\"module\" src=\"../coming.js\"></script></head>";
     fs::write(&page, fs::read_to_string(&page)?.replace("</head>", script))?;
     fs::write(folder.join("coming.js"), SCRIPT)?;
-    publish(&folder, dist)?;
-    Ok(fs::write(sources::stamp(root), quick(state))?)
+    publish(&folder, &dist(root))
 }
 
-/// Makes the site as `cargo xtask build` does, beside what is served; the books are published when they are written.
-fn write_rest(root: &Path, dist: &Path) -> Result<()> {
-    let folder = root.join("target/site");
-    let site = Site::begin(root, &folder, Profile::Release)?;
-    site.write_books(&Books::Compile)?;
-    publish(&folder, dist)?;
-    println!("The lessons are there.");
-    site.finish()?;
-    publish(&folder, dist)
-}
-
-/// Makes the playground anew after each change.
-fn follow(root: &Path, dist: &Path, coming: &Coming, mut seen: String) -> ! {
-    let mut version = 1;
+/// Makes all programs, and again after each change.
+fn follow(root: &Path, coming: &Coming) -> ! {
+    let (mut version, mut seen) = (1, String::new());
     loop {
         thread::sleep(PAUSE);
         // A file may go in the middle of a look: the next one tells.
-        let Ok(now) = sources::state(root, sources::PLAYGROUND) else { continue };
-        if now == seen {
-            continue;
-        }
-        seen = now;
-        version += 1;
-        if let Err(error) = write_playground(root, dist, &seen).and_then(|()| coming.tell(version, false)) {
+        let Some(now) = sources::state(root, sources::SITE).ok().filter(|now| *now != seen) else { continue };
+        (version, seen) = (version + 1, now);
+        if let Err(error) = write_playground(root, Site::write_programs).and_then(|()| coming.tell(version, false)) {
             println!("{error:#}");
         }
     }

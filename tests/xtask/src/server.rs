@@ -2,7 +2,7 @@
 //! end-to-end tests. It does what a static host does and no more: no fallback pages, no injected scripts; other pages may
 //! load its files, as those of GitHub Pages. But what a browser
 //! keeps of the site for times without a network is kept only of a server that was asked for it. A file that has a twin
-//! ending in `.br` is sent as that.
+//! ending in `.gz` is sent as that.
 
 use std::{
     fs,
@@ -31,9 +31,18 @@ const HEAD: u64 = 64_000;
 const FORGETTING: &str = "addEventListener('install', () => skipWaiting());
 addEventListener('activate', (event) => event.waitUntil(Promise.all([
   registration.unregister(),
-  caches.keys().then((names) => Promise.all(names.map((name) => caches.delete(name)))),
+  caches.keys().then((names) => Promise.all(names.filter((name) => name.startsWith('switchyard ')).map((name) => caches.delete(name)))),
 ])));
 ";
+
+/// The headers of every file. The first lets other pages load modules. The content security policy is within each page, and
+/// nothing forbids frames, since figures run in them.
+pub const SENT: [&str; 4] = [
+    "Access-Control-Allow-Origin: *",
+    "X-Content-Type-Options: nosniff",
+    "Referrer-Policy: strict-origin-when-cross-origin",
+    "Permissions-Policy: camera=(), microphone=(), geolocation=()",
+];
 
 /// The file that says what pages are still being made; [`crate::serve`] writes it.
 pub const COMING: &str = "coming.json";
@@ -170,14 +179,14 @@ fn answer(mut stream: TcpStream, folder: &Path, manner: Manner) -> std::io::Resu
         }
         return respond(&mut stream, "404 Not Found", "text/plain", b"there is no such file\n");
     };
-    match fs::read(path.with_added_extension("br")) {
-        Ok(packed) => respond(&mut stream, "200 OK\r\nContent-Encoding: br", media_type(&path), &packed),
+    match fs::read(path.with_added_extension("gz")) {
+        Ok(packed) => respond(&mut stream, "200 OK\r\nContent-Encoding: gzip", media_type(&path), &packed),
         Err(_) => respond(&mut stream, "200 OK", media_type(&path), &body),
     }
 }
 
 fn respond(stream: &mut TcpStream, status: &str, media_type: &str, body: &[u8]) -> std::io::Result<()> {
-    let (length, headers) = (body.len(), crate::pages::SENT.join("\r\n"));
+    let (length, headers) = (body.len(), SENT.join("\r\n"));
     write!(
         stream,
         "HTTP/1.1 {status}\r\nContent-Type: {media_type}\r\nContent-Length: {length}\r\nCache-Control: no-cache\r\n{headers}\r\nConnection: close\r\n\r\n"

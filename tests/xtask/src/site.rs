@@ -1,22 +1,20 @@
-//! The whole static site, part after part: the playground, the books, and what needs both.
+//! The whole static site, part after part: the programs, the books, and what needs both.
 
 use std::{
     fs,
     path::{Path, PathBuf},
     process::Command,
+    thread,
 };
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result};
 
 use crate::{
-    lab, module, offline, optimise, playground,
-    programs::{Profile, Program, SCRIPT, compile, interpreter, renamed},
-    single,
-    sizes::{self, Codings, Sizes},
+    files::files,
+    programs::{Profile, Program, SCRIPT, compile, tool},
     sources,
     step::{run, step},
     tools,
-    workspace::Workspace,
 };
 
 /// Where the site is built.
@@ -27,23 +25,9 @@ pub fn dist(root: &Path) -> PathBuf {
 /// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and a build removes it.
 pub const SHOTS: &str = "shots";
 
-/// The folders of the packages that are compiled to wasm for it.
-const PAGE: &str = "web";
-const MODULE: &str = "web/module";
-const INTERPRETER: &str = "web/script";
-const PROGRAMS: [&str; 5] = [PAGE, MODULE, INTERPRETER, "web/lab", "web/lab/worker"];
-
-/// The names of those packages.
-///
-/// # Errors
-/// When one is not in the workspace.
-pub fn packages(workspace: &Workspace) -> Result<Vec<&str>> {
-    named(workspace, &PROGRAMS)
-}
-
-fn named<'a>(workspace: &'a Workspace, folders: &[&str]) -> Result<Vec<&'a str>> {
-    folders.iter().map(|folder| Ok(workspace.in_folder(folder)?.name.as_str())).collect()
-}
+/// The programs of `web/bundle` and `static`.
+const BUNDLER: &str = "switchyard-bundle";
+const GENERATOR: &str = "switchyard-site";
 
 /// A site in the making.
 pub struct Site {
@@ -67,90 +51,63 @@ impl Site {
         Ok(Self { root: root.to_owned(), folder: folder.to_owned(), profile })
     }
 
-    /// Writes the pages that run the program, and nothing else.
+    /// Writes the playground's page, without its worker and its interpreter.
     ///
     /// # Errors
     /// When the program does not compile.
-    pub fn write_playground(&self) -> Result<()> {
-        // Alone, so that the crates of the core which only other programs use are not compiled before it.
-        compile(&self.root, self.profile, &named(&Workspace::read(&self.root)?, &[PAGE, INTERPRETER])?)?;
-        playground::write(&self.root, &self.folder, self.profile)
+    pub fn write_page(&self) -> Result<()> {
+        let bundler = self.beside_wasm(&[Program::Page], || tool(&self.root, BUNDLER))?;
+        self.bundle(&bundler, "page")
     }
 
-    /// Writes the first page and the books, by the program that runs their scenarios.
+    /// Writes all programs with their pages.
     ///
     /// # Errors
-    /// When it does not compile, or a sentence of theirs is not true.
-    pub fn write_books(&self, program: &Books) -> Result<()> {
-        let mut command = match program {
-            Books::Compile => {
-                let mut command = Command::new("cargo");
-                command.args(["run", "--quiet", "--package", "switchyard-site", "--"]);
-                command
-            }
-            Books::Compiled(program) => Command::new(program),
-        };
-        command.current_dir(&self.root).args(["build", "--out"]).arg(&self.folder);
-        step("writing the books: 2 to 3 minutes the first time, then half a minute", || run(&mut command))
+    /// When one does not compile.
+    pub fn write_programs(&self) -> Result<()> {
+        let bundler = self.beside_wasm(&Program::ALL, || tool(&self.root, BUNDLER))?;
+        self.bundle(&bundler, "programs")
     }
 
-    /// Writes the playground, the module, the laboratory, and what is made of the finished pages.
+    /// Writes the programs, the books, and what is made of the finished pages.
     ///
     /// # Errors
-    /// When a program does not compile, or a page is not as expected.
-    pub fn finish(&self) -> Result<()> {
-        compile(&self.root, self.profile, &packages(&Workspace::read(&self.root)?)?)?;
-        playground::write(&self.root, &self.folder, self.profile)?;
-        step("writing the module and the laboratory", || {
-            module::write(&self.root, &self.folder, self.profile)?;
-            lab::write(&self.root, &self.folder, self.profile)
+    /// When a program does not compile, or a sentence of the books is not true.
+    pub fn write_all(&self) -> Result<()> {
+        let bundler = self.beside_wasm(&Program::ALL, || {
+            let (bundler, mut books) = (tool(&self.root, BUNDLER)?, Command::new(tool(&self.root, GENERATOR)?));
+            books.current_dir(&self.root).args(["build", "--out"]).arg(&self.folder);
+            step("writing the books: about a minute", || run(&mut books)).map(|()| bundler)
         })?;
-        tools::copy_libraries(&self.folder.join("vendor"))?;
-        if self.profile == Profile::Release {
-            optimise::all(&self.root, &self.folder)?;
-        }
-        step("packing the site for use without a network", || {
-            single::write(&self.folder)?;
-            offline::write(&self.root, &self.folder)
-        })?;
-        if self.profile == Profile::Release { self.tells_no_paths() } else { Ok(()) }
+        self.bundle(&bundler, "site")
     }
 
-    /// Fails when a file tells where on this machine it was built.
-    fn tells_no_paths(&self) -> Result<()> {
-        let folders = renamed(&self.root)?;
-        for file in sizes::files(&self.folder)? {
-            let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
-            let content = String::from_utf8_lossy(&content);
-            for (folder, _) in &folders {
-                let there = content.contains(&format!("{folder}{}", std::path::MAIN_SEPARATOR));
-                ensure!(!there, "{} tells a path of this machine: {folder}", file.display());
-            }
-        }
-        Ok(())
+    /// Native work and the compilation to wasm each leave a core idle at times, so they run side by side.
+    fn beside_wasm<T>(&self, programs: &[Program], native: impl FnOnce() -> Result<T>) -> Result<T> {
+        thread::scope(|threads| {
+            let wasm = threads.spawn(|| compile(&self.root, self.profile, programs));
+            let made = native();
+            wasm.join().expect("a call of cargo ends without a panic").and(made)
+        })
     }
-}
 
-/// The program that writes the books.
-pub enum Books {
-    /// Is compiled first, and runs.
-    Compile,
-    /// Is there: tests compile it with their features, and the core with it.
-    Compiled(PathBuf),
+    fn bundle(&self, bundler: &Path, part: &str) -> Result<()> {
+        let profile = if self.profile == Profile::Release { "release" } else { "dev" };
+        step(&format!("bundling the {part}"), || run(Command::new(bundler).args([part, profile]).arg(&self.folder)))
+    }
 }
 
 /// Leaves the whole site in `dist/`. It is made elsewhere, so that a server of `dist/` has a whole site at every moment.
 ///
 /// # Errors
 /// When a part of it cannot be made.
-pub fn build(root: &Path, profile: Profile, books: &Books) -> Result<()> {
+pub fn build(root: &Path, profile: Profile) -> Result<()> {
     let state = sources::state(root, sources::SITE)?;
     let site = Site::begin(root, &root.join("target/build"), profile)?;
-    site.write_books(books)?;
-    site.finish()?;
+    site.write_all()?;
     publish(&site.folder, &dist(root))?;
     remove_others(&site.folder, &dist(root))?;
-    if profile == Profile::Release { Ok(fs::write(sources::stamp(root), state)?) } else { Ok(()) }
+    Ok(fs::write(sources::stamp(root), state)?)
 }
 
 /// Copies what is new or different, each file at once: a browser gets the old one or the new one, and no half. Pages come last,
@@ -159,7 +116,7 @@ pub fn build(root: &Path, profile: Profile, books: &Books) -> Result<()> {
 /// # Errors
 /// When a file cannot be read or written.
 pub fn publish(from: &Path, to: &Path) -> Result<()> {
-    let mut files = sizes::files(from)?;
+    let mut files = files(from)?;
     files.sort_by_key(|file| file.extension().is_some_and(|ending| ending == "html"));
     for file in files {
         let place = to.join(file.strip_prefix(from)?);
@@ -203,13 +160,10 @@ fn forget(root: &Path) -> Result<()> {
 pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     tools::add_wasm_target(root)?;
     forget(root)?;
-    compile(root, profile, &named(&Workspace::read(root)?, &[MODULE, INTERPRETER])?)?;
-    module::write(root, &dist(root), profile)?;
-    let folder = dist(root).join(module::FOLDER);
-    if profile == Profile::Release {
-        optimise::all(root, &folder)?;
-    }
-    println!("\nThe module is in {}", folder.display());
+    let site = Site { root: root.to_owned(), folder: dist(root), profile };
+    let bundler = site.beside_wasm(&[Program::Module, Program::Interpreter], || tool(root, BUNDLER))?;
+    site.bundle(&bundler, "module")?;
+    println!("\nThe module is in {}", site.folder.join("module").display());
     Ok(())
 }
 
@@ -218,34 +172,17 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
 /// # Errors
 /// When it does not compile.
 pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
-    compile(root, Profile::Release, &named(&Workspace::read(root)?, &[INTERPRETER])?)?;
-    Ok(fs::write(folder.join(format!("{}{SCRIPT}", Program::Worker.name())), interpreter(root, Profile::Release)?)?)
+    compile(root, Profile::Release, &[Program::Interpreter])?;
+    let name = format!("{}{SCRIPT}", Program::Engine.package());
+    Ok(fs::copy(Program::Interpreter.linked(root, Profile::Release), folder.join(name)).map(drop)?)
 }
 
-/// Prints what a reader has to fetch.
+/// Prints what a reader of the published site has to fetch.
 ///
 /// # Errors
 /// When something is over its budget.
 pub fn report(root: &Path) -> Result<()> {
-    let sizes = Sizes::measure(&dist(root), Codings::GzipAndBrotli)?;
-    println!("\n{}", sizes.table());
-    within_budgets(&sizes)
-}
-
-/// Prints what the programs weigh. Budgets are in gzip, and brotli would take most of the time.
-///
-/// # Errors
-/// When something is over its budget.
-pub fn check_budgets(root: &Path) -> Result<()> {
-    let sizes = Sizes::measure(&dist(root), Codings::Gzip)?;
-    println!("{}", sizes.programs().join("\n"));
-    within_budgets(&sizes)
-}
-
-fn within_budgets(sizes: &Sizes) -> Result<()> {
-    let excess = sizes.excess();
-    ensure!(excess.is_empty(), "the site is over its budget:\n{}", excess.join("\n"));
-    Ok(())
+    run(Command::new(tool(root, BUNDLER)?).args(["sizes", "release"]).arg(dist(root)))
 }
 
 #[cfg(test)]
@@ -263,7 +200,7 @@ mod tests {
         publish(&new, &old)?;
         assert!(old.join("play/a.js").is_file(), "the old page had its files for as long as it was there");
         remove_others(&new, &old)?;
-        assert_eq!(sizes::files(&old)?, [old.join("b.js"), old.join("play/index.html")]);
+        assert_eq!(files(&old)?, [old.join("b.js"), old.join("play/index.html")]);
         assert_eq!(fs::read_to_string(old.join("play/index.html"))?, "new/play/index.html");
         Ok(fs::remove_dir_all(root)?)
     }

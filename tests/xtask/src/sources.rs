@@ -7,11 +7,9 @@ use std::{
 
 use anyhow::Result;
 
-use crate::page::hash;
+use crate::files::hash;
 
-/// What the playground is made of: whole folders, so that a new crate in one is watched too.
-pub const PLAYGROUND: &[&str] = &["Cargo.lock", "Cargo.toml", "core", "static", "web"];
-/// What the whole site is made of.
+/// What the site is made of: whole folders, so that a new crate in one is watched too.
 pub const SITE: &[&str] =
     &["Cargo.lock", "Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "core", "static", "tests/xtask/src", "web"];
 

@@ -1,7 +1,7 @@
 //! The crates of the workspace, as `cargo metadata` lists them: a new crate is in no list here.
 
 use std::{
-    path::{Path, PathBuf},
+    path::Path,
     process::{Command, Stdio},
 };
 
@@ -15,9 +15,7 @@ pub struct Workspace(Vec<Package>);
 pub struct Package {
     /// What cargo calls it.
     pub name: String,
-    /// The features that it declares.
-    pub features: Vec<String>,
-    manifest: PathBuf,
+    features: Vec<String>,
     dependencies: Vec<String>,
 }
 
@@ -35,7 +33,6 @@ impl Workspace {
         let package = |package: &Value| Package {
             name: text(&package["name"]),
             features: package["features"].as_object().into_iter().flat_map(|all| all.keys().cloned()).collect(),
-            manifest: text(&package["manifest_path"]).into(),
             dependencies: package["dependencies"]
                 .as_array()
                 .into_iter()
@@ -58,16 +55,6 @@ impl Workspace {
         })
     }
 
-    /// The package in a folder, such as `web/lab`.
-    ///
-    /// # Errors
-    /// When there is none.
-    pub fn in_folder(&self, folder: &str) -> Result<&Package> {
-        let manifest = Path::new(folder).join("Cargo.toml");
-        let found = self.0.iter().find(|package| package.manifest.ends_with(&manifest));
-        found.with_context(|| format!("there is no crate in {folder}"))
-    }
-
     /// The names of the packages whose tests can run in a browser.
     pub fn tested_in_wasm(&self) -> impl Iterator<Item = &str> {
         let has_runner = |package: &&Package| package.dependencies.iter().any(|name| name == "wasm-bindgen-test");
@@ -76,6 +63,13 @@ impl Workspace {
 }
 
 impl Package {
+    /// The arguments that have cargo take it alone, with the features that its own tests need.
+    pub fn selection(&self) -> Vec<&str> {
+        let features = self.features.iter().filter(|feature| ["cli", "history"].contains(&feature.as_str()));
+        let features = features.flat_map(|feature| ["--features", feature]);
+        ["-p", &self.name].into_iter().chain(features).collect()
+    }
+
     fn short_name(&self) -> &str {
         self.name.strip_prefix("switchyard-").unwrap_or(&self.name)
     }
@@ -93,9 +87,11 @@ mod tests {
         {
             assert_eq!(workspace.named(asked)?.name, name);
         }
-        assert!(workspace.named("switchyard")?.features.contains(&"cli".to_owned()));
+        assert_eq!(
+            workspace.named("switchyard")?.selection(),
+            ["-p", "switchyard", "--features", "cli", "--features", "history"]
+        );
         assert!(workspace.named("histroy").is_err_and(|error| error.to_string().contains(" history")));
-        assert_eq!(workspace.in_folder("web")?.name, "switchyard-web");
         assert!(workspace.tested_in_wasm().any(|name| name == "switchyard-tests"));
         Ok(())
     }

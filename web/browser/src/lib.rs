@@ -6,6 +6,7 @@
 mod document;
 mod storage;
 mod theme;
+pub mod read;
 mod save;
 mod site;
 mod worker;

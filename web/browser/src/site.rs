@@ -22,6 +22,11 @@ pub fn encode_clip(frames: &Array, format: &str) -> Option<Promise> {
     call("clip", frames, &format.into())
 }
 
+/// Has the site ask its host about a file that did not load: after a new deployment, it offers to reload.
+pub(crate) fn report_missing(address: &str) {
+    let _ = call("missing", &address.into(), &JsValue::UNDEFINED);
+}
+
 fn call(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {
     let site = Reflect::get(&window()?.into(), &"switchyardSite".into()).ok()?;
     let function: Function = Reflect::get(&site, &name.into()).ok()?.dyn_into().ok()?;

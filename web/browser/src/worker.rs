@@ -1,12 +1,13 @@
 //! The page's end of a web worker. Dropping it ends the worker, so cancelling never waits. That, and hearing of a worker that
 //! cannot be loaded, is why this stands on the browser's own interface and not on `gloo-worker`.
 
+use crate::site::report_missing;
 use crate::{element, error_message};
 use gloo_events::EventListener;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::MessageEvent;
+use web_sys::{MessageEvent, WorkerOptions};
 
 /// A worker whose program announces itself with a first message. It cannot listen before, so messages wait until then.
 pub struct Worker {
@@ -18,13 +19,19 @@ pub struct Worker {
 }
 
 impl Worker {
-    /// Starts the program that the page's frame names; the file's name changes with its content.
+    /// Starts the program that the page's frame names; the file's name changes with its content. `name` tells it whom to serve.
     ///
     /// # Errors
     /// Why there is no worker, in the browser's words.
-    pub fn start(on_message: impl Fn(JsValue) + 'static, on_error: impl Fn(String) + 'static) -> Result<Self, String> {
+    pub fn start(
+        name: &str,
+        on_message: impl Fn(JsValue) + 'static,
+        on_error: impl Fn(String) + 'static,
+    ) -> Result<Self, String> {
         let address = element("meta[name='switchyard-worker']").and_then(|meta| meta.get_attribute("content"));
-        let worker = web_sys::Worker::new(&address.unwrap_or_default()).map_err(|error| error_message(&error))?;
+        let (address, options) = (address.unwrap_or_default(), WorkerOptions::new());
+        options.set_name(name);
+        let worker = web_sys::Worker::new_with_options(&address, &options).map_err(|error| error_message(&error))?;
         let waiting = Rc::new(RefCell::new(Some(Vec::new())));
         let (started, queue) = (worker.clone(), Rc::clone(&waiting));
         let messages = EventListener::new(&worker, "message", move |event| {
@@ -34,7 +41,10 @@ impl Worker {
             }
             on_message(event.unchecked_ref::<MessageEvent>().data());
         });
-        let errors = EventListener::new(&worker, "error", move |event| on_error(error_message(event)));
+        let errors = EventListener::new(&worker, "error", move |event| {
+            report_missing(&address);
+            on_error(error_message(event));
+        });
         Ok(Self { worker, waiting, _listeners: [messages, errors] })
     }
 

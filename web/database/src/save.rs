@@ -52,7 +52,7 @@ pub fn save(source: &str, scenario: &Scenario, at: Time) -> Result<Vec<u8>, Unsa
     let made_by = MadeBy::new(source, Vec::new(), Some(scenario));
     let progress = world.progress();
     let text = format!("{}{}\n", summary::with_progress(scenario, &view, &report, &progress), made_by.line(source));
-    let notes = [&scenario.notes(), world.skipped_steps()].concat();
+    let notes = world.notes_after(scenario.notes());
     let json = Document::new(&report, &view, &made_by, is_early).with_progress(&progress).with_notes(&notes).text();
     let end = End { report: &report, text, json, is_early };
     let reached = recorder.finish(&world, fingerprint, &end);

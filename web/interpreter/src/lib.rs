@@ -1,7 +1,7 @@
 //! The host's side of the interpreter of scripted policies, which is the wasm program in `web/script`.
 //!
 //! A script is met in the middle of reading a scenario, which cannot wait. So the program is loaded synchronously, unless
-//! [`ready`] has fetched it before. The host is reached by reflection: bindings would add to the script of every first view.
+//! [`ready`] or [`ready_for`] has fetched it before. The host is reached by reflection, since it may be Node.
 
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::{Cell, RefCell};
@@ -12,6 +12,8 @@ use wasm_bindgen_futures::JsFuture;
 
 thread_local! {
     static SOURCE: Cell<fn() -> JsValue> = const { Cell::new(JsValue::undefined) };
+    /// While [`ready_for`] reads: whether a script was met.
+    static WAS_ASKED: Cell<Option<bool>> = const { Cell::new(None) };
     static LOADED: RefCell<Option<Loaded>> = const { RefCell::new(None) };
 }
 
@@ -23,8 +25,8 @@ pub fn install(source: fn() -> JsValue) {
     interpreter::install(serve);
 }
 
-/// The source for a page or a worker: the file beside the worker's loader, whose name has the same hash. A page without a
-/// network has the bytes at hand, since a synchronous request would pass its service worker by.
+/// The source for a page or a worker: the file beside the worker's loader, whose name has the same hash. A figure in one
+/// file has the bytes at hand.
 #[must_use]
 pub fn beside_worker() -> JsValue {
     let global = js_sys::global();
@@ -39,13 +41,32 @@ pub fn beside_worker() -> JsValue {
 /// Fetches the interpreter without blocking. Where that fails, the first script tries again and reports it.
 pub async fn ready() {
     if LOADED.with_borrow(Option::is_none) && SOURCE.get()().as_string().is_some() {
-        let _ = fetch().await.map(|loaded| LOADED.set(Some(loaded)));
+        match fetch().await {
+            Ok(loaded) => LOADED.set(Some(loaded)),
+            // The site asks its host whether a new deployment has removed the file.
+            Err(_) => {
+                drop(get(&js_sys::global(), "switchyardSite").and_then(|it| call(&it, "missing", &[&SOURCE.get()()])))
+            }
+        }
+    }
+}
+
+/// The same, but only if `read` meets a script. Within `read`, every script is an error.
+pub async fn ready_for(read: impl FnOnce()) {
+    if LOADED.with_borrow(Option::is_none) {
+        WAS_ASKED.set(Some(false));
+        read();
+        if WAS_ASKED.take() == Some(true) {
+            ready().await;
+        }
     }
 }
 
 fn serve(request: Request<'_>) -> Reply {
     let failed = |message: &str| Reply::Failed(Fault::new(0, message));
-    let Some(loaded) = LOADED.take().or_else(|| Loaded::new(&read().ok()?).ok()) else {
+    let is_trial = WAS_ASKED.replace(WAS_ASKED.get().and(Some(true))).is_some();
+    let load = || if is_trial { None } else { Loaded::new(&read().ok()?).ok() };
+    let Some(loaded) = LOADED.take().or_else(load) else {
         return failed("the interpreter of scripts could not be loaded");
     };
     // After a trap its memory is in no known state, and the next request loads it anew.

@@ -21,7 +21,7 @@ impl Connection {
             let reply = serde_json::from_str(&data.as_string().unwrap_or_default());
             heard.emit(reply.unwrap_or_else(|error| Reply::Lost(error.to_string())));
         };
-        let worker = Worker::start(on_message, move |message| lost.emit(Reply::Lost(message)));
+        let worker = Worker::start("laboratory", on_message, move |message| lost.emit(Reply::Lost(message)));
         Self(worker.map_err(|why| wasm_bindgen_futures::spawn_local(async move { hear.emit(Reply::Lost(why)) })).ok())
     }
 

@@ -52,7 +52,7 @@ pub fn declare(out: &mut crate::typescript::Declarations) {
 pub fn report(scenario: &Scenario, view: &View, world: &World, fingerprint: Fingerprint) -> Result<JsValue, Thrown> {
     world.check_scripts()?;
     let report = Report::new(scenario, view, world, fingerprint);
-    let (progress, notes) = (world.progress(), [&scenario.notes(), world.skipped_steps()].concat());
+    let (progress, notes) = (world.progress(), world.notes_after(scenario.notes()));
     to_js(&Outcome { over: view.over, met: report.is_met(), report, progress, notes })
 }
 
@@ -111,7 +111,7 @@ pub fn solve(
     enter("solve".to_owned())?;
     let text = JSON::stringify(&exercise).ok().and_then(|text| text.as_string());
     let text = text.ok_or_else(|| Thrown::argument("an exercise was expected: { kind, cases }"))?;
-    let answers = switchyard::solve::solve(&text);
+    let answers = switchyard_solve::solve::solve(&text);
     // The answers are JSON already; their first line is this exercise's.
     JSON::parse(answers.text.lines().next().unwrap_or("[]")).map_err(|_| Thrown::argument("the answers are no JSON"))
 }

@@ -15,6 +15,9 @@
 //! | [`teaching`] | homework sheets, and the completion codes of a class |
 //! | `typescript` | in tests: the declarations of all that data |
 
+// The library under its usual paths.
+extern crate switchyard_playground as switchyard;
+
 pub mod error;
 pub mod convert;
 pub mod session;

@@ -193,7 +193,6 @@ impl Frame {
     }
 
     /// The name that the scenario gives to a task which arrives later, in the known future.
-    #[inline(never)]
     fn coming(&self, id: TaskId) -> Option<String> {
         let (class, at, before) = self.timeline.arrival(id)?;
         let (session, class) = (self.session(), &self.view.classes.get(class.index())?.name);

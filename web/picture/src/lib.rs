@@ -5,7 +5,7 @@
 //!
 //! # The map
 //!
-//! A module uses only those before it; `web/tests/layers.rs` holds that.
+//! A module uses only those before it; `tests/tests/layers.rs` holds that.
 //!
 //! | modules | what they are |
 //! | --- | --- |
@@ -19,6 +19,7 @@
 //! | [`subject`] | a picture for each subject of a scenario, with its caption and its knob |
 //! | [`still`] | figures as SVG |
 //! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
+//! | [`worker`] | the messages between the page and its background worker |
 
 // The library without `solve` and `lab`, under its usual paths.
 extern crate switchyard_playground as switchyard;
@@ -48,3 +49,4 @@ pub mod panel;
 pub mod views;
 pub mod share;
 pub mod embed;
+pub mod worker;

@@ -4,13 +4,17 @@
 //! place.
 
 use crate::text::{Lang, Text, Told as _};
+use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use switchyard::builtin::{self, TITLES};
+use switchyard::exercise::Assignment;
+use switchyard::import::table::ColumnMap;
+use switchyard::import::{Format, Incoming};
 use switchyard::scenario::{Scenario, ScenarioError};
 use switchyard::{cost, import, link};
 
 /// Why a text or a file is not a scenario.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refusal {
     /// What is wrong and what was expected.
     pub message: String,
@@ -18,12 +22,20 @@ pub struct Refusal {
     pub path: String,
     /// Line and column, counted from 1, when it has a place.
     pub place: Option<(u32, u32)>,
+    /// True when `path` is known to be a field of a scenario, and not of another format.
+    pub is_field: bool,
+}
+
+impl From<String> for Refusal {
+    fn from(message: String) -> Self {
+        Self { message, ..Self::default() }
+    }
 }
 
 impl From<ScenarioError> for Refusal {
     fn from(error: ScenarioError) -> Self {
         let place = (error.line > 0).then_some((error.line, error.column));
-        Self { message: error.message, path: error.path, place }
+        Self { message: error.message, path: error.path, place, is_field: false }
     }
 }
 
@@ -52,7 +64,6 @@ pub fn workers_of(scenario: &Scenario) -> Option<u16> {
 }
 
 /// How many workers this scenario has, when it is the default one with that many.
-#[inline(never)]
 #[must_use]
 pub fn scale_of(scenario: &Scenario) -> Option<u16> {
     let workers = workers_of(scenario)?;
@@ -69,25 +80,45 @@ pub fn parse(text: &str) -> Result<Scenario, Refusal> {
     Ok(Scenario::parse(text)?)
 }
 
-/// Reads a file by its name and its bytes, in any format that the core knows; also what of it is not used, in sentences.
+/// The scenario of a file, and what of the file is not used, in sentences.
+pub type Opened = Result<(Scenario, Vec<String>), Refusal>;
+
+/// Reads a file in any format that the core knows; with `columns`, as a table. Only the worker calls it, so that the page is
+/// without the importers.
 ///
 /// # Errors
 /// The first thing that is wrong.
-pub fn open(name: &str, bytes: &[u8]) -> Result<(Scenario, Vec<String>), Refusal> {
-    let imported = import::open(name, bytes)?;
-    Ok((imported.scenario, imported.ignored))
+pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
+    let imported = columns.map_or_else(|| import::open(name, bytes), |map| import::open_mapped(name, bytes, map));
+    let is_scenario = || import::text(bytes).is_ok_and(|text| import::format_of(name, &text) == Some(Format::Scenario));
+    imported.map(|it| (it.scenario, it.ignored)).map_err(|error| Refusal { is_field: is_scenario(), ..error.into() })
 }
 
-/// True for a scenario file, valid or not. The paths in the errors of other formats are not scenario fields.
+/// The same for the files whose readers the page has anyway: a valid scenario, and a short table, as it may be pasted.
 #[must_use]
-pub fn is_scenario(name: &str, bytes: &[u8]) -> bool {
-    import::text(bytes).is_ok_and(|text| import::format_of(name, &text) == Some(import::Format::Scenario))
+pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<Opened> {
+    /// It is read in a few frames.
+    const TABLE_MAX: usize = 100_000;
+    let text = import::text(bytes).ok()?;
+    if columns.is_none() && Incoming::new(bytes).ok()?.log(None, name) != Some(Format::Csv) {
+        return Scenario::parse(&text).ok().map(|scenario| Ok((scenario, Vec::new())));
+    }
+    let read = || import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
+    (bytes.len() <= TABLE_MAX).then(|| Ok(read().map(|it| (it.scenario, it.ignored))?))
 }
 
 /// The text of a file that holds a link, in whatever encoding it was saved.
 #[must_use]
 pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
     import::text(bytes).ok().filter(|text| link::is_link(text.trim()))
+}
+
+/// Reads a link, an exercise or a scenario and drops the result, to learn whether that takes the interpreter of scripts.
+pub fn skim(text: &str) {
+    match link::is_link(text.trim()) {
+        true => drop(link::decode(text)),
+        false => drop((Assignment::parse(text), Scenario::parse(text))),
+    }
 }
 
 /// An error with its place, in words.
@@ -113,6 +144,23 @@ mod tests {
             assert_eq!(scenario.title, title, "{key}");
             assert_eq!(place_of(&scenario), Some(place), "{key}");
             assert!(player::Player::new(scenario).is_ok(), "{key}");
+        }
+    }
+
+    #[test]
+    fn the_page_reads_scenarios_and_short_tables_as_the_worker_does() {
+        let long = format!("arrival,length\n{}", "1,2\n".repeat(30_000));
+        let files = [
+            ("a.yaml", "{version: 1, nodes: [{}]}", true),
+            ("a.txt", "arrival length\n1 2\n", true),
+            ("a.csv", "arrival,length\n1,x\n", true),
+            ("a.csv", &long, false),
+            ("a.yaml", "{version: 1, nodes: 3}", false),
+            ("a.dot", "digraph { a -> b }", false),
+        ];
+        for (name, text, is_light) in files {
+            let expected = is_light.then(|| open(name, text.as_bytes(), None));
+            assert_eq!(open_light(name, text.as_bytes(), None), expected, "{name}");
         }
     }
 }

@@ -55,7 +55,6 @@ impl Picture {
     }
 
     /// The same where the subject is known, as in a frame.
-    #[inline(never)]
     #[must_use]
     pub fn of_subject(subject: Subject) -> Option<Self> {
         Some(match subject {

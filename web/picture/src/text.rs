@@ -8,8 +8,6 @@
 /// A text for each of some built-in scenarios, and the function `of` that finds it by the scenario's key.
 macro_rules! by_scenario {
     ($($key:literal: $text:literal;)*) => {
-        /// Out of line: a page fetches the table when it shows something of it.
-        #[inline(never)]
         pub(super) fn of(key: &str) -> Option<&'static str> {
             const TABLE: &[(&str, &str)] = &[$(($key, $text)),*];
             TABLE.iter().find(|line| line.0 == key).map(|line| line.1)

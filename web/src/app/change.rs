@@ -4,12 +4,10 @@ use super::breadcrumb::describe;
 use super::known::known;
 use super::{App, Msg, script};
 use crate::state::cluster::Dump;
-use crate::state::columns::{Mapping, Origin};
 use crate::state::exercise::Task;
 use crate::state::jobs::{Jobs, JobsRequest};
-use crate::state::offer::{Keep, Offer};
+use crate::state::offer::Offer;
 use crate::state::present::PresentRequest;
-use crate::state::saved::file;
 use crate::state::script::Writing;
 use crate::state::share::{self, Shared};
 use crate::state::{Banner, Command, Layout, Pane, Sheet, Subject, Ui, about};
@@ -17,15 +15,13 @@ use crate::{address, browser, crash_box};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::exercise::Assignment;
-use switchyard::import::table::Chooser;
-use switchyard::scenario::{Input, Policies, Scenario};
+use switchyard::scenario::{Input, Scenario};
 use switchyard::{cost, link};
 use switchyard_picture::library::{self, Refusal, describe_refusal};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
 use switchyard_picture::share::LONGEST;
-use switchyard_picture::text::{Lang, Text, Told as _};
+use switchyard_picture::text::{Text, Told as _};
 use switchyard_picture::theme::Theme;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::Context;
@@ -92,7 +88,6 @@ fn place_of(key: &str) -> Option<usize> {
 }
 
 /// The run of an exercise, at its start; `None` and a banner when the key or the link names none.
-#[inline(never)]
 fn exercise(ui: &mut Ui, key: &str) -> Option<Player> {
     let opened = Task::parse(key)
         .map_err(|detail| Banner::error(ui.lang.say(Text::LinkFailed).to_owned(), ui.lang.told(&detail)));
@@ -203,7 +198,7 @@ impl App {
 
     fn act(&mut self, cx: &Context<Self>, input: Input) {
         // Where nothing is left to happen, another policy would change nothing: the run begins again under it.
-        if self.frame.at_end() && Policies::default().set(&input) && self.ui.task.is_none() {
+        if self.frame.at_end() && input.sets_policy() && self.ui.task.is_none() {
             self.player.seek(Time::ZERO);
             self.player.set_playing(true);
             self.say(cx, self.ui.lang.say(Text::RunAgain).to_owned());
@@ -246,61 +241,6 @@ impl App {
             self.touch();
             self.ui_mut().sheet = Sheet::None;
         }
-    }
-
-    /// Opens a file as a link, as a script, as a list of saved runs, or as a scenario.
-    fn open(&mut self, cx: &Context<Self>, name: String, bytes: Vec<u8>) {
-        if name.ends_with(".rhai") {
-            return self.open_script(&name, &bytes);
-        }
-        if let Some(link) = library::link_in(&bytes) {
-            self.follow_link(&link);
-            return;
-        }
-        if let Some(text) = str::from_utf8(&bytes).ok().filter(|text| Assignment::is_file(text)) {
-            return match Task::parse(text) {
-                Ok(task) => self.begin_task(task),
-                Err(detail) => self.refuse_file(&name, &detail),
-            };
-        }
-        if file::is_list(&bytes) {
-            return self.change_kept(cx, Keep::Bring(name, bytes));
-        }
-        let opened = library::open(&name, &bytes);
-        let wrong = opened.as_ref().err().filter(|_| library::is_scenario(&name, &bytes));
-        let field = wrong.map(|refusal| refusal.path.clone()).unwrap_or_default();
-        self.begin_file(cx, &name, opened);
-        let ui = self.ui_mut();
-        ui.banner = ui.banner.take().map(|banner| Banner { field, ..banner });
-        let chooser = Chooser::of_file(&name, &bytes);
-        self.offer_columns(chooser.map(|chooser| Mapping { origin: Origin::File(name, Rc::new(bytes)), chooser }));
-    }
-
-    /// Begins the scenario of a file and tells what of the file is not used, or tells why it cannot begin.
-    pub(super) fn begin_file(
-        &mut self,
-        cx: &Context<Self>,
-        name: &str,
-        opened: Result<(Scenario, Vec<String>), Refusal>,
-    ) {
-        let (opened, ignored) = match opened {
-            Ok((scenario, ignored)) => (Ok(scenario), ignored),
-            Err(refusal) => (Err(refusal), Vec::new()),
-        };
-        if !self.begin(opened, name) {
-            return;
-        }
-        if ignored.is_empty() {
-            self.say(cx, self.ui.lang.fill(Text::Opened, &[name]));
-        } else {
-            let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
-            self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
-        }
-    }
-
-    fn refuse_file(&mut self, name: &str, detail: &str) {
-        let (title, detail) = (self.ui.lang.fill(Text::FileFailed, &[name]), self.ui.lang.told(detail));
-        self.ui_mut().banner = Some(Banner::error(title, detail));
     }
 
     fn divide(&mut self, layout: Layout) {
@@ -352,9 +292,7 @@ impl App {
     /// Begins another scenario, or says why not. True when it began.
     pub(super) fn begin(&mut self, scenario: Result<Scenario, Refusal>, name: &str) -> bool {
         let lang = self.ui.lang;
-        let begun = scenario.and_then(|scenario| {
-            self.player.load(scenario).map_err(|message| Refusal { message, path: String::new(), place: None })
-        });
+        let begun = scenario.and_then(|scenario| self.player.load(scenario).map_err(Refusal::from));
         match begun {
             Ok(()) => {
                 self.let_go();
@@ -364,7 +302,8 @@ impl App {
             Err(refusal) => {
                 let title =
                     lang.fill(Text::FileFailed, &[if name.is_empty() { lang.say(Text::Scenario) } else { name }]);
-                self.ui_mut().banner = Some(Banner::error(title, describe_refusal(lang, &refusal)));
+                let field = if refusal.is_field { refusal.path.clone() } else { String::new() };
+                self.ui_mut().banner = Some(Banner { field, ..Banner::error(title, describe_refusal(lang, &refusal)) });
                 false
             }
         }
@@ -372,6 +311,7 @@ impl App {
 
     /// After another scenario has taken the place of the one that ran: shows what there is to see in it.
     pub(super) fn settle(&mut self) {
+        self.stop_reading();
         let (builtin, scale) = known(&self.player);
         let tab = panel::fitting(self.ui.tab, &self.player.session().borrow());
         let task = Task::of_scenario(self.player.session().borrow().scenario(), self.ui.task.as_deref()).map(Rc::new);
@@ -464,7 +404,7 @@ impl App {
             Ok(shared) => {
                 let player = taken(self.ui_mut(), shared);
                 self.player.replace(player);
-                self.background = None;
+                (self.background, self.reading) = (None, None);
                 self.let_go();
                 true
             }
@@ -475,14 +415,6 @@ impl App {
             }
         }
     }
-}
-
-/// The first few of some sentences.
-fn shortened(lang: Lang, sentences: &[String]) -> String {
-    const SHOWN: usize = 6;
-    let more = sentences.len().saturating_sub(SHOWN);
-    let shown = sentences.iter().take(SHOWN).map(|sentence| lang.told(sentence)).collect::<Vec<_>>().join("; ");
-    if more > 0 { format!("{shown}; … +{more}") } else { shown }
 }
 
 fn look(ui: &mut Ui, subject: Subject) {

@@ -10,7 +10,6 @@ use yew::Context;
 
 impl App {
     /// Shows a cluster, or the run again.
-    #[inline(never)]
     pub(super) fn change_cluster(&mut self, cx: &Context<Self>, dump: Option<Dump>) {
         if self.ui.embed.is_some() {
             // A figure in another page shows runs only.
@@ -29,7 +28,6 @@ impl App {
     }
 
     /// A command about the run brings the run back. What opens another run does so when it succeeds.
-    #[inline(never)]
     pub(super) fn leave_cluster_for(&mut self, command: &Command) {
         let stays = matches!(
             command,

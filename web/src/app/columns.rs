@@ -6,17 +6,16 @@ use crate::state::jobs::JobsRequest;
 use crate::state::{Banner, Sheet};
 use std::rc::Rc;
 use switchyard::import::table::Chooser;
-use switchyard::{import, jobs};
+use switchyard::jobs;
 use switchyard_picture::library::{Refusal, describe_refusal};
 use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
     /// Asks at once about a table that was refused for its headings. For any other, the banner leads to the choice.
-    #[inline(never)]
     pub(super) fn offer_columns(&mut self, mapping: Option<Mapping>) {
         let ui = self.ui_mut();
-        if mapping.as_ref().is_some_and(|mapping| mapping.chooser.is_refused()) {
+        if mapping.as_ref().is_some_and(|mapping| mapping.chooser.is_refused() && !mapping.is_answered) {
             (ui.sheet, ui.banner) = (Sheet::Columns, None);
         } else if ui.sheet == Sheet::Columns {
             ui.sheet = Sheet::None;
@@ -28,10 +27,8 @@ impl App {
     }
 
     /// Fills the table of jobs from a row on, unless the reader has to choose first.
-    #[inline(never)]
     pub(super) fn paste_table(&mut self, row: usize, text: String) {
-        let mapping =
-            Chooser::of(&text).map(|chooser| Mapping { origin: Origin::Paste(row, text.as_str().into()), chooser });
+        let mapping = Chooser::of(&text).map(|chooser| Mapping::new(Origin::Paste(row, text.as_str().into()), chooser));
         if mapping.as_ref().is_none_or(|mapping| !mapping.chooser.is_refused()) {
             self.edit_jobs(JobsRequest::Paste(row, text));
         }
@@ -42,7 +39,6 @@ impl App {
         self.offer_columns(mapping);
     }
 
-    #[inline(never)]
     pub(super) fn change_columns(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         match request {
@@ -63,8 +59,8 @@ impl App {
         self.ui_mut().sheet = Sheet::None;
         match &mapping.origin {
             Origin::File(name, bytes) => {
-                let opened = import::open_mapped(name, bytes, map).map(|it| (it.scenario, it.ignored));
-                self.begin_file(cx, name, opened.map_err(Refusal::from));
+                let answered = Mapping { is_answered: true, ..Mapping::clone(&mapping) };
+                self.import(cx, name.clone(), Rc::clone(bytes), Some(map.clone()), Some(answered));
             }
             Origin::Paste(row, text) => match jobs::table::mapped(text, map) {
                 Ok(rows) => self.edit_jobs(JobsRequest::Paste(*row, rows)),

@@ -10,7 +10,6 @@ use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
-    #[inline(never)]
     pub(super) fn change_database(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         // A banner would lie under the sheet.

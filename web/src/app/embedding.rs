@@ -37,7 +37,6 @@ pub fn first(ui: &mut Ui) -> Option<(Player, Embedding)> {
     address::is_embedded().then(|| begun(ui))
 }
 
-#[inline(never)]
 fn begun(ui: &mut Ui) -> (Player, Embedding) {
     let wanted = address::wanted();
     let opened = wanted.and_then(|wanted| wanted.open().map(|opened| (opened, wanted)));
@@ -97,7 +96,6 @@ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
 
 impl App {
     /// Does what the page around this one orders, and answers.
-    #[inline(never)]
     pub(super) fn obey(&mut self, cx: &Context<Self>, id: f64, order: Order) {
         let mut done = Ok(());
         match order {
@@ -116,7 +114,6 @@ impl App {
     }
 
     /// Goes back to what the address asked for; on the playground, to the start of the exercise.
-    #[inline(never)]
     pub(super) fn begin_again(&mut self) {
         let Some(wanted) = self.embedding.wanted.clone() else {
             if let Some(task) = self.ui.task.as_deref().cloned() {
@@ -147,7 +144,6 @@ impl App {
         }
     }
 
-    #[inline(never)]
     fn tell_all(&mut self, first: bool) {
         let (Some(_), Some(wanted)) = (self.ui.embed, &self.embedding.wanted) else { return };
         let height = match &self.ui.writing {
@@ -181,7 +177,6 @@ impl App {
         }
     }
 
-    #[inline(never)]
     fn grade_task(&mut self) {
         let Some(task) = self.ui.task.clone().filter(|task| task.assignment.coding().is_none()) else { return };
         let session = self.player.session().borrow();
@@ -217,7 +212,6 @@ impl App {
 }
 
 /// What stands below a figure: back to the start, and out to the playground.
-#[inline(never)]
 pub fn foot(scene: &Scene) -> Html {
     let follow = scene.emit.clone();
     let onclick = move |event: MouseEvent| {
@@ -241,7 +235,6 @@ pub fn foot(scene: &Scene) -> Html {
 }
 
 /// What the figure is called, for those who hear the page.
-#[inline(never)]
 pub fn heading(scene: &Scene) -> Html {
     html! { <h1 class="unseen">{ title(scene) }</h1> }
 }

@@ -12,6 +12,7 @@ use gloo_timers::callback::Timeout;
 use std::cell::Cell;
 use std::rc::Rc;
 use switchyard::link::{LINK_LIMIT, Link};
+use switchyard_picture::library;
 use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::Context;
@@ -21,7 +22,7 @@ const CALM_MS: u32 = 500;
 /// How often it is kept while time passes, in milliseconds; and the least share of the time that goes into it.
 const AGAIN_MS: f64 = 5_000.0;
 const SHARE: f64 = 100.0;
-/// Under this the browser remembers that there may be something to offer: a first view asks no more than that.
+/// Under this the browser remembers that there may be something to offer: most visits ask no more than that.
 const FLAG: &str = "left";
 
 /// What the page knows of its own state's being kept.
@@ -112,7 +113,6 @@ impl App {
         }
     }
 
-    #[inline(never)]
     fn keep_now(&mut self, cx: &Context<Self>) {
         let began = browser::now_ms();
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
@@ -155,7 +155,6 @@ impl App {
         }
     }
 
-    #[inline(never)]
     fn find_left(&self) {
         let (emit, address) = (self.emit.clone(), self.written.clone());
         spawn_local(async move {
@@ -177,7 +176,6 @@ impl App {
     }
 
     /// Takes the offer away; what was left behind is not offered a second time.
-    #[inline(never)]
     fn decline(&mut self) {
         let Some(Offer::Continue(entry)) = self.ui_mut().offer.take() else { return };
         let left = entry.left.clone().map(|left| Left { declined: true, ..left });
@@ -186,7 +184,6 @@ impl App {
     }
 
     /// Does what is requested about kept runs.
-    #[inline(never)]
     pub(super) fn change_kept(&mut self, cx: &Context<Self>, request: Keep) {
         let lang = self.ui.lang;
         match request {
@@ -268,7 +265,10 @@ impl App {
         (ui.offer, ui.sheet) = (None, Sheet::None);
         spawn_local(async move {
             emit.emit(Command::Keep(match store::link(&entry.id).await {
-                Ok(text) => Keep::Open(entry, text),
+                Ok(text) => {
+                    switchyard_interpreter::ready_for(|| library::skim(&text)).await;
+                    Keep::Open(entry, text)
+                }
                 Err(trouble) => Keep::Fail(lang.say(Text::LinkFailedHere).to_owned(), trouble.told(lang)),
             }));
         });

@@ -11,7 +11,6 @@ use switchyard_picture::text::Text;
 
 impl App {
     /// A run that was paused on its way is shown at the same moment, so that the values can be compared; another plays again.
-    #[inline(never)]
     pub(super) fn turn_knob(&mut self, place: usize) {
         let (frame, lang, shown) = (self.frame.clone(), self.ui.lang, self.ui.picture);
         let unturned =

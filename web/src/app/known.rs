@@ -7,7 +7,7 @@ use switchyard_picture::player::Player;
 pub(super) fn known(player: &Player) -> (Option<usize>, Option<u16>) {
     let session = player.session().borrow();
     let (scenario, place) = (session.scenario(), library::place_of(session.scenario()));
-    // The default as it is has been compared once, and a first view does without the code that scales it.
+    // The default as it is needs no second comparison.
     let scale = if place == Some(0) { library::workers_of(scenario) } else { library::scale_of(scenario) };
     (place.or(scale.map(|_| 0)), scale)
 }

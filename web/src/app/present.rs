@@ -14,7 +14,6 @@ use yew::Context;
 const LOOKING_MS: f64 = 2_000.0;
 
 impl App {
-    #[inline(never)]
     pub(super) fn change_present(&mut self, cx: &Context<Self>, request: PresentRequest) {
         let shown = self.ui.present;
         match (request, shown) {

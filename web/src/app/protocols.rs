@@ -5,14 +5,12 @@ use crate::stage::paint::Painter;
 use web_sys::Document;
 
 impl App {
-    #[inline(never)]
     pub(super) fn collect_lanes(&mut self, document: &Document) {
         let new = self.frame.protocols.iter().skip(self.lane_painters.len());
         self.lane_painters.extend(new.map(|lane| Painter::new(lane.side)));
         self.lane_painters.iter_mut().for_each(|painter| painter.collect(document));
     }
 
-    #[inline(never)]
     pub(super) fn paint_lanes(&mut self, document: &Document, measure: bool) {
         for (painter, lane) in self.lane_painters.iter_mut().zip(&self.frame.protocols) {
             if measure {

@@ -1,7 +1,7 @@
 //! Handling of requests about the race: its lanes through the player, its sweep through the background worker.
 
 use super::{App, Msg};
-use crate::background::{Background, Job, News, Sweep};
+use crate::background::{Background, News, Sweep};
 use crate::state::race::{LaneRequest, Race, SweepRequest};
 use crate::state::{Banner, Subject};
 use std::rc::Rc;
@@ -169,7 +169,7 @@ impl App {
             }
             SweepRequest::Start => {
                 let tell = cx.link().callback(Msg::News);
-                let job = Job::new(scenario, &race.choices, &race.plan);
+                let job = race.plan.job(scenario, &race.choices);
                 match job.and_then(|job| Background::start(&job, &tell)) {
                     Ok(background) => {
                         race.sweep = Sweep::Running(0.0, Rc::new(Curves::default()));

@@ -15,7 +15,6 @@ use switchyard_picture::script::{compiled, role_in, sample, trial};
 use switchyard_picture::text::Text;
 
 /// The run for `write` in the address: the scenario that it names, or the role's sample. `None` where the role decides nothing.
-#[inline(never)]
 pub fn first(ui: &mut Ui, key: &str, named: Option<Scenario>) -> Option<Player> {
     let role = asked(key)?;
     let (scenario, at) = named.map_or_else(|| sample(role), |named| (named, Time::ZERO));
@@ -32,7 +31,6 @@ fn asked(key: &str) -> Option<Role> {
 }
 
 impl App {
-    #[inline(never)]
     pub(super) fn change_script(&mut self, request: ScriptRequest) {
         match request {
             ScriptRequest::Open(role) => self.open_editor(role),
@@ -54,13 +52,11 @@ impl App {
     }
 
     /// Follows `#write` in the address; false when it names no role.
-    #[inline(never)]
     pub(super) fn follow_write(&mut self) -> bool {
         address::role().and_then(|key| asked(&key)).map(|role| self.open_sample(role)).is_some()
     }
 
     /// Opens a `.rhai` file in the editor of the role whose function it defines.
-    #[inline(never)]
     pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
         let source = String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let (lang, open) = (self.ui.lang, self.ui.writing.as_ref().map(|writing| writing.role));

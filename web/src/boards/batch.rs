@@ -8,14 +8,12 @@ use switchyard_picture::numbers::{decimal, percent, seconds};
 use switchyard_picture::text::{self, Text};
 use yew::{Html, html};
 
-/// Its styles come with its code, so a first view fetches neither.
 const SHEET: &str = include_str!("../../../static/batch.css");
 
 /// The most jobs that are listed. Where there are more, those that are under way.
 const JOBS: usize = 12;
 
 /// Under the stage while the panels are closed, unless another board stands there.
-#[inline(never)]
 pub(crate) fn board(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {
@@ -27,7 +25,6 @@ pub(crate) fn board(scene: &Scene) -> Html {
 }
 
 /// The jobs, the queues and the figures; nothing in a run without jobs.
-#[inline(never)]
 pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.batch.as_deref() else { return html! {} };
     let is_listed = |job: &&BatchJobView| {

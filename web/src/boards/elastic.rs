@@ -12,11 +12,9 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
-/// Its styles come with its code, so a first view fetches neither.
 const SHEET: &str = include_str!("../../../static/elastic.css");
 
 /// Under the stage while the panels are closed, unless the board of resilience stands there.
-#[inline(never)]
 pub(crate) fn board(scene: &Scene) -> Html {
     html! {
         if !scene.ui.closer() && scene.ui.embed.is_none() && scene.frame.view.metrics.resilience.is_none() {
@@ -27,7 +25,6 @@ pub(crate) fn board(scene: &Scene) -> Html {
 }
 
 /// The figures and the charts; nothing in a run without autoscalers and data.
-#[inline(never)]
 pub(crate) fn section(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
     let reach = ticks::reach(scene.frame.view.now.max(Time(15_000_000))).min(scene.frame.view.until);

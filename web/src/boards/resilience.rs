@@ -24,17 +24,14 @@ use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
-/// Its styles come with its code, so a first view fetches neither.
 const SHEET: &str = include_str!("../../../static/resilience.css");
 
 /// Puts its styles in force while it is on the page.
-#[inline(never)]
 pub fn styles() -> Html {
     html! { <Stylesheet text={SHEET} /> }
 }
 
 /// The heart of the panel, under the stage while the panels are closed.
-#[inline(never)]
 pub fn board(scene: &Scene, view: &ResilienceView) -> Html {
     html! {
         <>

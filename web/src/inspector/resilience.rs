@@ -14,7 +14,6 @@ use switchyard_picture::text::{Lang, Text, param_help, param_name};
 use yew::{Callback, Event, Html, html};
 
 /// The section of the inspector: folded in a run that uses none of it.
-#[inline(never)]
 pub fn section(scene: &Scene) -> Html {
     let (view, session) = (scene.frame.view.metrics.resilience.as_ref(), scene.frame.session());
     let form = Form { lang: scene.ui.lang, prefix: "", emit: scene.emit.reform(Command::Act) };

@@ -5,7 +5,7 @@
 //!
 //! | module | what it is |
 //! | --- | --- |
-//! | [`crate::background::cluster`] | questions and answers, and the worker's end |
+//! | [`crate::background::cluster`] | questions and answers |
 //! | `choices` | what the reader has chosen, and the question that follows from it |
 //! | `view`, `head` | the component that asks and waits; its tabs and its buttons |
 //! | `why`, `what_if`, `room`, `share` | the answers |
@@ -28,13 +28,11 @@ use switchyard_picture::verbs::Action;
 use yew::{Html, html};
 
 /// The view, in the place of the stage.
-#[inline(never)]
 pub fn cluster(scene: &Scene, dump: &Dump) -> Html {
     html! { <view::View scene={scene.clone()} dump={dump.clone()} /> }
 }
 
 /// False for the keys of a run while a cluster hides it: arrows and the space bar then scroll.
-#[inline(never)]
 #[must_use]
 pub fn leaves_key_to(action: &Action) -> bool {
     !browser::is_drawn("cluster") || ["help", "palette", "language", "share", "back"].contains(&action.key)

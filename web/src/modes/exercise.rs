@@ -18,7 +18,6 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::{Html, classes, html};
 
 /// The exercise beside the figure.
-#[inline(never)]
 pub fn beside(scene: &Scene, task: &Task) -> Html {
     let (file, exercise) = (task.assignment.file(), task.assignment.exercise());
     if !file.choices.is_empty() {

@@ -53,7 +53,6 @@ pub fn figure(time: Duration) -> String {
 }
 
 /// The view.
-#[inline(never)]
 pub fn jobs(scene: &Scene, jobs: &Jobs) -> Html {
     let (plan, places) = jobs.plan();
     let schedule = |discipline| Plan { discipline, ..plan.clone() }.schedule().ok().flatten();

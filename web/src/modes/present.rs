@@ -41,7 +41,6 @@ const SHEET: &str = include_str!("../../../static/present.css");
 const NEAR: f64 = 0.025;
 
 /// The page in this mode.
-#[inline(never)]
 pub fn present(scene: &Scene, present: Present) -> Html {
     let has_picture = scene.ui.shows_picture(&scene.frame);
     let said = words(scene).map_or_else(

@@ -22,11 +22,9 @@ use switchyard_picture::layout::protocols::{self, Cell, Row};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-/// Fetched with the code that needs it, not by a first view.
 const SHEET: &str = include_str!("../../../static/protocols.css");
 
 /// The view.
-#[inline(never)]
 pub fn protocols(scene: &Scene) -> Html {
     let (lanes, lang) = (&scene.frame.protocols, scene.ui.lang);
     let said = protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
@@ -65,7 +63,6 @@ pub fn protocols(scene: &Scene) -> Html {
 }
 
 /// The lanes without the table.
-#[inline(never)]
 pub fn rings(scene: &Scene) -> Html {
     let names = protocols::names(&scene.frame.protocols, scene.ui.lang);
     let lanes = scene.frame.protocols.iter().zip(names).enumerate();

@@ -26,7 +26,6 @@ use switchyard_picture::ticks;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 /// The race.
-#[inline(never)]
 pub fn race(scene: &Scene, race: &Race) -> Html {
     let body = match race.tab {
         RaceTab::Lanes => lanes(scene, race),

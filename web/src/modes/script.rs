@@ -22,14 +22,12 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlSelectElement;
 use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with, use_memo};
 
-/// Its styles come with its code, so a first view fetches neither.
 const SHEET: &str = include_str!("../../../static/script.css");
 
 /// How many printed lines the editor shows.
 const PRINTED_LINES: usize = 50;
 
 /// The desk.
-#[inline(never)]
 pub fn desk(scene: &Scene, writing: &Writing) -> Html {
     html! { <Desk scene={scene.clone()} writing={writing.clone()} /> }
 }

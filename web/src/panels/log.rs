@@ -19,7 +19,6 @@ use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
 const COLUMNS: u64 = 40;
 
 /// The panel.
-#[inline(never)]
 pub fn panel(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     if nodes.is_empty() {

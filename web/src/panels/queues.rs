@@ -14,7 +14,6 @@ const ROWS: usize = 120;
 const SHOWN: usize = 48;
 
 /// The panel.
-#[inline(never)]
 pub fn panel(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let late = view.binding == Binding::Late;

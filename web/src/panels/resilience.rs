@@ -6,7 +6,6 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// The panel.
-#[inline(never)]
 pub fn panel(scene: &Scene) -> Html {
     let view = scene.frame.view.metrics.resilience.as_deref();
     html! {

@@ -79,7 +79,6 @@ impl Standing {
 }
 
 /// The panel.
-#[inline(never)]
 pub fn panel(scene: &Scene) -> Html {
     let all = &scene.frame.view.services;
     if all.is_empty() {

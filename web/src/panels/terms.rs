@@ -15,7 +15,6 @@ use switchyard_picture::wording::vocabulary::role_text;
 use yew::{Html, classes, html};
 
 /// The panel.
-#[inline(never)]
 pub fn panel(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let reach = ticks::reach(frame.known_until).min(frame.reach);

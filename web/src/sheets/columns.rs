@@ -24,7 +24,6 @@ const COLUMNS: [(&str, Text, &str); 11] = [
 const OF_JOBS: usize = 5;
 
 /// The sheet.
-#[inline(never)]
 pub fn columns(scene: &Scene) -> Html {
     let Some(mapping) = &scene.ui.mapping else { return Html::default() };
     // An option's value is the number of its heading, counted from 1; 0 is none.

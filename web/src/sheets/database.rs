@@ -14,7 +14,6 @@ use yew::{Html, html};
 const LETTERS_MAX: usize = 160;
 
 /// The sheet.
-#[inline(never)]
 pub fn database(scene: &Scene) -> Html {
     html! { <sheet::Listing ..scene.clone() /> }
 }

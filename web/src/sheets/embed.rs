@@ -65,8 +65,6 @@ pub struct Sizes {
     element: u32,
     /// When it is started.
     figure: u32,
-    /// The same in Chinese.
-    chinese: u32,
     /// The page of a figure with everything in it, as a file.
     offline: u32,
 }

@@ -7,7 +7,6 @@ use switchyard_picture::verbs::{ACTIONS, Group, shown};
 use yew::{Html, html};
 
 /// The sheet.
-#[inline(never)]
 pub fn help(scene: &Scene) -> Html {
     let group = |group: Group, title: Text| {
         let listed = ACTIONS.iter().filter(|action| action.group == group);

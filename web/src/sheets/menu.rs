@@ -27,7 +27,6 @@ const GROUPS: [&[(&str, &str)]; 4] = [
 ];
 
 /// The menu.
-#[inline(never)]
 pub fn menu(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let theme = scene.fill(Text::Theme, &[scene.say(ui.theme.label())]);

@@ -14,6 +14,7 @@ use std::rc::Rc;
 use switchyard::cluster::{is_dump, is_manifest_name};
 use switchyard_database::Contents;
 use switchyard_database::sqlite::{is_database, is_log};
+use switchyard_picture::library;
 use switchyard_places::Place;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -118,10 +119,20 @@ pub fn read(file: File, emit: Callback<Command>) {
     let name = file.name();
     spawn_local(async move {
         emit.emit(match bytes(file).await {
-            Ok(bytes) => Command::Open(name, bytes),
+            Ok(bytes) => {
+                prepare(&bytes).await;
+                Command::Open(name, bytes)
+            }
             Err(why) => Command::Unread(name, why),
         });
     });
+}
+
+/// Fetches the interpreter if a file has a script, so that opening it blocks nothing. A long file is not read twice for that.
+async fn prepare(bytes: &[u8]) {
+    if let Some(text) = str::from_utf8(bytes).ok().filter(|text| text.len() <= HEAD as usize) {
+        switchyard_interpreter::ready_for(|| library::skim(text)).await;
+    }
 }
 
 /// True when what is dragged is a file, and not a piece of text.

@@ -67,7 +67,6 @@ impl Headline {
     }
 
     /// A violated safety property goes before everything else.
-    #[inline(never)]
     fn of_violation(scene: &Scene, violation: &Violation) -> Self {
         let view = &scene.frame.view;
         let said = breach(&scene.frame, scene.ui.lang, violation) + scene.say(Text::FullStop);

@@ -11,7 +11,6 @@ pub fn offer(scene: &Scene) -> Html {
     scene.ui.offer.as_ref().map(|offer| bar(scene, offer)).unwrap_or_default()
 }
 
-#[inline(never)]
 fn bar(scene: &Scene, offer: &Offer) -> Html {
     let (request, label) = match offer {
         Offer::Continue(entry) => (Keep::Fetch(entry.clone()), Text::Continue),

@@ -29,7 +29,6 @@ fn story(scene: &Scene) -> Story {
 }
 
 /// The buttons of a picture: to the editor of its policy, and to the whole cluster and back.
-#[inline(never)]
 fn switch(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, sign) = if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };

@@ -135,7 +135,7 @@ impl Painter {
         let Some(yard) = self.element(document, "yard") else { return };
         let Some((gateway, hub)) = rect(&yard, "gateway").zip(rect(&yard, "hub")) else { return };
         let shown = gateway.width > 0.0;
-        // `collect` would bring a sort and a second way to build a tree into the first view.
+        // `collect` would bring a sort and a second way to build a tree into the page.
         let mut places: BTreeMap<_, _> = sites(&yard).into_iter().gather();
         let mut clients = places.iter().filter(|(site, _)| matches!(site, Site::Client(_))).map(|(_, place)| place.x);
         let first = clients.next();

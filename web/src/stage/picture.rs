@@ -13,7 +13,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element as Dom, Event};
 use yew::{FocusEvent, Html, KeyboardEvent, MouseEvent, html};
 
-/// Its styles come with its code, so a first view fetches neither.
 const SHEET: &str = include_str!("../../../static/picture.css");
 /// The largest room that a picture is laid out for; in more it is magnified, as it is for the last row of a lecture hall.
 const LARGEST: [f64; 2] = [1_400.0, 560.0];
@@ -22,7 +21,6 @@ const LARGEST_PRESENTED: [f64; 2] = [940.0, 380.0];
 const DESCRIBED_MS: f64 = 1_000.0;
 
 /// The box of the picture.
-#[inline(never)]
 pub fn picture(scene: &Scene) -> Html {
     let (clicked, pressed) = (scene.emit.clone(), scene.emit.clone());
     let onclick = move |event: MouseEvent| command(&event).into_iter().for_each(|command| clicked.emit(command));
@@ -79,7 +77,6 @@ pub struct PicturePainter {
 
 impl PicturePainter {
     /// Draws a frame. The box is measured only when it `may_differ`: that makes the browser lay the page out.
-    #[inline(never)]
     pub fn paint(&mut self, document: &Document, frame: &Frame, ui: &Ui, may_differ: bool) {
         let Some((drawing, picture)) = document.get_element_by_id("drawing").zip(Picture::of_subject(frame.subject))
         else {

@@ -76,7 +76,7 @@ impl<'a> Situation<'a> {
     }
 }
 
-/// What a verb does now, or why it cannot. Each rule is a function of its own, so that a first view fetches few of them.
+/// What a verb does now, or why it cannot.
 fn rule(verb: Verb) -> fn(&Situation) -> Result<Command, String> {
     match verb {
         Verb::Start => to_start,

@@ -36,7 +36,6 @@ impl Dump {
     }
 
     /// The dump that a link or its fragment leads to; `None` for the link of a run.
-    #[inline(never)]
     #[must_use]
     pub fn of_link(link: &str) -> Option<Self> {
         match link.trim().rsplit('#').next()? {
@@ -46,7 +45,6 @@ impl Dump {
     }
 
     /// What the address says of it. Browsers copy their history to other machines, so it says nothing of files.
-    #[inline(never)]
     #[must_use]
     pub fn fragment(&self) -> String {
         match &*self.0 {

@@ -10,6 +10,16 @@ pub struct Mapping {
     pub origin: Origin,
     /// Its headings and their columns.
     pub chooser: Chooser,
+    /// True once the reader has chosen: the sheet then opens only on request.
+    pub is_answered: bool,
+}
+
+impl Mapping {
+    /// That of a table as it came.
+    #[must_use]
+    pub fn new(origin: Origin, chooser: Chooser) -> Self {
+        Self { origin, chooser, is_answered: false }
+    }
 }
 
 /// Where a table came from, with its content.

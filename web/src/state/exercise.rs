@@ -54,14 +54,12 @@ impl Task {
     ///
     /// # Errors
     /// What is wrong with it.
-    #[inline(never)]
     pub fn parse(text: &str) -> Result<Self, String> {
         Assignment::parse(text).map(Self::new)
     }
 
     /// The exercise that takes place in this scenario: the present one, that of the address, or a built-in one.
     #[must_use]
-    #[inline(never)]
     pub fn of_scenario(scenario: &Scenario, present: Option<&Self>) -> Option<Self> {
         let fits = |task: &Self| task.scenario() == scenario || task.is_attempted_in(scenario);
         let asked = || Self::parse(&crate::address::exercise()?).ok().filter(fits);
@@ -101,7 +99,6 @@ impl Task {
 
     /// The same after these inputs.
     #[must_use]
-    #[inline(never)]
     pub fn graded(&self, inputs: &[Step]) -> Self {
         let exercise = self.assignment.exercise();
         let outcome = (!inputs.is_empty()).then(|| exercise.grade(inputs));

@@ -43,7 +43,6 @@ impl Writing {
     }
 
     /// The editor with the scenario's script for a role, or with the role's first example.
-    #[inline(never)]
     #[must_use]
     pub fn of_role(scenario: &Scenario, role: Role) -> Self {
         match scenario.policies.script(role) {
@@ -59,7 +58,6 @@ impl Writing {
     }
 
     /// At the start of an exercise, the student goes on with what the browser has kept.
-    #[inline(never)]
     fn of_task(scenario: &Scenario, task: &Task) -> Option<Self> {
         let coding = task.assignment.coding()?;
         if scenario != task.scenario() {

@@ -9,7 +9,6 @@ use yew::{Html, html};
 pub const TERM: &str = "term";
 
 /// The word of a label, with its meaning if it has one.
-#[inline(never)]
 pub fn term(scene: &Scene, label: Text) -> Html {
     let word = scene.say(label);
     match meaning(scene.ui.lang, label) {

@@ -10,7 +10,7 @@ use yew::{Callback, Html, html};
 /// A sentence with its button, and the knob of the picture.
 pub fn line(scene: &Scene, said: String, offer: Option<(String, Option<Command>)>) -> Html {
     let knob = scene.ui.shows_picture(&scene.frame).then(|| knob(scene));
-    // The first view fetches no links.
+    // The opening scenario is about the page itself, and has no lesson.
     let links = scene.ui.builtin.is_some_and(|place| place > 0).then(|| related(scene));
     html! { <div class="lead"><p data-testid="lead">{ said }</p>{ offer.map(|offer| button(scene, offer)) }{ knob }{ links }</div> }
 }

@@ -7,7 +7,6 @@ use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, component, html, use_memo};
 
 /// The knob, where a picture is shown and has one.
-#[inline(never)]
 pub fn knob(scene: &Scene) -> Html {
     html! { if scene.ui.shows_picture(&scene.frame) { <Slider ..scene.clone() /> } }
 }

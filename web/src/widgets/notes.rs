@@ -17,8 +17,6 @@ pub fn bar(scene: &Scene) -> Html {
     }
 }
 
-/// Out of line: most runs have no note.
-#[inline(never)]
 fn folded(scene: &Scene) -> Html {
     let paths: Vec<_> = scene.frame.notes.iter().map(|note| note.path.as_str()).collect();
     html! {
@@ -32,7 +30,6 @@ fn folded(scene: &Scene) -> Html {
 }
 
 /// Each setting with the reason; nothing without notes.
-#[inline(never)]
 pub fn list(lang: Lang, notes: &[Note], testid: &str) -> Html {
     let item = |note: &Note| html! { <li><code>{ &note.path }</code>{ " " }{ lang.told(&note.reason) }</li> };
     html! {

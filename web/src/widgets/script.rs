@@ -9,7 +9,6 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// The button that opens the editor for a role. Figures and exercises have none.
-#[inline(never)]
 pub fn entry(scene: &Scene, role: Role, id: &str) -> Html {
     let is_written = scene.frame.session().scenario().policies.script(role).is_some();
     let label = scene.say(if is_written { Text::ScriptEdit } else { Text::ScriptWrite });
@@ -29,7 +28,6 @@ pub fn halt(scene: &Scene) -> Html {
     role.map(|role| notice(scene, role)).unwrap_or_default()
 }
 
-#[inline(never)]
 fn notice(scene: &Scene, role: Role) -> Html {
     let is_edited = matches!(Mode::of(&scene.frame, &scene.ui), Mode::Script(writing) if writing.role == role);
     if is_edited && scene.ui.present.is_none() {

@@ -1,81 +1,78 @@
-//! The first view on a phone of the middle class: a quarter of the processor, 1.6 Mbit/s, 150 ms for a round trip, an empty
-//! cache, and files in brotli. Prints when each file came, when the program's page was painted, and when the earliest possible click was answered.
+//! Visits over a slow line, with files in gzip: when headline and still are painted, when the program runs, and the longest task
+//! while a key is pressed twice a second. A first visit has an empty cache; a second follows it.
 
 use crate::harness::{Page, copy_under, root, visit_at};
+use crate::line::Line;
 use crate::{aim, share_of};
-use anyhow::Result;
-use serde_json::json;
+use anyhow::{Context, Result};
+use serde::Deserialize;
 use std::fs;
-use xtask::{server::Server, site, sizes};
+use std::time::Duration;
+use switchyard_bundle::sizes::{Compression, gzipped};
+use tokio::time::sleep;
+use xtask::{files::files, server::Server, site};
 
-const ROUNDS: usize = 5;
-const ANSWERED_MS_MAX: f64 = 3_000.0;
+const ROUNDS: usize = 3;
+const PAGES: [&str; 3] = ["play/", "play/#metastable", "learn/en/queues.html"];
+/// Each with the milliseconds within which a first visit is to run.
+const LINES: [(Line, f64); 2] = [
+    (Line { megabits: 1.6, round_trip: Duration::from_millis(150) }, 12_000.0),
+    (Line { megabits: 10.0, round_trip: Duration::from_millis(40) }, 3_000.0),
+];
+const STILL_MS_MAX: f64 = 1_500.0;
+const AGAIN_MS_MAX: f64 = 1_000.0;
+const TASK_MS_MAX: f64 = 300.0;
 
-/// Notes the end of the first frame that has the page's main button, clicks it once it is enabled, and notes the end of the frame with the answer.
-const WATCH: &str = "const painted = (selector) => new Promise((done) => new MutationObserver((_, observer) => {
-  if (!document.querySelector(selector)) return;
-  observer.disconnect();
-  requestAnimationFrame(() => setTimeout(() => done(performance.now())));
-}).observe(document, { childList: true, subtree: true, characterData: true, attributes: true }));
-painted('[data-testid=lead-do]').then(async (running) => {
-  await painted('[data-testid=lead-do][aria-disabled=false]');
-  const answer = painted('[data-testid=lead]');
-  document.querySelector('[data-testid=lead-do]').click();
-  window.moments = [running, await answer];
-});";
-
-/// Those moments and the files so far, once the parts for the first clicks are among them.
-const LOADED: &str = "
-const files = ['navigation', 'resource'].flatMap((type) => performance.getEntriesByType(type))
-  .map((file) => [new URL(file.name).pathname, file.encodedBodySize / 1000, file.startTime, file.responseEnd]);
-return window.moments && files.some(([name]) => name.includes('-next-')) ? [moments, files] : null";
-
-/// A file's name, its kilobytes, and the milliseconds at which it was asked for and had come.
-type File = (String, f64, f64, f64);
-
-/// True when the aim is met.
-pub async fn slow_phone() -> Result<bool> {
-    let folder = copy_under(&site::dist(&root()?), "load", "")?;
-    for file in sizes::files(&folder)? {
-        if file.parent() == Some(&folder) || file.ends_with("play/index.html") {
-            fs::write(file.with_added_extension("br"), sizes::in_brotli(&fs::read(&file)?)?)?;
-        }
-    }
-    let server = Server::start(&folder, 0)?;
-    let mut loads = Vec::new();
-    for _ in 0..ROUNDS {
-        visit_at("load", server.address(), async |page| {
-            loads.push(load(page).await?);
-            Ok(())
-        })
-        .await?;
-    }
-    loads.sort_by(|a, b| a.0[1].total_cmp(&b.0[1]));
-    println!("\nthe first view on a slow phone, the median of {ROUNDS} loads");
-    for (name, kilobytes, asked, came) in &loads[ROUNDS / 2].1 {
-        println!("  {name:46} {kilobytes:6.1} kB {asked:6.0} to {came:5.0} ms");
-    }
-    let [_, answered] = [(0, "painted and running"), (1, "the first click answered")].map(|(moment, what)| {
-        let mut times: Vec<_> = loads.iter().map(|load| load.0[moment]).collect();
-        let [least, median, most] = [0.0, 0.5, 1.0].map(|share| share_of(&mut times, share));
-        println!("  {what} after {median:.0} ms ({least:.0} to {most:.0})");
-        median
-    });
-    Ok(aim(answered <= ANSWERED_MS_MAX, &format!("the first click answered within {ANSWERED_MS_MAX} ms")))
+/// Milliseconds since the navigation, and of the longest task.
+#[derive(Deserialize)]
+struct Visit {
+    still: f64,
+    running: f64,
+    task: f64,
 }
 
-async fn load(page: &Page) -> Result<([f64; 2], Vec<File>)> {
-    page.as_a_newcomer().await?;
-    page.size(390, 844).await?;
-    page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH })).await?;
-    page.chromium("Network.enable", json!({})).await?;
-    let network =
-        json!({ "offline": false, "latency": 150, "downloadThroughput": 200_000, "uploadThroughput": 93_750 });
-    page.chromium("Network.emulateNetworkConditions", network).await?;
-    page.chromium("Emulation.setCPUThrottlingRate", json!({ "rate": 4 })).await?;
-    // A browser that has just started is busy with itself, and so is one that is asked during the load.
-    tokio::time::sleep(crate::TURN).await;
-    page.client.goto(&format!("{}play/", page.address)).await?;
-    tokio::time::sleep(crate::TURN).await;
-    page.until("the first view", async || page.ask(LOADED, vec![]).await).await
+/// True when the aims are met.
+pub async fn slow_lines() -> Result<bool> {
+    let folder = copy_under(&site::dist(&root()?), "load", "")?;
+    for file in files(&folder)? {
+        fs::write(file.with_added_extension("gz"), gzipped(&fs::read(&file)?, Compression::default())?)?;
+    }
+    let server = Server::hosting(&folder, 0)?;
+    let socket = *url::Url::parse(&server.address())?.socket_addrs(|| None)?.first().context("it has an address")?;
+    let mut met = true;
+    for ((line, running_ms_max), path) in LINES.iter().flat_map(|line| PAGES.map(|path| (line, path))) {
+        let mut rows = Vec::new();
+        for _ in 0..ROUNDS {
+            visit_at("load", line.before(socket)?, async |page| {
+                page.as_a_newcomer().await?;
+                page.size(1366, 650).await?;
+                page.before_pages(include_str!("load.js")).await?;
+                let (first, again) = (visit(page, path).await?, visit(page, path).await?);
+                rows.push([first.still, first.running, again.running, first.task.max(again.task)]);
+                Ok(())
+            })
+            .await?;
+        }
+        println!("\n{path} at {} Mbit/s and {:?}, the median of {ROUNDS} visits", line.megabits, line.round_trip);
+        let aims = [
+            ("headline and still", STILL_MS_MAX),
+            ("running", *running_ms_max),
+            ("running on the second visit", AGAIN_MS_MAX),
+            ("the longest task", TASK_MS_MAX),
+        ];
+        for (index, (what, max)) in aims.into_iter().enumerate() {
+            let mut times: Vec<_> = rows.iter().map(|row| row[index]).collect();
+            let [min, median, worst] = [0.0, 0.5, 1.0].map(|share| share_of(&mut times, share));
+            met &= aim(median <= max, &format!("{what} within {max} ms: {median:.0} ({min:.0} to {worst:.0})"));
+        }
+    }
+    Ok(met)
+}
+
+async fn visit(page: &Page, path: &str) -> Result<Visit> {
+    page.load(path).await?;
+    page.ask::<()>("return window.running", Vec::new()).await?;
+    // The keys go on for a while, and the service worker has its turn.
+    sleep(Duration::from_secs(5)).await;
+    page.ask("return window.visit", Vec::new()).await
 }

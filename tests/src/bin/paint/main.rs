@@ -1,7 +1,7 @@
 //! How much script the page needs for a frame, beside plain scripts that paint as many marks; and how long it takes to go
 //! somewhere in an hour with more than a million events, and the memory of that. It is the page that readers get, in a
 //! browser without a graphics card: `cargo xtask bench --only paint` builds it and runs this.
-//! [`load`] times the first view on a slow phone.
+//! [`load`] times visits over slow lines.
 //!
 //! The page and the plain script take turns, so that what else the machine does meets both; their ratio is what counts. A
 //! frame of the page is all of it: the simulation, the painter, and ten times a second the panels. Ends with an error when
@@ -15,6 +15,7 @@ mod harness;
 #[allow(dead_code)]
 #[path = "../../../tests/e2e/page.rs"]
 mod page;
+mod line;
 mod load;
 
 use anyhow::{Context, Result, ensure};
@@ -219,7 +220,7 @@ async fn seeking(page: &Page) -> Result<bool> {
 
 #[tokio::main]
 async fn main() -> Result<()> {
-    let mut met = vec![load::slow_phone().await?];
+    let mut met = vec![load::slow_lines().await?];
     visit("paint", async |page| {
         let meter = json!({ "source": include_str!("meter.js") });
         page.chromium("Page.enable", Value::Object(Default::default())).await?;

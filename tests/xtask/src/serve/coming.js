@@ -1,15 +1,15 @@
-// Says on a playground that was compiled quickly what else is being made, and when it is there. While sources are watched, a
+// Says on a playground that is served ahead of the site what else is being made, and when it is there. While sources are watched, a
 // newer playground takes this one's place by itself.
 const file = new URL("coming.json", import.meta.url);
 const words = {
   en: {
-    more: "Quickly compiled, and slower than it will be. The lessons and the fast program are being made.",
-    ready: "The lessons and the fast program are there.",
+    more: "The rest is being compiled: lessons, scripts, imports and sweeps do not work yet.",
+    ready: "The whole site is ready.",
     reload: "Reload",
   },
   zh: {
-    more: "这是快速编译的版本，运行较慢。课程和优化后的程序正在生成。",
-    ready: "课程和优化后的程序已就绪。",
+    more: "其余部分还在编译：课程、脚本、导入和参数扫描暂不可用。",
+    ready: "整个网站已就绪。",
     reload: "重新加载",
   },
 };

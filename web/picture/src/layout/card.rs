@@ -113,7 +113,6 @@ pub struct Face {
     pub cut: Option<String>,
 }
 
-#[inline(never)]
 fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
     match () {
         () if view.ejected.contains(&node) => Some(Text::Ejected),

@@ -70,7 +70,6 @@ impl Easing {
     }
 
     /// Looks at protocols side by side: slow from the first campaign after a fault until all answer, if that is soon.
-    #[inline(never)]
     pub fn follow_lanes(&mut self, lanes: &[LaneMoment]) {
         let since_campaign = |lane: &LaneMoment| {
             let failover = lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;

@@ -15,10 +15,9 @@ impl Notes {
     pub fn of(&mut self, run: u32, session: &Session) -> Rc<[Note]> {
         let (scenario, inputs, now) = (session.scenario(), session.inputs(), session.now());
         let due = scenario.script.iter().chain(inputs).filter(|step| step.at <= now).count();
-        let skipped = session.world().skipped_steps();
-        let key = Some((run, session.edition(), due, skipped.len()));
+        let key = Some((run, session.edition(), due, session.world().skipped_steps().len()));
         if self.key != key {
-            *self = Self { key, notes: [&scenario.notes_at(now, inputs), skipped].concat().into() };
+            *self = Self { key, notes: session.world().notes_after(scenario.notes_at(now, inputs)).into() };
         }
         Rc::clone(&self.notes)
     }

@@ -19,7 +19,6 @@ pub(super) struct Protocols {
 
 impl Player {
     /// Makes the lanes anew when the scenario or the inputs are others.
-    #[inline(never)]
     pub(super) fn follow_protocols(&mut self) {
         let session = self.session.borrow();
         let known = self.protocols.as_ref().filter(|known| known.run == self.run);
@@ -39,7 +38,6 @@ impl Player {
     }
 
     /// An input goes to every lane or to none.
-    #[inline(never)]
     pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
         let compared = self.session.borrow().scenario().compared();
         let mut all = compared.iter().filter_map(ControlPolicy::abilities);
@@ -49,7 +47,6 @@ impl Player {
 
 impl Protocols {
     /// Each lane as a frame of its own, so that what draws a run draws a lane.
-    #[inline(never)]
     pub fn frames(&self, run: &Moment) -> Vec<Frame> {
         let frame = |(place, lane): (u8, &LaneMoment)| {
             let branch = lane.session().branch();

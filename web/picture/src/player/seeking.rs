@@ -32,7 +32,6 @@ impl Player {
     }
 
     /// Once, on arriving at the moment of its link: where the run differs from the shared one, and the version that shared it.
-    #[inline(never)]
     pub fn take_departure(&mut self) -> Option<(Departure, String)> {
         let Claim { at, hash, marks, engine } = self.claim.take_if(|_| self.sought.is_none())?;
         let session = self.session.borrow();
@@ -60,7 +59,6 @@ impl Player {
     }
 
     /// Goes on with a seek as far as `enough` allows; true when it has arrived.
-    #[inline(never)]
     pub(super) fn seek_on(&mut self, to: Time, enough: &mut dyn FnMut() -> bool) -> bool {
         let mut session = self.session.borrow_mut();
         while !session.advance(to, BATCH) && !session.is_over() {

@@ -85,8 +85,6 @@ pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
     if lang == Lang::Zh { chinese(title, name).unwrap_or(name) } else { name }
 }
 
-/// Out of line: a page in English does not fetch this table.
-#[inline(never)]
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
     let own = TITLES.iter().any(|(_, known)| *known == title);
     LINES.iter().find(|line| own && line.0 == name).map(|line| line.1)

@@ -12,7 +12,6 @@ use super::{Lang, Text, pseudo};
 #[must_use]
 pub fn scenario_headline(lang: Lang, key: &str) -> Option<&'static str> {
     match lang {
-        // The page opens on this one, and fetches no table for it.
         _ if key == "playground" => Some(lang.say(Text::LeadPlayground)),
         Lang::En => english::of(key).map(pseudo::shown),
         Lang::Zh => chinese::of(key),

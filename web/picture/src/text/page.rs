@@ -17,23 +17,11 @@ macro_rules! catalogue {
             /// Its English.
             #[must_use]
             pub fn english(self) -> &'static str {
-                match self {
-                    $($(Self::$key)|* => {
-                        // Out of line, and a table that the linker has a name for: a first view fetches the sections of
-                        // which it shows something.
-                        #[inline(never)]
-                        fn section(place: usize) -> &'static str {
-                            const TABLE: &[&str] = &[$($english),*];
-                            TABLE[place]
-                        }
-                        const FIRST: usize = [$(Text::$key),*][0] as usize;
-                        section(self as usize - FIRST)
-                    })*
-                }
+                const TABLE: &[&str] = &[$($($english,)*)*];
+                TABLE[self as usize]
             }
 
-            /// Its Chinese. Out of line: a page in English does not fetch this table.
-            #[inline(never)]
+            /// Its Chinese.
             #[must_use]
             pub fn chinese(self) -> &'static str {
                 const TABLE: &[&str] = &[$($($chinese,)*)*];

@@ -423,8 +423,6 @@ fn chinese<F: Family>(lang: Lang, key: &str) -> Option<&'static Line> {
     if lang == Lang::Zh { chinese_policy(F::NAME, key) } else { None }
 }
 
-/// Out of line, like [`chinese_policy`]: a page in English does not fetch these tables.
-#[inline(never)]
 fn chinese_param(policy: &str, param: &str) -> Option<&'static Line> {
     let is_of = |line: &Line, owner: &str| {
         line.0.split_once('.').is_some_and(|(owners, key)| key == param && owners.split(' ').any(|it| it == owner))
@@ -434,7 +432,6 @@ fn chinese_param(policy: &str, param: &str) -> Option<&'static Line> {
     of(policy).or_else(|| ControlPolicy::new(policy).and_then(|_| of("consensus")))
 }
 
-#[inline(never)]
 fn chinese_policy(family: &str, policy: &str) -> Option<&'static Line> {
     POLICIES.iter().chain(resilience::POLICIES).find(|line| line.0.split_once('/') == Some((family, policy)))
 }

@@ -212,7 +212,6 @@ const REASONS: &[(&str, &str)] = &[
 ];
 
 /// A phrase of a profile, or a role, in this language.
-#[inline(never)]
 #[must_use]
 pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
     match lang {

@@ -1,7 +1,7 @@
 //! A language for tests: English with accents, two fifths longer, in brackets. What does not pass through the catalogue
 //! stands out by its plain letters, and what has no room for German or Finnish is cut here already.
 //!
-//! `localStorage["switchyard.lang"] = "x-pseudo"` switches it on when the page is loaded. No first view runs it.
+//! `localStorage["switchyard.lang"] = "x-pseudo"` switches it on when the page is loaded.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -28,7 +28,6 @@ pub fn shown(text: &'static str) -> &'static str {
     if ON.load(Ordering::Relaxed) { kept(text) } else { text }
 }
 
-#[inline(never)]
 fn kept(text: &'static str) -> &'static str {
     STRETCHED.with_borrow_mut(|known| *known.entry(text).or_insert_with(|| String::leak(stretched(text))))
 }

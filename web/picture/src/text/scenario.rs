@@ -772,7 +772,6 @@ pub fn scenario_summary(lang: Lang, key: &str) -> Option<&'static str> {
     if lang == Lang::Zh { line(key).map(|line| line.3) } else { reworded::of(key) }
 }
 
-#[inline(never)]
 fn line(key: &str) -> Option<&'static Line> {
     TABLES.into_iter().flatten().find(|line| line.0 == key)
 }

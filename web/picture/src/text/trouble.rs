@@ -54,8 +54,6 @@ impl Told for Lang {
     }
 }
 
-/// Out of line: a page in English does not fetch these tables.
-#[inline(never)]
 fn chinese(message: &str) -> String {
     if let Some((rest, word)) = message.strip_suffix("\"?)").and_then(|message| message.rsplit_once(HINT)) {
         return format!("{}（是否应为“{word}”？）", chinese(rest));

@@ -6,7 +6,6 @@ use crate::text::{Lang, Text};
 use switchyard::trace::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
 
 /// `here` is the name of the event's site.
-#[inline(never)]
 pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, adjustment: Adjustment) -> String {
     let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
     let name = |node| frame.node_name(node);

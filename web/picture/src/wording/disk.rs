@@ -5,8 +5,7 @@ use crate::text::{Lang, Text};
 use switchyard::scenario::Checksums;
 use switchyard::trace::DiskEvent;
 
-/// What happened at the node called `here`. Out of line: few runs have such events.
-#[inline(never)]
+/// What happened at the node called `here`.
 pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: DiskEvent) -> String {
     let entry = |text, index: u64, more: &str| lang.fill(text, &[here, &index.to_string(), more]);
     let result = |text, node, task| lang.fill(text, &[&frame.node_name(node), &frame.task_name(task)]);

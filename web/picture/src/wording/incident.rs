@@ -12,7 +12,6 @@ use switchyard::policy::Family;
 use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
 
 /// What happened at a site.
-#[inline(never)]
 #[must_use]
 pub fn sentence(frame: &Frame, lang: Lang, at: Site, incident: Incident) -> String {
     let (here, why) = (site(frame, lang, at), |reason| lang.say(failure_texts(reason)[1]));
@@ -141,7 +140,6 @@ fn part_text(part: Part) -> Text {
 }
 
 /// What the caption says of a run with clients or spares while there is no news.
-#[inline(never)]
 #[must_use]
 pub fn clients_story(frame: &Frame, lang: Lang) -> Option<String> {
     let Some(figures) = frame.view.metrics.clients() else {

@@ -7,7 +7,6 @@ use crate::text::{Lang, Text, class_name};
 use switchyard::trace::JobEvent;
 
 /// `here` is the name of the event's site.
-#[inline(never)]
 pub(super) fn sentence(frame: &Frame, lang: Lang, here: &str, event: JobEvent) -> String {
     let fill = |text, values: &[&dyn ToString]| filled(lang, text, values);
     let session = frame.session();

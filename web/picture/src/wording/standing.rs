@@ -61,7 +61,6 @@ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
 }
 
 /// The safety property that was violated, if one was, and by what.
-#[inline(never)]
 #[must_use]
 pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
     let violation = frame.view.broken.as_ref()?;

@@ -34,7 +34,6 @@ pub fn told(frame: &Frame, lang: Lang) -> Story {
 }
 
 /// A violated safety property goes before everything while it is news, and is repeated below whatever comes after it.
-#[inline(never)]
 fn with_violation(frame: &Frame, lang: Lang, story: Story) -> Story {
     let violation = standing::violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));

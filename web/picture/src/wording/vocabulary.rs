@@ -82,7 +82,6 @@ impl Vocabulary {
     }
 }
 
-#[inline(never)]
 fn renamed(template: &str, period: &str) -> String {
     let mut capital = period.to_owned();
     capital.get_mut(..1).map(str::make_ascii_uppercase);
@@ -100,7 +99,6 @@ pub fn datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
 }
 
 /// What a control node decided, and why, without the full stop.
-#[inline(never)]
 #[must_use]
 pub fn reason(frame: &Frame, lang: Lang, at: ReplicaId, note: &AnyNote) -> String {
     let template = frame.view.protocol.and_then(|protocol| reason_sentence(lang, protocol.key, note.key()));
@@ -116,7 +114,6 @@ pub fn mistake(view: &View, lang: Lang) -> Option<&'static str> {
     question(view, lang, view.protocol?.mistake?)
 }
 
-#[inline(never)]
 fn question(view: &View, lang: Lang, key: &str) -> Option<&'static str> {
     Some(phrase(lang, profile(view)?.mistakes.iter().find(|rule| rule.key == key)?.question))
 }

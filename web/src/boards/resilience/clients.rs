@@ -97,7 +97,6 @@ fn state(client: &ClientView) -> (&'static str, Text) {
 }
 
 /// Beside a class on the stage: how many of its requests wait, retry and were given up, and a dot for each of several clients.
-#[inline(never)]
 pub fn marks(scene: &Scene, figures: &ClientFigures, class: ClassId) -> Html {
     let sum = |read: fn(&LayerFigures) -> u64| {
         figures.layers.iter().filter(|layer| layer.class == class).map(read).sum::<u64>()

@@ -69,7 +69,6 @@ pub(super) fn Controls(scene: &Scene) -> Html {
 }
 
 /// The sentence above the stage of a run about resilience, and the one thing worth doing next.
-#[inline(never)]
 pub fn headline(scene: &Scene) -> Html {
     html! { <Headline ..scene.clone() /> }
 }

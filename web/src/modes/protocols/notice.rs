@@ -12,7 +12,6 @@ pub fn notice(scene: &Scene) -> Html {
     mistake(&scene.frame.view, scene.ui.lang).map(|question| line(scene, question)).unwrap_or_default()
 }
 
-#[inline(never)]
 fn line(scene: &Scene, question: &str) -> Html {
     let view = &scene.frame.view;
     let harm = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {

@@ -20,7 +20,6 @@ fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
 }
 
 /// The verdict and its chart; `None` in a race without node pools.
-#[inline(never)]
 pub(super) fn chart(scene: &Scene, lanes: &[LaneMoment], shortfalls: &[Option<Work>]) -> Option<Html> {
     lanes.iter().find_map(|lane| lane.view.metrics.elastic.as_ref()?.pools)?;
     let points: Vec<_> = lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();

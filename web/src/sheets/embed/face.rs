@@ -211,10 +211,8 @@ impl Dialog {
             }
         };
         let characters = |count: usize| scene.fill(Text::QuoteCharacters, &[&count.to_string()]);
-        let lang = self.lang.unwrap_or(scene.ui.lang);
         let weights = self.sizes.filter(|_| self.form != Form::Picture).map(|sizes| {
             let beside = self.drawn.as_ref().filter(|_| self.place() != Place::Inline).map_or(0, |drawn| drawn.len());
-            let started = if lang == Lang::En { sizes.figure } else { sizes.chinese };
             let first = if self.form == Form::Element {
                 bytes(sizes.element as usize + beside)
             } else {
@@ -223,7 +221,7 @@ impl Dialog {
             html! {
                 <>
                     { fact(Text::QuoteBefore, "embed-before", first) }
-                    { fact(Text::QuoteAfter, "embed-after", bytes(started as usize)) }
+                    { fact(Text::QuoteAfter, "embed-after", bytes(sizes.figure as usize)) }
                 </>
             }
         });

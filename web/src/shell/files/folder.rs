@@ -1,6 +1,4 @@
 //! The files of a folder that is dropped, by the browser's File and Directory Entries API.
-//!
-//! Methods are called by their names: a binding for each would be part of the script that every first view fetches.
 
 use super::{FILES_MAX, call, get};
 use js_sys::{Array, Promise};

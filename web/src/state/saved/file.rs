@@ -5,7 +5,7 @@ use super::{Entry, NAME_MAX, RUNS_MAX, clipped};
 use serde::{Deserialize, Serialize};
 use switchyard::import;
 use switchyard::link::{self, Link};
-use switchyard_picture::library;
+use switchyard_picture::library::{self, Opened, Refusal};
 
 /// The ending of both.
 const ENDING: &str = ".switchyard";
@@ -75,35 +75,43 @@ pub fn is_list(bytes: &[u8]) -> bool {
     head.trim_start().strip_prefix('{').is_some_and(|rest| rest.trim_start().trim_start_matches('"').starts_with(MARK))
 }
 
-/// The runs of a file: a list, a link, or a scenario in any format that is opened elsewhere. What cannot be read is told
-/// in sentences, and the rest is taken.
+/// The runs of a file, and in sentences what of it cannot be read.
+pub type Runs = (Vec<Brought>, Vec<String>);
+
+/// Those of a list or a link; `None` for another file.
 #[must_use]
-pub fn read(name: &str, bytes: &[u8]) -> (Vec<Brought>, Vec<String>) {
-    let stem = name.strip_suffix(ENDING).or_else(|| Some(name.rsplit_once('.')?.0)).unwrap_or(name);
-    let read = match is_list(bytes) {
-        true => read_list(bytes),
-        false => read_one(name, stem, bytes).map(|run| (vec![run], Vec::new())),
-    };
-    let about = |problem: String| format!("{name}: {problem}");
-    match read {
-        Ok((runs, problems)) => (runs, problems.into_iter().map(about).collect()),
-        Err(problem) => (Vec::new(), vec![about(problem)]),
+pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
+    if is_list(bytes) {
+        return Some(about(name, read_list(bytes)));
     }
+    let run = followed(stem(name), None, &library::link_in(bytes)?);
+    Some(about(name, run.map(|run| (vec![run], Vec::new()))))
 }
 
-fn read_one(name: &str, stem: &str, bytes: &[u8]) -> Result<Brought, String> {
-    if let Some(text) = library::link_in(bytes) {
-        return followed(stem, None, &text);
-    }
-    let (scenario, _) = library::open(name, bytes).map_err(|refusal| match refusal.path.as_str() {
+/// The run of a scenario in any format that is opened elsewhere.
+#[must_use]
+pub fn of_scenario(name: &str, opened: Opened) -> Runs {
+    let run = opened.map(|(scenario, _)| {
+        let link = Link::to(scenario);
+        (vec![Brought { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
+    });
+    let told = |refusal: Refusal| match refusal.path.as_str() {
         "" => refusal.message,
         path => format!("{path}: {}", refusal.message),
-    })?;
-    let link = Link::to(scenario);
-    Ok(Brought { name: stem.to_owned(), saved_ms: None, text: link.encode(), link })
+    };
+    about(name, run.map_err(told))
 }
 
-fn read_list(bytes: &[u8]) -> Result<(Vec<Brought>, Vec<String>), String> {
+fn stem(name: &str) -> &str {
+    name.strip_suffix(ENDING).or_else(|| Some(name.rsplit_once('.')?.0)).unwrap_or(name)
+}
+
+fn about(name: &str, read: Result<Runs, String>) -> Runs {
+    let (runs, problems) = read.unwrap_or_else(|problem| (Vec::new(), vec![problem]));
+    (runs, problems.iter().map(|problem| format!("{name}: {problem}")).collect())
+}
+
+fn read_list(bytes: &[u8]) -> Result<Runs, String> {
     let text = import::text(bytes).map_err(|error| error.to_string())?;
     let list: List = serde_json::from_str(&text).map_err(|error| error.to_string())?;
     if list.version != VERSION {
@@ -134,6 +142,10 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
     use switchyard::clock::Time;
+
+    fn read(name: &str, bytes: &[u8]) -> Runs {
+        read_links(name, bytes).unwrap_or_else(|| of_scenario(name, library::open(name, bytes, None)))
+    }
 
     fn run(name: &str, at: u64) -> (Entry, String) {
         let link = Link { at: Time(at), ..Link::to(library::builtin(1).unwrap()) };

@@ -2,6 +2,7 @@
 
 use super::file;
 use super::store::{self, Trouble};
+use crate::background;
 use crate::browser::read;
 use switchyard_picture::text::{Lang, Text, Told as _};
 use web_sys::File;
@@ -27,7 +28,10 @@ pub async fn bring(lang: Lang, read: Vec<(String, Result<Vec<u8>, String>)>) -> 
     let (mut runs, mut said) = (Vec::new(), Vec::new());
     for (name, bytes) in read {
         let (more, problems) = match bytes {
-            Ok(bytes) => file::read(&name, &bytes),
+            Ok(bytes) => match file::read_links(&name, &bytes) {
+                Some(runs) => runs,
+                None => file::of_scenario(&name, background::open(&name, &bytes, None).await),
+            },
             Err(problem) => (Vec::new(), vec![format!("{name}: {problem}")]),
         };
         runs.extend(more);

@@ -3,6 +3,7 @@
 use super::columns::{Head, named};
 use super::names::KNOWN;
 use crate::hint::{hint, short};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// Columns that only stand in for others.
@@ -10,7 +11,7 @@ const STAND_INS: [&str; 2] = ["time", "walltime"];
 
 /// Headings of a table, by the columns that they are.
 #[doc(hidden)]
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ColumnMap {
     /// By the index in [`KNOWN`].
     headings: BTreeMap<usize, String>,

@@ -146,6 +146,7 @@ sections! { $ containers:
     CtDisplaced: "moved from lost nodes", "因节点失联移走";
     CtEvicted: "evicted by drains", "因排空驱逐";
     KindContainers: "containers", "容器";
+    Opening: "Opening {0}…", "正在打开 {0}…";
     Opened: "{0} was opened.", "已打开 {0}。";
     OpenedWithout: "{0} was opened. These parts of it are not used:", "已打开 {0}。其中以下内容未被使用：";
     CsPending: "pending", "待调度";

@@ -1,0 +1,11 @@
+// What web/codecs exports.
+export default function init(): Promise<unknown>;
+export class Zip {
+  add(path: string, content: Uint8Array): void;
+  finish(): Uint8Array<ArrayBuffer>;
+}
+export class Gif {
+  constructor(width: number, height: number, delay: number);
+  add(rgba: Uint8Array): void;
+  finish(): Uint8Array<ArrayBuffer>;
+}

@@ -1,0 +1,90 @@
+// Fetches and compiles a wasm program, once for all pages, frames and workers of the site: while one of them downloads it, the
+// others wait for its lock and then find it in the cache. The name of a program has the hash of its content.
+
+/** How the name of the cache begins; the folder of the site follows. The service worker finds programs there too. */
+const PROGRAMS = "switchyard-programs ";
+
+/**
+ * @typedef {object} Watcher
+ * @property {() => void} [onMiss] It is not in the cache.
+ * @property {(bytes: number) => void} [onBytes] So much has come, here or in the page that holds the lock.
+ */
+
+/** A host's answer that is not the program. */
+export class Refused extends Error {}
+
+/**
+ * @param {string} address
+ * @param {Watcher} [watcher]
+ * @returns {Promise<WebAssembly.Module>}
+ */
+export async function compiled(address, { onMiss, onBytes } = {}) {
+  const cache = await opened(address);
+  const kept = async () => cache && (await caches.match(address, { ignoreVary: true }).catch(() => undefined));
+  const early = await kept();
+  if (early) return WebAssembly.compileStreaming(typed(early.body));
+  onMiss?.();
+  if (!cache) return download(address, onBytes).then((response) => WebAssembly.compileStreaming(response));
+
+  const others = new BroadcastChannel(address);
+  others.addEventListener("message", ({ data }) => onBytes?.(data));
+  const tell = (/** @type {number} */ bytes) => {
+    onBytes?.(bytes);
+    others.postMessage(bytes);
+  };
+  return new Promise((resolve, reject) => {
+    const alone = async () => {
+      const late = await kept();
+      if (late) return resolve(WebAssembly.compileStreaming(typed(late.body)));
+      const response = await download(address, tell);
+      const copy = response.clone();
+      // What compiles is whole, and is no page of a hotel's network. A full disk costs only the next download.
+      resolve(await WebAssembly.compileStreaming(response));
+      await replace(cache, address, copy);
+    };
+    navigator.locks.request(address, alone).catch(reject).finally(() => others.close());
+  });
+}
+
+/** The cache; none on plain HTTP, and in a sandbox. @param {string} address */
+async function opened(address) {
+  try {
+    return navigator.locks && (await caches.open(PROGRAMS + new URL("./", address).href));
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * @param {string} address
+ * @param {(bytes: number) => void} [onBytes]
+ */
+async function download(address, onBytes) {
+  const response = await fetch(address);
+  if (!response.ok || !response.body) throw new Refused(`${response.status}: ${address}`);
+  let bytes = 0;
+  const counter = new TransformStream({
+    transform(chunk, stream) {
+      onBytes?.((bytes += chunk.length));
+      stream.enqueue(chunk);
+    },
+  });
+  return typed(response.body.pipeThrough(counter));
+}
+
+/** Some hosts do not know the type, and browsers insist on it. @param {ReadableStream | null} body */
+function typed(body) {
+  return new Response(body, { headers: { "Content-Type": "application/wasm" } });
+}
+
+/**
+ * Keeps a program in the place of its other versions.
+ * @param {Cache} cache
+ * @param {string} address
+ * @param {Response} response
+ */
+async function replace(cache, address, response) {
+  const stem = (/** @type {string} */ url) => url.replace(/-[0-9a-f]+_bg\.wasm$/, "");
+  for (const old of await cache.keys()) if (stem(old.url) === stem(address)) await cache.delete(old);
+  await cache.put(address, response);
+}

@@ -1,0 +1,195 @@
+//! While the program is on its way: what is shown, what is kept, and what is offered when it does not come.
+
+use std::fs;
+
+use anyhow::{Context, Result, ensure};
+use fantoccini::Locator;
+use serde_json::json;
+use switchyard::{builtin, clock::Time, link};
+use switchyard_picture::text::{Lang, scenario_headline};
+use xtask::{files::files, server::Server, site};
+
+use crate::files::open_file;
+use crate::harness::{Page, copy_under, root, visit, visit_at};
+use crate::leader::{leader, seats};
+
+/// Holds the program back after a part of it, until `release` is called. Counts its downloads in the top window.
+const HOLD: &str = "
+    const plain = fetch;
+    top.held ??= new Promise((go) => (top.release = go));
+    fetch = async (address, ...rest) => {
+        const answer = await plain(address, ...rest);
+        if (!String(address).endsWith('_bg.wasm')) return answer;
+        top.downloads = (top.downloads ?? 0) + 1;
+        const bytes = new Uint8Array(await answer.arrayBuffer());
+        const part = Math.ceil(0.4 * bytes.length);
+        return new Response(new ReadableStream({ async start(stream) {
+            stream.enqueue(bytes.slice(0, part));
+            await top.held;
+            stream.enqueue(bytes.slice(part));
+            stream.close();
+        } }));
+    }";
+
+/// Waits until an element says these words.
+async fn shows(page: &Page, selector: &str, words: &str) -> Result<()> {
+    let script =
+        "const it = document.querySelector(arguments[0]); return it?.checkVisibility() ? it.textContent : null";
+    let said = async || page.ask::<Option<String>>(script, vec![json!(selector)]).await;
+    page.until(&format!("{selector} to say {words:?}"), async || Ok(said().await?.filter(|text| text.contains(words))))
+        .await
+        .map(drop)
+}
+
+async fn hold_and_load(page: &Page, path: &str) -> Result<()> {
+    page.as_a_newcomer().await?;
+    page.before_pages(HOLD).await?;
+    page.load(path).await
+}
+
+async fn release(page: &Page) -> Result<()> {
+    page.ask("release()", Vec::new()).await
+}
+
+async fn has_crashed(page: &Page) -> Result<()> {
+    let crashed = async || Ok(seats(page).await?.into_iter().find(|seat| seat.health == "crashed"));
+    page.until("a control node to be down", crashed).await.map(drop)
+}
+
+#[tokio::test]
+async fn headline_still_and_progress_come_first_and_a_click_is_kept() -> Result<()> {
+    visit("loading_click", async |page| {
+        hold_and_load(page, "play/").await?;
+        shows(page, ".waiting .lead p", scenario_headline(Lang::En, "playground").context("it has one")?).await?;
+        shows(page, ".waiting .loading", "40 %").await?;
+        let still = "return document.querySelector('.poster[src$=\"en/play-playground.svg\"]')?.naturalWidth";
+        page.until("the still", async || page.ask::<Option<u32>>(still, Vec::new()).await).await?;
+        page.client.find(Locator::Css(".waiting .lead-do")).await?.click().await?;
+        shows(page, ".waiting .loading", "follows when it runs").await?;
+        release(page).await?;
+        has_crashed(page).await?;
+        // A second visit downloads nothing.
+        let is_kept =
+            "return caches.match(new URL(document.querySelector('[data-wasm]').dataset.wasm, location)).then(Boolean)";
+        page.until("the cache", async || Ok(page.ask::<bool>(is_kept, Vec::new()).await?.then_some(()))).await?;
+        page.open("").await?;
+        ensure!(page.ask::<Option<u32>>("return window.downloads", Vec::new()).await?.is_none());
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_scenario_has_its_headline_in_chinese_and_a_link_a_sentence_and_a_key_is_kept() -> Result<()> {
+    visit("loading_key", async |page| {
+        page.before_pages("localStorage['switchyard.lang'] = 'zh-CN'").await?;
+        hold_and_load(page, "play/#metastable").await?;
+        shows(page, ".waiting .lead p", scenario_headline(Lang::Zh, "metastable").context("it has one")?).await?;
+        let scenario = builtin::scenario("playground").context("it is built in")?;
+        page.load(&format!("play/#{}", link::encode(&scenario, &[], Time(2_000_000), None))).await?;
+        shows(page, ".waiting .lead p", "分享").await?;
+        page.type_text("x").await?;
+        release(page).await?;
+        has_crashed(page).await
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_figures_of_a_lesson_share_one_download() -> Result<()> {
+    visit("loading_figures", async |page| {
+        hold_and_load(page, "learn/en/queues.html").await?;
+        let start = "window.figures = [...document.querySelectorAll('switchyard-figure')].slice(0, 2);
+            figures.forEach((figure) => figure.start())";
+        page.ask::<()>(start, Vec::new()).await?;
+        let wait =
+            "return figures.filter((it) => it.shadowRoot.querySelector('button').textContent.includes('%')).length";
+        page.until("progress", async || Ok((page.ask::<u32>(wait, Vec::new()).await? > 0).then_some(()))).await?;
+        release(page).await?;
+        let started =
+            "return Promise.all(figures.map((figure) => figure.start())).then((all) => [all.length, downloads])";
+        let counts: [u32; 2] = page.ask(started, Vec::new()).await?;
+        ensure!(counts == [2, 1], "figures and downloads: {counts:?}");
+        Ok(())
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_failed_load_offers_retry() -> Result<()> {
+    visit("loading_retry", async |page| {
+        page.chromium("Network.enable", json!({})).await?;
+        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm"] })).await?;
+        page.load("play/#leader-crash").await?;
+        shows(page, "#failed", "network is down").await?;
+        page.chromium("Network.setBlockedURLs", json!({ "urls": [] })).await?;
+        page.client.find(Locator::Css("#failed button")).await?.click().await?;
+        leader(page, None).await?;
+        ensure!(page.client.current_url().await?.fragment() == Some("leader-crash"));
+        page.complaints().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn after_a_new_deployment_the_page_offers_to_reload_and_keeps_its_run() -> Result<()> {
+    let folder = copy_under(&site::dist(&root()?), "deployment", "")?;
+    let server = Server::start(&folder, 0)?;
+    visit_at("loading_deployment", server.address(), async |page| {
+        page.open_calm().await?;
+        page.type_text("x").await?;
+        has_crashed(page).await?;
+        let is_engine = |file: &&std::path::PathBuf| file.to_string_lossy().contains("switchyard-engine-");
+        files(&folder)?.iter().filter(is_engine).try_for_each(fs::remove_file)?;
+        open_file(page, "graph.dot", b"digraph { a -> b }").await?;
+        page.until("the offer", async || crate::offline::offered(page).await).await?;
+        page.ask::<()>("window.before = true", Vec::new()).await?;
+        crate::offline::press(page, 0).await?;
+        let is_new = async || Ok(page.ask::<bool>("return !window.before", Vec::new()).await.ok().filter(|it| *it));
+        page.until("the reload", is_new).await?;
+        has_crashed(page).await?;
+        page.complaints().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_link_with_a_script_blocks_on_no_request() -> Result<()> {
+    visit("loading_script", async |page| {
+        switchyard_script::install();
+        let text =
+            "{version: 1, nodes: [{}], policies: {queue: {script: {source: 'fn key(task, now) { task.work }'}}}}";
+        let scenario = switchyard::scenario::Scenario::parse(text)?;
+        page.before_pages("XMLHttpRequest = undefined").await?;
+        page.open(&format!("#{}", link::encode(&scenario, &[], Time::ZERO, None))).await?;
+        page.find("script").await?;
+        ensure!(page.text("banner").await?.is_none(), "{:?}", page.text("banner").await?);
+        Ok(())
+    })
+    .await
+}
+
+/// Takes the type from whatever is fetched.
+const UNTYPED: &str = "
+    const typed = fetch;
+    fetch = async (...asked) => new Response(await (await typed(...asked)).arrayBuffer());";
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm() -> Result<()> {
+    visit("the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm", async |page| {
+        page.as_a_newcomer().await?;
+        page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": UNTYPED })).await?;
+        page.open("").await?;
+        leader(page, None).await?;
+        page.click("lead-do").await?;
+        page.says("lead", &["Who leads next?"]).await?;
+        Ok(())
+    })
+    .await
+}

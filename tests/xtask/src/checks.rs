@@ -1,0 +1,122 @@
+//! What `cargo xtask lint` and `cargo xtask test` share. A failed step does not stop the others, so one run tells everything, and
+//! no test is run a second time. The run ends with a [`Report`].
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+    process::Command,
+};
+
+use anyhow::{Context, Result, bail};
+
+use crate::{
+    report::Report,
+    scope,
+    step::{run, run_watched, step},
+    stopwatch::Stopwatch,
+};
+
+/// A run of checks.
+pub struct Checks<'a> {
+    /// The workspace.
+    pub root: &'a Path,
+    /// With `--all`: tests try more cases, and a missing program is a failure.
+    pub is_all: bool,
+    report: Report,
+}
+
+impl<'a> Checks<'a> {
+    /// Runs checks and prints how they went; true when all passed.
+    pub fn run(root: &'a Path, is_all: bool, checks: impl FnOnce(&mut Self) -> Result<()>) -> bool {
+        let mut this = Self { root, is_all, report: Report::begin() };
+        if let Err(error) = checks(&mut this) {
+            this.report.fail("the run", &error);
+        }
+        println!("\n{}", this.report);
+        this.report.is_green()
+    }
+
+    /// The manifests of the packages that compare ours with other people's. Each is in a folder `peers`, outside the workspace.
+    pub fn peers(&self) -> Result<Vec<String>> {
+        let mut folders = vec![PathBuf::from("tests")];
+        for entry in fs::read_dir(self.root.join("core")).context("cannot list core")? {
+            folders.push(Path::new("core").join(entry?.file_name()));
+        }
+        let manifests = folders.iter().map(|folder| folder.join("peers/Cargo.toml"));
+        Ok(manifests.filter(|file| self.root.join(file).is_file()).map(|file| file.display().to_string()).collect())
+    }
+
+    /// A call of cargo in the workspace.
+    pub fn cargo(&self, arguments: &[&[&str]]) -> Command {
+        let mut command = Command::new("cargo");
+        command.current_dir(self.root).args(arguments.concat());
+        command.envs(self.is_all.then_some((scope::ALL, "1")));
+        command
+    }
+
+    /// True when the command succeeds.
+    pub fn check(&mut self, what: &str, mut command: Command) -> bool {
+        self.step(what, || run(&mut command)).is_some()
+    }
+
+    /// Runs a command that runs tests, `threads` of them at once.
+    pub fn tests(&mut self, what: &str, mut command: Command, threads: usize) {
+        let failed_before = self.report.failed();
+        let (report, mut stopwatch, mut skipped) = (&mut self.report, Stopwatch::new(threads), Vec::new());
+        let outcome = step(what, || {
+            let on_error = |line: &str| skipped.extend(line.strip_prefix(scope::SKIPPED).map(str::to_owned));
+            run_watched(&mut command, |line| report.read(line, &mut stopwatch), on_error)
+        });
+        self.report.skip_passed(skipped);
+        match outcome {
+            Ok(()) => {}
+            Err(error) if self.report.failed() == failed_before => self.report.fail(what, &error),
+            Err(error) => self.report.name_failure(what, &error),
+        }
+    }
+
+    /// Reports a check that needs a program which is not there.
+    pub fn missing(&mut self, what: &str, program: &str) {
+        if self.is_all {
+            self.step::<()>(what, || bail!("{program} is missing"));
+        } else {
+            self.report.skip(format!("{what}: {program} is missing"));
+        }
+    }
+
+    /// What the work gives, unless it fails.
+    pub fn step<T>(&mut self, what: &str, work: impl FnOnce() -> Result<T>) -> Option<T> {
+        step(what, work).inspect_err(|error| self.report.fail(what, error)).ok()
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    /// The end of the report on a shell script that plays a test runner.
+    fn ending(script: &str, lines: usize) -> (bool, Vec<String>) {
+        let mut checks = Checks { root: Path::new("."), is_all: false, report: Report::begin() };
+        let mut command = Command::new("sh");
+        command.args(["-c", script]);
+        checks.tests("tests", command, 1);
+        let text = checks.report.to_string();
+        let all: Vec<_> = text.lines().map(str::to_owned).collect();
+        (checks.report.is_green(), all[all.len() - lines..].to_vec())
+    }
+
+    #[test]
+    fn a_failure_counts_once_whether_it_names_a_test_or_not() {
+        let named = ending("echo 'test result: FAILED. 5 passed; 1 failed'; exit 1", 2);
+        assert_eq!(named, (false, vec!["failed: tests".to_owned(), "5 passed, 1 failed".to_owned()]));
+        assert_eq!(ending("exit 1", 1), (false, vec!["0 passed, 1 failed".to_owned()]));
+    }
+
+    #[test]
+    fn a_test_whose_program_is_missing_is_named_and_has_not_passed() {
+        let skip = "echo 'skipped: a::b: Node is missing' >&2";
+        let (is_green, lines) = ending(&format!("{skip}; {skip}; echo 'test result: ok. 5 passed; 0 failed'"), 2);
+        assert!(is_green);
+        assert_eq!(lines, ["skipped: a::b: Node is missing", "4 passed, 0 failed, 1 skipped"]);
+    }
+}

@@ -1,0 +1,94 @@
+//! `cargo xtask lint`: formatters, linters and type checkers.
+
+use std::{path::Path, process::Command};
+
+use anyhow::Result;
+
+use crate::{
+    checks::Checks,
+    programs::{Program, target},
+    tools::{self, WASM},
+    workspace::Workspace,
+};
+
+const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
+/// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of its tests.
+const PYTHON: [&str; 3] = ["static/manual/nodes/python", "core/src/cli/test/preload", "core/tests/nodes"];
+/// The TypeScript projects, each with what it checks.
+const PROJECTS: [(&str, &str); 3] = [
+    ("static/header", "the types of the site's scripts"),
+    ("static/teach", "the types of the teacher's tools"),
+    ("static/manual/nodes/javascript", "the types of the nodes in JavaScript"),
+];
+
+/// Checks one crate, or everything; true when all is well. `all` adds the whole core in wasm, and the peers.
+pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
+    Checks::run(root, all, |checks| {
+        if let Some(name) = name {
+            let workspace = Workspace::read(root)?;
+            let package = workspace.named(name)?;
+            rust(checks, name, &["-p", &package.name], &package.selection());
+            return Ok(());
+        }
+        javascript(checks);
+        python(checks);
+        rust(checks, "the workspace", &["--all"], &["--workspace"]);
+        // `--all-targets` leaves out a test that only runs when it is named, and overrides the naming.
+        let lints = checks.cargo(&[&["clippy", "--workspace", "--test", "e2e"], &DENY_WARNINGS]);
+        checks.check("clippy, end-to-end tests", lints);
+        wasm(checks)?;
+        for manifest in checks.peers()?.iter().filter(|_| all) {
+            rust(checks, manifest, &["--manifest-path", manifest], &["--manifest-path", manifest]);
+        }
+        Ok(())
+    })
+}
+
+fn rust(checks: &mut Checks, what: &str, formatted: &[&str], linted: &[&str]) {
+    checks.check(&format!("formatting, {what}"), checks.cargo(&[&["fmt", "--check"], formatted]));
+    checks.check(&format!("clippy, {what}"), checks.cargo(&[&["clippy", "--all-targets"], linted, &DENY_WARNINGS]));
+}
+
+/// The two programs that are empty natively. All others are the same code on both hosts, but for a few lines.
+fn wasm(checks: &mut Checks) -> Result<()> {
+    tools::add_wasm_target(checks.root)?;
+    let programs = if checks.is_all { &Program::ALL[..] } else { &[Program::Interpreter, Program::Codecs] };
+    let mut which: Vec<_> = programs.iter().flat_map(|program| ["-p", program.package()]).collect();
+    if checks.is_all {
+        which.extend(["-p", "switchyard-tests", "--no-default-features", "--lib", "--bins", "--test", "hosts"]);
+    }
+    checks.check("clippy, in wasm", checks.cargo(&[&["clippy", "--target", WASM], &which, &DENY_WARNINGS]));
+    Ok(())
+}
+
+fn javascript(checks: &mut Checks) {
+    let Some(modules) = checks.step("the checkers of JavaScript", tools::node_modules) else { return };
+    let Some(modules) = modules else { return checks.missing("checking the JavaScript", "npm") };
+    let root = checks.root;
+    let node = |script: &str| {
+        let mut command = Command::new("node");
+        command.current_dir(root).arg(modules.join(script));
+        command
+    };
+    let mut lints = node("oxlint/bin/oxlint");
+    lints.args(["--config", "tests/oxlint.json", "--deny-warnings", "core", "static", "tests", "web"]);
+    checks.check("linting the JavaScript", lints);
+    for (project, what) in PROJECTS {
+        let mut types = node(tools::TYPESCRIPT);
+        types.args(["--project", project, "--typeRoots"]).arg(modules.join("@types"));
+        checks.check(what, types);
+    }
+}
+
+fn python(checks: &mut Checks) {
+    let Some(checkers) = checks.step("the checkers of Python", tools::python_checkers) else { return };
+    let Some(checkers) = checkers else { return checks.missing("checking the Python", "pip") };
+    let lints = ["ruff", "check", "--config", "static/manual/nodes/python/ruff.toml"];
+    let types = ["mypy", "--strict", "--python-version", "3.10"];
+    for (what, arguments) in [("linting the Python", lints), ("the types of the Python", types)] {
+        let mut command = Command::new("python3");
+        command.current_dir(checks.root).env("PYTHONPATH", &checkers).arg("-m").args(arguments).args(PYTHON);
+        command.arg("--cache-dir").arg(target(checks.root).join(arguments[0]));
+        checks.check(what, command);
+    }
+}

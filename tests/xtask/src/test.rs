@@ -1,0 +1,195 @@
+//! `cargo xtask test`: the tests natively, the core's in wasm, and the paths of a reader through the site.
+
+use std::{path::Path, process::Command, thread};
+
+use anyhow::Result;
+use clap::ValueEnum;
+
+use crate::{
+    browser::Browser,
+    checks::Checks,
+    programs::{Profile, Program, compile, dev_wasm, target, tool},
+    site,
+    step::on_path,
+    stopwatch, tools,
+    workspace::Workspace,
+};
+
+/// The tests that count instructions under Valgrind. They take a minute, and run only with the workspace.
+const COUNTED: &str = "growth::no_cost_bends_upwards";
+/// The long soak: how many seeds, of each protocol or of a soak that draws its own.
+const SOAKS: [(&str, Option<&str>); 4] =
+    [("20000", None), ("20000", Some("laws")), ("20000", Some("resilience")), ("3000", Some("progress"))];
+
+/// A part of the tests. With `--all`, each tries more cases.
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum Part {
+    /// The workspace, natively
+    Native,
+    /// The core in a browser
+    Wasm,
+    /// The site as it is published: its budgets, and all end-to-end tests
+    Site,
+    /// The core's fingerprints and limits in Firefox
+    Firefox,
+    /// The comparisons with other implementations
+    Peers,
+    /// The instructions for a task
+    Instructions,
+    /// 20,000 seeds of random faults
+    Soak,
+}
+
+/// What runs without `--all`.
+pub const USUAL: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
+
+/// Runs the tests of one crate, natively; true when all passed.
+pub fn one_crate(root: &Path, name: &str) -> bool {
+    Checks::run(root, false, |checks| {
+        let mut tests = checks.cargo(&[&["test", "--no-fail-fast"]]);
+        tests.args(Workspace::read(root)?.named(name)?.selection()).args(["--", "--skip", COUNTED]);
+        checks.tests("tests", tests, stopwatch::threads());
+        Ok(())
+    })
+}
+
+/// Runs parts of the tests; true when all passed.
+pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
+    Checks::run(root, all, |checks| {
+        let has = |part| parts.contains(&part);
+        let mut browser = None;
+        if has(Part::Wasm) || has(Part::Site) || has(Part::Firefox) {
+            tools::add_wasm_target(root)?;
+            browser = checks.step("the browser", Browser::find_or_install);
+        }
+        // Much of a site's build and of the tests keeps only one core busy. Tests in real time come afterwards, alone.
+        let (profile, has_site) =
+            (if all { Profile::Release } else { Profile::Dev }, has(Part::Site) && browser.is_some());
+        let is_built = thread::scope(|threads| {
+            // An error of the compiler comes again when the site is built.
+            let wasm = has_site.then(|| threads.spawn(|| compile(root, profile, &Program::ALL)));
+            // Cargo would wait for its lock while the site's tools are compiled.
+            let compiles = !has(Part::Native) || compile_native(checks);
+            let site = wasm.filter(|_| compiles).map(|wasm| {
+                threads.spawn(move || {
+                    drop(wasm.join());
+                    site::build(root, profile)
+                })
+            });
+            if has(Part::Native) && compiles {
+                checks.tests(
+                    "native tests",
+                    checks.cargo(&[&["test", "--no-fail-fast", "--workspace"]]),
+                    stopwatch::threads(),
+                );
+            }
+            if let Some(browser) = browser.as_ref().filter(|_| has(Part::Wasm)) {
+                in_chrome(checks, browser);
+            }
+            site.and_then(|site| {
+                checks.step("waiting for the site", || site.join().expect("a build ends without a panic"))
+            })
+        });
+        if let Some((browser, ())) = browser.zip(is_built) {
+            end_to_end(checks, &browser);
+        }
+        for part in parts {
+            match part {
+                Part::Native | Part::Wasm | Part::Site => {}
+                Part::Firefox => in_firefox(checks),
+                Part::Peers => peers(checks)?,
+                Part::Instructions => instructions(checks),
+                Part::Soak => long_soak(checks),
+            }
+        }
+        Ok(())
+    })
+}
+
+/// The command that runs the program for soaks; its arguments follow.
+pub fn soak(root: &Path) -> Command {
+    let mut command = Command::new("cargo");
+    command.current_dir(root).args(["run", "--release", "-q", "-p", "switchyard-tests", "--bin", "soak"]);
+    command.args(["--no-default-features", "--features", "soak", "--"]);
+    command
+}
+
+fn compile_native(checks: &mut Checks) -> bool {
+    let tests = checks.cargo(&[&["test", "--no-run", "--workspace"]]);
+    checks.check("compiling the native tests: 10 to 20 minutes the first time", tests)
+}
+
+fn in_chrome(checks: &mut Checks, browser: &Browser) {
+    let (root, all) = (checks.root, checks.is_all);
+    let tests = checks.step("the runner of tests in wasm", || {
+        let mut tests = if all { all_of_the_core(root)? } else { hosts(root)? };
+        browser.host_wasm(root, &mut tests).map(|()| tests)
+    });
+    tests.into_iter().for_each(|tests| checks.tests("tests in wasm", tests, 1));
+}
+
+fn in_firefox(checks: &mut Checks) {
+    const WHAT: &str = "tests in wasm, in Firefox";
+    let Some(driver) = on_path("geckodriver") else { return checks.missing(WHAT, "geckodriver") };
+    let root = checks.root;
+    let Some(mut tests) = checks.step("the runner of tests in wasm", || hosts(root)) else { return };
+    tests.env("GECKODRIVER", driver).env_remove("CHROMEDRIVER").env("WASM_BINDGEN_TEST_TIMEOUT", "1800");
+    checks.tests(WHAT, tests, 1);
+}
+
+/// The tests that use the core as a library, and so share its compilation with the site.
+fn hosts(root: &Path) -> Result<Command> {
+    let mut tests = in_wasm(root)?;
+    tests.args(dev_wasm()).args(["--test", "hosts"]);
+    Ok(tests)
+}
+
+/// Those of each crate too, with the assertions of the profile `dev`.
+fn all_of_the_core(root: &Path) -> Result<Command> {
+    let mut tests = in_wasm(root)?;
+    tests.args(["--target", tools::WASM, "--no-default-features", "--tests"]).env(crate::scope::ALL, "1");
+    tests.args(Workspace::read(root)?.tested_in_wasm().flat_map(|name| ["-p", name]));
+    Ok(tests)
+}
+
+fn in_wasm(root: &Path) -> Result<Command> {
+    let mut tests = Command::new("cargo");
+    tests.current_dir(root).args(["test", "--no-fail-fast"]);
+    tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tool(root, "switchyard-runner")?);
+    Ok(tests)
+}
+
+fn end_to_end(checks: &mut Checks, browser: &Browser) {
+    let (root, mut tests) = (checks.root, checks.cargo(&[&["test", "--workspace", "--test", "e2e"]]));
+    if checks.is_all {
+        checks.step("the site's budgets", || site::report(root));
+        tests.args(["--", "--include-ignored"]);
+    }
+    tests.env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
+    checks.tests("end-to-end tests", tests, stopwatch::threads());
+}
+
+fn peers(checks: &mut Checks) -> Result<()> {
+    for manifest in checks.peers()? {
+        let tests = checks.cargo(&[&["test", "--no-fail-fast", "--manifest-path", &manifest]]);
+        checks.tests(&format!("tests, {manifest}"), tests, stopwatch::threads());
+    }
+    Ok(())
+}
+
+fn instructions(checks: &mut Checks) {
+    let release = checks.cargo(&[&["build", "--release", "-p", "switchyard", "--features", "cli"]]);
+    if checks.check("compiling the command line", release) {
+        let mut count = Command::new(checks.root.join("core/benches/instructions.sh"));
+        count.arg(target(checks.root).join("release/switchyard"));
+        checks.check("instructions for a task", count);
+    }
+}
+
+fn long_soak(checks: &mut Checks) {
+    for (seeds, name) in SOAKS {
+        let mut command = soak(checks.root);
+        command.args(["0", seeds]).args(name);
+        checks.check(&format!("soak, {seeds} seeds of {}", name.unwrap_or("each protocol")), command);
+    }
+}

@@ -1,0 +1,69 @@
+//! The laboratory's files, all in `lab/`: the page out of `static/lab/`, and its program. Its workers run the engine.
+
+use std::{fs, path::Path};
+
+use anyhow::{Context, Result};
+
+use xtask::files::hash;
+
+use crate::{bind::Bound, minify::stripped};
+
+/// The folder below the site.
+pub const FOLDER: &str = "lab/";
+/// The page.
+pub const DOOR: &str = "lab/index.html";
+/// What the files of the page's program are called, followed by a hash.
+pub const PAGE: &str = "page-";
+/// The style sheets in `static/`, which become one.
+const STYLES: [&str; 4] = ["tokens.css", "header/header.css", "pages.css", "lab/lab.css"];
+/// What starts the page's program.
+const START: &str = "import init from './NAME.js';
+await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
+";
+/// Writes the laboratory into the site. `engine` is what the names of its workers' files begin with.
+///
+/// # Errors
+/// When a source is missing.
+pub fn write(root: &Path, site: &Path, page: &Bound, engine: &str) -> Result<()> {
+    let folder = site.join(FOLDER);
+    fs::create_dir_all(&folder)?;
+    let read =
+        |file: &str| fs::read_to_string(root.join("static").join(file)).with_context(|| format!("cannot read {file}"));
+    let put = |stem: &str, ending: &str, content: &str| -> Result<String> {
+        let name = format!("{stem}-{}.{ending}", hash(&[content.as_bytes()]));
+        fs::write(folder.join(&name), content)?;
+        Ok(name)
+    };
+    let name = format!("{PAGE}{}", page.hash(START));
+    page.write(&folder, &name)?;
+    fs::write(folder.join(format!("{name}_start.js")), START.replace("NAME", &name))?;
+    let styles: String = STYLES.into_iter().map(read).collect::<Result<_>>()?;
+    let html = read(DOOR)?
+        .replace("[[styles]]", &put("lab", "css", &stripped(&styles))?)
+        .replace("[[boot]]", &put("boot", "js", &read("lab/boot.js")?)?)
+        .replace("[[page]]", &name)
+        .replace("[[worker]]", engine);
+    Ok(fs::write(site.join(DOOR), html)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_file_that_the_page_names_is_there() -> Result<()> {
+        let site = std::env::temp_dir().join(format!("switchyard-lab-{}", std::process::id()));
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
+        write(root, &site, &Bound::default(), "engine")?;
+        let page = fs::read_to_string(site.join(DOOR))?;
+        assert!(page.contains("\"../engine_loader.js\""));
+        let named: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+        assert!(named.len() == 3 && named.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{named:?}");
+        for start in named.iter().filter(|file| file.contains('_')) {
+            let script = fs::read_to_string(site.join(FOLDER).join(start))?;
+            let loaded: Vec<_> = script.split("'./").skip(1).filter_map(|rest| rest.split('\'').next()).collect();
+            assert!(loaded.len() == 2 && loaded.iter().all(|file| site.join(FOLDER).join(file).is_file()), "{script}");
+        }
+        Ok(fs::remove_dir_all(site)?)
+    }
+}

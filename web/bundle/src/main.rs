@@ -1,0 +1,81 @@
+//! Writes a part of the site into a folder.
+
+use std::{
+    fs,
+    path::{Path, PathBuf},
+};
+
+use anyhow::{Context, Result, ensure};
+use clap::{Parser, ValueEnum};
+use switchyard_bundle::{bind::bind, lab, module, offline, playground, single, sizes::Sizes};
+use xtask::{
+    files::files,
+    programs::{Profile, Program, renamed},
+};
+
+#[derive(Parser)]
+struct Arguments {
+    part: Part,
+    profile: Profile,
+    /// The folder of the site
+    site: PathBuf,
+}
+
+#[derive(Clone, Copy, ValueEnum)]
+enum Part {
+    /// The playground, without its worker
+    Page,
+    /// All programs with their pages
+    Programs,
+    /// The same beside the books, and what is made of both
+    Site,
+    /// The ES module
+    Module,
+    /// Nothing is written: prints the sizes, and fails over a budget
+    Sizes,
+}
+
+fn main() -> Result<()> {
+    let Arguments { part, profile, site } = Arguments::parse();
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the bundler lies in web/bundle")?;
+    match part {
+        Part::Page => playground::write_page(root, &site, profile, Program::Engine.package()),
+        Part::Programs => write_programs(root, &site, profile),
+        Part::Site => {
+            write_programs(root, &site, profile)?;
+            single::write(&site, profile)?;
+            offline::write(root, &site)?;
+            if profile == Profile::Release { tells_no_paths(root, &site) } else { Ok(()) }
+        }
+        Part::Module => module::write(root, &site, profile),
+        Part::Sizes => {
+            let sizes = Sizes::measure(&site)?;
+            println!("\n{}", sizes.table());
+            let excess = sizes.excess();
+            ensure!(excess.is_empty(), "the site is over its budget:\n{}", excess.join("\n"));
+            Ok(())
+        }
+    }
+}
+
+fn write_programs(root: &Path, site: &Path, profile: Profile) -> Result<()> {
+    let engine = playground::write_engine(root, site, profile)?;
+    playground::write_page(root, site, profile, &engine)?;
+    lab::write(root, site, &bind(root, profile, Program::Lab)?, &engine)?;
+    bind(root, profile, Program::Codecs)?.write(&site.join("codecs"), "codecs")?;
+    module::write(root, site, profile)
+}
+
+/// Fails when a file tells where on this machine it was built.
+fn tells_no_paths(root: &Path, site: &Path) -> Result<()> {
+    let folders = renamed(root)?;
+    for file in files(site)? {
+        let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
+        let content = String::from_utf8_lossy(&content);
+        for (folder, _) in &folders {
+            let there = content.contains(&format!("{folder}{}", std::path::MAIN_SEPARATOR));
+            ensure!(!there, "{} tells a path of this machine: {folder}", file.display());
+        }
+    }
+    Ok(())
+}

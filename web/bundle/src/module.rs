@@ -1,0 +1,106 @@
+//! The ES module in `dist/module/`: the simulation for scripts in pages and in Node, as a folder to be copied or installed.
+//!
+//! Its files have plain names: who imports them writes the names.
+
+use std::{fs, path::Path};
+
+use anyhow::{Context, Result, ensure};
+
+use xtask::{
+    files::files,
+    programs::{Profile, Program},
+};
+
+use crate::bind::bind;
+
+/// The folder below the site.
+pub const FOLDER: &str = "module";
+
+/// Writes the compiled module into the site.
+///
+/// # Errors
+/// When it is not compiled, or when wasm-bindgen writes something else than it did.
+pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
+    let name = "switchyard";
+    let folder = site.join(FOLDER);
+    if folder.exists() {
+        fs::remove_dir_all(&folder)?;
+    }
+    fs::create_dir_all(folder.join("examples"))?;
+    let mut bound = bind(root, profile, Program::Module)?;
+    bound.script = findable(&bound.script)? + INTERPRETER;
+    bound.write(&folder, name)?;
+    fs::write(folder.join(format!("{name}.d.ts")), tidied(&bound.declarations)? + INTERPRETER_TYPE)?;
+    let source = root.join("web/module");
+    for file in ["package.json", "node.js", "README.md"] {
+        fs::copy(source.join(file), folder.join(file)).with_context(|| format!("cannot copy {file}"))?;
+    }
+    for file in ["LICENSE-MIT", "LICENSE-APACHE"] {
+        fs::copy(root.join(file), folder.join(file)).with_context(|| format!("cannot copy {file}"))?;
+    }
+    for file in files(&source.join("examples"))? {
+        fs::copy(&file, folder.join("examples").join(file.file_name().context("a file has a name")?))?;
+    }
+    Ok(())
+}
+
+/// Where the program finds the interpreter of scripted policies, in a form that bundlers follow.
+const INTERPRETER: &str =
+    "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
+const INTERPRETER_TYPE: &str = "
+/** Returns the address or the bytes of `switchyard_script.wasm`, when the first script needs it. It may be replaced. */
+export const interpreter: { source: () => string | Uint8Array };
+";
+
+/// Where the script looks for the program.
+const BESIDE: &str = "module_or_path = new URL('switchyard_bg.wasm', import.meta.url);";
+/// The same where the script was moved without it.
+const UNMOVED: &str = r#"
+// A bundler's dev server runs this script from a cache, such as node_modules/.vite/deps/, and leaves the program in the package.
+function unmoved(beside) {
+    return new URL(beside.href.replace(/\/node_modules\/\.[^?#]*\//, "/node_modules/switchyard/"));
+}
+"#;
+
+/// The script, which finds its program behind a bundler's dev server, too.
+fn findable(script: &str) -> Result<String> {
+    ensure!(script.matches(BESIDE).count() == 1, "wasm-bindgen wrote another script than before");
+    let found = BESIDE.replace("= new URL(", "= unmoved(new URL(").replace(");", "));");
+    Ok(script.replace(BESIDE, &found) + UNMOVED)
+}
+
+/// The declarations without the program's own exports, which are internal and say `any`, and without what only the
+/// newest libraries of TypeScript know: others would fail on it.
+fn tidied(declarations: &str) -> Result<String> {
+    const OPENING: &str = "export interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n";
+    let (before, rest) =
+        declarations.split_once(OPENING).context("wasm-bindgen wrote other declarations than before")?;
+    let (exports, after) = rest.split_once("}\n").context("an interface has an end")?;
+    ensure!(exports.lines().all(|line| line.trim_start().starts_with("readonly ")), "exports were expected: {exports}");
+    let before = before.replace("    [Symbol.dispose](): void;\n", "");
+    Ok(format!("{before}{OPENING}}}\n{after}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_script_looks_for_its_program_in_the_package() -> Result<()> {
+        let script = findable(&format!("a\n{BESIDE}\nb\n"))?;
+        assert!(
+            script.starts_with("a\nmodule_or_path = unmoved(new URL('switchyard_bg.wasm', import.meta.url));\nb\n")
+        );
+        assert!(script.contains("function unmoved(") && findable("nothing").is_err());
+        Ok(())
+    }
+
+    #[test]
+    fn the_programs_own_exports_are_not_declared() -> Result<()> {
+        let written = "    [Symbol.dispose](): void;\na\nexport interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n    readonly run: (a: any) => any;\n}\nb\n";
+        let expected = "a\nexport interface InitOutput {\n    readonly memory: WebAssembly.Memory;\n}\nb\n";
+        assert_eq!(tidied(written)?, expected);
+        assert!(tidied("nothing").is_err());
+        Ok(())
+    }
+}

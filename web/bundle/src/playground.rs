@@ -1,0 +1,42 @@
+//! The playground's files, and the engine's. All names have a hash of the content, so a page never meets a program of another
+//! version.
+
+use std::{fs, path::Path};
+
+use anyhow::Result;
+use xtask::programs::{Profile, Program};
+
+use crate::{bind::bind, minify::trimmed, page, pages};
+
+/// What follows the loader's `download.js` in a worker. A promise that fails there tells the page nothing; a reported error does.
+const START_ENGINE: &str = "importScripts('./NAME.js');
+compiled(new URL('./NAME_bg.wasm', location.href).href)
+.then((module) => wasm_bindgen({ module_or_path: module }))
+.catch((error) => reportError(error));
+";
+
+/// Writes the program of the workers into `site`, and returns what the names of its files begin with.
+///
+/// # Errors
+/// When it is not compiled.
+pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<String> {
+    let mut engine = bind(root, profile, Program::Engine)?;
+    engine.script = trimmed(&engine.script);
+    let loader = page::loader(root, &["download.js"])? + START_ENGINE;
+    let name = format!("{}-{}", Program::Engine.package(), engine.hash(&loader));
+    engine.write(site, &name)?;
+    fs::write(site.join(format!("{name}_loader.js")), loader.replace("./NAME", &format!("./{name}")))?;
+    Ok(name)
+}
+
+/// Writes the pages that run the playground's program into `site`, with all that they load but the `engine`.
+///
+/// # Errors
+/// When it is not compiled.
+pub fn write_page(root: &Path, site: &Path, profile: Profile, engine: &str) -> Result<()> {
+    let mut program = bind(root, profile, Program::Page)?;
+    program.script = trimmed(&program.script);
+    let name = format!("{}-{}", Program::Page.package(), program.hash(""));
+    program.write(site, &name)?;
+    pages::write(site, &page::write(root, site, &name, program.wasm.len(), engine)?)
+}

@@ -1,0 +1,81 @@
+//! The playground's background worker.
+
+mod cluster;
+
+use crate::scope::{listen, post};
+use js_sys::{Array, Uint8Array};
+use switchyard::clock::Time;
+use switchyard::race::{self, Curves, Setting};
+use switchyard::scenario::{Scenario, from_text};
+use switchyard_picture::library;
+use switchyard_picture::worker::{Job, News, Request, file};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+
+/// Steps between two looks at the clock.
+const STEPS: u64 = 20_000;
+/// How often the worker tells how far it is, in milliseconds.
+const TELL_EVERY_MS: f64 = 80.0;
+
+/// Takes jobs and does them.
+pub fn serve() {
+    std::panic::set_hook(Box::new(|info| tell(&News::Failed(info.to_string()))));
+    listen(|message| {
+        let Some(text) = message.as_string() else { return spawn_local(answer(message.unchecked_into())) };
+        reply(from_text(&text).map_err(|error| error.to_string()).and_then(work));
+    });
+    tell(&News::Ready);
+}
+
+fn tell(news: &News) {
+    post(&serde_json::to_string(news).unwrap_or_default().into());
+}
+
+fn reply(outcome: Result<News, String>) {
+    match outcome.unwrap_or_else(News::Failed) {
+        News::Written(text) => post(&Array::of1(&text.into())),
+        news => tell(&news),
+    }
+}
+
+/// Answers a request, which files may follow.
+async fn answer(message: Array) {
+    let written = match serde_json::from_str(&message.get(0).as_string().unwrap_or_default()) {
+        Ok(Request::Cluster(question)) => {
+            cluster::reply(question, message.iter().skip(1).map(JsCast::unchecked_into).collect()).await
+        }
+        Ok(Request::Open(name, columns)) => {
+            let bytes = message.get(1).unchecked_into::<Uint8Array>().to_vec();
+            Ok(file::encode(library::open(&name, &bytes, columns.as_ref())))
+        }
+        Err(error) => Err(error.to_string()),
+    };
+    reply(written.map(News::Written));
+}
+
+/// Does a job.
+fn work(job: Job) -> Result<News, String> {
+    match job {
+        Job::Sweep { scenario, settings, rhos, seeds } => sweep(&scenario, &settings, rhos, seeds).map(News::Done),
+        Job::Write(order) => order.fill().map(News::Written),
+        Job::Frames { order, moments } => {
+            order.frames(moments.into_iter().map(Time))?.for_each(|frame| reply(Ok(News::Written(frame))));
+            Ok(News::Ready)
+        }
+    }
+}
+
+/// Sweeps, and tells now and then how far it is.
+fn sweep(scenario: &Scenario, settings: &[Setting], rhos: Vec<f64>, seeds: u32) -> Result<Curves, String> {
+    let sweep = race::Sweep::new(scenario, settings, rhos, seeds);
+    let mut sweep = sweep.map_err(|refused| refused.to_string())?;
+    let mut told = js_sys::Date::now();
+    while !sweep.advance(STEPS).map_err(|refused| refused.to_string())? {
+        let now = js_sys::Date::now();
+        if now - told > TELL_EVERY_MS {
+            told = now;
+            tell(&News::Progress(sweep.progress(), sweep.curves()));
+        }
+    }
+    Ok(sweep.curves())
+}

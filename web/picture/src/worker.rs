@@ -1,0 +1,65 @@
+//! The messages between the playground and its background worker.
+//!
+//! A [`Job`] and [`News`] are JSON texts, which the core reads anyway. A [`Request`] is the first item of an array, and its files
+//! follow. Its answer and all that is written come back in an array too: they may be longer than the core's texts.
+
+pub mod cluster;
+pub mod file;
+
+use crate::still::Order;
+use serde::{Deserialize, Serialize};
+use switchyard::import::table::ColumnMap;
+use switchyard::race::{Curves, Setting};
+use switchyard::scenario::Scenario;
+
+/// The worker's name, by which the engine knows whom it serves.
+pub const NAME: &str = "playground";
+
+/// What is asked of the worker.
+#[derive(Serialize, Deserialize)]
+pub enum Job {
+    /// The figures of lanes at rising load.
+    Sweep {
+        /// What is run.
+        scenario: Box<Scenario>,
+        /// The lanes.
+        settings: Vec<Setting>,
+        /// The loads.
+        rhos: Vec<f64>,
+        /// How often each.
+        seeds: u32,
+    },
+    /// Something that leaves the page as a file.
+    Write(Order),
+    /// The frames of a clip, each told as [`News::Written`].
+    Frames {
+        /// The figure.
+        order: Order,
+        /// The moments, in microseconds.
+        moments: Vec<u64>,
+    },
+}
+
+/// What is asked about files.
+#[derive(Serialize, Deserialize)]
+pub enum Request {
+    /// Something about a Kubernetes cluster.
+    Cluster(cluster::Question),
+    /// The scenario of the file with this name, whose bytes follow; with columns, it is a table.
+    Open(String, Option<ColumnMap>),
+}
+
+/// What the worker tells.
+#[derive(Serialize, Deserialize)]
+pub enum News {
+    /// It is there, and takes a job.
+    Ready,
+    /// So much is done, 0 to 1.
+    Progress(f64, Curves),
+    /// All is done.
+    Done(Curves),
+    /// This was to be written, or is the answer to a [`Request`].
+    Written(String),
+    /// It came to nothing.
+    Failed(String),
+}

@@ -1,0 +1,99 @@
+//! Handling of a file that is opened as a run.
+
+use super::{App, Msg};
+use crate::background;
+use crate::state::Banner;
+use crate::state::columns::{Mapping, Origin};
+use crate::state::exercise::Task;
+use crate::state::offer::Keep;
+use crate::state::saved::file;
+use std::rc::Rc;
+use switchyard::exercise::Assignment;
+use switchyard::import::table::{Chooser, ColumnMap};
+use switchyard_picture::library::{self, Opened};
+use switchyard_picture::text::{Lang, Text, Told as _};
+use yew::Context;
+
+impl App {
+    /// Opens a file as a link, as a script, as a list of saved runs, or as a scenario.
+    pub(super) fn open(&mut self, cx: &Context<Self>, name: String, bytes: Vec<u8>) {
+        if name.ends_with(".rhai") {
+            return self.open_script(&name, &bytes);
+        }
+        if let Some(link) = library::link_in(&bytes) {
+            self.follow_link(&link);
+            return;
+        }
+        if let Some(text) = str::from_utf8(&bytes).ok().filter(|text| Assignment::is_file(text)) {
+            return match Task::parse(text) {
+                Ok(task) => self.begin_task(task),
+                Err(detail) => self.refuse_file(&name, &detail),
+            };
+        }
+        if file::is_list(&bytes) {
+            return self.change_kept(cx, Keep::Bring(name, bytes));
+        }
+        let bytes = Rc::new(bytes);
+        let mapping = Chooser::of_file(&name, &bytes)
+            .map(|chooser| Mapping::new(Origin::File(name.clone(), Rc::clone(&bytes)), chooser));
+        self.import(cx, name, bytes, None, mapping);
+    }
+
+    /// Has a file read, and says so meanwhile: the worker may have to be fetched first.
+    pub(super) fn import(
+        &mut self,
+        cx: &Context<Self>,
+        name: String,
+        bytes: Rc<Vec<u8>>,
+        columns: Option<ColumnMap>,
+        mapping: Option<Mapping>,
+    ) {
+        self.ui_mut().note = Some(self.ui.lang.fill(Text::Opening, &[&name]));
+        (self.reading, self.forget) = (Some(name.clone()), None);
+        cx.link().send_future(async move {
+            let opened = background::open(&name, &bytes, columns.as_ref()).await;
+            Msg::Opened(name, Box::new(opened), mapping)
+        });
+    }
+
+    /// No file is waited for any more.
+    pub(super) fn stop_reading(&mut self) {
+        if self.reading.take().is_some() {
+            self.ui_mut().note = None;
+        }
+    }
+
+    /// Begins the scenario of a file and tells what of the file is not used, or tells why it cannot begin.
+    pub(super) fn begin_file(&mut self, cx: &Context<Self>, name: &str, opened: Opened, mapping: Option<Mapping>) {
+        if self.reading.as_deref() != Some(name) {
+            return;
+        }
+        self.stop_reading();
+        let (opened, ignored) = match opened {
+            Ok((scenario, ignored)) => (Ok(scenario), ignored),
+            Err(refusal) => (Err(refusal), Vec::new()),
+        };
+        match self.begin(opened, name) {
+            true if ignored.is_empty() => self.say(cx, self.ui.lang.fill(Text::Opened, &[name])),
+            true => {
+                let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
+                self.ui_mut().banner = Some(Banner::notice(title, shortened(self.ui.lang, &ignored)));
+            }
+            false => {}
+        }
+        self.offer_columns(mapping);
+    }
+
+    pub(super) fn refuse_file(&mut self, name: &str, detail: &str) {
+        let (title, detail) = (self.ui.lang.fill(Text::FileFailed, &[name]), self.ui.lang.told(detail));
+        self.ui_mut().banner = Some(Banner::error(title, detail));
+    }
+}
+
+/// The first few of some sentences.
+fn shortened(lang: Lang, sentences: &[String]) -> String {
+    const SHOWN: usize = 6;
+    let more = sentences.len().saturating_sub(SHOWN);
+    let shown = sentences.iter().take(SHOWN).map(|sentence| lang.told(sentence)).collect::<Vec<_>>().join("; ");
+    if more > 0 { format!("{shown}; … +{more}") } else { shown }
+}
