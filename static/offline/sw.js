@@ -13,6 +13,8 @@ const asked = {
   program: ["program", "doors"], lab: ["engine", "lab", "labDoor"], engine: ["engine", "single"],
   en: ["en"], zh: ["zh"], rare: ["rare"], module: ["module"], script: ["script"],
 };
+// The paths that pages have asked for, and that are still to come.
+const coming = new Set();
 // The content of such a file never changes.
 const hashed = (path) => /-[0-9a-f]{16}[._]/.test(path);
 const addressOf = (path) => new URL(path, scope).href;
@@ -30,9 +32,11 @@ async function store(path, answer) {
 }
 
 // All of the paths or an error; what came stays for the next try. One request at a time leaves the line to the pages.
-async function keep(paths) {
+async function keep(paths, isOver = () => false) {
   const cache = await caches.open(own);
-  for (const path of paths) {
+  const there = new Set((await cache.keys()).map(({ url }) => url));
+  for (const path of paths.filter((path) => !there.has(addressOf(path)))) {
+    if (isOver()) return;
     const address = addressOf(path);
     // A page or a worker that downloads a program holds this lock: see loader/download.js.
     await navigator.locks.request(address, async () => {
@@ -101,7 +105,10 @@ addEventListener("message", (event) => {
   if (event.data === "take over") skipWaiting();
   // Without a network or in the middle of a new version it is for the next time.
   const wished = pathsOf([event.data?.keep ?? []].flat().flatMap((wish) => asked[wish] ?? []));
-  event.waitUntil(keep([...wished, ...knownOf(event.data?.visited ?? [])]).catch(() => {}));
+  const paths = [...wished, ...knownOf(event.data?.visited ?? [])].filter((path) => !coming.has(path));
+  paths.forEach((path) => coming.add(path));
+  // A newer version can take over only once this one has nothing to do.
+  if (paths.length) event.waitUntil(keep(paths, () => registration.waiting).catch(() => {}).then(() => paths.forEach((path) => coming.delete(path))));
 });
 addEventListener("fetch", (event) => {
   const { request } = event;

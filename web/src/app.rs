@@ -272,7 +272,10 @@ impl Component for App {
                 self.keep(cx);
                 return false;
             }
-            Msg::Opened(name, opened, mapping) => self.begin_file(cx, &name, *opened, mapping),
+            Msg::Opened(name, opened, mapping) => {
+                self.begin_file(cx, &name, *opened, mapping);
+                self.address_later(cx);
+            }
             Msg::Keep => {
                 self.keep(cx);
                 return false;

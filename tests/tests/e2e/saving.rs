@@ -213,7 +213,7 @@ async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
         let table = format!("arrival,length\n{}", rows.collect::<String>());
         page.open("").await?;
         open_file(page, "many.csv", table.as_bytes()).await?;
-        page.says("inspector", &["many"]).await?;
+        page.says("inspector", &["many.csv"]).await?;
         page.play(false).await?;
         page.scrub(0.01).await?;
         let (shown, hash) = (page.moment().await?, fingerprint(page).await?);

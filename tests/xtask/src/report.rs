@@ -95,7 +95,9 @@ impl fmt::Display for Report {
         writeln!(f, "{:>12}  {:>12}  all, some of them side by side", "", human(self.start.elapsed()))?;
         let mut times: Vec<_> = self.times.iter().collect();
         times.sort_by_key(|(time, _)| Reverse(*time));
-        writeln!(f, "\n{:>12}  slowest tests", "took")?;
+        if !times.is_empty() {
+            writeln!(f, "\n{:>12}  slowest tests", "took")?;
+        }
         for (time, name) in times.into_iter().take(SLOWEST) {
             writeln!(f, "{:>12}  {name}", human(*time))?;
         }
@@ -105,6 +107,9 @@ impl fmt::Display for Report {
         }
         self.skipped.iter().try_for_each(|line| writeln!(f, "skipped: {line}"))?;
         self.failures.iter().try_for_each(|title| writeln!(f, "failed: {title}"))?;
+        if self.counts.passed == 0 && self.is_green() {
+            return write!(f, "no step failed");
+        }
         Summary { skipped: self.counts.skipped.saturating_sub(self.deferred), ..self.counts }.fmt(f)
     }
 }

@@ -106,7 +106,7 @@ impl Server {
                         break;
                     }
                     // A reader who goes away in the middle of an answer is no fault of ours.
-                    let _ = answer(stream, &folder, manner);
+                    let _ = answer(stream, &folder, manner, &over);
                 }
             });
         }
@@ -139,7 +139,7 @@ pub fn listen(port: u16) -> Result<TcpListener> {
     }
 }
 
-fn answer(mut stream: TcpStream, folder: &Path, manner: Manner) -> std::io::Result<()> {
+fn answer(mut stream: TcpStream, folder: &Path, manner: Manner, over: &AtomicBool) -> std::io::Result<()> {
     stream.set_read_timeout(Some(PATIENCE))?;
     stream.set_write_timeout(Some(PATIENCE))?;
     let mut request = String::new();
@@ -149,6 +149,10 @@ fn answer(mut stream: TcpStream, folder: &Path, manner: Manner) -> std::io::Resu
     let mut line = String::new();
     while head.read_line(&mut line)? > 2 {
         line.clear();
+    }
+    // A connection that was opened ahead may say what it wants only after the server has ended.
+    if over.load(Ordering::Relaxed) {
+        return Ok(());
     }
     let mut words = request.split_ascii_whitespace();
     let (method, url) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());

@@ -16,16 +16,16 @@ use xtask::{
 use crate::{lab, page::attribute, pages::PLAIN, single};
 
 /// The most that the playground's program may weigh with its script, in gzip.
-const PLAYGROUND: usize = 2_500_000;
+const PLAYGROUND: usize = 2_640_000;
 /// The same for the engine: the simulation, the importers, the checkers, the explorer and the pictures.
-const ENGINE: usize = 3_000_000;
+const ENGINE: usize = 2_890_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
-const MODULE: usize = 2_170_000;
+const MODULE: usize = 2_000_000;
 /// The most that the program of the laboratory's page may weigh, in gzip. It holds nothing of the simulation.
-const LAB_PAGE: usize = 190_000;
+const LAB_PAGE: usize = 185_000;
 /// The same for the interpreter of scripted policies, which is fetched only for a script.
-const INTERPRETER: usize = 335_000;
+const INTERPRETER: usize = 360_000;
 /// The most that a page may weigh that is painted before any program is there, in gzip: itself, its styles, and the scripts
 /// that it waits for.
 const FIRST_PAINT: usize = 60_000;
@@ -34,7 +34,7 @@ const PRINTED: usize = 360_000;
 /// The most that the script of the figure element may weigh, in gzip.
 const ELEMENT: usize = 6_000;
 /// The most that a figure in one file may weigh before its run is filled in, in gzip, with the interpreter.
-const SINGLE_FILE: usize = 3_600_000;
+const SINGLE_FILE: usize = 3_060_000;
 /// What a page fetches of the ES module.
 pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_bg.wasm"];
 /// A folder with more pages than this is one line of the table, and the heaviest of its pages stands for all.

@@ -6,6 +6,7 @@ use super::{assert_near, built_in, figures, parse, solve};
 use serde_json::json;
 use switchyard::race;
 use switchyard::scenario::Scenario;
+use switchyard_support::scope::cases;
 
 /// Bronson et al. 2021. Ten seeds, 110 s after the stop: in how many it has recovered, and the mean seconds of outage.
 #[test]
@@ -100,7 +101,7 @@ fn layers_amplify_as_the_formula_says() {
 /// Das, Gupta and Motivala, section 3.1. The control plane is a member too. One in a hundred crashes at a time, one at least.
 #[test]
 fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
-    for members in [10_u64, 100, 1_000] {
+    for members in cases(vec![10_u64, 100], vec![10, 100, 1_000]) {
         let quiet = format!(
             "until: 20.1s\nnodes: [{{count: {}}}]\npolicies: {{detect: {{swim: {{suspicion: 100}}}}}}",
             members - 1

@@ -25,7 +25,7 @@ fn table(rows: usize, program: impl Fn(&str) -> String) {
 #[test]
 fn in_python_right_nodes_pass_and_wrong_ones_fail_for_their_reasons() {
     if has_program("python3") {
-        table(10, python);
+        table(cases(4, 10), python);
     }
 }
 

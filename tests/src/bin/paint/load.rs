@@ -72,7 +72,8 @@ pub async fn slow_lines() -> Result<bool> {
 async fn visit(page: &Page, path: &str) -> Result<Visit> {
     page.load(path).await?;
     page.ask::<()>("return window.running", Vec::new()).await?;
-    // The keys go on for a while, and the service worker has its turn.
-    sleep(Duration::from_secs(5)).await;
+    page.ask::<()>("return navigator.serviceWorker.ready.then(() => {})", Vec::new()).await?;
+    // The keys go on for a while, and the service worker keeps what was visited.
+    sleep(Duration::from_secs(3)).await;
     page.ask("return window.visit", Vec::new()).await
 }
