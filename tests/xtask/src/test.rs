@@ -116,7 +116,7 @@ pub fn soak(root: &Path) -> Command {
 
 fn compile_native(checks: &mut Checks) -> bool {
     let tests = checks.cargo(&[&["test", "--no-run", "--workspace"]]);
-    checks.check("compiling the native tests: 10 to 20 minutes the first time", tests)
+    checks.check("compiling the native tests: 5 to 15 minutes the first time", tests)
 }
 
 fn in_chrome(checks: &mut Checks, browser: &Browser) {

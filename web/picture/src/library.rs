@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use switchyard::builtin::{self, TITLES};
 use switchyard::exercise::Assignment;
+use switchyard::import::Format;
 use switchyard::import::table::ColumnMap;
-use switchyard::import::{Format, Incoming};
 use switchyard::scenario::{Scenario, ScenarioError};
 use switchyard::{cost, import, link};
 
@@ -90,21 +90,26 @@ pub type Opened = Result<(Scenario, Vec<String>), Refusal>;
 /// The first thing that is wrong.
 pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
     let imported = columns.map_or_else(|| import::open(name, bytes), |map| import::open_mapped(name, bytes, map));
-    let is_scenario = || import::text(bytes).is_ok_and(|text| import::format_of(name, &text) == Some(Format::Scenario));
-    imported.map(|it| (it.scenario, it.ignored)).map_err(|error| Refusal { is_field: is_scenario(), ..error.into() })
+    Ok(imported.map(|it| (it.scenario, it.ignored))?)
 }
 
-/// The same for the files whose readers the page has anyway: a valid scenario, and a short table, as it may be pasted.
+/// The same for the files whose readers the page has anyway: a scenario, and a short table, as it may be pasted.
 #[must_use]
 pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<Opened> {
     /// It is read in a few frames.
     const TABLE_MAX: usize = 100_000;
     let text = import::text(bytes).ok()?;
-    if columns.is_none() && Incoming::new(bytes).ok()?.log(None, name) != Some(Format::Csv) {
-        return Scenario::parse(&text).ok().map(|scenario| Ok((scenario, Vec::new())));
+    match columns.map_or_else(|| import::format_of(name, &text), |_| Some(Format::Csv))? {
+        Format::Scenario => {
+            let parsed = parse(&text).map_err(|refusal| Refusal { is_field: true, ..refusal });
+            Some(parsed.map(|scenario| (scenario, Vec::new())))
+        }
+        Format::Csv if bytes.len() <= TABLE_MAX => {
+            let imported = import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
+            Some(imported.map(|it| (it.scenario, it.ignored)).map_err(Refusal::from))
+        }
+        _ => None,
     }
-    let read = || import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
-    (bytes.len() <= TABLE_MAX).then(|| Ok(read().map(|it| (it.scenario, it.ignored))?))
 }
 
 /// The text of a file that holds a link, in whatever encoding it was saved.
@@ -155,12 +160,14 @@ mod tests {
             ("a.txt", "arrival length\n1 2\n", true),
             ("a.csv", "arrival,length\n1,x\n", true),
             ("a.csv", &long, false),
-            ("a.yaml", "{version: 1, nodes: 3}", false),
+            ("a.yaml", "services: {web: {image: nginx}}", false),
             ("a.dot", "digraph { a -> b }", false),
         ];
         for (name, text, is_light) in files {
             let expected = is_light.then(|| open(name, text.as_bytes(), None));
             assert_eq!(open_light(name, text.as_bytes(), None), expected, "{name}");
         }
+        let refusal = open_light("a.yaml", b"{version: 1, nodes: 3}", None).unwrap().unwrap_err();
+        assert!(refusal.is_field && refusal.path == "nodes", "{refusal:?}");
     }
 }

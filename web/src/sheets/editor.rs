@@ -25,6 +25,8 @@ impl Component for Editor {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
+        // A script may be typed here, and each key has the text read at once.
+        wasm_bindgen_futures::spawn_local(switchyard_interpreter::ready());
         let text = cx.props().frame.session().to_scenario().to_yaml();
         Self { text, field: String::new(), numbers: NodeRef::default(), area: NodeRef::default() }
     }
