@@ -117,15 +117,15 @@ pub fn open_beside(
 /// # Errors
 /// As for [`open`].
 pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Imported, ScenarioError> {
-    match format {
-        Format::Csv => Ok(open_table(name, incoming, &ColumnMap::default())?),
-        _ => finish(format, "", swf::read(title(name), &mut incoming.lines())?),
-    }
+    Ok(open_rows(format, name, incoming, &ColumnMap::default())?)
 }
 
-/// Reads a table of which the user says which heading is which column.
+/// The same, where `map` says which heading of a table is which column, and the error names a missing one.
 #[doc(hidden)]
-pub fn open_table(name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Imported, TableError> {
+pub fn open_rows(format: Format, name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Imported, TableError> {
+    if format != Format::Csv {
+        return Ok(finish(format, "", swf::read(title(name), &mut incoming.lines())?)?);
+    }
     // How its numbers are written is told by the whole table.
     let bytes = incoming.bytes(usize::MAX).map_err(incoming::fault)?;
     let imported = csv::read(title(name), &decoded(&bytes)?, map)?;
@@ -133,11 +133,11 @@ pub fn open_table(name: &str, incoming: Incoming, map: &ColumnMap) -> Result<Imp
     Ok(finish(Format::Csv, "", imported)?)
 }
 
-/// The same for a file in memory.
+/// The same for a table in memory.
 #[doc(hidden)]
 pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Imported, ScenarioError> {
     incoming::check_unpacked(bytes)?;
-    Ok(open_table(name, Incoming::new(bytes).map_err(incoming::fault)?, map)?)
+    Ok(open_rows(Format::Csv, name, Incoming::new(bytes).map_err(incoming::fault)?, map)?)
 }
 
 /// The format of a file: by the ending of its name, or else by what stands in it.

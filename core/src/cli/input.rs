@@ -85,10 +85,7 @@ fn import(format: Format, file: &str) -> Result<Imported> {
 
 fn log(format: Format, file: &str, incoming: Incoming) -> Result<Imported> {
     let incoming = bounds::log(incoming).with_context(|| name(file))?;
-    let imported = match format {
-        Format::Csv => import::open_table(file, incoming, &Default::default()).map_err(columns::with_advice),
-        _ => import::open_log(format, file, incoming).map_err(Into::into),
-    };
+    let imported = import::open_rows(format, file, incoming, &Default::default()).map_err(columns::with_advice);
     let imported = imported.with_context(|| name(file))?;
     memory::allow_tasks(&imported.scenario);
     Ok(imported)

@@ -184,12 +184,6 @@ impl World {
     /// The first thing that is wrong with the scenario, with its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
-        Self::unchecked(scenario)
-    }
-
-    /// The world of a scenario that is known to pass [`Scenario::check`].
-    #[doc(hidden)]
-    pub fn unchecked(scenario: &Scenario) -> Result<Self, Problem> {
         Self::build(scenario, scenario.seed).map_err(|message| Problem { path: String::new(), message })
     }
 

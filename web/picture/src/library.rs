@@ -8,10 +8,10 @@ use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use switchyard::builtin::{self, TITLES};
 use switchyard::exercise::Assignment;
-use switchyard::import::Format;
 use switchyard::import::table::ColumnMap;
+use switchyard::import::{Format, Imported};
 use switchyard::scenario::{Scenario, ScenarioError};
-use switchyard::{cost, import, link};
+use switchyard::{cost, import, link, script};
 
 /// Why a text or a file is not a scenario.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -81,7 +81,7 @@ pub fn parse(text: &str) -> Result<Scenario, Refusal> {
 }
 
 /// The scenario of a file, and what of the file is not used, in sentences.
-pub type Opened = Result<(Scenario, Vec<String>), Refusal>;
+pub type Opened = Result<Imported, Refusal>;
 
 /// Reads a file in any format that the core knows; with `columns`, as a table. Only the worker calls it, so that the page is
 /// without the importers.
@@ -89,8 +89,7 @@ pub type Opened = Result<(Scenario, Vec<String>), Refusal>;
 /// # Errors
 /// The first thing that is wrong.
 pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opened {
-    let imported = columns.map_or_else(|| import::open(name, bytes), |map| import::open_mapped(name, bytes, map));
-    Ok(imported.map(|it| (it.scenario, it.ignored))?)
+    Ok(columns.map_or_else(|| import::open(name, bytes), |map| import::open_mapped(name, bytes, map))?)
 }
 
 /// The same for the files whose readers the page has anyway: a scenario, and a short table, as it may be pasted.
@@ -102,11 +101,11 @@ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Opti
     match columns.map_or_else(|| import::format_of(name, &text), |_| Some(Format::Csv))? {
         Format::Scenario => {
             let parsed = parse(&text).map_err(|refusal| Refusal { is_field: true, ..refusal });
-            Some(parsed.map(|scenario| (scenario, Vec::new())))
+            Some(parsed.map(|scenario| Imported { scenario, ignored: Vec::new() }))
         }
         Format::Csv if bytes.len() <= TABLE_MAX => {
             let imported = import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
-            Some(imported.map(|it| (it.scenario, it.ignored)).map_err(Refusal::from))
+            Some(imported.map_err(Refusal::from))
         }
         _ => None,
     }
@@ -122,7 +121,8 @@ pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
 pub fn skim(text: &str) {
     match link::is_link(text.trim()) {
         true => drop(link::decode(text)),
-        false => drop((Assignment::parse(text), Scenario::parse(text))),
+        false if text.contains(script::KEY) => drop((Assignment::parse(text), Scenario::parse(text))),
+        false => {}
     }
 }
 

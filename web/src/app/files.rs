@@ -70,7 +70,7 @@ impl App {
         }
         self.stop_reading();
         let (opened, ignored) = match opened {
-            Ok((scenario, ignored)) => (Ok(scenario), ignored),
+            Ok(imported) => (Ok(imported.scenario), imported.ignored),
             Err(refusal) => (Err(refusal), Vec::new()),
         };
         match self.begin(opened, name) {

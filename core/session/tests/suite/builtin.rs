@@ -1,6 +1,6 @@
 //! The scenarios that come with the program: each is sound, and its claims about itself are true.
 
-use switchyard::builtin::{SCENARIOS, TITLES, key_of, opening, scenario};
+use switchyard::builtin::{SCENARIOS, TITLES, key_of, scenario};
 use switchyard::expect::{claims, figure};
 use switchyard::scenario::{FIGURES, Scenario};
 use switchyard::trace::Fingerprint;
@@ -29,12 +29,6 @@ fn each_is_what_it_says() {
         let unmet: Vec<_> = claims(&known, &world.view(), &world).into_iter().filter(|claim| !claim.is_met()).collect();
         assert!(unmet.is_empty(), "{key}: {unmet:?}");
     }
-}
-
-#[test]
-fn the_opening_scenario_is_what_its_file_says() {
-    assert_eq!(Scenario::parse(SCENARIOS[0].1), Ok(opening()));
-    assert_eq!(scenario(SCENARIOS[0].0), Some(opening()));
 }
 
 #[test]

@@ -60,8 +60,9 @@ impl Columns {
         ensure!(file == "-" || Path::new(file).exists(), "{}: there is no such file", no_table());
         ensure!(format.or_else(|| import::format_of(file, "")).is_none_or(|format| format == Format::Csv), no_table());
         let incoming = bounds::log(open(file)?).with_context(|| name(file))?;
-        let imported =
-            import::open_table(file, incoming, &self.map()?).map_err(with_advice).with_context(|| name(file))?;
+        let imported = import::open_rows(Format::Csv, file, incoming, &self.map()?)
+            .map_err(with_advice)
+            .with_context(|| name(file))?;
         memory::allow_tasks(&imported.scenario);
         Ok(imported)
     }

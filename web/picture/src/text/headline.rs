@@ -6,13 +6,12 @@
 mod english;
 mod chinese;
 
-use super::{Lang, Text, pseudo};
+use super::{Lang, pseudo};
 
 /// The headline of the built-in scenario with this key.
 #[must_use]
 pub fn scenario_headline(lang: Lang, key: &str) -> Option<&'static str> {
     match lang {
-        _ if key == "playground" => Some(lang.say(Text::LeadPlayground)),
         Lang::En => english::of(key).map(pseudo::shown),
         Lang::Zh => chinese::of(key),
     }

@@ -5,6 +5,7 @@
 
 use crate::library::{Opened, Refusal};
 use serde::{Deserialize, Serialize};
+use switchyard::import::Imported;
 use switchyard::scenario::{Scenario, TaskSpec, from_text};
 
 #[derive(Serialize, Deserialize)]
@@ -20,7 +21,7 @@ struct Parts {
 #[must_use]
 pub fn encode(opened: Opened) -> String {
     const PLAIN: &str = "the keys of a scenario are texts";
-    let parts = opened.map(|(mut scenario, ignored)| {
+    let parts = opened.map(|Imported { mut scenario, ignored }| {
         let tasks = scenario.workload.iter_mut().map(|source| std::mem::take(&mut source.tasks)).collect();
         Parts { scenario: serde_json::to_string(&scenario).expect(PLAIN), tasks, ignored }
     });
@@ -36,7 +37,7 @@ pub fn decode(answer: &str) -> Opened {
     let Parts { scenario, tasks, ignored } = parts?;
     let mut scenario: Scenario = from_text(&scenario)?;
     scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
-    Ok((scenario, ignored))
+    Ok(Imported { scenario, ignored })
 }
 
 #[cfg(test)]
@@ -68,6 +69,7 @@ mod tests {
         let mut scenario = library::parse("{version: 1, nodes: [{}], workload: [{tasks: [{work: 1}]}]}").unwrap();
         let task = TaskSpec { name: Some("a".repeat(1_000)), ..scenario.workload[0].tasks[0].clone() };
         scenario.workload[0].tasks = vec![task; TEXT_LIMIT / 1_000];
-        assert!(decode(&encode(Ok((scenario.clone(), Vec::new())))) == Ok((scenario, Vec::new())));
+        let opened = Ok(Imported { scenario, ignored: Vec::new() });
+        assert!(decode(&encode(opened.clone())) == opened);
     }
 }

@@ -91,8 +91,8 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<Runs> {
 /// The run of a scenario in any format that is opened elsewhere.
 #[must_use]
 pub fn of_scenario(name: &str, opened: Opened) -> Runs {
-    let run = opened.map(|(scenario, _)| {
-        let link = Link::to(scenario);
+    let run = opened.map(|imported| {
+        let link = Link::to(imported.scenario);
         (vec![Brought { name: stem(name).to_owned(), saved_ms: None, text: link.encode(), link }], Vec::new())
     });
     let told = |refusal: Refusal| match refusal.path.as_str() {

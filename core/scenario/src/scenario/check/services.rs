@@ -11,11 +11,10 @@ use crate::scenario::{
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) fn check(scenario: &Scenario) -> Checked {
-    if scenario.services.is_empty() { Ok(()) } else { check_all(scenario) }
-}
-
-fn check_all(scenario: &Scenario) -> Checked {
     let services = &scenario.services;
+    if services.is_empty() {
+        return Ok(());
+    }
     if scenario.until.is_none() {
         return Err(Problem::new("until", "containers never stop: set until to end the run"));
     }

@@ -11,10 +11,6 @@ impl Scenario {
     /// # Errors
     /// A service on a cycle of dependencies, by its place, and the cycle by its names.
     pub fn waves(&self) -> Result<Vec<u16>, (usize, String)> {
-        if self.services.is_empty() { Ok(Vec::new()) } else { self.waves_of_services() }
-    }
-
-    fn waves_of_services(&self) -> Result<Vec<u16>, (usize, String)> {
         let places: BTreeMap<_, _> =
             self.services.iter().enumerate().map(|(place, service)| (service.name.as_str(), place)).gather();
         let needs = |place: usize| self.services[place].depends_on.keys().filter_map(|name| places.get(name.as_str()));

@@ -1,6 +1,7 @@
 //! The headlines in Chinese.
 
 by_scenario! {
+    "playground": "Raft 集群正在运行：领导者宕机后，其余节点选出新的领导者，任务不会丢失。";
     "three-nodes-fcfs": "先来先服务：任务按到达次序分到空闲节点，三个任务各占一个节点，都不用等待。";
     "three-nodes-round-robin": "轮询与时间片轮转：任务依次分给各节点，节点再按时间片轮流运行自己的任务。";
     "dispatcher": "优先级调度：调度器先放置优先级高的任务；容量足够，两个任务同时运行。";

@@ -1,6 +1,7 @@
 //! The headlines in English.
 
 by_scenario! {
+    "playground": "A Raft cluster at work: when its leader crashes, the others elect a new one, and no task is lost.";
     "three-nodes-fcfs": "First come, first served: each task takes the first free node, so three tasks on three nodes never wait.";
     "three-nodes-round-robin": "Round robin: tasks are dealt to the nodes in turn, and each node runs its tasks one time slice at a time.";
     "dispatcher": "Priority scheduling: the dispatcher places the more important task first, and there is room for both.";

@@ -54,7 +54,6 @@ sections! { $ stage:
 
     {
     // The sentence above the stage, the story below it, and the menu.
-    LeadPlayground: "A Raft cluster at work: when its leader crashes, the others elect a new one, and no task is lost.", "Raft 集群正在运行：领导者宕机后，其余节点选出新的领导者，任务不会丢失。";
     LeadOwn: "Your own scenario", "自定义场景";
     LeadCrash: "Crash the leader", "让领导者宕机";
     LeadCrashToo: "Crash {0} too", "让 {0} 也宕机";
