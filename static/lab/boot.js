@@ -1,5 +1,5 @@
 // Before the first paint: theme and language as the address asks or as they were chosen last time, and whether the page is a
-// figure in another. When the program cannot be loaded, a sentence that says so.
+// figure in another. Then how far the download of the engine is, or a sentence when the program cannot be loaded.
 (() => {
   "use strict";
   const root = document.documentElement;
@@ -21,6 +21,14 @@
   if (asked.has("embed")) root.dataset.embed = "";
   // The programs are kept for times without a network once the laboratory was visited, and not before.
   else if (navigator.serviceWorker) navigator.serviceWorker.ready.then((kept) => kept.active.postMessage({ keep: "lab" }));
+
+  // The worker that downloads the engine broadcasts its progress: see loader/download.js.
+  const worker = document.querySelector("meta[name=switchyard-worker]");
+  const engine = new BroadcastChannel(new URL(worker.content.replace("_loader.js", "_bg.wasm"), location.href).href);
+  engine.addEventListener("message", ({ data }) => {
+    const [bar, share] = [document.getElementById("download"), data / worker.dataset.bytes];
+    if (bar) Object.assign(bar, { value: share, hidden: share >= 1, ariaLabel: chinese ? "正在加载模拟器" : "Loading the simulator" });
+  });
 
   const words = chinese
     ? "实验室无法启动：浏览器没有加载它的程序（WebAssembly 可能被禁用，或网络中断）。"

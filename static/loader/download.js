@@ -3,6 +3,10 @@
 
 /** How the name of the cache begins; the folder of the site follows. The service worker finds programs there too. */
 const PROGRAMS = "switchyard-programs ";
+/** The decoder of `web/unpack`, beside the programs. The bundler names it where it has written their packed copies. */
+const UNPACKER = "";
+/** So many packed bytes take a few milliseconds. */
+const PIECE = 32_768;
 
 /**
  * @typedef {object} Watcher
@@ -60,8 +64,7 @@ async function opened(address) {
  * @param {(bytes: number) => void} [onBytes]
  */
 async function download(address, onBytes) {
-  const response = await fetch(address);
-  if (!response.ok || !response.body) throw new Refused(`${response.status}: ${address}`);
+  const content = (UNPACKER && (await unpacked(address).catch(() => undefined))) || (await body(address));
   let bytes = 0;
   const counter = new TransformStream({
     transform(chunk, stream) {
@@ -69,7 +72,49 @@ async function download(address, onBytes) {
       stream.enqueue(chunk);
     },
   });
-  return typed(response.body.pipeThrough(counter));
+  return typed(content.pipeThrough(counter));
+}
+
+/** @param {string | URL} address */
+async function body(address) {
+  const response = await fetch(address);
+  if (!response.ok || !response.body) throw new Refused(`${response.status}: ${address}`);
+  return response.body;
+}
+
+/**
+ * The program out of its packed copy. Some hosts refuse a file whose ending they do not know.
+ * @param {string} address
+ */
+async function unpacked(address) {
+  const decoder = body(new URL(UNPACKER, address)).then((bytes) => WebAssembly.instantiateStreaming(typed(bytes)));
+  const [packed, { instance }] = await Promise.all([body(`${address}.lzma2`), decoder]);
+  const { memory, reserve, unpack, buffer } = /** @type {any} */ (instance.exports);
+  /** @type {TransformStream<Uint8Array, Uint8Array>} */
+  const unpacking = new TransformStream({
+    async transform(chunk, stream) {
+      for (let start = 0; start < chunk.length; start += PIECE) {
+        const piece = chunk.subarray(start, start + PIECE);
+        const offset = reserve(piece.length);
+        new Uint8Array(memory.buffer, offset).set(piece);
+        const length = unpack();
+        if (length < 0) throw new Error(`${address}.lzma2 is damaged`);
+        stream.enqueue(new Uint8Array(memory.buffer, buffer(), length).slice());
+        await nextTask();
+      }
+    },
+  });
+  return packed.pipeThrough(unpacking);
+}
+
+/** Lets the page answer. A timer would wait a second in a hidden tab. */
+function nextTask() {
+  const { port1, port2 } = new MessageChannel();
+  return new Promise((resolve) => {
+    port1.addEventListener("message", () => resolve(port1.close()));
+    port1.start();
+    port2.postMessage(undefined);
+  });
 }
 
 /** Some hosts do not know the type, and browsers insist on it. @param {ReadableStream | null} body */

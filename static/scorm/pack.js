@@ -70,6 +70,8 @@ async function fetched(path, integrity) {
  */
 async function adapted(path, file) {
   if (path === "figure.js") return withIndexPages(await file.text());
+  // The zip packs the programs, so a package has no packed copies for its loaders to ask for.
+  if (/^start-|_loader\.js$/.test(path)) return (await file.text()).replace(/^const UNPACKER = .*/m, 'const UNPACKER = "";');
   return path.endsWith(".html") ? withoutSite(await file.text()) : new Uint8Array(await file.arrayBuffer());
 }
 

@@ -19,7 +19,7 @@ const HOLD: &str = "
     top.held ??= new Promise((go) => (top.release = go));
     fetch = async (address, ...rest) => {
         const answer = await plain(address, ...rest);
-        if (!String(address).endsWith('_bg.wasm')) return answer;
+        if (!String(address).includes('_bg.wasm')) return answer;
         top.downloads = (top.downloads ?? 0) + 1;
         const bytes = new Uint8Array(await answer.arrayBuffer());
         const part = Math.ceil(0.4 * bytes.length);
@@ -61,7 +61,9 @@ async fn headline_still_and_progress_come_first_and_a_click_is_kept() -> Result<
     visit("loading_click", async |page| {
         hold_and_load(page, "play/").await?;
         shows(page, ".waiting .lead p", scenario_headline(Lang::En, "playground").context("it has one")?).await?;
-        shows(page, ".waiting .loading", "40 %").await?;
+        // Progress counts unpacked bytes, and the parts of a program pack differently.
+        let is_partly = "return /(3|4)[0-9] %/.test(document.querySelector('.waiting .loading').textContent) || null";
+        page.until("about 40 %", async || page.ask::<Option<bool>>(is_partly, Vec::new()).await).await?;
         let still = "return document.querySelector('.poster[src$=\"en/play-playground.svg\"]')?.naturalWidth";
         page.until("the still", async || page.ask::<Option<u32>>(still, Vec::new()).await).await?;
         page.client.find(Locator::Css(".waiting .lead-do")).await?.click().await?;
@@ -122,13 +124,26 @@ async fn the_figures_of_a_lesson_share_one_download() -> Result<()> {
 async fn a_failed_load_offers_retry() -> Result<()> {
     visit("loading_retry", async |page| {
         page.chromium("Network.enable", json!({})).await?;
-        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm"] })).await?;
+        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
         page.load("play/#leader-crash").await?;
         shows(page, "#failed", "network is down").await?;
         page.chromium("Network.setBlockedURLs", json!({ "urls": [] })).await?;
         page.client.find(Locator::Css("#failed button")).await?.click().await?;
         leader(page, None).await?;
         ensure!(page.client.current_url().await?.fragment() == Some("leader-crash"));
+        page.complaints().await.map(drop)
+    })
+    .await
+}
+
+#[tokio::test]
+#[ignore = "with --all"]
+async fn a_host_that_refuses_the_packed_program_sends_the_plain_one() -> Result<()> {
+    visit("loading_plain", async |page| {
+        page.chromium("Network.enable", json!({})).await?;
+        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.lzma2"] })).await?;
+        page.load("play/#leader-crash").await?;
+        leader(page, None).await?;
         page.complaints().await.map(drop)
     })
     .await

@@ -107,7 +107,7 @@ async fn the_frame_is_painted_without_the_program() -> Result<()> {
     visit("the_frame_is_painted_without_the_program", async |page| {
         page.as_a_newcomer().await?;
         page.chromium("Network.enable", json!({})).await?;
-        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm"] })).await?;
+        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
         page.client.goto(&format!("{}play/", page.address)).await?;
         let told = page.until("a sentence", async || Ok(page.ask::<Option<String>>(TOLD, Vec::new()).await?)).await?;
         ensure!(told.contains("Switchyard could not start"), "the page says {told:?}");

@@ -49,10 +49,11 @@ fn rust(checks: &mut Checks, what: &str, formatted: &[&str], linted: &[&str]) {
     checks.check(&format!("clippy, {what}"), checks.cargo(&[&["clippy", "--all-targets"], linted, &DENY_WARNINGS]));
 }
 
-/// The two programs that are empty natively. All others are the same code on both hosts, but for a few lines.
+/// The programs that are empty natively, or nearly. All others are the same code on both hosts, but for a few lines.
 fn wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
-    let programs = if checks.is_all { &Program::ALL[..] } else { &[Program::Interpreter, Program::Codecs] };
+    let programs =
+        if checks.is_all { &Program::ALL[..] } else { &[Program::Interpreter, Program::Codecs, Program::Unpacker] };
     let mut which: Vec<_> = programs.iter().flat_map(|program| ["-p", program.package()]).collect();
     if checks.is_all {
         which.extend(["-p", "switchyard-tests", "--no-default-features", "--lib", "--bins", "--test", "hosts"]);

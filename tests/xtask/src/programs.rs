@@ -39,13 +39,16 @@ pub enum Program {
     Interpreter,
     /// The encoders of zip and GIF.
     Codecs,
+    /// The decoder of the packed programs.
+    Unpacker,
     /// The ES module.
     Module,
 }
 
 impl Program {
     /// All of them.
-    pub const ALL: [Self; 6] = [Self::Page, Self::Lab, Self::Engine, Self::Interpreter, Self::Codecs, Self::Module];
+    pub const ALL: [Self; 7] =
+        [Self::Page, Self::Lab, Self::Engine, Self::Interpreter, Self::Codecs, Self::Unpacker, Self::Module];
 
     /// Its package.
     pub fn package(self) -> &'static str {
@@ -55,6 +58,7 @@ impl Program {
             Self::Engine => "switchyard-engine",
             Self::Interpreter => "switchyard-script-wasm",
             Self::Codecs => "switchyard-codecs",
+            Self::Unpacker => "switchyard-unpack",
             Self::Module => "switchyard-module",
         }
     }

@@ -6,7 +6,7 @@ use anyhow::{Context, Result};
 
 use xtask::files::hash;
 
-use crate::{bind::Bound, minify::stripped};
+use crate::{bind::Bound, minify::stripped, playground::Written};
 
 /// The folder below the site.
 pub const FOLDER: &str = "lab/";
@@ -20,11 +20,12 @@ const STYLES: [&str; 4] = ["tokens.css", "header/header.css", "pages.css", "lab/
 const START: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 ";
-/// Writes the laboratory into the site. `engine` is what the names of its workers' files begin with.
+
+/// Writes the laboratory into the site.
 ///
 /// # Errors
 /// When a source is missing.
-pub fn write(root: &Path, site: &Path, page: &Bound, engine: &str) -> Result<()> {
+pub fn write(root: &Path, site: &Path, page: &Bound, engine: &Written) -> Result<()> {
     let folder = site.join(FOLDER);
     fs::create_dir_all(&folder)?;
     let read =
@@ -42,7 +43,8 @@ pub fn write(root: &Path, site: &Path, page: &Bound, engine: &str) -> Result<()>
         .replace("[[styles]]", &put("lab", "css", &stripped(&styles))?)
         .replace("[[boot]]", &put("boot", "js", &read("lab/boot.js")?)?)
         .replace("[[page]]", &name)
-        .replace("[[worker]]", engine);
+        .replace("[[worker]]", &engine.name)
+        .replace("[[bytes]]", &engine.bytes.to_string());
     Ok(fs::write(site.join(DOOR), html)?)
 }
 
@@ -54,7 +56,7 @@ mod tests {
     fn every_file_that_the_page_names_is_there() -> Result<()> {
         let site = std::env::temp_dir().join(format!("switchyard-lab-{}", std::process::id()));
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        write(root, &site, &Bound::default(), "engine")?;
+        write(root, &site, &Bound::default(), &Written { name: "engine".to_owned(), bytes: 7 })?;
         let page = fs::read_to_string(site.join(DOOR))?;
         assert!(page.contains("\"../engine_loader.js\""));
         let named: Vec<_> = page.split("=\"./").skip(1).filter_map(|rest| rest.split('"').next()).collect();

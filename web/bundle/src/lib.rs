@@ -3,6 +3,7 @@
 
 pub mod bind;
 pub mod minify;
+pub mod packed;
 pub mod page;
 pub mod pages;
 pub mod playground;

@@ -60,7 +60,7 @@ fn main() -> Result<()> {
 
 fn write_programs(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     let engine = playground::write_engine(root, site, profile)?;
-    playground::write_page(root, site, profile, &engine)?;
+    playground::write_page(root, site, profile, &engine.name)?;
     lab::write(root, site, &bind(root, profile, Program::Lab)?, &engine)?;
     bind(root, profile, Program::Codecs)?.write(&site.join("codecs"), "codecs")?;
     module::write(root, site, profile)

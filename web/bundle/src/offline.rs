@@ -17,6 +17,7 @@ use xtask::{
 use crate::{
     lab,
     minify::trimmed,
+    packed,
     pages::{HEADERS, PLAIN},
     single::TEMPLATE,
     sizes,
@@ -50,7 +51,9 @@ fn is_apart(name: &str) -> bool {
     // Stills of subjects are for snippets in other people's pages, and the gallery can be read without its thumbnails.
     let is_still = name.ends_with(".subject.svg") || name.starts_with("scenarios/") && name.ends_with(".svg");
     // The teacher's tools load the ES module.
-    is_still || APART.iter().any(|apart| name.starts_with(apart)) && !sizes::MODULE_FILES.contains(&name)
+    // What is kept of a program is its unpacked content.
+    let is_spare = is_still || packed::is_own(name);
+    is_spare || APART.iter().any(|apart| name.starts_with(apart)) && !sizes::MODULE_FILES.contains(&name)
 }
 
 /// Adds what is needed to the finished site.

@@ -9,6 +9,7 @@ use anyhow::{Context, Result, bail, ensure};
 use xtask::files::hash;
 
 use crate::minify::{stripped, trimmed, without};
+use crate::playground::Written;
 
 /// Where the page and its files are.
 const SOURCES: &str = "static";
@@ -19,15 +20,17 @@ const MARK: &str = "data-trunk";
 const NONCE: &str = " 'nonce-{{NONCE}}'";
 /// The folder of the scripts that load the program. Trunk copies it; here they become one file.
 const LOADER: &str = "loader";
+/// Where the loader names the decoder of packed programs.
+const NO_UNPACKER: &str = "const UNPACKER = \"\";";
 /// Where the page says how its background worker is started.
 const WORKER: &str = "\"./switchyard-engine_loader.js\"";
 
-/// The page, with its files written into `site`. `program` and `worker` are what the names of their files begin with, and the
-/// program has so many `bytes`.
+/// The page, with its files written into `site`. `worker` is what the names of the engine's files begin with.
 ///
 /// # Errors
 /// When a file is missing, or the page has something for trunk that is not known here.
-pub fn write(root: &Path, site: &Path, program: &str, bytes: usize, worker: &str) -> Result<String> {
+pub fn write(root: &Path, site: &Path, program: &Written, worker: &str, unpacker: Option<&str>) -> Result<String> {
+    let Written { name: program, bytes } = program;
     let sources = root.join(SOURCES);
     let read = |file: &str| fs::read_to_string(sources.join(file)).with_context(|| format!("cannot read {file}"));
     let put_as = |file: &str, content: String| -> Result<String> {
@@ -37,7 +40,7 @@ pub fn write(root: &Path, site: &Path, program: &str, bytes: usize, worker: &str
         Ok(name)
     };
     let put = |file: &str| put_as(file, read(file)?);
-    let start = put_as("start.js", loader(root, &["download.js", "waiting.js", "start.js"])?)?;
+    let start = put_as("start.js", loader(root, &["download.js", "waiting.js", "start.js"], unpacker)?)?;
     let mut styles = String::new();
     let page = replaced(&read("index.html")?, |tag| {
         let file = || attribute(tag, "href").with_context(|| format!("{tag} names no file"));
@@ -78,7 +81,7 @@ pub fn write(root: &Path, site: &Path, program: &str, bytes: usize, worker: &str
 ///
 /// # Errors
 /// When one is missing.
-pub fn loader(root: &Path, modules: &[&str]) -> Result<String> {
+pub fn loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<String> {
     let mut script = String::new();
     for name in modules {
         let module = fs::read_to_string(root.join(SOURCES).join(LOADER).join(name)).context(name.to_string())?;
@@ -86,7 +89,8 @@ pub fn loader(root: &Path, modules: &[&str]) -> Result<String> {
             script.extend([line.trim_start_matches("export "), "\n"]);
         }
     }
-    Ok(script)
+    ensure!(script.contains(NO_UNPACKER), "the loader has no {NO_UNPACKER}");
+    Ok(script.replace(NO_UNPACKER, &format!("const UNPACKER = \"{}\";", unpacker.unwrap_or_default())))
 }
 
 /// The page with something else in the place of each marked element.
@@ -137,7 +141,7 @@ mod tests {
         let site = std::env::temp_dir().join(format!("switchyard-page-{}", std::process::id()));
         fs::create_dir_all(&site)?;
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).context("the workspace")?;
-        let page = write(root, &site, "program-0a", 7, "worker-0b")?;
+        let page = write(root, &site, &Written { name: "program-0a".to_owned(), bytes: 7 }, "worker-0b", None)?;
         for there in ["data-bytes=\"7\"", "\"./worker-0b_loader.js\"", "data-wasm=\"./program-0a_bg.wasm\""] {
             assert!(page.contains(there), "{there}");
         }

@@ -6,7 +6,7 @@ use std::{fs, path::Path};
 use anyhow::Result;
 use xtask::programs::{Profile, Program};
 
-use crate::{bind::bind, minify::trimmed, page, pages};
+use crate::{bind::bind, minify::trimmed, packed, page, pages};
 
 /// What follows the loader's `download.js` in a worker. A promise that fails there tells the page nothing; a reported error does.
 const START_ENGINE: &str = "importScripts('./NAME.js');
@@ -15,18 +15,30 @@ compiled(new URL('./NAME_bg.wasm', location.href).href)
 .catch((error) => reportError(error));
 ";
 
-/// Writes the program of the workers into `site`, and returns what the names of its files begin with.
+/// A program that is written into the site.
+pub struct Written {
+    /// What the names of its files begin with.
+    pub name: String,
+    /// The length of its wasm.
+    pub bytes: usize,
+}
+
+/// Writes the program of the workers into `site`.
 ///
 /// # Errors
 /// When it is not compiled.
-pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<String> {
+pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Written> {
     let mut engine = bind(root, profile, Program::Engine)?;
     engine.script = trimmed(&engine.script);
-    let loader = page::loader(root, &["download.js"])? + START_ENGINE;
+    let unpacker = packed::write_unpacker(root, site, profile)?;
+    let loader = page::loader(root, &["download.js"], unpacker.as_deref())? + START_ENGINE;
     let name = format!("{}-{}", Program::Engine.package(), engine.hash(&loader));
     engine.write(site, &name)?;
+    if unpacker.is_some() {
+        packed::write(site, &name, &engine.wasm)?;
+    }
     fs::write(site.join(format!("{name}_loader.js")), loader.replace("./NAME", &format!("./{name}")))?;
-    Ok(name)
+    Ok(Written { name, bytes: engine.wasm.len() })
 }
 
 /// Writes the pages that run the playground's program into `site`, with all that they load but the `engine`.
@@ -38,5 +50,10 @@ pub fn write_page(root: &Path, site: &Path, profile: Profile, engine: &str) -> R
     program.script = trimmed(&program.script);
     let name = format!("{}-{}", Program::Page.package(), program.hash(""));
     program.write(site, &name)?;
-    pages::write(site, &page::write(root, site, &name, program.wasm.len(), engine)?)
+    let unpacker = packed::write_unpacker(root, site, profile)?;
+    if unpacker.is_some() {
+        packed::write(site, &name, &program.wasm)?;
+    }
+    let written = Written { name, bytes: program.wasm.len() };
+    pages::write(site, &page::write(root, site, &written, engine, unpacker.as_deref())?)
 }

@@ -13,12 +13,12 @@ use xtask::{
     site::SHOTS,
 };
 
-use crate::{lab, page::attribute, pages::PLAIN, single};
+use crate::{lab, packed, page::attribute, pages::PLAIN, single};
 
-/// The most that the playground's program may weigh with its script, in gzip.
-const PLAYGROUND: usize = 2_640_000;
+/// The most that the playground's program may weigh as it is sent: packed, with its decoder and its script in gzip.
+const PLAYGROUND: usize = 2_020_000;
 /// The same for the engine: the simulation, the importers, the checkers, the explorer and the pictures.
-const ENGINE: usize = 2_890_000;
+const ENGINE: usize = 2_210_000;
 /// The most that the wasm and script of the ES module may weigh together, in gzip: all of the simulation and the exercises, as
 /// in the background worker, and what makes objects of them. A page fetches it when it wants a simulation, not before.
 const MODULE: usize = 2_000_000;
@@ -40,7 +40,7 @@ pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_
 /// A folder with more pages than this is one line of the table, and the heaviest of its pages stands for all.
 const PAGES_LISTED: usize = 12;
 /// Files that compress badly are listed as they are.
-const PACKED: [&str; 6] = ["png", "jpg", "webp", "woff2", "gz", "br"];
+const PACKED: [&str; 7] = ["lzma2", "png", "jpg", "webp", "woff2", "gz", "br"];
 
 /// The measured files, in the order of their names.
 pub struct Sizes {
@@ -142,8 +142,13 @@ impl Sizes {
 
     /// What has a budget, with it.
     fn budgets(&self) -> Vec<(Row, usize)> {
+        let has = |name: String| self.rows.iter().any(|row| row.name == name);
         let program = |name: &str, stem: &str| {
-            sum(&self.rows, name.to_owned(), |row| row.name.starts_with(stem) && !row.name.ends_with(SCRIPT))
+            let is_packed = self.rows.iter().any(|row| row.name.starts_with(stem) && packed::is_own(&row.name));
+            let is_sent = |name: &str| !name.ends_with(SCRIPT) && !has(format!("{name}{}", packed::ENDING));
+            sum(&self.rows, name.to_owned(), |row| {
+                row.name.starts_with(stem) && is_sent(&row.name) || is_packed && row.name.starts_with(packed::UNPACKER)
+            })
         };
         let module = sum(&self.rows, "module wasm and js".to_owned(), |row| MODULE_FILES.contains(&&*row.name));
         let budget = |row: &Row| if row.name.ends_with("print.html") { PRINTED } else { FIRST_PAINT };
@@ -249,7 +254,9 @@ mod tests {
             row("index.html", 2_000, 900, 800),
             row("switchyard-engine-0a1b.wasm", 900_000, 300_000, 250_000),
             row("switchyard-web-0a1b.js", 40_000, 10_000, 9_000),
-            row("switchyard-web-0a1b_bg.wasm", 900_000, 250_000, 200_000),
+            row("switchyard-web-0a1b_bg.wasm", 900_000, 330_000, 280_000),
+            row("switchyard-web-0a1b_bg.wasm.lzma2", 240_000, 240_000, 240_000),
+            row("unpack-2c3d.wasm", 20_000, 10_000, 9_000),
         ];
         let paint = sum(&rows, "first paint of index.html".to_owned(), |row| row.name == "index.html");
         let mut sizes = Sizes { rows, paints: vec![paint] };
@@ -258,13 +265,13 @@ mod tests {
         let expected = [
             "size in kB raw gzip brotli".to_owned(),
             "switchyard-web-0a1b.js 40.0 10.0 9.0".to_owned(),
-            "all files 1842.0 560.9 459.8".to_owned(),
-            format!("playground 940.0 260.0 209.0 of {}", kilobytes(PLAYGROUND)),
+            "all files 2102.0 890.9 788.8".to_owned(),
+            format!("playground 300.0 260.0 258.0 of {}", kilobytes(PLAYGROUND)),
             format!("engine 900.0 300.0 250.0 of {}", kilobytes(ENGINE)),
             format!("laboratory 0.0 0.0 0.0 of {}", kilobytes(LAB_PAGE)),
             "first paint of index.html 2.0 0.9 0.8 of 60.0".to_owned(),
         ];
-        assert!(expected.iter().all(|line| lines.contains(line)) && lines.len() == 14, "{table}");
+        assert!(expected.iter().all(|line| lines.contains(line)) && lines.len() == 16, "{table}");
         assert!(sizes.excess().is_empty());
         sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND - 259_999, 1));
         sizes.paints[0].gzip = 60_001;

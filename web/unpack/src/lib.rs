@@ -1,0 +1,110 @@
+//! LZMA2 for the site's large programs. It is a quarter smaller than gzip, the only format that every static host sends and
+//! every browser unpacks.
+//!
+//! The bundler calls [`pack`]. In wasm this crate is the decoder of `static/loader/download.js`, and imports nothing.
+
+use std::io::{self, Write as _};
+
+use lzma_rust2::{Action, Lzma2Options, Lzma2Stream, Lzma2Writer};
+
+/// Larger than any program, so a match may reach back to its beginning.
+const DICTIONARY: u32 = 8 << 20;
+
+/// A raw LZMA2 stream.
+///
+/// # Errors
+/// When the encoder refuses its options.
+pub fn pack(content: &[u8]) -> io::Result<Vec<u8>> {
+    let mut options = Lzma2Options::with_preset(6);
+    options.lzma_options.dict_size = DICTIONARY;
+    // Wasm has no alignment.
+    options.lzma_options.pb = 0;
+    let mut writer = Lzma2Writer::new(Vec::new(), options);
+    writer.write_all(content)?;
+    writer.finish()
+}
+
+/// The decoder of one stream.
+pub struct Unpacker(Lzma2Stream);
+
+impl Default for Unpacker {
+    fn default() -> Self {
+        Self(Lzma2Stream::new(DICTIONARY))
+    }
+}
+
+impl Unpacker {
+    /// What the next piece of the stream stands for.
+    ///
+    /// # Errors
+    /// When it is not LZMA2.
+    pub fn unpack(&mut self, mut piece: &[u8]) -> io::Result<Vec<u8>> {
+        let (mut content, mut buffer) = (Vec::new(), vec![0; 1 << 16]);
+        loop {
+            let step = self.0.process(piece, &mut buffer, Action::Run)?;
+            if step.bytes_consumed + step.bytes_produced == 0 {
+                return Ok(content);
+            }
+            piece = &piece[step.bytes_consumed..];
+            content.extend_from_slice(&buffer[..step.bytes_produced]);
+        }
+    }
+}
+
+/// The loader writes a piece at the address that `reserve` returns, calls `unpack`, and reads the result at `buffer`.
+#[cfg(target_arch = "wasm32")]
+#[expect(unsafe_code, reason = "an export needs an unmangled name")]
+mod exports {
+    use std::cell::RefCell;
+
+    thread_local! {
+        static STATE: RefCell<(super::Unpacker, Vec<u8>)> = RefCell::default();
+    }
+
+    #[unsafe(no_mangle)]
+    extern "C" fn reserve(length: usize) -> *mut u8 {
+        STATE.with_borrow_mut(|(_, buffer)| {
+            buffer.resize(length, 0);
+            buffer.as_mut_ptr()
+        })
+    }
+
+    /// The length of the result; negative for a stream that is not LZMA2.
+    #[unsafe(no_mangle)]
+    extern "C" fn unpack() -> isize {
+        STATE.with_borrow_mut(|(unpacker, buffer)| {
+            unpacker.unpack(buffer).map_or(-1, |content| {
+                *buffer = content;
+                buffer.len().cast_signed()
+            })
+        })
+    }
+
+    #[unsafe(no_mangle)]
+    extern "C" fn buffer() -> *const u8 {
+        STATE.with_borrow(|(_, buffer)| buffer.as_ptr())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pieces_of_any_length_give_the_content_back() -> io::Result<()> {
+        let content: Vec<u8> = (0..60_000_u32).flat_map(|number| (number * (number % 7)).to_le_bytes()).collect();
+        let packed = pack(&content)?;
+        assert!(packed.len() < content.len() / 2);
+        for length in [1, 1_000, packed.len()] {
+            let mut unpacker = Unpacker::default();
+            let pieces = packed.chunks(length).map(|piece| unpacker.unpack(piece)).collect::<io::Result<Vec<_>>>()?;
+            assert!(pieces.concat() == content, "pieces of {length} bytes");
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn a_page_of_another_host_is_refused() {
+        assert!(Unpacker::default().unpack(b"<!doctype html>").is_err());
+    }
+}
